@@ -1,4 +1,4 @@
-// Checks that messages, partition lines and arrows do not cover nodes, entries or text.
+// Checks that messages and partition lines do not cover nodes, entries or text.
 
 #include <gtest/gtest.h>
 
@@ -61,7 +61,7 @@ void expect_client_messages_avoid_text(const Scene& scene, const sim::World& wor
         if (target == nullptr || !is_client_message(world.network.find(target->message)->message)) continue;
         for (const Shape& shape : scene.shapes) {
             const auto* text = std::get_if<Text>(&shape);
-            if (text == nullptr) continue;
+            if (text == nullptr || is_carried(scene, *text)) continue;
             const Rect bounds = glyph_bounds(*text);
             const float x = std::max({bounds.x - area.a.x, area.a.x - bounds.right(), 0.0F});
             const float y = std::max({bounds.y - area.a.y, area.a.y - bounds.bottom(), 0.0F});
@@ -93,31 +93,12 @@ void expect_partition_lines_avoid_items(const Scene& scene, const Theme& theme) 
     }
 }
 
-// Arrow heads overlap no text.
-void expect_arrows_avoid_text(const Scene& scene, const Theme& theme) {
-    for (const Shape& shape : scene.shapes) {
-        const auto* head = std::get_if<Polygon>(&shape);
-        if (head == nullptr || head->fill != theme.accent) continue;
-        for (const Shape& other : scene.shapes) {
-            const auto* text = std::get_if<Text>(&other);
-            if (text == nullptr) continue;
-            const Rect bounds = glyph_bounds(*text);
-            for (std::size_t i = 0; i < head->points.size(); ++i) {
-                const Point a = head->points[i];
-                const Point b = head->points[(i + 1) % head->points.size()];
-                EXPECT_FALSE(line_touches(bounds, a, b)) << "an arrow lies on \"" << text->text << "\"";
-            }
-        }
-    }
-}
-
 } // namespace
 
 void expect_no_overlaps(const Scene& scene, const sim::World& world, const View& view) {
     expect_messages_avoid_circles(scene, world);
     expect_client_messages_avoid_text(scene, world);
     expect_partition_lines_avoid_items(scene, *view.theme);
-    expect_arrows_avoid_text(scene, *view.theme);
 }
 
 float distance_to_line(Point a, Point b, Point p) {

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <vector>
 
+#include "render/draw.h"
 #include "render/text_layout.h"
 #include "render/theme.h"
 #include "tests/picture/color_names.h"
@@ -93,13 +94,21 @@ void expect_not_painted_over(const Scene& scene, std::size_t index) {
         const auto* box = std::get_if<Box>(&scene.shapes[i]);
         const auto* disc = std::get_if<Circle>(&scene.shapes[i]);
         if (disc != nullptr && follows_link(scene, bounds, disc->center)) continue;
+        if (box != nullptr && follows_link(scene, bounds, box->rect.center())) continue;
         EXPECT_FALSE((box != nullptr && is_opaque(box->fill) && box->rect.contains(middle)) ||
                      (disc != nullptr && is_opaque(disc->fill) && in_disc(*disc, middle)))
             << "\"" << text.text << "\" is painted over";
     }
 }
 
-// No line runs through text, either over it or behind it.
+bool is_strike(const Scene& scene, const Line& line, const Rect& bounds) {
+    return std::ranges::any_of(scene.struck, [&](const Rect& struck) {
+        return struck.contains(bounds.center()) &&
+               distance(struck.center(), between(line.from, line.to, 0.5F)) < kTolerance;
+    });
+}
+
+// No line runs through text, either over it or behind it, except the one that strikes it through.
 void expect_no_line_through(const Scene& scene, std::size_t index) {
     const auto& text = std::get<Text>(scene.shapes[index]);
     const Rect full_bounds = glyph_bounds(text);
@@ -111,7 +120,8 @@ void expect_no_line_through(const Scene& scene, std::size_t index) {
     }
     for (std::size_t i = background_index; i < scene.shapes.size(); ++i) {
         if (const auto* line = std::get_if<Line>(&scene.shapes[i])) {
-            if (follows_link(scene, bounds, (line->from + line->to) * 0.5F)) continue;
+            if (follows_link(scene, bounds, (line->from + line->to) * 0.5F) || is_strike(scene, *line, bounds))
+                continue;
             EXPECT_FALSE(line_touches(bounds, line->from, line->to)) << "a line runs through \"" << text.text << "\"";
         } else if (const auto* polyline = std::get_if<Polyline>(&scene.shapes[i])) {
             for (std::size_t p = 1; p < polyline->points.size(); ++p) {
@@ -214,22 +224,31 @@ Rect glyph_bounds(const Text& text) {
     return {line.x, text.at.y - kCapHeight * text.size, line.width, kCapHeight * text.size};
 }
 
+bool is_carried(const Scene& scene, const Text& text) {
+    const Point middle = glyph_bounds(text).center();
+    return text.align == Align::Center && std::ranges::any_of(scene.hits, [&](const HitArea& area) {
+               return std::holds_alternative<MessageTarget>(area.target) &&
+                      std::abs(area.a.y - middle.y) < kTolerance && std::abs(area.a.x - middle.x) < area.aim_radius;
+           });
+}
+
 void expect_readable(const Scene& scene, const Theme& theme) {
     std::vector<const Text*> texts;
     for (std::size_t i = 0; i < scene.shapes.size(); ++i) {
         const auto* text = std::get_if<Text>(&scene.shapes[i]);
         if (text == nullptr || text->text.empty()) continue;
-        texts.push_back(text);
         EXPECT_TRUE(contains(scene.area, glyph_bounds(*text))) << "\"" << text->text << "\" is clipped";
         for (const char* prefix : {"stage.", "message.", "timeline.", "picture."})
             EXPECT_EQ(text->text.find(prefix), std::string::npos) << text->text << " is not in the catalogue";
         EXPECT_EQ(text->text.find('{'), std::string::npos) << text->text;
         expect_inside_its_background(scene, i);
+        expect_contrast(scene, i, theme);
+        if (is_carried(scene, *text)) continue;
+        texts.push_back(text);
         expect_not_painted_over(scene, i);
         expect_no_line_through(scene, i);
         expect_no_degenerate_range(text->text);
         expect_clear_of_messages(scene, i);
-        expect_contrast(scene, i, theme);
     }
     expect_texts_apart(texts);
     expect_colors(scene, theme);

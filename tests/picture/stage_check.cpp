@@ -62,7 +62,7 @@ void expect_roles(const Scene& scene, const HitAreas& hits, const sim::World& wo
         for (const Shape& shape : scene.shapes) {
             const auto* circle = std::get_if<Circle>(&shape);
             const bool is_outline = circle != nullptr && circle->center == hit_area.a &&
-                                    circle->radius < hit_area.radius && circle->fill == kNone && !circle->hatched;
+                                    circle->radius < hit_area.radius && !circle->hatched;
             if (is_outline && circle->stroke.width > 0) border = circle->stroke.color;
         }
         ASSERT_TRUE(border) << "node " << raft::name_of(node) << " has no border";
@@ -70,6 +70,9 @@ void expect_roles(const Scene& scene, const HitAreas& hits, const sim::World& wo
         std::string name = names.find(*border).value_or("no colour of the theme");
         if (const auto space = name.find(' '); space != std::string::npos) name = name.substr(space + 1);
         const Color expected = render::colors_of(*view.theme, displayed_role_of(world.servers[i])).line;
+        if (is_highlighted(view, NodeTarget{node})) {
+            EXPECT_EQ(border, expected) << "a highlighted node is dimmed";
+        }
         EXPECT_EQ(name, names.find(expected)) << "node " << raft::name_of(node);
     }
 }
@@ -94,11 +97,18 @@ void expect_logs(const Scene& scene, const HitAreas& hits, const sim::World& wor
     const auto has_snapshot = [](const sim::Server& server) { return static_cast<bool>(snapshot_of(server)); };
     EXPECT_GE(count_snapshot_icons(scene), std::ranges::count_if(world.servers, has_snapshot))
         << "a snapshot is not drawn";
+    std::map<std::string, int> hidden_logs; // by the count that stands for all their entries
     for (std::size_t i = 0; i < world.servers.size(); ++i) {
         const auto node = static_cast<raft::NodeId>(i);
         const raft::Index last = log_of(world.servers[i]).last_index();
         if (!hits.entries.contains(node)) {
-            EXPECT_EQ(last, 0U) << "the log of " << raft::name_of(node) << " is missing";
+            const std::string count = "+" + std::to_string(last - snapshot_of(world.servers[i]).last_index());
+            const auto written = std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
+                const auto* text = std::get_if<Text>(&shape);
+                return text != nullptr && (text->text == count || text->text == "…" + count);
+            });
+            EXPECT_TRUE(count == "+0" || ++hidden_logs[count] <= written)
+                << "the log of " << raft::name_of(node) << " is missing";
             continue;
         }
         const std::set<raft::Index>& visible = hits.entries.at(node);
@@ -150,13 +160,44 @@ void expect_messages(const Scene& scene, const HitAreas& hits, const sim::World&
     }
 }
 
-// Every highlighted item has a halo, and no halo is clipped.
+// Every entry shows its term, on the fill of that term. A highlighted entry is never dimmed.
+void expect_terms(const Scene& scene, const sim::World& world, const View& view) {
+    const Theme dimmed = dimmed_theme(*view.theme);
+    for (const HitArea& area : scene.hits) {
+        const auto* entry = std::get_if<EntryTarget>(&area.target);
+        if (entry == nullptr || entry->index <= snapshot_of(world.servers[entry->node]).last_index()) continue;
+        const raft::Term term = log_of(world.servers[entry->node]).term_at(entry->index);
+        const bool may_be_dimmed =
+            view.dim_rest && !is_highlighted(view, area.target) && !is_highlighted(view, entry->node, NodePart::Log);
+        bool has_digits = false;
+        bool has_fill = false;
+        for (const Shape& shape : scene.shapes) {
+            if (const auto* text = std::get_if<Text>(&shape); text != nullptr && area.rect->contains(text->at))
+                has_digits = has_digits || text->text == std::to_string(term);
+            if (const auto* box = std::get_if<Box>(&shape); box != nullptr && box->rect == area.rect)
+                has_fill = box->fill == term_fill(*view.theme, term) ||
+                           (may_be_dimmed && box->fill == term_fill(dimmed, term));
+        }
+        EXPECT_TRUE(has_digits && has_fill) << "entry " << entry->index << " does not show its term";
+    }
+}
+
+// Dimming singles out nodes, logs, entries, links and clients. Smaller items always need a halo.
+bool needs_halo(const View& view, const sim::TextTarget& spot) {
+    if (const auto* part = std::get_if<PartTarget>(&spot)) {
+        if (part->part == NodePart::Log) return !view.dim_rest && !view.narration;
+        return part->part != NodePart::Node || !view.dim_rest;
+    }
+    return !view.dim_rest || std::holds_alternative<MessageTarget>(std::get<Target>(spot));
+}
+
+// Every highlighted item that needs a halo has one, and no halo is clipped.
 void expect_halos(const Scene& scene, const sim::World& world, const View& view) {
     std::size_t visible_count = 0;
     for (const auto& spot : view.highlighted) {
         View single_view = view;
         single_view.highlighted = {spot};
-        if (highlights_anything(single_view, world)) ++visible_count;
+        if (needs_halo(view, spot) && highlights_anything(single_view, world)) ++visible_count;
     }
     EXPECT_GE(scene.halos.size(), visible_count) << "a highlighted item has no halo";
     for (const Rect& halo : scene.halos) {
@@ -168,8 +209,21 @@ void expect_halos(const Scene& scene, const sim::World& world, const View& view)
 
 } // namespace
 
+void expect_highlights(const Scene& scene, const View& view) {
+    EXPECT_GE(std::ssize(scene.halos),
+              std::ranges::count_if(view.highlighted, [&](const auto& spot) { return needs_halo(view, spot); }));
+    for (const sim::TextTarget& spot : view.highlighted) {
+        const auto* part = std::get_if<PartTarget>(&spot);
+        const Target target = part != nullptr ? NodeTarget{part->node} : std::get<Target>(spot);
+        const auto hit = std::ranges::find(scene.hits, target, &HitArea::target);
+        EXPECT_TRUE(hit != scene.hits.end() && scene.area.contains((hit->a + hit->b) * 0.5F))
+            << "a highlighted item is not visible";
+    }
+}
+
 void expect_stage(const Scene& scene, const sim::World& world, const View& view) {
     const HitAreas hits(scene);
+    expect_terms(scene, world, view);
     if (view.shows_log_view()) {
         EXPECT_EQ(hits.nodes.size(), world.servers.size());
         expect_logs(scene, hits, world, view);

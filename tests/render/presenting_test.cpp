@@ -46,15 +46,12 @@ class Presenting : public testing::TestWithParam<std::tuple<int, Screen>> {
         View view = render_tests::view(language);
         view.presenting = true;
         view.font_size = presenting_em(16, screen_area().height);
-        view.font_scale = 1.375F;
         return view;
     }
 };
 
-// Small text is allowed for the count of hidden entries and the numbers of an axis, but not for the index and term
-// below an entry.
+// Small text is allowed for the count of hidden entries and the numbers of an axis.
 bool may_be_small(const Text& text) {
-    if (text.text.find("·t") != std::string::npos) return false;
     return text.weight == Weight::Regular || text.text.find("…") != std::string::npos;
 }
 
@@ -92,13 +89,13 @@ TEST_P(Presenting, text_is_readable_from_the_last_row) {
     }
 }
 
-// A node keeps its log beside it, however small its circle becomes.
+// Every log keeps its space, however small the circles become.
 TEST_P(Presenting, no_node_loses_its_log) {
     for (const float stage_fraction : {0.62F, 0.8F}) {
         const Rect area{0, 0, screen_area().width, stage_fraction * screen_area().height};
-        const StageLayout layout = layout_nodes(nodes(), area, view("en").font_size, {}, {1.375F, true});
+        const StageLayout layout = layout_nodes(nodes(), area, view("en").font_size, {}, true);
         EXPECT_GE(layout.em, kMinNormalTextFraction * screen_area().height) << stage_fraction;
-        EXPECT_GT(layout.lines.entry_row, 0) << stage_fraction;
+        EXPECT_TRUE(layout.has_logs_in_labels() || layout.log_table.height > 0) << stage_fraction;
     }
 }
 

@@ -192,15 +192,15 @@ TEST(Stage, selection_is_visible) {
 
 TEST(Stage, partition_is_labeled_once_it_begins) {
     history::Run run = render_tests::partitioned();
-    EXPECT_TRUE(has_text(draw(run, ms(310)), "partition A B | C D E"));
-    EXPECT_FALSE(has_text(draw(run, ms(299)), "partition A B | C D E"));
+    EXPECT_TRUE(has_text(draw(run, ms(310)), "Partition"));
+    EXPECT_FALSE(has_text(draw(run, ms(299)), "Partition"));
 }
 
 TEST(Stage, link_open_in_one_direction_is_not_a_partition) {
     history::Run run =
         render_tests::with_leader_c({{ms(200), sim::Isolate{0}}, {ms(201), sim::RestoreLink{0, 3, false}}});
-    EXPECT_TRUE(has_text(draw(run, ms(200)), "partition A | B C D E"));
-    EXPECT_FALSE(has_text(draw(run, ms(202)), "partition A | B C D E"));
+    EXPECT_TRUE(has_text(draw(run, ms(200)), "Partition"));
+    EXPECT_FALSE(has_text(draw(run, ms(202)), "Partition"));
 }
 
 TEST(Stage, uncommitted_entries_are_dashed) {

@@ -104,24 +104,17 @@ TEST(Highlighting, halo_is_painted_under_its_target) {
     EXPECT_EQ(std::ranges::max_element(radii), radii.begin());
 }
 
-TEST(Highlighting, small_targets_get_an_arrow) {
-    history::Run run = render_tests::partitioned();
-    sim::Time time = ms(310);
-    while (run.at(time).network.in_flight_count() == 0)
-        time += ms(1);
-    const auto arrows = [&](const View& view) {
-        const Scene scene = stage_scene(run.at(time), view, kArea);
-        return std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
-            const auto* polygon = std::get_if<Polygon>(&shape);
-            return polygon != nullptr && polygon->points.size() == 3 && polygon->fill == view.theme->accent;
-        });
-    };
+TEST(Highlighting, pointing_at_a_symbol_in_a_sentence_lights_what_it_names) {
     View view = render_tests::view();
-    view.highlighted = {Target(NodeTarget{2}), PartTarget{1, NodePart::Value}};
-    EXPECT_EQ(arrows(view), 0);
-    const sim::MessageId message = run.at(time).network.in_flight().front()->id;
-    view.highlighted = {Target(MessageTarget{message}), Target(EntryTarget{1, 1})};
-    EXPECT_EQ(arrows(view), 2);
+    const auto lit_by = [&](std::string_view text) {
+        view.hovered_mention = find_mentions(text, 5).at(0);
+        return draw(view).halos;
+    };
+    ASSERT_EQ(lit_by("D").size(), 1U);
+    EXPECT_TRUE(lit_by("D")[0].contains(layout_nodes(5, kArea, view.font_size).nodes[3].center));
+    EXPECT_EQ(lit_by("SET 5").size(), 5U);
+    EXPECT_EQ(lit_by("SET 6").size(), 0U);
+    EXPECT_EQ(lit_by("term 1").size(), 5U + 3U) << "its entries, and the nodes that have not left it";
 }
 
 // Highlights everything at once, on stages of every size. No halo is clipped, and the halo of a number or a log does

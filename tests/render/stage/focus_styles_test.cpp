@@ -109,11 +109,11 @@ TEST_P(FocusStylesTest, selected_and_highlighted_entry_shows_both) {
     const std::vector<Box> selected = added_shapes<Box>(scene_at(ms(200), {}, target), plain);
     ASSERT_EQ(selected.size(), 1U);
     const std::vector<Box> both = added_shapes<Box>(scene_at(ms(200), {sim::TextTarget(target)}, target), plain);
-    ASSERT_EQ(both.size(), 3U);
+    ASSERT_EQ(both.size(), 2U);
     const Rect inner = selected[0].rect;
-    const Rect outer = both[1].rect; // with the sharp outline
-    const float edges = (selected[0].stroke.width + both[1].stroke.width) / 2;
-    EXPECT_EQ(both[2], selected[0]);
+    const Rect outer = both[0].rect;
+    const float edges = (selected[0].stroke.width + both[0].stroke.width) / 2;
+    EXPECT_EQ(both[1], selected[0]);
     EXPECT_LT(outer.x + edges, inner.x);
     EXPECT_LT(outer.y + edges, inner.y);
     EXPECT_GT(outer.right() - edges, inner.right());

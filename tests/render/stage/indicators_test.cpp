@@ -75,7 +75,8 @@ std::vector<Circle> vote_pips(const Scene& scene, const StageLayout& layout, raf
     return pips;
 }
 
-// However many nodes vote, each pip is large enough to be seen and lies in the circle, above the value.
+// However many nodes vote, each pip is large enough to be seen and lies in the lower half of the circle. Otherwise the
+// count is written.
 TEST(VotePips, can_be_counted_in_every_circle) {
     for (int nodes = 3; nodes <= 9; ++nodes) {
         history::Run run(render_tests::config(nodes), {{ms(100), sim::FireTimer{1}}});
@@ -83,17 +84,17 @@ TEST(VotePips, can_be_counted_in_every_circle) {
             View view = render_tests::view();
             view.presenting = presenting;
             const Rect area{0, 0, 1280, 460};
-            const StageLayout layout = layout_nodes(nodes, area, view.font_size, {}, {view.font_scale, presenting});
+            const StageLayout layout = layout_nodes(nodes, area, view.font_size, {}, presenting);
             const Scene scene = stage_scene(run.at(ms(101)), view, area);
             const Point center = layout.nodes[1].center;
             const std::vector<Circle> pips = vote_pips(scene, layout, 1);
             for (const Circle& pip : pips) {
                 const Point offset = pip.center - center;
-                EXPECT_GE(2 * pip.radius, (presenting ? 0.29F : 0.2F) * layout.em) << nodes;
-                EXPECT_LE(std::hypot(offset.x, offset.y) + pip.radius, 0.93F * layout.body_radius()) << nodes;
-                EXPECT_LT(offset.y, 0) << nodes;
+                EXPECT_GE(2 * pip.radius, 0.35F * layout.em) << nodes;
+                EXPECT_LE(std::hypot(offset.x, offset.y) + pip.radius, layout.outer_radius()) << nodes;
+                EXPECT_GT(offset.y, 0) << nodes;
             }
-            EXPECT_EQ(std::ssize(pips), nodes);
+            EXPECT_TRUE(std::ssize(pips) == nodes || has_text(scene, "1/" + std::to_string(nodes))) << nodes;
         }
     }
 }
@@ -113,7 +114,7 @@ TEST(VotePips, show_old_and_new_members_in_separate_rows) {
     ASSERT_TRUE(world.servers[1].node.configuration.is_joint());
     ASSERT_EQ(world.servers[1].node.votes_granted, raft::NodeSet::first(3));
     const View view = render_tests::view();
-    const StageLayout layout = layout_nodes(5, kArea, view.font_size, {}, {view.font_scale, false});
+    const StageLayout layout = layout_nodes(5, kArea, view.font_size, {}, false);
     std::map<float, int> granted; // by row
     for (const Circle& pip : vote_pips(stage_scene(world, view, kArea), layout, 1))
         granted[pip.center.y] += pip.fill != kNone ? 1 : 0;
@@ -134,7 +135,7 @@ TEST(NodeNumbers, touch_neither_the_border_nor_each_other) {
                 View view = render_tests::view(language);
                 view.seconds_paused = 10;
                 const Scene scene = stage_scene(world, view, area);
-                const StageLayout layout = layout_nodes(5, area, view.font_size, {}, {view.font_scale, false});
+                const StageLayout layout = layout_nodes(5, area, view.font_size, {}, false);
                 const Point center = layout.nodes[2].center;
                 std::vector<Rect> boxes;
                 for (const Shape& shape : scene.shapes) {
@@ -172,7 +173,7 @@ std::vector<Rect> tally_dots(const Scene& scene) {
         const auto* circle = std::get_if<Circle>(&shape);
         const bool full = circle != nullptr && circle->fill == light_theme().leader && circle->stroke.width > 0;
         const bool empty = circle != nullptr && circle->fill == kNone && !circle->hatched &&
-                           circle->stroke.color == light_theme().muted_text;
+                           circle->stroke.color == light_theme().leader;
         if (full || empty) found.push_back(grown({circle->center.x, circle->center.y, 0, 0}, circle->radius));
     }
     return found;

@@ -1,4 +1,4 @@
-// Tests the logs on the stage. They use the full form unless it would hide an important entry, and then compact cells.
+// Tests the logs beside the nodes. When space is short, commands give way first and old entries next.
 
 #include <gtest/gtest.h>
 
@@ -68,24 +68,8 @@ std::vector<raft::Index> index_range(raft::Index first, raft::Index last) {
     return all;
 }
 
-// Returns whether all entries are narrower than the narrowest box of the full form.
-bool is_compact(const Scene& scene, float em) {
-    const Entries entries = entries_of(scene);
-    return !entries.empty() &&
-           std::ranges::all_of(entries, [em](const auto& entry) { return entry.second.width < 2.4F * em; });
-}
-
 float em_of(const View& view, int nodes, Rect area) {
     return layout_nodes(nodes, area, view.font_size, view.visible).em;
-}
-
-bool is_compact(const sim::World& world, const View& view, Rect area = kArea) {
-    return is_compact(stage_scene(world, view, area), em_of(view, world.node_count(), area));
-}
-
-bool is_compact(const std::vector<Terms>& logs, const View& view, Rect area = kArea) {
-    history::Run run = render_tests::with_logs(logs);
-    return is_compact(run.at(0), view, area);
 }
 
 bool has_text(const Scene& scene, std::string_view expected) {
@@ -133,7 +117,7 @@ TEST_P(FigureSevenTest, every_entry_shows_term_and_index_and_has_a_hit_area) {
             const Rect box = entries.at({node, index});
             EXPECT_EQ(hit_test(scene, box.center()), Target(EntryTarget{node, index}));
             if (index > 1) {
-                EXPECT_NEAR(box.x, entries.at({node, index - 1}).right(), 0.01) << "nothing between two entries";
+                EXPECT_GT(box.x, entries.at({node, index - 1}).right());
             }
             EXPECT_NE(index_below(scene, box, index), nullptr);
             const auto inside = std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
@@ -150,7 +134,7 @@ Rect with_outline(const StageLayout& layout, raft::NodeId node) {
     return render::grown(layout.nodes[node].label, std::max(1.0F, 0.03F * layout.em));
 }
 
-TEST_P(FigureSevenTest, cells_are_equally_wide_readable_and_inside_their_labels) {
+TEST_P(FigureSevenTest, cells_are_readable_and_inside_their_labels) {
     const Size size = GetParam();
     const Rect area{0, 0, size.width, size.height};
     history::Run run = render_tests::with_logs(render_tests::figure_7());
@@ -161,7 +145,6 @@ TEST_P(FigureSevenTest, cells_are_equally_wide_readable_and_inside_their_labels)
     const Entries entries = entries_of(scene);
     std::vector<Rect> boxes;
     for (const auto& [entry, box] : entries) {
-        EXPECT_FLOAT_EQ(box.width, entries.begin()->second.width);
         EXPECT_GE(box.width, 0.9F * layout.em);
         const Rect label = with_outline(layout, entry.first);
         EXPECT_GE(box.x, label.x);
@@ -184,22 +167,6 @@ INSTANTIATE_TEST_SUITE_P(Sizes, FigureSevenTest, testing::ValuesIn(kSizes), [](c
            std::to_string(static_cast<int>(size.param.font));
 });
 
-TEST(LogForm, short_logs_use_the_full_form_whatever_is_highlighted) {
-    for (const int nodes : {3, 5, 7, 9}) {
-        std::vector<Size> sizes(std::begin(kSizes), std::end(kSizes));
-        sizes.insert(sizes.end(), {{660, 400, 13}, {830, 480, 13}, {1130, 690, 15}, {1180, 700, 18}}); // beside panels
-        for (const Size size : sizes) {
-            std::vector<Terms> logs(static_cast<std::size_t>(nodes), {1, 1, 3});
-            logs[0] = {1, 1, 2}; // another leader's entry
-            View view = render_tests::view();
-            view.font_size = size.font;
-            view.highlighted = {PartTarget{0, NodePart::Log}, Target(EntryTarget{1, 1})};
-            view.selected = EntryTarget{2, 1};
-            EXPECT_FALSE(is_compact(logs, view, {0, 0, size.width, size.height})) << nodes << " at " << size.width;
-        }
-    }
-}
-
 TEST(LogForm, old_entries_shrink_before_any_is_hidden) {
     history::Run run = render_tests::with_logs(std::vector<Terms>(5, repeated(6, 1)));
     View view = render_tests::view();
@@ -210,70 +177,24 @@ TEST(LogForm, old_entries_shrink_before_any_is_hidden) {
     EXPECT_TRUE(has_text(scene, short_command(run.at(0).servers[0].node.log.at(6).command)));
 }
 
-TEST(LogForm, logs_that_differ_only_in_length_use_the_full_form) {
-    EXPECT_FALSE(
-        is_compact({repeated(20, 1), repeated(19, 1), repeated(3, 1), {}, repeated(20, 1)}, render_tests::view()));
+TEST(LogForm, short_logs_show_all_commands) {
+    history::Run run = render_tests::with_logs(std::vector<Terms>(5, {1, 3}));
+    for (const Size size : kSizes) {
+        View view = render_tests::view();
+        view.font_size = size.font;
+        const Scene scene = stage_scene(run.at(0), view, {0, 0, size.width, size.height});
+        EXPECT_TRUE(has_text(scene, "SET 1") && has_text(scene, "SET 2")) << size.width;
+    }
 }
 
-TEST(LogForm, conflict_that_the_full_form_would_hide_makes_logs_compact) {
-    const Terms stale = joined(repeated(4, 1), {2, 2});
-    const Terms newer = joined(repeated(4, 1), repeated(10, 3));
-    const View view = render_tests::view();
-    EXPECT_TRUE(is_compact({stale, newer, newer, newer, newer}, view));
-    // A conflict among the newest entries is visible in the full form.
-    const Terms newer_short = joined(repeated(4, 1), {3, 3});
-    EXPECT_FALSE(is_compact({stale, newer_short, newer_short, newer_short, newer_short}, view));
-}
-
-TEST(LogForm, conflict_between_two_short_logs_is_found_beside_a_long_log) {
-    // Only the third log hides anything, and it agrees with the first.
-    const Terms conflicting = {1, 2};
-    const Terms long_log = repeated(14, 1);
-    EXPECT_TRUE(is_compact({{1, 1}, conflicting, long_log, long_log, long_log}, render_tests::view()));
-    EXPECT_FALSE(is_compact({{1, 1}, {1}, long_log, long_log, long_log}, render_tests::view()));
-}
-
-TEST(LogForm, highlighting_or_selecting_a_hidden_entry_makes_all_logs_compact) {
-    const std::vector<Terms> logs(5, repeated(9, 1));
+TEST(LogForm, highlighted_log_shows_where_the_logs_conflict) {
+    const Terms newer = joined(repeated(4, 1), repeated(30, 3));
+    history::Run run = render_tests::with_logs({joined(repeated(4, 1), {2, 2}), newer, newer, newer, newer});
     View view = render_tests::view();
-    EXPECT_FALSE(is_compact(logs, view));
-    view.highlighted = {Target(EntryTarget{1, 9})};
-    EXPECT_FALSE(is_compact(logs, view)) << "the newest entry shows in full";
-    view.highlighted = {Target(EntryTarget{1, 2})};
-    EXPECT_TRUE(is_compact(logs, view));
-    view.highlighted = {PartTarget{1, NodePart::Log}};
-    EXPECT_TRUE(is_compact(logs, view));
-    view.highlighted = {Target(NodeTarget{1}), Target(EntryTarget{1, 10}), PartTarget{1, NodePart::Value}};
-    EXPECT_FALSE(is_compact(logs, view));
     view.highlighted = {PartTarget{0, NodePart::Log}};
-    EXPECT_TRUE(is_compact({repeated(2, 1), repeated(20, 1), {}, {}, {}}, view)) << "compared with one that is long";
-    EXPECT_FALSE(is_compact({repeated(2, 1), repeated(3, 1), {}, {}, {}}, view)) << "both logs are fully visible";
-    view.highlighted.clear();
-    view.selected = EntryTarget{2, 1};
-    EXPECT_TRUE(is_compact(logs, view));
-}
-
-// The leader receives one request or many at once, and the followers get the entries a heartbeat later.
-TEST(LogForm, growing_logs_never_change_their_form) {
-    std::vector<sim::TimedInput> inputs;
-    for (int i = 0; i < 60; ++i) {
-        const sim::Time at = ms(150 + 40 * (i / 6) + (i % 12 == 5 ? 20 : 0));
-        inputs.push_back({at, sim::Request{static_cast<raft::ClientId>(i % 9 + 1), 2, {raft::Op::Set, i}}});
-    }
-    inputs.push_back({ms(300), sim::Kill{1}});
-    inputs.push_back({ms(420), sim::Restart{1}});
-    history::Run run = render_tests::with_leader_c(inputs);
-    const View view = render_tests::view();
-    std::size_t lagging_samples = 0;
-    for (sim::Time at = ms(200); at < ms(900); at += ms(1)) {
-        const sim::World& world = run.at(at);
-        EXPECT_FALSE(is_compact(world, view)) << at;
-        const auto [shortest, longest] = std::ranges::minmax(
-            world.servers, {}, [](const sim::Server& server) { return server.node.log.last_index(); });
-        lagging_samples += longest.node.log.last_index() >= shortest.node.log.last_index() + 5 ? 1U : 0U;
-    }
-    EXPECT_GT(run.at(ms(900)).servers[2].node.log.last_index(), 20U);
-    EXPECT_GT(lagging_samples, 20U) << "followers lag by more than the visible entries";
+    const Entries entries = entries_of(stage_scene(run.at(0), view, kArea));
+    for (raft::NodeId node = 0; node < 5; ++node)
+        EXPECT_TRUE(entries.contains({node, 5}));
 }
 
 TEST(LogForm, hovering_moves_no_entry) {
@@ -283,7 +204,6 @@ TEST(LogForm, hovering_moves_no_entry) {
         history::Run run = render_tests::with_logs(logs);
         View view = render_tests::view();
         const Entries unhovered = entries_of(stage_scene(run.at(0), view, kArea));
-        EXPECT_EQ(is_compact(run.at(0), view), !logs_match);
         for (const raft::Index index : {1, 20, 35, 40}) {
             view.hovered = EntryTarget{2, index};
             EXPECT_EQ(entries_of(stage_scene(run.at(0), view, kArea)), unhovered) << index;
@@ -317,19 +237,17 @@ TEST_P(LongLogTest, highlighted_or_selected_entry_is_visible_and_hidden_ones_are
         const std::string after = "+" + std::to_string(40 - window.back()) + "…";
         EXPECT_EQ(has_text(scene, before), window.front() > 1);
         EXPECT_EQ(has_text(scene, after), window.back() < 40);
-        EXPECT_EQ(visible_indexes(scene, 1).back(), 40U) << "other logs stay at their newest end";
+        EXPECT_TRUE(entries_of(scene).contains({1, index})) << "other logs show the same index, for comparison";
 
         const Rect box = entries_of(scene).at({2, index});
         const Text* below = index_below(scene, box, index);
         ASSERT_NE(below, nullptr);
         if (!selected) {
             ASSERT_EQ(scene.halos.size(), 1U);
-            const Rect halo = scene.halos[0];
-            for (const Rect part : {box, text_box(*below)}) {
-                EXPECT_TRUE(halo.contains({part.x, part.center().y}));
-                EXPECT_TRUE(halo.contains({part.right(), part.center().y}));
-            }
+            EXPECT_LT(scene.halos[0].x, box.x);
+            EXPECT_GT(scene.halos[0].right(), box.right());
         }
+
         // The counts and the entries are inside the label and do not overlap.
         const StageLayout layout = layout_nodes(7, area, size.font);
         std::vector<Rect> parts;
@@ -368,12 +286,12 @@ TEST(LongLog, all_highlighted_entries_are_visible_if_they_fit) {
     const std::vector<raft::Index> window = visible_indexes(stage_scene(run.at(0), view, kArea), 0);
     EXPECT_LE(window.front(), 10U);
     EXPECT_GE(window.back(), 15U);
-    // If they are too far apart, the newest one is visible.
+    // If they are too far apart, the first one is visible.
     view.highlighted = {Target(EntryTarget{0, 2}), Target(EntryTarget{0, 37})};
-    EXPECT_EQ(std::ranges::count(visible_indexes(stage_scene(run.at(0), view, kArea), 0), 37U), 1);
+    EXPECT_EQ(std::ranges::count(visible_indexes(stage_scene(run.at(0), view, kArea), 0), 2U), 1);
 }
 
-// The indexes do not touch, and the first, the last and the hovered one are drawn. Terms stay in their cells.
+// The indexes do not touch, and the last one is drawn. Terms stay in their cells.
 TEST(LongLog, long_indexes_and_terms_fit) {
     struct LongLogCase {
         raft::Term term;
@@ -385,20 +303,18 @@ TEST(LongLog, long_indexes_and_terms_fit) {
             {repeated(log.count, log.term), joined(repeated(log.count - 9, log.term), repeated(2, log.term + 1)),
              repeated(log.count, log.term)});
         View view = render_tests::view();
-        const Scene unhovered = stage_scene(run.at(0), view, kArea);
-        const float em = em_of(view, 3, kArea);
-        ASSERT_TRUE(is_compact(unhovered, em));
-        const std::vector<raft::Index> window = visible_indexes(unhovered, 0);
-        ASSERT_GE(window.size(), 5U);
-        view.hovered = EntryTarget{0, window[window.size() / 2]};
+        view.selected = EntryTarget{0, log.count};
         const Scene scene = stage_scene(run.at(0), view, kArea);
+        const float em = em_of(view, 3, kArea);
+        const std::vector<raft::Index> window = visible_indexes(scene, 0);
+        ASSERT_GE(window.size(), log.term < 100 ? 5U : 4U);
+
         const Entries entries = entries_of(scene);
         std::vector<Rect> numbers;
         for (const raft::Index index : window) {
             const Rect box = entries.at({0, index});
             const Text* below = index_below(scene, box, index);
-            const bool required =
-                index == window.front() || index == window.back() || view.hovered == Target(EntryTarget{0, index});
+            const bool required = index == window.back();
             EXPECT_TRUE(below != nullptr || !required) << index;
             if (below != nullptr) numbers.push_back(text_box(*below));
             const auto inside = std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
@@ -415,7 +331,7 @@ TEST(LongLog, long_indexes_and_terms_fit) {
     }
 }
 
-TEST(CompactEntry, is_dashed_until_committed_and_has_check_mark_when_applied) {
+TEST(NarrowEntry, is_dashed_until_committed_and_has_check_mark_when_applied) {
     std::vector<sim::TimedInput> inputs;
     inputs.reserve(9);
     for (int i = 0; i < 9; ++i)
@@ -425,7 +341,6 @@ TEST(CompactEntry, is_dashed_until_committed_and_has_check_mark_when_applied) {
     view.highlighted = {PartTarget{2, NodePart::Log}};
     const auto dashed_count = [&](sim::Time at) {
         const Scene scene = stage_scene(run.at(at), view, kArea);
-        EXPECT_TRUE(is_compact(run.at(at), view));
         const Entries entries = entries_of(scene);
         return std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
             const auto* box = std::get_if<Box>(&shape);

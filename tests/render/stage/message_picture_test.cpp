@@ -260,7 +260,7 @@ TEST(Message, labels_overlap_nothing) {
             for (const NodeLayout& node_layout : layout.nodes) {
                 EXPECT_TRUE(apart(labels[i], node_layout.label)) << at;
                 const Point c = labels[i].center();
-                EXPECT_GT(distance(c, node_layout.center), 0.9F * layout.ring_radius) << at;
+                EXPECT_GT(distance(c, node_layout.center), 0.9F * layout.body_radius()) << at;
             }
         }
     }
@@ -307,7 +307,7 @@ TEST(Message, label_far_from_its_message_is_not_next_to_another_node) {
                     });
                     for (raft::NodeId node = 0; node < 5; ++node) {
                         if (node == (*message)->message.from || node == (*message)->message.to) continue;
-                        EXPECT_FALSE(overlap(grown(box, 0.8F * gap), label_bounds(layout, layout.nodes[node])))
+                        EXPECT_FALSE(overlap(grown(box, 0.8F * gap), layout.nodes[node].label))
                             << area.width << " wide, " << at << " ms, leader " << raft::name_of(leader) << ", at "
                             << raft::name_of(node);
                     }

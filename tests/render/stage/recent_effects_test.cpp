@@ -36,23 +36,12 @@ Rect box_of_entry(const Scene& scene, raft::NodeId node, raft::Index index) {
     return entry->rect.value();
 }
 
-// Returns the fraction of an entry's width that the full colour has not filled yet.
-float unfilled_fraction(const Scene& scene, raft::NodeId node) {
-    const Rect box = box_of_entry(scene, node, 1);
-    for (const Polygon& shape : shapes_of<Polygon>(scene)) {
-        if (shape.fill != just_committed_fill(term_colors(light_theme(), 1))) continue;
-        const auto [low, high] = std::ranges::minmax(shape.points, {}, &Point::x);
-        if (box.contains({(low.x + high.x) / 2, box.center().y})) return (high.x - low.x) / box.width;
-    }
-    return 0;
-}
-
 float border_of_entry(const Scene& scene, raft::NodeId node) {
     const Rect rect = box_of_entry(scene, node, 1);
     const std::vector<Box> boxes = shapes_of<Box>(scene);
     const auto box = std::ranges::find(boxes, rect, &Box::rect);
     EXPECT_EQ(box->stroke.dash, 0) << "only uncommitted entries are dashed";
-    EXPECT_EQ(box->fill, term_colors(light_theme(), 1).fill);
+    EXPECT_EQ(box->fill, term_fill(light_theme(), 1));
     return box->stroke.width;
 }
 
@@ -78,22 +67,20 @@ struct Playback {
     }
 };
 
-TEST(CommitEffect, fill_sweeps_through_the_entry_in_a_quarter_of_a_second) {
+TEST(CommitEffect, border_flashes_for_a_quarter_of_a_second) {
     Playback playback;
     const sim::Time commit = playback.commit_time();
-    EXPECT_EQ(unfilled_fraction(playback.scene_at(commit - 1), kC), 0);
-    float previous_unfilled = 2;
+    const float settled = border_of_entry(playback.scene_at(commit + ms(200)), kC);
+    float previous = 3 * settled;
     for (const double seconds : {0.0, 0.03, 0.08, 0.15}) {
         const auto later = static_cast<sim::Time>(seconds * playback.view.speed * static_cast<double>(sim::kSecond));
         const Scene scene = playback.scene_at(commit + later);
-        const float unfilled = unfilled_fraction(scene, kC);
-        EXPECT_GT(unfilled, 0) << seconds;
-        EXPECT_LT(unfilled, previous_unfilled) << seconds;
-        EXPECT_GT(border_of_entry(scene, kC), border_of_entry(playback.scene_at(commit + ms(13)), kC));
+        const float width = border_of_entry(scene, kC);
+        EXPECT_GT(width, settled) << seconds;
+        EXPECT_LT(width, std::exchange(previous, width)) << seconds;
         picture_tests::expect_readable(scene, *playback.view.theme);
-        previous_unfilled = unfilled;
     }
-    EXPECT_EQ(unfilled_fraction(playback.scene_at(commit + ms(13)), kC), 0);
+    EXPECT_EQ(border_of_entry(playback.scene_at(commit + ms(13)), kC), settled);
 }
 
 // The new value appears at the instant of the commit, so a run that is paused there does not show a stale value.
@@ -101,14 +88,10 @@ TEST(CommitEffect, new_value_appears_beside_the_old_one) {
     Playback playback;
     playback.view.visible.terms = false;
     const sim::Time commit = playback.commit_time();
-    const auto zeros = [&](const Scene& scene) {
-        return std::ranges::count(shapes_of<Text>(scene), std::string("0"), &Text::text);
-    };
-    const auto before = zeros(playback.scene_at(commit - 1));
     EXPECT_FALSE(has_text(playback.scene_at(commit - 1), "5"));
     EXPECT_TRUE(has_text(playback.scene_at(commit), "5"));
-    EXPECT_EQ(zeros(playback.scene_at(commit)), before) << "the old value is still shown";
-    EXPECT_EQ(zeros(playback.scene_at(commit + ms(13))), before - 1);
+    EXPECT_TRUE(has_text(playback.scene_at(commit), "0 →")) << "the old value is still shown";
+    EXPECT_FALSE(has_text(playback.scene_at(commit + ms(13)), "0 →"));
 }
 
 TEST(CommitEffect, is_deterministic_and_spans_more_simulated_time_at_higher_speed) {
@@ -116,7 +99,8 @@ TEST(CommitEffect, is_deterministic_and_spans_more_simulated_time_at_higher_spee
     const sim::Time commit = playback.commit_time();
     EXPECT_EQ(playback.scene_at(commit + ms(4)), playback.scene_at(commit + ms(4)));
     playback.view.speed = 1;
-    EXPECT_GT(unfilled_fraction(playback.scene_at(commit + ms(13)), kC), 0);
+    EXPECT_GT(border_of_entry(playback.scene_at(commit + ms(13)), kC),
+              border_of_entry(playback.scene_at(commit + ms(300)), kC));
 }
 
 TEST(CommitEffect, is_skipped_with_reduced_motion) {
@@ -124,7 +108,7 @@ TEST(CommitEffect, is_skipped_with_reduced_motion) {
     playback.view.reduced_motion = true;
     const sim::Time commit = playback.commit_time();
     const Scene scene = playback.scene_at(commit);
-    EXPECT_EQ(unfilled_fraction(scene, kC), 0);
+    EXPECT_FALSE(has_text(scene, "0 →"));
     EXPECT_EQ(border_of_entry(scene, kC), border_of_entry(playback.scene_at(commit + ms(13)), kC));
     EXPECT_EQ(std::ranges::count(shapes_of<Text>(scene), std::string("0"), &Text::text), 4)
         << "the values of the other four nodes";
@@ -158,7 +142,7 @@ std::ptrdiff_t stars(const Scene& scene) {
     return std::ranges::count(shapes_of<Polygon>(scene), light_theme().leader, &Polygon::fill);
 }
 
-TEST(ElectionEffect, deciding_votes_are_shown_before_the_star) {
+TEST(ElectionEffect, deciding_votes_stay_for_a_moment) {
     Playback playback;
     const sim::Time election = playback.election_time();
     const auto pips = [](const Scene& scene) {
@@ -175,16 +159,15 @@ TEST(ElectionEffect, deciding_votes_are_shown_before_the_star) {
     playback.view.reduced_motion = true;
     const Scene without_motion = playback.scene_at(election);
     EXPECT_EQ(pips(at_election) - pips(without_motion), 3) << "a majority of five";
-    EXPECT_EQ(rings(at_election) - rings(without_motion), 3)
-        << "two that did not answer yet, and a ring around the vote that decided";
-    EXPECT_EQ(stars(without_motion) - stars(at_election), 1);
+    EXPECT_EQ(rings(at_election) - rings(without_motion), 2) << "two that did not answer yet";
+    EXPECT_EQ(stars(at_election), 1);
     picture_tests::expect_readable(at_election, *playback.view.theme);
     EXPECT_NE(just_after, without_motion);
 
     playback.view.reduced_motion = false;
     const Scene later = playback.scene_at(election + ms(13));
     playback.view.reduced_motion = true;
-    EXPECT_EQ(stars(later), stars(playback.scene_at(election + ms(13))));
+    EXPECT_EQ(pips(later), pips(playback.scene_at(election + ms(13))));
 }
 
 } // namespace

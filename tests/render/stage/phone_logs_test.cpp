@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "render/stage_scene.h"
+#include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 
 namespace render {
@@ -40,7 +41,7 @@ bool has_text(const Scene& scene, std::string_view expected) {
     });
 }
 
-TEST(LogRows, show_where_a_highlighted_log_differs) {
+TEST(PhoneLogs, show_where_a_highlighted_log_differs) {
     history::Run run = render_tests::with_logs(render_tests::figure_7());
     View view = phone_view();
     view.highlighted = {PartTarget{5, NodePart::Log}};
@@ -50,21 +51,21 @@ TEST(LogRows, show_where_a_highlighted_log_differs) {
     }
 }
 
-TEST(LogRows, count_the_entries_of_a_log_that_ends_before_the_visible_columns) {
+TEST(PhoneLogs, count_the_entries_of_a_log_that_ends_before_the_visible_columns) {
     history::Run run = render_tests::with_logs({std::vector<raft::Term>(60, 1), {1, 1, 1, 1}, {}, {}, {}});
     const Scene scene = stage_scene(run.at(0), phone_view(), kPhone);
     ASSERT_TRUE(entries_of(scene, 1).empty());
     EXPECT_TRUE(has_text(scene, "…+4"));
 }
 
-TEST(LogRows, show_the_term_of_an_entry_below_it) {
+TEST(PhoneLogs, show_the_term_of_every_entry) {
     history::Run run = render_tests::with_logs({{1, 2}, {1, 2}, {1, 3}});
     const Scene scene = stage_scene(run.at(0), phone_view(), {0, 0, 393, 380});
-    EXPECT_TRUE(has_text(scene, "1·t1"));
-    EXPECT_TRUE(has_text(scene, "2")) << "its entries have different terms";
+    EXPECT_EQ(entries_of(scene, 2).size(), 2U);
+    picture_tests::expect_stage(scene, run.at(0), phone_view());
 }
 
-TEST(LogRows, stay_visible_when_the_camera_zooms_in_on_a_node) {
+TEST(PhoneLogs, stay_visible_when_the_camera_zooms_in_on_a_node) {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     const sim::World& world = run.at(ms(300));
     for (const Rect& area : {Rect{0, 0, 393, 380}, kLandscapePhone}) {

@@ -1,0 +1,109 @@
+// The stage shows what a node has promised, and what it has just lost.
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "render/draw.h"
+#include "render/stage_scene.h"
+#include "render/text_layout.h"
+#include "tests/picture/scene_checks.h"
+#include "tests/render/worlds.h"
+
+namespace render {
+namespace {
+
+using render_tests::ms;
+
+constexpr Rect kDesktop{0, 0, 1130, 690};
+constexpr Rect kPhone{0, 0, 393, 460};
+
+std::string text_in(const Scene& scene, Rect rect) {
+    std::string all;
+    for (const Shape& shape : scene.shapes) {
+        const auto* text = std::get_if<Text>(&shape);
+        if (text != nullptr && rect.contains(text_box(*text).center())) all += (all.empty() ? "" : " ") + text->text;
+    }
+    return all;
+}
+
+std::string text_in(const Scene& scene, raft::NodeId node) {
+    const HitArea& disc = *std::ranges::find(scene.hits, Target(NodeTarget{node}), &HitArea::target);
+    return text_in(scene, rect_around(disc.a, 2 * disc.radius, 2 * disc.radius));
+}
+
+TEST(Ballot, is_shown_until_the_voter_knows_the_winner) {
+    history::Run run = render_tests::with_leader_c();
+    const auto shows_vote = [&](sim::Time at) {
+        return contains_words(text_in(stage_scene(run.at(at), render_tests::view(), kDesktop), 0), "voted C");
+    };
+    EXPECT_FALSE(shows_vote(ms(101)));
+    EXPECT_TRUE(shows_vote(ms(116)));
+    EXPECT_FALSE(shows_vote(ms(200)));
+}
+
+TEST(Ballot, is_struck_through_only_if_a_crash_has_lost_it) {
+    for (const bool is_persisted : {true, false}) {
+        sim::Config config = render_tests::config(3);
+        if (!is_persisted) config.options.mistakes.insert(raft::Mistake::VoteNotPersisted);
+        history::Run run(config, {{ms(100), sim::FireTimer{2}}, {ms(116), sim::Kill{1}}, {ms(117), sim::Restart{1}}});
+        for (const Rect area : {kDesktop, kPhone}) {
+            const Scene scene = stage_scene(run.at(ms(117)), render_tests::view(), area);
+            EXPECT_TRUE(contains_words(text_in(scene, 1), "C"));
+            EXPECT_EQ(scene.struck.size(), is_persisted ? 0U : 1U);
+        }
+    }
+}
+
+TEST(OverwrittenEntry, stays_for_a_while_and_is_struck_through) {
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Isolate{2}},
+                                                    {ms(150), sim::Request{1, 2, {raft::Op::Set, 3}, false}},
+                                                    {ms(160), sim::FireTimer{0}},
+                                                    {ms(220), sim::Request{2, 0, {raft::Op::Set, 8}}},
+                                                    {ms(400), sim::Heal{}}});
+    View view = render_tests::view();
+    view.font_size = 13;
+    for (const bool is_log_view : {false, true}) {
+        view.log_view = is_log_view;
+        for (const Rect area : {kDesktop, kPhone}) {
+            EXPECT_TRUE(stage_scene(run.at(ms(399)), view, area).struck.empty());
+            const Scene scene = stage_scene(run.at(ms(550)), view, area);
+            ASSERT_EQ(scene.struck.size(), 1U);
+            EXPECT_EQ(text_in(scene, scene.struck[0]), "1 SET 3");
+            picture_tests::expect_readable(scene, *view.theme);
+            EXPECT_TRUE(stage_scene(run.at(ms(1500)), view, area).struck.empty());
+        }
+    }
+}
+
+TEST(Leases, share_one_scale_and_keep_their_labels) {
+    sim::Config config = render_tests::config(5);
+    config.options.extensions.insert(raft::Rule::ReadByLease);
+    history::Run run(config,
+                     {{ms(100), sim::FireTimer{2}}, {ms(200), sim::SetClock{2, 10}}, {ms(200), sim::Isolate{2}}});
+    const sim::World& world = run.at(ms(700));
+    const raft::NodeId successor = sim::leader_even_if_paused(world).value();
+    const auto time_left = [&](raft::NodeId node) {
+        return static_cast<float>(sim::lease_expiry(world, node) - world.now);
+    };
+    const View view = render_tests::view();
+    for (const Rect area : {kDesktop, kPhone}) {
+        const Scene scene = stage_scene(world, view, area);
+        Rect old_bar;
+        Rect new_bar;
+        for (const Shape& shape : scene.shapes) {
+            const auto* box = std::get_if<Box>(&shape);
+            if (box != nullptr && box->fill == view.theme->trouble) old_bar = box->rect;
+            if (box != nullptr && box->fill == view.theme->leader) new_bar = box->rect;
+        }
+        EXPECT_EQ(old_bar.x, new_bar.x);
+        EXPECT_NEAR(new_bar.width / old_bar.width, time_left(successor) / time_left(2), 0.01);
+        for (const Rect bar : {old_bar, new_bar})
+            EXPECT_TRUE(contains_words(text_in(scene, {0, bar.y, bar.x, bar.height}), "lease"));
+    }
+}
+
+} // namespace
+} // namespace render
