@@ -117,6 +117,9 @@ TEST(WhyReport, begins_with_the_reason_and_adds_only_a_forecast_that_is_news) {
     const app::AnswerText lasting = why_in("first-election", 300, why::Leads{1}).answer.value();
     EXPECT_EQ(lasting.because, "Because C timed out first and has won term 1.");
     EXPECT_EQ(lasting.outcome, "");
+    EXPECT_EQ(why_in("partition-and-heal", 2500, why::Leads{1}).answer.value().because.find("timed out"),
+              std::string::npos)
+        << "a deposed leader had no election timer";
     EXPECT_EQ(why_in("first-election", 10, why::HasLeader{}).answer.value().outcome,
               "If you wait, C is the leader at 0.177 s.");
 }

@@ -62,7 +62,7 @@ TEST_P(PresentedLesson, has_large_text_and_shows_what_it_highlights) {
             EXPECT_TRUE(!focus.points_at(app::Panel::Timeline) || app_tests::window_of("###timeline") != nullptr);
             EXPECT_TRUE(!focus.points_at(app::Panel::Events) || app_tests::window_of("###events") != nullptr);
             EXPECT_TRUE(!focus.points_at(app::Panel::Inspector) || app_tests::window_of("###node") != nullptr);
-            EXPECT_GE(ui.program().memory().stage.halos.size(), focus.pointed_spots.empty() ? 0U : 1U);
+            picture_tests::expect_highlights(ui.program().memory().stage, app::view_with_focus({}, focus));
             ASSERT_FALSE(HasFailure()) << lesson.step(step).id << ", " << size.x << ", " << language;
         }
     }

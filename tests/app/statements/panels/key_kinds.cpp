@@ -27,15 +27,15 @@ void add_labels(Registry& registry) {
     registry.labels(
         {"hand.does*", "hand.drops*", "hand.ends*", "hand.next", "hand.others*", "hand.plays*", "hand.waits"});
     registry.labels({"logs.commit", "logs.knows", "logs.match", "logs.newest", "logs.next", "logs.shown", "logs.term"});
-    registry.labels({"logs.committed", "logs.earlier", "logs.enlarge", "logs.later", "logs.name_*", "logs.show_logs",
-                     "logs.show_nodes", "logs.switch", "logs.uncommitted"});
+    registry.labels({"logs.index", "logs.earlier", "logs.enlarge", "logs.later", "logs.name_*", "logs.show_logs",
+                     "logs.show_nodes", "logs.switch"});
     registry.labels({"node.answer", "node.being_written", "node.client", "node.covered", "node.follower",
                      "node.followers", "node.in_memory", "node.last_request", "node.log", "node.needed", "node.on_disk",
                      "node.parts", "node.sessions", "node.votes", "node.written", "node.written_next"});
     registry.labels({"roles.why", "rules.any_node", "rules.at_node", "rules.failed", "rules.held", "rules.next",
                      "rules.play_with*", "rules.previous", "rules.watch", "rules.without", "setup.*"});
-    registry.labels({"stage.later_entries", "stage.more_clients", "stage.more_entries", "stage.term",
-                     "stage.term_brief", "stage.value", "timeline.all_messages", "timeline.seconds"});
+    registry.labels({"stage.later_entries", "stage.more_clients", "stage.more_entries", "stage.heal", "stage.term",
+                     "stage.value", "timeline.all_messages", "timeline.seconds"});
 }
 
 void add_general_texts(Registry& registry) {

@@ -8,7 +8,8 @@
 #include "app/panel_data/rules_data.h"
 #include "app/text/node_text.h"
 #include "app/text/spoken_text.h"
-#include "render/log_table.h"
+#include "app/text/violation_marks.h"
+#include "render/log_view.h"
 #include "render/role_diagram.h"
 #include "render/stage_scene.h"
 #include "tests/app/statements/panels/seen.h"
@@ -322,7 +323,22 @@ void add_node_predicates(Registry& registry) {
              }},
             {"stage.copies stage.copies_new", [](const Seen& s) { return counts(s, &raft::Configuration::members); }},
             {"stage.copies_old", [](const Seen& s) { return counts(s, &raft::Configuration::old_members); }},
-            {"stage.partition", [](const Seen& s) { return describes_groups(s.said.text("groups"), s.world); }},
+            {"stage.partition", [](const Seen& s) { return !describes_groups("ABCDEFGHI", s.world); }},
+            {"stage.term_brief", [](const Seen& s) { return s.says("term", s.node().current_term); }},
+            {"stage.voted",
+             [](const Seen& s) {
+                 return s.node().voted_for != raft::kNobody || s.any_step([&](const Step& step) {
+                     return step.node == s.place.node && step.after().voted_for != raft::kNobody;
+                 });
+             }},
+            {"stage.violated",
+             [](const Seen& s) {
+                 return std::ranges::any_of(
+                     s.moment.session().history().first_violations(), [&](const check::Violation* violation) {
+                         return violation->at <= s.world.now &&
+                                s.said.phrase("property").key == "safety." + std::string(check::id_of(*violation));
+                     });
+             }},
             {"facts.cut", [](const Seen& s) { return s.world.network.link(s.place.node, s.place.peer).cut; }},
             {"facts.whole", [](const Seen& s) { return !s.world.network.link(s.place.node, s.place.peer).cut; }},
             {"facts.loses",
@@ -348,6 +364,21 @@ void add_node_predicates(Registry& registry) {
                                      : step.before.configuration.quorum({s.place.node}).is_reached();
              }},
         });
+}
+
+// Returns whether the node once had an entry at an index where it now has another one, or else none.
+bool has_lost_entry(const Seen& s, bool has_another) {
+    const raft::Log& log = sim::log_of(s.server());
+    const auto had_it = [&](const raft::Log& earlier) {
+        const raft::Index common = std::min(earlier.last_index(), log.last_index());
+        for (raft::Index index = common; has_another && index > 0; --index) {
+            if (earlier.at(index) != log.at(index)) return true;
+        }
+        return !has_another && earlier.last_index() > common;
+    };
+    return s.any_step([&](const Step& step) {
+        return step.node == s.place.node && (had_it(step.before.log) || had_it(step.after().log));
+    });
 }
 
 void add_entry_predicates(Registry& registry) {
@@ -380,6 +411,8 @@ void add_entry_predicates(Registry& registry) {
              [](const Seen& s) {
                  return !s.any_node([](const Server& server) { return sim::log_of(server).last_index() > 0; });
              }},
+            {"logs.overwritten", [](const Seen& s) { return has_lost_entry(s, true); }},
+            {"logs.lost", [](const Seen& s) { return has_lost_entry(s, false) || has_lost_entry(s, true); }},
             {"logs.conflict",
              [](const Seen& s) {
                  raft::Index first = 1;
@@ -451,32 +484,39 @@ Place place_near(const render::Scene& scene, render::Point at) {
     return place;
 }
 
+// A text in a table belongs to the node whose name is in its row.
+Place place_in_row(const std::vector<render::Text>& texts, const render::Text& text) {
+    const auto name = std::ranges::min_element(texts, {}, [&](const render::Text& other) {
+        const bool is_name = other.weight == render::Weight::Bold && other.text.size() == 1 && other.text[0] >= 'A' &&
+                             other.text[0] <= 'I';
+        return is_name ? std::abs(other.at.y - text.at.y) : kLargeArea.height;
+    });
+    return {.node = static_cast<raft::NodeId>(name->text.at(0) - 'A')};
+}
+
 void check_stage(Moment& moment) {
     render::View view = marker_view();
     view.visible.messages = false;
     for (const Server& server : moment.world().servers)
         view.highlighted.emplace_back(sim::PartTarget{server.node.id, sim::NodePart::Timer}); // shows the time left
     const render::Scene scene = render::stage_scene(moment.world(), view, kLargeArea);
-    for (const render::Text& text : texts_of(scene)) {
-        // The labels of messages have their own source.
-        if (!begins_with_key(text, "message.")) check(moment, text.text, place_near(scene, text.at));
+    const std::vector<render::Text> texts = texts_of(scene);
+    for (const render::Text& text : texts) {
+        if (begins_with_key(text, "message.")) continue; // the labels of messages have their own source
+        const bool is_lease = begins_with_key(text, "stage.lease") || begins_with_key(text, "stage.no_lease");
+        check(moment, text.text, is_lease ? place_in_row(texts, text) : place_near(scene, text.at));
     }
+    check(moment, app::violation_marks(moment.session().history(), moment.world(), nullptr, Moment::catalog()).title);
 }
 
 void check_logs_tab(Moment& moment) {
     const sim::World& world = moment.world();
     const render::Catalog& catalog = Moment::catalog();
     const render::View view = marker_view();
-    const float height = render::log_table_height(world.node_count(), view.font_size);
-    const render::LogTable table = render::log_table(world, view, {.area = {0, 0, 400, height}, .show_numbers = false});
+    const render::LogTable table = render::log_view(world, view, kLargeArea);
     const std::vector<render::Text> texts = texts_of(table.scene);
-    for (const render::Text& text : texts) {
-        const auto name = std::ranges::min_element(texts, {}, [&](const render::Text& other) {
-            const bool is_name = other.text.size() == 1 && other.text[0] >= 'A' && other.text[0] <= 'I';
-            return is_name ? std::abs(other.at.y - text.at.y) : height;
-        });
-        check(moment, text.text, {.node = static_cast<raft::NodeId>(name->text.at(0) - 'A')});
-    }
+    for (const render::Text& text : texts)
+        check(moment, text.text, place_in_row(texts, text));
     if (table.newest == 0) check(moment, catalog.get("logs.none"));
     if (const raft::Index index = sim::first_conflict(world); index > 0)
         check(moment, catalog.fill("logs.conflict", {{"index", std::to_string(index)}}));

@@ -1,12 +1,14 @@
 // The walkthrough in the window, played with its keys and buttons.
 #include <gtest/gtest.h>
 
+#include <imgui_internal.h>
 #include <fstream>
 
 #include "app/lesson/lesson_focus.h"
 #include "raft/history/replay.h"
 #include "raft/lesson/selector.h"
 #include "tests/app/ui/lesson/lesson_helpers.h"
+#include "tests/picture/scene_checks.h"
 
 namespace {
 
@@ -104,6 +106,24 @@ TEST(LessonWindow, lesson_can_hide_one_tab) {
 raft::NodeSet only(raft::NodeId node) {
     const raft::NodeSet nodes{node};
     return nodes;
+}
+
+TEST(LessonWindow, pointing_at_a_node_in_the_text_lights_it_and_why_opens_an_answer) {
+    Interface ui({.scenario = {}, .lesson = "old-term-commit"});
+    ui.apply(app::GoToStep{18}); // "E overwrites …"
+    ui.apply(app::ContinueLesson{});
+    const app::FrameMemory& memory = ui.program().memory();
+    EXPECT_TRUE(memory.stage.halos.empty());
+    const ImVec2 corner = app_tests::window_of("###lesson_text")->Pos;
+    ui.move_to({corner.x + 12, corner.y + 16});
+    ui.run_frames();
+    ASSERT_EQ(memory.stage.halos.size(), 1U);
+    EXPECT_TRUE(memory.stage.halos[0].contains(ui.on_stage(render::NodeTarget{4}) - memory.stage_corner));
+
+    ui.click("lesson_why");
+    EXPECT_NE(app_tests::window_of("###why"), nullptr);
+    ui.click("lesson_why");
+    EXPECT_EQ(app_tests::window_of("###why"), nullptr);
 }
 
 TEST(LessonWindow, camera_zooms_in_for_its_step_and_out_again) {
@@ -364,9 +384,10 @@ TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
                 const app::FrameMemory& memory = ui.program().memory();
                 ASSERT_GT(memory.card_rect.height, 0);
                 ASSERT_LE(memory.card_rect.height, size.y * 0.4F) << lesson_of(ui).content().id;
-                const auto& highlighted = app::focus_of(lesson_of(ui), ui.world()).pointed_spots;
-                EXPECT_GE(memory.stage.halos.size(), highlighted.size())
-                    << lesson_of(ui).content().id << " highlights something that is not visible at " << size.x;
+                SCOPED_TRACE(testing::Message() << lesson_of(ui).content().id << " at " << size.x);
+                picture_tests::expect_highlights(memory.stage,
+                                                 app::view_with_focus({}, app::focus_of(lesson_of(ui), ui.world())));
+                EXPECT_FALSE(overlap(on_screen(memory.stage.area, memory), memory.card_rect));
                 for (const render::Rect& halo : memory.stage.halos) {
                     EXPECT_FALSE(overlap(on_screen(halo, memory), memory.card_rect)) << lesson_of(ui).content().id;
                     EXPECT_TRUE(memory.stage.area.contains(halo.center())) << lesson_of(ui).content().id;
