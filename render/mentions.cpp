@@ -79,7 +79,7 @@ Mention mention_at(std::string_view text, std::size_t at, int nodes) {
         std::size_t first = at + word.size();
         if (kind == Mention::Kind::Entry && text.substr(first).starts_with('-')) ++first;
         const std::size_t end = std::min(text.find_first_not_of(kDigits, first), text.size());
-        // A range of terms, or a rounded number such as 9.22e18, is not one thing.
+        // A range such as "term 2–4", or a rounded number such as 9.22e18, gets no symbol.
         const bool continues = is_word_character(text, end) || text.substr(end).starts_with("–") ||
                                (text.substr(end).starts_with('.') && is_word_character(text, end + 1));
         if (end > first && !continues) return {kind, std::string(text.substr(at, end - at)), at};

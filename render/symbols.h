@@ -39,7 +39,7 @@ void draw_snapshot(Scene& scene, const Theme& theme, raft::Term term, const std:
 // Strikes through something that a node has lost, and adds it to Scene::struck.
 void strike_through(Scene& scene, const Theme& theme, Rect box);
 
-// A term is a text such as "term 3" on a plate in its colour.
+// A term is drawn as text such as "term 3" on its plate: a rounded rectangle in the colour of the term.
 Rect term_plate(const std::string& text, Point center, float text_size);
 void draw_term(Scene& scene, const Theme& theme, raft::Term term, const std::string& text, Point center,
                float text_size);

@@ -72,7 +72,7 @@ struct SeatChange {
     float progress = 1; // 0 at the seats for `from`, 1 at those for the world's groups
 };
 
-// The text of a lesson's step that has one subject. The picture then shows further marks only if the text names them.
+// The text of the current lesson step. Optional marks, such as votes and matchIndex, appear only if it mentions them.
 struct Narration {
     std::string text;    // in English
     raft::NodeSet nodes; // that it names

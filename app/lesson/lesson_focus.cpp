@@ -93,7 +93,7 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
 // Only a step that dims the rest has one subject. It also shows what the step before it has changed.
 std::optional<render::Narration> narration_of(const lesson::CompiledLesson& lesson, std::size_t step,
                                               const lesson::Texts& texts, const sim::World& world) {
-    // The picture follows only English words, and only if the author has asked for the text to be read.
+    // The stage looks for English keywords in the text, and only in lessons that set "symbols".
     const bool is_read = lesson.lesson.has_symbols && std::ranges::count(lesson.lesson.languages, "en") > 0;
     if (!is_read || !lesson.step(step).dim_rest) return std::nullopt;
     const lesson::CompiledStep& compiled = lesson.steps[step];

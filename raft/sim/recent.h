@@ -65,7 +65,7 @@ struct Recent {
     std::array<RecentVoteRequest, raft::kMaxNodes> vote_requests; // by candidate
     // The term in which it started an election because of a leadership transfer (thesis 3.10).
     raft::Term transfer_term = 0;
-    // Only these two outlive the process.
+    // Unlike the members above, these two are kept when the node crashes or restarts.
     RecentRemoval removal = {};
     LostVote lost_vote = {};
 

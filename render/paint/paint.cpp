@@ -244,7 +244,7 @@ void ScenePainter::paint(const Scene& scene, ImDrawList& draw_list, const PaintF
             std::visit(painter, shape);
         }
         slot.is_recorded = is_same;
-        // A new glyph may make Dear ImGui move the others.
+        // A new glyph may make Dear ImGui repack its font atlas, which invalidates the recorded triangles.
         if (std::holds_alternative<Text>(shape)) is_valid = surface_of(draw_list) == surface_;
     }
 }

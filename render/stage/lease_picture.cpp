@@ -28,7 +28,7 @@ bool has_successor(const sim::World& world, const sim::Server& leader) {
     });
 }
 
-// Returns how long a whole lease lasts on the leader's clock, in the world's time.
+// Returns the duration of a full lease in simulated time. It is longer if the leader's clock runs slow.
 float full_lease(const sim::World& world, const sim::Server& leader) {
     return static_cast<float>(std::max<sim::Time>(from_node_time(leader, lease_duration(world.config.timing)), 1));
 }

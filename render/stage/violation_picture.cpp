@@ -50,7 +50,7 @@ std::optional<CaptionLayout> layout_caption(const View& view, Rect area) {
     if (title_width > max_width) return std::nullopt;
     const bool beside = max_width - title_width >= kMinWidthBeside * em;
     const float title_height = 1.3F * title_size(view);
-    // The letters in symbols are smaller than the text, and must still be readable from the last row.
+    // The letters in symbols are smaller than the text, and must still be readable on a projector.
     const float fact_size = view.presenting ? 1.2F * em : em;
 
     // The positions are relative to the content until its size is known.
