@@ -18,25 +18,22 @@ namespace {
 
 constexpr std::string_view kIntroduction = R"(# What breaks without each rule
 
-Each row is a run of the real engine, stored in [assets/counterexamples](../assets/counterexamples). In the window, **Break it** plays
+Each list of steps is a run of the real engine, stored in [assets/counterexamples](../assets/counterexamples). In the window, **Break it** plays
 it step by step. Its link, `#breaks=ID`, works [like any other](browser.md#links). Bold text is what the flaw makes a node do.
 [explorer.md](explorer.md) explains how such runs are found. `raftarium explore --table` writes this page.
 )";
 
 // In the order of explore::Flaw.
-constexpr std::array<std::string_view, 3> kHeadings{
-    "\n## Rules\n\n| missing rule | what it says | what breaks | steps | link |\n|---|---|---|---|---|\n",
-    "\n## Mistakes\n\n| mistake | what the paper says | what breaks | steps | link |\n|---|---|---|---|---|\n",
-    "\n## Storage faults\n\n| fault | what the paper says | what breaks | steps | link |\n|---|---|---|---|---|\n"};
+constexpr std::array<std::string_view, 3> kHeadings{"\n## Rules\n", "\n## Mistakes\n", "\n## Storage faults\n"};
 
-std::string run_cells(std::string_view id, const file::Scenario& scenario, const render::Catalog& catalog) {
+std::string run_text(std::string_view id, const file::Scenario& scenario, const render::Catalog& catalog) {
     const explore::Story story = explore::story_of(scenario);
-    std::string steps = fmt::format("{} nodes.", scenario.config.options.nodes);
+    std::string steps = fmt::format("[`#breaks={0}`](../assets/counterexamples/{0}.json), with {1} nodes:\n\n", id,
+                                    scenario.config.options.nodes);
     int number = 0;
     for (const std::string& step : step_texts(story, catalog))
-        steps += fmt::format("<br>{}. {}", ++number, step);
-    return fmt::format("{0}<br>{1} | [`#breaks={2}`](../assets/counterexamples/{2}.json)", steps,
-                       breakage_text(story.breakage, catalog), id);
+        steps += fmt::format("{}. {}\n", ++number, step);
+    return steps + '\n' + breakage_text(story.breakage, catalog);
 }
 
 } // namespace
@@ -48,16 +45,15 @@ int print_counterexample_page(const render::Catalog& catalog) {
     for (const explore::Flaw& flaw : explore::all_flaws()) {
         if (std::exchange(section, flaw.index()) != flaw.index()) page += kHeadings[flaw.index()];
         const std::string_view id = explore::id_of(flaw);
-        std::string run = "No run is known that breaks a property or stalls. |";
+        std::string run = fmt::format("No run is known in which `{}` breaks a property or stalls.", id);
         if (explore::damage_of(flaw) != explore::Damage::Cost) {
             const std::string path = counterexample_path(assets.value_or(""), id).string();
             const auto stored = load_scenario(path);
             if (const auto* problem = std::get_if<file::Problem>(&stored)) return report_bad_input(path, *problem);
-            run = run_cells(id, std::get<file::Scenario>(stored), catalog);
+            run = run_text(id, std::get<file::Scenario>(stored), catalog);
         }
-        const FlawCard card = card_of(flaw, catalog);
-        page += fmt::format("| **{}**<br>`{}`{} | {} | {} | {} |\n", flaw_name(flaw, catalog), id,
-                            card.does.empty() ? "" : "<br>" + card.does, card.says, capitalized(card.breaks), run);
+        page +=
+            fmt::format("\n### {}\n\n{}\n\n{}\n", capitalized(flaw_name(flaw, catalog)), card_text(flaw, catalog), run);
     }
     return print(page, kExitSuccess);
 }
