@@ -1,6 +1,6 @@
 # A run that another program told opens like any file, is judged, and can be handed on.
 source "$(dirname "$0")/expectations.bash"
-trace=$source/tests/file/traces/etcd.jsonl
+trace=$source/assets/traces/etcd.jsonl
 
 expect 0 run "$trace" --state state.json --events events.jsonl
 has .out "etcd raft 3.4: partition and heal: "

@@ -19,7 +19,7 @@ using nlohmann::json;
 constexpr sim::Time kMs = sim::kMillisecond;
 
 std::string trace_text(const std::string& name = "etcd") {
-    return text_of(tests::source_folder() / "tests" / "file" / "traces" / (name + ".jsonl"));
+    return text_of(tests::source_folder() / (name == "etcd" ? "assets" : "tests/file") / "traces" / (name + ".jsonl"));
 }
 
 // Returns the trace with the first occurrence of `from` replaced by `to`.
