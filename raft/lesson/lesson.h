@@ -121,13 +121,14 @@ struct Chapter {
 };
 
 // The topics by which the menu groups lessons, in menu order.
-inline constexpr std::array<std::string_view, 5> kTopics{"elections", "log", "clients", "failures", "members"};
+inline constexpr std::array<std::string_view, 6> kTopics{"elections", "log",     "clients",
+                                                         "failures",  "members", "safety"};
 
 struct Lesson {
     std::vector<std::string> languages; // "en", "zh" …; the first one is used if a text has no translation
     Texts title;
     Texts about;                       // one sentence for the menu of lessons
-    std::string topic;                 // one of kTopics; empty: the menu shows the lesson by itself
+    std::string topic;                 // one of kTopics, or empty
     std::int64_t order = 0;            // position among the lessons of its topic
     std::vector<Texts> misconceptions; // common mistakes that the lesson corrects, each a sentence
     bool is_homework = false;          // of a lesson of tasks; see practice::Assignment
