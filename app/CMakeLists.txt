@@ -1,9 +1,9 @@
 # Three libraries that know no window, so that tests can press the program's buttons, and app/platform/, which owns it:
-#   app_model     what the program knows and does: folders from os/ to files/; no Dear ImGui
+#   app_model     what the program knows and does: folders from os/ to course/; no Dear ImGui
 #   app_cli       the command line; it links no panel
 #   app_ui        the panels, and the program that owns all parts
 file(GLOB_RECURSE model CONFIGURE_DEPENDS actions/*.cpp io/*.cpp text/*.cpp session/*.cpp panel_data/*.cpp
-  lesson/*.cpp practice/*.cpp commands/*.cpp files/*.cpp)
+  lesson/*.cpp practice/*.cpp commands/*.cpp files/*.cpp course/*.cpp)
 file(GLOB_RECURSE ui CONFIGURE_DEPENDS ui/*.cpp program/*.cpp)
 file(GLOB platform CONFIGURE_DEPENDS platform/*.cpp)
 # The sources in os/ begin with the name of their system.

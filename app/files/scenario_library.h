@@ -1,4 +1,4 @@
-// The scenarios that come with the program, in the order of the menu.
+// The scenarios that come with the program.
 #pragma once
 
 #include <filesystem>

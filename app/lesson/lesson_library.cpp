@@ -38,16 +38,6 @@ std::optional<file::Problem> translate(lesson::Lesson& lesson, const std::filesy
     return problem ? std::optional(in_file(*problem)) : std::nullopt;
 }
 
-// The menu's order: lessons without a topic come first.
-std::ptrdiff_t topic_order(const lesson::Lesson& lesson) {
-    return lesson.topic.empty() ? -1 : std::ranges::find(lesson::kTopics, lesson.topic) - lesson::kTopics.begin();
-}
-
-struct BundledLesson {
-    std::filesystem::path path;
-    lesson::Lesson lesson;
-};
-
 constexpr std::size_t kMaxSteps = 100'000; // a higher count means that the file is damaged
 
 LessonPosition parse_position(const nlohmann::json& json) {
@@ -69,29 +59,12 @@ std::filesystem::path file_of_lesson(const std::filesystem::path& assets, std::s
 }
 
 LibraryLesson summarize(const std::filesystem::path& path, const lesson::Lesson& lesson) {
-    LibraryLesson summary{.path = path.string(),
-                          .name = path.stem().string(),
-                          .title = lesson.title,
-                          .about = lesson.about,
-                          .topic = lesson.topic,
-                          .chapters = {}};
-    for (const lesson::Chapter& chapter : lesson.chapters)
-        summary.chapters.push_back({chapter.id, chapter.title, chapter.steps.size()});
-    return summary;
-}
-
-// The lessons that come with the program and can be read, in the order of the menu: the walkthrough first.
-std::vector<BundledLesson> bundled_lessons(const std::filesystem::path& assets) {
-    std::vector<BundledLesson> lessons;
-    for (const std::filesystem::path& file : json_files(assets / "lessons")) {
-        if (is_translation(file)) continue;
-        auto loaded = load_lesson(file.string());
-        if (auto* found = std::get_if<LoadedLesson>(&loaded)) lessons.push_back({file, std::move(found->lesson)});
+    LibraryLesson summary{path.string(), lesson.title, lesson.about, lesson.topic, lesson.order, {}, {}};
+    for (const lesson::Chapter& chapter : lesson.chapters) {
+        summary.chapters.push_back({chapter.id, chapter.steps.size()});
+        std::ranges::transform(chapter.steps, std::back_inserter(summary.step_ids), &lesson::Step::id);
     }
-    std::ranges::sort(lessons, {}, [](const BundledLesson& bundled) {
-        return std::tuple(topic_order(bundled.lesson), bundled.lesson.order, bundled.path);
-    });
-    return lessons;
+    return summary;
 }
 
 } // namespace
@@ -149,6 +122,10 @@ LessonProgress LessonProgress::read(std::string_view json) {
     LessonProgress progress;
     const auto root = nlohmann::json::parse(json, nullptr, false);
     if (!root.is_object()) return progress;
+    if (root.contains("last") && root["last"].is_string()) progress.last_item = root["last"];
+    for (const nlohmann::json& key : root.value("done", nlohmann::json())) {
+        if (key.is_string()) progress.done_items.insert(key.get<std::string>());
+    }
     const auto lessons = root.find("lessons");
     if (lessons == root.end() || !lessons->is_object()) return progress;
     for (const auto& [lesson, position] : lessons->items())
@@ -164,9 +141,9 @@ std::string LessonProgress::write() const {
             seen[chapter] = count;
         lessons[lesson] = {{"beat", position.step}, {"seen", seen}};
     }
+    const nlohmann::ordered_json root{{"lessons", lessons}, {"last", last_item}, {"done", done_items}};
     // The name of a lesson from a file may not be UTF-8; without `replace`, dump() would throw.
-    return nlohmann::ordered_json{{"lessons", lessons}}.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) +
-           "\n";
+    return root.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }
 
 LessonLibrary::LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file)
@@ -176,13 +153,29 @@ LessonLibrary::LessonLibrary(const std::filesystem::path& assets, std::filesyste
     if (const auto* bytes = std::get_if<std::string>(&text)) progress_ = LessonProgress::read(*bytes);
 }
 
-const std::vector<LibraryLesson>& LessonLibrary::lessons() const {
-    if (!lessons_) {
-        lessons_.emplace();
-        for (const BundledLesson& bundled : bundled_lessons(assets_))
-            lessons_->push_back(summarize(bundled.path, bundled.lesson));
+std::vector<std::string> LessonLibrary::names() const {
+    std::set<std::string> all;
+    for (const std::filesystem::path& file : json_files(assets_ / "lessons")) {
+        if (!is_translation(file)) all.insert(file.stem().string());
     }
-    return *lessons_;
+    for (const auto& [name, position] : progress_.positions())
+        all.insert(name);
+    return {all.begin(), all.end()};
+}
+
+std::string LessonLibrary::path_of(std::string_view name) const {
+    return has(name) ? file_of_lesson(assets_, name).string() : std::string(name);
+}
+
+const LibraryLesson* LessonLibrary::find(std::string_view name) const {
+    const auto [entry, is_new] = lessons_.try_emplace(std::string(name));
+    // The progress may name standard input or a pipe, which cannot be read again.
+    if (std::error_code error; is_new && std::filesystem::is_regular_file(path_of(name), error)) {
+        const auto loaded = load_lesson(path_of(name));
+        if (const auto* found = std::get_if<LoadedLesson>(&loaded))
+            entry->second = summarize(path_of(name), found->lesson);
+    }
+    return entry->second ? &*entry->second : nullptr;
 }
 
 bool LessonLibrary::has(std::string_view name) const {
@@ -196,10 +189,17 @@ std::string LessonLibrary::name_of(const std::string& path) const {
     return std::filesystem::equivalent(file_of_lesson(assets_, name), path, error) ? name : path;
 }
 
-const LibraryLesson* LessonLibrary::after(std::string_view name) const {
-    const auto lesson = std::ranges::find(lessons(), name, &LibraryLesson::name);
-    if (lesson == lessons().end() || lesson + 1 == lessons().end()) return nullptr;
-    return &*(lesson + 1);
+bool LessonLibrary::is_finished(std::string_view name) const {
+    const auto is_seen = [&](const auto& chapter) { return progress_.seen(name, chapter.id) >= chapter.steps; };
+    return progress_.find(name) != nullptr && find(name) != nullptr &&
+           std::ranges::all_of(find(name)->chapters, is_seen);
+}
+
+std::size_t LessonLibrary::resume_step(std::string_view name) const {
+    if (progress_.find(name) == nullptr || find(name) == nullptr) return 0;
+    const std::vector<std::string>& ids = find(name)->step_ids;
+    const auto step = static_cast<std::size_t>(std::ranges::find(ids, progress_.find(name)->step) - ids.begin());
+    return step + 1 < ids.size() ? step : 0;
 }
 
 std::size_t LessonLibrary::resume_step(std::string_view name, const lesson::CompiledLesson& lesson) const {
@@ -209,7 +209,16 @@ std::size_t LessonLibrary::resume_step(std::string_view name, const lesson::Comp
 
 std::optional<FileProblem> LessonLibrary::save_progress(std::string_view name, const lesson::CompiledLesson& lesson,
                                                         std::size_t step) {
-    if (!progress_.record_step(name, lesson, step) || file_.empty()) return std::nullopt;
+    return progress_.record_step(name, lesson, step) ? write_progress() : std::nullopt;
+}
+
+std::optional<FileProblem> LessonLibrary::save_item(const std::string& key, bool is_done) {
+    const bool is_newly_done = is_done && progress_.done_items.insert(key).second;
+    return std::exchange(progress_.last_item, key) != key || is_newly_done ? write_progress() : std::nullopt;
+}
+
+std::optional<FileProblem> LessonLibrary::write_progress() {
+    if (file_.empty()) return std::nullopt;
     auto problem = write_user_file(file_, progress_.write());
     // Report the problem only once.
     if (problem && std::exchange(problem_reported_, true)) return std::nullopt;

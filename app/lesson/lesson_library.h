@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -64,6 +65,11 @@ class LessonProgress {
     std::string write() const;
 
     friend bool operator==(const LessonProgress&, const LessonProgress&) = default;
+    const auto& positions() const { return positions_; }
+
+    // By their keys in the course: the item that was opened last, and those that were seen to their end.
+    std::string last_item;
+    std::set<std::string> done_items;
 
   private:
     std::map<std::string, LessonPosition, std::less<>> positions_;
@@ -74,28 +80,31 @@ class LessonProgress {
 struct LibraryLesson {
     struct Chapter {
         std::string id;
-        lesson::Texts title;
         std::size_t steps = 0;
     };
     std::string path;
-    std::string name; // the file's name without its extension: "walkthrough"
     lesson::Texts title;
     lesson::Texts about;
     std::string topic; // one of lesson::kTopics, or empty
+    std::int64_t order = 0;
     std::vector<Chapter> chapters;
+    std::vector<std::string> step_ids;
 };
 
-// The lesson that the program opens first.
+// The lesson with which the course begins.
 inline constexpr std::string_view kFirstLesson = "walkthrough";
 
-// The lessons that come with the program, in the order of the menu, and the user's progress in each.
+// The lessons that come with the program, and the user's progress in each.
 class LessonLibrary {
   public:
     // With an empty `progress_file`, progress is not persisted.
     LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file);
 
-    // Reads all lessons on the first call, which keeps startup fast.
-    const std::vector<LibraryLesson>& lessons() const;
+    // Returns the names of the bundled lessons, and of the others that the user has opened. See name_of().
+    std::vector<std::string> names() const;
+    std::string path_of(std::string_view name) const;
+    // Reads the lesson on the first call, which keeps startup fast. Returns nullptr if it cannot be read.
+    const LibraryLesson* find(std::string_view name) const;
     const LessonProgress& progress() const { return progress_; }
 
     // Returns whether a lesson of this name comes with the program.
@@ -104,19 +113,24 @@ class LessonLibrary {
     // The key of a lesson in the progress: its name if it comes with the program, else its path.
     std::string name_of(const std::string& path) const;
 
-    // The lesson after this one in the menu, or nullptr.
-    const LibraryLesson* after(std::string_view name) const;
+    // Returns whether the user has reached the end of every chapter.
+    bool is_finished(std::string_view name) const;
 
     // Returns the step where the user left the lesson, or 0 for a new lesson.
     std::size_t resume_step(std::string_view name, const lesson::CompiledLesson& lesson) const;
+    std::size_t resume_step(std::string_view name) const; // of a lesson that is not open; 0 at its last step
 
     // Records that the user has reached this step. Reports only the first problem.
     std::optional<FileProblem> save_progress(std::string_view name, const lesson::CompiledLesson& lesson,
                                              std::size_t step);
+    // Records that the user is at this item of the course.
+    std::optional<FileProblem> save_item(const std::string& key, bool is_done);
 
   private:
+    std::optional<FileProblem> write_progress();
+
     std::filesystem::path assets_;
-    mutable std::optional<std::vector<LibraryLesson>> lessons_;
+    mutable std::map<std::string, std::optional<LibraryLesson>> lessons_;
     std::filesystem::path file_;
     LessonProgress progress_;
     bool problem_reported_ = false;

@@ -28,9 +28,9 @@ MAY_INCLUDE = {
 }
 # The folders of app/ from the lowest to the highest. Each may include those before it, raft/ and render/.
 MODEL = ["app/os", "app/actions", "app/io", "app/text", "app/session", "app/panel_data", "app/lesson",
-         "app/practice", "app/commands", "app/files"]
-PANELS = ["app/ui/shared", "app/ui/top_bar", "app/ui/side_panel", "app/ui/stage", "app/ui/timeline", "app/ui/dialogs",
-          "app/ui/lesson", "app/ui/practice", "app/ui"]
+         "app/practice", "app/commands", "app/files", "app/course"]
+PANELS = ["app/ui/shared", "app/ui/side_panel", "app/ui/stage", "app/ui/timeline", "app/ui/dialogs",
+          "app/ui/lesson", "app/ui"]
 for order in (MODEL + PANELS + ["app/program", "app/os/desktop", "app/platform"], MODEL + ["app/cli"]):
     for position, folder_of_app in enumerate(order):
         MAY_INCLUDE[folder_of_app] = ["raft", "render", "third_party/fonts", "third_party/imgui", *order[:position]]

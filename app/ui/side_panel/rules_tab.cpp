@@ -135,9 +135,8 @@ void latest_use(const Style& style, const RulesData::LatestUse& use, float avail
 
 void lesson_button(const Style& style, const PanelContext& context, raft::Rule rule, Actions& actions) {
     const RuleLesson rule_lesson = lesson_without(rule);
-    const auto& lessons = context.lessons.lessons();
-    const auto lesson = std::ranges::find(lessons, rule_lesson.lesson, &LibraryLesson::name);
-    if (rule_lesson.lesson.empty() || lesson == lessons.end()) return;
+    const LibraryLesson* lesson = context.lessons.find(rule_lesson.lesson);
+    if (lesson == nullptr) return;
     const std::string label =
         style.catalog.fill("rules.watch", {{"lesson", localized_text(lesson->title, style.language)}}) +
         "###rule_lesson";

@@ -1,0 +1,291 @@
+#include "app/course/course.h"
+
+#include <algorithm>
+#include <deque>
+
+#include "app/files/open_document.h"
+#include "app/lesson/counterexample.h"
+#include "app/text/flaw_text.h"
+#include "app/text/practice_text.h"
+#include "raft/file/text/field.h"
+#include "render/thumbnail.h"
+
+namespace app {
+namespace {
+
+template <class Visitor>
+void for_each_object(const file::Field& list, const Visitor& visit) {
+    for (std::size_t i = 0; i < list.list("a list").size(); ++i)
+        visit(file::Fields(list.element(i)));
+}
+
+std::string picture_in(const file::Fields& fields) {
+    return fields["picture"].present() ? fields["picture"].text("an item, such as \"scenario=story\"") : "";
+}
+
+CourseItem read_item(const file::Fields& fields) {
+    constexpr int kMaxMinutes = 600;
+    CourseItem item{.picture = picture_in(fields)};
+    if (fields["minutes"].present()) item.minutes = static_cast<int>(fields["minutes"].integer(1, kMaxMinutes));
+    for (std::size_t kind = 0; kind < kItemKinds.size(); ++kind) {
+        if (!fields[kItemKinds[kind]].present()) continue;
+        fields.allow_only({kItemKinds[kind], "minutes", "picture"});
+        item.kind = static_cast<ItemKind>(kind);
+        item.id = fields[kItemKinds[kind]].text("an id");
+    }
+    if (item.id.empty()) fields.as_field().reject("a key lesson, scenario, challenge, question, breaks or trace");
+    return item;
+}
+
+// Returns the most interesting of the moments at which a lesson's steps end, or of evenly spaced moments of a run.
+std::optional<sim::World> picture_moment(const OpenedFile& opened) {
+    std::optional<sim::World> best;
+    const auto consider = [&best](const sim::World& world) {
+        if (!best || render::thumbnail_interest(world) >= render::thumbnail_interest(*best)) best = world;
+    };
+    if (const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened)) {
+        std::deque<history::Run> runs;
+        std::ranges::transform(lesson->episodes, std::back_inserter(runs), &lesson::CompiledEpisode::run);
+        for (const lesson::CompiledStep& step : lesson->steps)
+            consider(runs[step.episode].at(step.end));
+    }
+    const auto* trace = std::get_if<EventFileRun>(&opened);
+    if (const auto* scenario = trace != nullptr ? &trace->scenario : std::get_if<file::Scenario>(&opened)) {
+        constexpr sim::Time kMoments = 60;
+        constexpr sim::Time kMaxLength = 10 * sim::kSecond; // playing more would delay a frame
+        const sim::Time end = scenario->until.value_or(scenario->inputs.empty() ? 0 : scenario->inputs.back().at);
+        history::Run run(scenario->config, scenario->inputs);
+        for (sim::Time i = 0; i <= kMoments; ++i)
+            consider(run.at(std::min(end, kMaxLength) * i / kMoments));
+    }
+    return best;
+}
+
+} // namespace
+
+std::string item_key(ItemKind kind, std::string_view id) {
+    return std::string(kItemKinds[static_cast<std::size_t>(kind)]).append("=").append(id);
+}
+
+std::vector<const CourseItem*> Topic::items() const {
+    std::vector<const CourseItem*> all;
+    for (const Section& section : sections)
+        all.insert(all.end(), section.items.begin(), section.items.end());
+    return all;
+}
+
+const Topic::Section* Topic::section_of(const CourseItem* item) const {
+    const auto has_item = [&](const Section& section) { return std::ranges::count(section.items, item) > 0; };
+    const auto found = std::ranges::find_if(sections, has_item);
+    return found == sections.end() ? nullptr : &*found;
+}
+
+Course::Course(std::filesystem::path assets, const Languages& languages, const LessonLibrary& lessons,
+               const ScenarioLibrary& scenarios, const Practice& practice)
+    : assets_(std::move(assets)), languages_(languages), lessons_(lessons), scenarios_(scenarios), practice_(practice) {
+    read_file();
+    add_derived_topics();
+}
+
+lesson::Texts Course::texts_of(const std::string& key) const {
+    return in_all_languages(languages_, [&](const render::Catalog& catalog) { return catalog.get(key); });
+}
+
+void Course::read_file() {
+    const auto text = read_text_file((assets_ / "course.json").string());
+    const auto* json = std::get_if<std::string>(&text);
+    const auto parsed = json != nullptr ? file::parse_json(*json) : std::get<file::Problem>(text);
+    file::FirstProblem problem;
+    const file::Fields root(file::Field(std::get_if<file::JsonValue>(&parsed), "", problem));
+    for_each_object(root["topics"], [&](const file::Fields& fields) {
+        topics_.push_back({fields["id"].name("an id"), fields["place"].name("a place"), picture_in(fields)});
+        for_each_object(fields["sections"], [&](const file::Fields& section_fields) {
+            Topic::Section section{texts_of("section." + section_fields["id"].name("an id")), {}};
+            for_each_object(section_fields["items"], [&](const file::Fields& item) {
+                if (const CourseItem* added = add_item(read_item(item))) section.items.push_back(added);
+            });
+            if (!section.items.empty()) topics_.back().sections.push_back(std::move(section));
+        });
+    });
+    problem_ = std::holds_alternative<file::Problem>(parsed) ? std::get<file::Problem>(parsed) : problem.get();
+}
+
+// Returns nullptr if the item does not exist. An item that is listed again keeps its minutes and its picture.
+const CourseItem* Course::add_item(CourseItem item) {
+    using enum ItemKind;
+    if (item.kind == Lesson) item.path = lessons_.path_of(item.id);
+    if (item.kind == Scenario) item.path = (assets_ / "scenarios" / (item.id + ".json")).string();
+    if (item.kind == Trace) item.path = (assets_ / "traces" / (item.id + ".jsonl")).string();
+    if (item.kind == Counterexample && explore::find_flaw(item.id))
+        item.path = counterexample_path(assets_, item.id).string();
+    std::error_code error;
+    const bool exists = std::filesystem::is_regular_file(item.path, error) || exercise(item) != nullptr ||
+                        (item.kind == Question && std::ranges::count(lesson::kQuestionKinds, item.id) > 0);
+    return exists ? &items_.try_emplace(item.key(), item).first->second : nullptr;
+}
+
+void Course::add_derived_topics() {
+    topics_.push_back({"own", "learn"});
+    std::vector<std::string> own = lessons_.names();
+    std::erase_if(own, [&](const std::string& name) {
+        return find(item_key(ItemKind::Lesson, name)) != nullptr || lessons_.find(name) == nullptr;
+    });
+    std::ranges::stable_sort(own, {}, [&](const std::string& name) { return lessons_.find(name)->order; });
+    for (const std::string& name : own)
+        add_own_lesson(name);
+    for (const LibraryScenario& scenario : scenarios_.scenarios())
+        add_own(add_item({ItemKind::Scenario, scenario.id}), "");
+
+    Topic scenarios{"scenarios", "play"};
+    for (const Topic& listed : topics_) {
+        Topic::Section section{texts_of("topic." + listed.id), listed.items()};
+        std::erase_if(section.items,
+                      [&](auto* item) { return item->kind != ItemKind::Scenario || topic_of(item) != &listed; });
+        if (!section.items.empty()) scenarios.sections.push_back(std::move(section));
+    }
+    Topic challenges{"challenges", "practice"};
+    for (const practice::Exercise& task : practice_.shipped().exercises) {
+        if (challenges.sections.empty() || challenges.sections.back().title != task.chapter_title)
+            challenges.sections.push_back({task.chapter_title, {}});
+        challenges.sections.back().items.push_back(add_item({ItemKind::Challenge, task.id}));
+    }
+    challenges.sections.push_back({texts_of("practice.random"), {}});
+    for (const std::string_view kind : lesson::kQuestionKinds)
+        challenges.sections.back().items.push_back(add_item({ItemKind::Question, std::string(kind)}));
+    topics_.insert(topics_.end(), {scenarios, challenges});
+}
+
+void Course::add_own_lesson(const std::string& name) {
+    const LibraryLesson* lesson = find(item_key(ItemKind::Lesson, name)) == nullptr ? lessons_.find(name) : nullptr;
+    if (lesson != nullptr) add_own(add_item({ItemKind::Lesson, name}), lesson->topic);
+}
+
+// Appends an item that no topic has to "own", and to the topic that its file names.
+void Course::add_own(const CourseItem* item, std::string_view topic_id) {
+    if (item == nullptr || topic_of(item) != nullptr) return;
+    const lesson::Texts heading = texts_of("section.own");
+    for (Topic& list : topics_) {
+        if (list.id != "own" && list.id != topic_id) continue;
+        if (list.sections.empty() || list.sections.back().title != heading) list.sections.push_back({heading, {}});
+        list.sections.back().items.push_back(item);
+    }
+}
+
+const Topic* Course::topic(std::string_view id) const {
+    const auto found = std::ranges::find(topics_, id, &Topic::id);
+    return found == topics_.end() ? nullptr : &*found;
+}
+
+const Topic* Course::topic_of(const CourseItem* item) const {
+    const auto found =
+        std::ranges::find_if(topics_, [&](const Topic& list) { return list.section_of(item) != nullptr; });
+    return found == topics_.end() ? nullptr : &*found;
+}
+
+const CourseItem* Course::find(std::string_view key) const {
+    const auto found = items_.find(key);
+    return found == items_.end() ? nullptr : &found->second;
+}
+
+const CourseItem* Course::item_at(const std::string& path) const {
+    const auto found = std::ranges::find_if(items_, [&](const auto& entry) { return entry.second.path == path; });
+    return path.empty() || found == items_.end() ? nullptr : &found->second;
+}
+
+const CourseItem* Course::after(const CourseItem* item, const Topic* list, bool is_lesson) const {
+    const bool is_listed = list != nullptr && list->place != "learn" && list->section_of(item) != nullptr;
+    bool has_passed = false;
+    for (const Topic& candidate : topics_) {
+        if (is_listed ? &candidate != list : candidate.place != "learn") continue;
+        for (const CourseItem* other : candidate.items()) {
+            const bool is_wanted = other != item && (!is_lesson || other->kind == ItemKind::Lesson);
+            if (has_passed && is_wanted && (is_listed || topic_of(other) == &candidate)) return other;
+            has_passed |= other == item;
+        }
+    }
+    return nullptr;
+}
+
+const CourseItem* Course::item_to_continue() const {
+    const LessonProgress& progress = lessons_.progress();
+    // Older progress files name no last item.
+    const bool has_only_steps = progress.last_item.empty() && progress.find(kFirstLesson) != nullptr;
+    const CourseItem* item = find(has_only_steps ? item_key(ItemKind::Lesson, kFirstLesson) : progress.last_item);
+    for (std::size_t left = items_.size(); left > 0 && item != nullptr && is_done(*item); --left)
+        item = after(item);
+    return item;
+}
+
+const practice::Exercise* Course::exercise(const CourseItem& item) const {
+    const std::vector<practice::Exercise>& all = practice_.shipped().exercises;
+    const auto found = std::ranges::find(all, item.id, &practice::Exercise::id);
+    return item.kind != ItemKind::Challenge || found == all.end() ? nullptr : &*found;
+}
+
+bool Course::is_done(const CourseItem& item) const {
+    if (item.kind == ItemKind::Challenge) return practice_.work_on(practice_.shipped()).finished.contains(item.id);
+    return item.kind == ItemKind::Lesson ? lessons_.is_finished(item.id)
+                                         : lessons_.progress().done_items.contains(item.key());
+}
+
+bool Course::is_at_par(const CourseItem& item) const {
+    const auto* challenge =
+        exercise(item) == nullptr ? nullptr : std::get_if<lesson::Challenge>(&exercise(item)->task.what);
+    return challenge != nullptr && is_done(item) &&
+           practice_.work_on(practice_.shipped()).finished.at(item.id) <= challenge->par;
+}
+
+std::string Course::title(const CourseItem& item, const Language& language) const {
+    const render::Catalog& catalog = language.catalog;
+    switch (item.kind) {
+        case ItemKind::Lesson:
+            return lessons_.find(item.id) == nullptr ? item.id
+                                                     : localized_text(lessons_.find(item.id)->title, language.code);
+        case ItemKind::Challenge: return exercise_title(*exercise(item), language.code, catalog);
+        case ItemKind::Question: return std::string(catalog.get("quiz.kind_" + item.id));
+        case ItemKind::Counterexample: return flaw_title(*explore::find_flaw(item.id), catalog);
+        case ItemKind::Trace: return std::string(catalog.get("trace." + item.id));
+        case ItemKind::Scenario: break;
+    }
+    const auto scenario = std::ranges::find(scenarios_.scenarios(), item.id, &LibraryScenario::id);
+    return scenario_title(catalog, item.id, scenario == scenarios_.scenarios().end() ? item.id : scenario->name);
+}
+
+std::string Course::about(const CourseItem& item, const Language& language) const {
+    if (const LibraryLesson* lesson = item.kind == ItemKind::Lesson ? lessons_.find(item.id) : nullptr)
+        return localized_text(lesson->about, language.code);
+    if (item.kind == ItemKind::Challenge)
+        return lesson::strip_markup(localized_text(exercise(item)->text, language.code));
+    if (item.kind == ItemKind::Counterexample)
+        return lesson::strip_markup(card_text(*explore::find_flaw(item.id), language.catalog));
+    const std::string key = "scenario." + item.id + ".look";
+    return item.kind == ItemKind::Scenario && language.catalog.contains(key) ? std::string(language.catalog.get(key))
+                                                                             : "";
+}
+
+Action Course::action_to_open(const CourseItem& item, std::optional<std::size_t> chapter) const {
+    if (item.kind == ItemKind::Challenge)
+        return OpenTask{static_cast<std::size_t>(exercise(item) - practice_.shipped().exercises.data())};
+    if (item.kind != ItemKind::Question) return OpenLesson{item.path, chapter};
+    const auto index = std::ranges::find(lesson::kQuestionKinds, item.id) - lesson::kQuestionKinds.begin();
+    return OpenRandomQuestion{static_cast<lesson::QuestionKind>(index)};
+}
+
+const sim::World* Course::picture(std::string_view key) const {
+    const CourseItem* item = find(key);
+    if (item != nullptr && !item->picture.empty()) item = find(item->picture);
+    const auto found = pictures_.find(item);
+    if (found == pictures_.end() && missing_picture_ == nullptr) missing_picture_ = item;
+    return found != pictures_.end() && found->second ? &*found->second : nullptr;
+}
+
+void Course::prepare_picture() {
+    const CourseItem* item = std::exchange(missing_picture_, nullptr);
+    if (item == nullptr) return;
+    const practice::Exercise* task = exercise(*item);
+    pictures_[item] =
+        picture_moment(task == nullptr ? open_file(item->path)
+                                       : file::Scenario{.config = task->setup.config, .inputs = task->setup.inputs});
+}
+
+} // namespace app
