@@ -24,10 +24,11 @@ bool extract(const std::any& value, Action::Any& result, const std::variant<Ts..
     return (try_store(std::any_cast<Ts>(&value)) || ...);
 }
 
-bool extract(const std::any& value, Action::Any& result, const CreateSituation* /*alone*/) {
-    const auto* situation = std::any_cast<CreateSituation>(&value);
-    if (situation != nullptr) result = *situation;
-    return situation != nullptr;
+template <class T>
+bool extract(const std::any& value, Action::Any& result, const T* /*alone*/) {
+    const auto* action = std::any_cast<T>(&value);
+    if (action != nullptr) result = *action;
+    return action != nullptr;
 }
 
 template <class... Groups>

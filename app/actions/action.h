@@ -35,6 +35,8 @@
 
 namespace app {
 
+enum class Command : std::uint8_t;
+
 // A message to the user, stored as a catalog key and its values so that it can be displayed in whichever language is
 // current.
 struct Notice {
@@ -45,6 +47,9 @@ struct Notice {
     // The notice may have a button that switches to another branch.
     enum class Offer { None, ReplacedBranch, UserBranch };
     Offer offer = Offer::None;
+    // The notice says why this command is unavailable, and goes when the reason does. `digit` is as in CommandState.
+    std::optional<Command> refused = {};
+    std::size_t digit = 0;
 };
 
 std::string text_of(const Notice& notice, const render::Catalog& catalog);
@@ -68,7 +73,7 @@ struct PropertyViolated { // one of the five properties of Figure 3 is violated
 // The targets that the user can seek to, other than the next row of the event list.
 using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, PropertyViolated, lesson::Condition>;
 
-// The tabs of the panel on the right, in their order.
+// What the panel on the right can show, in order. Its tab bar has Events, Node and Rules, which hold those after them.
 enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Rules, Safety };
 inline constexpr int kTabCount = 7;
 // In the order of Tab. These names must stay stable: files, links, control ids and catalog keys ("panel.NAME") use
@@ -182,7 +187,7 @@ using SessionAction =
 
 // --- Actions on the view, handled by ViewState ---
 
-enum class HelpPage { Keys, Mouse, Symbols, Glossary };
+enum class HelpPage { Keys, AllKeys, Mouse, Symbols, Glossary };
 enum class Dialog {
     None,
     Open,
@@ -196,7 +201,8 @@ enum class Dialog {
     RunUntil,
     BreakIt,
     SavePractice,
-    ShowOfHands
+    ShowOfHands,
+    Palette
 };
 
 // The pictures whose items react to the mouse. Side is text in the side panel that refers to items in the other
@@ -350,7 +356,7 @@ struct TogglePressedKeys {}; // shows or hides the bar of pressed keys
 struct RememberTab {         // Sets the tab that is open at the next start.
     Tab tab{};
 };
-struct KeepTab { // Keeps the tab in the tab bar, because the user has opened it once.
+struct KeepTab { // Records that the user has opened the tab.
     Tab tab{};
 };
 struct WindowGeometry { // in desktop coordinates
@@ -380,10 +386,10 @@ using SettingsAction = std::variant<SwitchLanguage, SwitchTheme, TextLarger, Tex
 
 // --- File actions, handled by Program ---
 
-struct OpenScenario { // Opens a scenario or lesson file.
+struct OpenScenario { // Opens any file, or adds it to the hand-ins that are being marked.
     std::string path;
 };
-struct OpenLesson { // Opens the lesson where the user left it, or at the first step of a chapter.
+struct OpenLesson { // Opens a file, never for marking. A lesson resumes, or begins at the chapter.
     std::string path;
     std::optional<std::size_t> chapter;
 };
@@ -416,11 +422,15 @@ struct FileDialogAnswer { // The result of the native file dialog.
     Answer answer = Answer::Cancelled;
     std::string path; // for Chosen
 };
+struct PlayOn { // Opens a run that has been playing elsewhere, at the time `at`.
+    sim::Config config;
+    std::vector<sim::TimedInput> inputs;
+    sim::Time at = 0;
+};
 struct ContinueLastRun {};
 struct ContinueEarlierRun { // Continues an autosaved run chosen from the menu.
     std::string path;
 };
-struct DismissLastRun {};
 struct CreateCluster { // opens a new run
     sim::Config config;
     int loss_percent = 0; // message loss from the start of the run
@@ -434,18 +444,36 @@ struct ReplayWithRuleToggled {
 struct ReplayWithFlaws {
     explore::Flaws flaws;
 };
-// Opens a counterexample, after a search if none is stored. The open run is kept until ReturnToKeptRun.
+// Opens a counterexample, after a search if none is stored.
 struct ShowWhatBreaks {
     explore::Flaws flaws;
     bool from_here = false; // the counterexample continues the open run
 };
 struct CancelSearch {};
-struct ReturnToKeptRun {};
 
-using FileAction = std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun,
-                                PasteRun, ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun,
-                                ContinueEarlierRun, DismissLastRun, CreateCluster, ReplayWithRuleToggled,
-                                ReplayWithFlaws, ShowWhatBreaks, CancelSearch, ReturnToKeptRun>;
+using FileAction =
+    std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun, PasteRun,
+                 ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun, ContinueEarlierRun,
+                 CreateCluster, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch, PlayOn>;
+
+// --- Navigation between screens, handled by Program ---
+
+struct GoBack {};
+struct ShowPlace { // by its id in places()
+    std::string id;
+};
+struct ShowTopic {
+    std::string id;
+};
+struct ShowRun {}; // Returns from a page to the run that was shown last.
+struct OpenNextItem {
+    bool is_lesson = false; // skips the items of the course that need more than the two keys of a clicker
+};
+
+using NavigationAction = std::variant<GoBack, ShowPlace, ShowTopic, ShowRun, OpenNextItem>;
+
+// The base of actions that a screen defines and handles by itself. They need no entry in this file.
+struct ScreenAction {};
 
 // --- Actions handled by the window ---
 
@@ -457,7 +485,7 @@ struct OpenUrl { // Opens a URL with the desktop's default handler.
 
 using WindowAction = std::variant<ToggleFullScreen, Quit, OpenUrl>;
 
-// Sets up a situation. Handled by Program, which finds the necessary inputs.
+// Sets up a situation. Handled by RunScreen, which finds the necessary inputs.
 struct CreateSituation {
     sim::Situation situation;
 };
@@ -466,8 +494,8 @@ struct CreateSituation {
 // panels and tests can create actions without instantiating the group variants.
 class Action {
   public:
-    using Any = std::variant<SessionAction, ViewAction, LessonAction, SettingsAction, FileAction, PracticeAction,
-                             WindowAction, CreateSituation>;
+    using Any = std::variant<ScreenAction, SessionAction, ViewAction, LessonAction, SettingsAction, FileAction,
+                             PracticeAction, NavigationAction, WindowAction, CreateSituation>;
 
     template <class T, class = std::enable_if_t<!std::is_same_v<std::remove_cvref_t<T>, Action>>>
     Action(T&& action) // NOLINT(google-explicit-constructor): every action converts
@@ -476,10 +504,15 @@ class Action {
     }
 
     Any value() const;
+    // Returns nullptr if it is another action.
+    template <class T>
+    const T* get_if() const {
+        return std::any_cast<T>(&value_);
+    }
 
   private:
     template <class T, class Group>
-    struct IsIn : std::is_same<T, Group> {};
+    struct IsIn : std::is_base_of<Group, T> {};
     template <class T, class... Ts>
     struct IsIn<T, std::variant<Ts...>> : std::bool_constant<(std::is_same_v<T, Ts> || ...)> {};
     template <class T, class... Groups>

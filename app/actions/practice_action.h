@@ -11,12 +11,12 @@
 
 namespace app {
 
+// Those from NewAssignment on are for teachers.
 enum class PracticePage : std::uint8_t { Home, Assignment, Task, Logs, NewAssignment, NewChallenge, Marks };
 
-struct ShowPractice { // Without a page, shows the one that was shown last.
-    std::optional<PracticePage> page = {};
+struct ShowPractice {
+    PracticePage page = PracticePage::Home;
 };
-struct PracticeBack {}; // Goes to the page above, and from the first page to the run.
 
 // --- Tasks ---
 
@@ -87,9 +87,9 @@ struct SavePracticeFile { // Answers the file dialog of ExportPractice.
     std::string path;
 };
 
-using PracticeAction = std::variant<ShowPractice, PracticeBack, OpenTask, OpenRandomQuestion, GiveAnswer, UndoAnswer,
-                                    RestartTask, AskForHint, ContinueTask, SetStudent, EditLogs, SelectLogEntry,
-                                    SelectRepair, WatchLogsRun, StartClusterFromLogs, AssignmentDraft, ChallengeDraft,
-                                    TryDraft, ClearHandIns, ExportPractice, SavePracticeFile>;
+using PracticeAction =
+    std::variant<ShowPractice, OpenTask, OpenRandomQuestion, GiveAnswer, UndoAnswer, RestartTask, AskForHint,
+                 ContinueTask, SetStudent, EditLogs, SelectLogEntry, SelectRepair, WatchLogsRun, StartClusterFromLogs,
+                 AssignmentDraft, ChallengeDraft, TryDraft, ClearHandIns, ExportPractice, SavePracticeFile>;
 
 } // namespace app

@@ -17,6 +17,7 @@ struct StartupRequest {
     std::optional<std::string> language; // overrides the user's setting for this launch
     std::optional<bool> dark;            // likewise
     bool present = false;                // large text for a projector
+    bool is_embedded = false;            // in a frame of another web page
     bool prefers_dark = false;           // the system preference; applies until the user chooses a setting here
     bool prefers_reduced_motion = false; // likewise
     std::optional<std::string> picture;  // render the window once into this PNG file and exit, instead of showing it

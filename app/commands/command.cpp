@@ -30,7 +30,7 @@ Outcome open_or_close(const CommandState& state) {
 
 using State = const CommandState&;
 Outcome continue_lesson(State s) {
-    return only_if(s.lesson, ContinueLesson{}, "keys.why_lesson");
+    return only_if(s.lesson != nullptr || s.is_on_page, ContinueLesson{}, "keys.why_lesson");
 }
 Outcome lesson_back(State s) {
     return only_if(!s.lesson_in_control() || s.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
@@ -38,6 +38,10 @@ Outcome lesson_back(State s) {
 Outcome show_of_hands(State s) {
     return only_if(s.lesson != nullptr && s.lesson->is_asking(), ShowDialog{Dialog::ShowOfHands},
                    "keys.why_no_question");
+}
+
+Outcome show_practice(State) {
+    return {{ShowPlace{"practice"}}};
 }
 
 Outcome slower(State s) {
@@ -50,7 +54,7 @@ Outcome heal(State s) {
     return only_if(sim::has_effect(s.world, sim::Heal{}), ApplyInputs{sim::Heal{}}, "keys.why_heal");
 }
 Outcome undo(State s) {
-    if (s.view_state.is_practicing) return {{UndoAnswer{}}};
+    if (s.is_on_page) return {{UndoAnswer{}}};
     return only_if(s.session.undo_history().can_undo() || !s.view_state.held_requests.empty(), Undo{}, "keys.why_undo");
 }
 Outcome redo(State s) {
@@ -250,12 +254,13 @@ Outcome escape(const CommandState& state) {
     if (state.session.progress() && view_state.seeking_for >= kSeekProgressDelay) return {{CancelSeek{}}};
     if (view_state.dialog != Dialog::None || view_state.desktop_dialog != Dialog::None)
         return {{ShowDialog{Dialog::None}}};
-    if (view_state.is_practicing) return {{PracticeBack{}}};
+    if (state.is_on_page) return {{GoBack{}}};
     if (view_state.keyboard_focus) return {{LeaveKeyboardFocus{}}};
     if (view_state.compared_branch) return {{Compare{}}};
     if (view_state.zoomed_node) return {{ZoomToNode{}}};
     if (view_state.panel_collapsed && view_state.panel_revealed) return {{ClosePanel{}}};
     if (view_state.selected) return {{Select{}}};
+    if (state.why != nullptr) return {{ShowTab{Tab::Events}}};
     return {};
 }
 
@@ -266,25 +271,31 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::PlayOrPause, {"Space"}, "keys.play", "", play_or_pause},
     {Command::NextEvent, {"→"}, "keys.next_event", "", next_event, Repeats},
     {Command::PreviousEvent, {"←"}, "keys.previous_event", "", previous_event, Repeats},
-    {Command::NextOfKind, {"Shift →"}, "keys.next_of_kind", "", next_of_kind, Repeats, "Shift → ←"},
-    {Command::PreviousOfKind, {"Shift ←"}, "keys.next_of_kind", "", previous_of_kind, Repeats, "Shift → ←"},
+    {Command::NextOfKind, {"Shift →"}, "keys.next_of_kind", "menu.next_of_kind", next_of_kind, Repeats, "Shift → ←"},
+    {Command::PreviousOfKind,
+     {"Shift ←"},
+     "keys.next_of_kind",
+     "menu.previous_of_kind",
+     previous_of_kind,
+     Repeats,
+     "Shift → ←"},
     {Command::RunUntil, {"U"}, "keys.run_until", "steps.run_until", open_or_close<Dialog::RunUntil>},
     {Command::Start, {"Home"}, "keys.start", "menu.to_start", go_to_start},
     {Command::End, {"End"}, "keys.end", "menu.to_end", go_to_end},
-    {Command::Slower, {"["}, "keys.speed", "", slower, Repeats, "[  ]"},
-    {Command::Faster, {"]"}, "keys.speed", "", faster, Repeats, "[  ]"},
+    {Command::Slower, {"["}, "keys.speed", "menu.slower", slower, Repeats, "[  ]"},
+    {Command::Faster, {"]"}, "keys.speed", "menu.faster", faster, Repeats, "[  ]"},
     {Command::Bookmark, {"B"}, "keys.bookmark", "", bookmark},
-    {Command::ManualMode, {"M"}, "keys.by_hand", "", switch_manual_mode, ChangesCluster},
+    {Command::ManualMode, {"M"}, "keys.by_hand", "keys.group_manual", switch_manual_mode, ChangesCluster},
     {Command::SelectAbove, {"↑"}, "keys.next_choice", "", select_above, Repeats, "↑ ↓"},
     {Command::SelectBelow, {"↓"}, "keys.next_choice", "", select_below, Repeats, "↑ ↓"},
     {Command::DropSelected, {"Del"}, "keys.drop", "", drop_selected, ChangesCluster},
-    {Command::ContinueLesson, {"Enter"}, "keys.lesson_continue", "", continue_lesson, 0, "Enter  PgDn"},
-    {Command::NextLesson, {"PgDn"}, "keys.lesson_continue", "", always<ContinueLesson>, 0, "Enter  PgDn"},
+    {Command::ContinueLesson, {"Enter"}, "keys.lesson_continue", "", continue_lesson, WorksOnPages, "Enter  PgDn"},
+    {Command::NextLesson, {"PgDn"}, "keys.lesson_continue", "", always<ContinueLesson>, WorksOnPages, "Enter  PgDn"},
     {Command::LessonBack, {"Backspace", "PgUp"}, "keys.lesson_back", "", lesson_back, 0, "Backspace  PgUp"},
     {Command::AskWhy, {"W"}, "keys.ask_why", "", ask_next_question},
     {Command::GoToCause, {"Shift W"}, "keys.go_to_cause", "", go_to_cause},
     {Command::ShowOfHands, {"Shift H"}, "keys.show_of_hands", "", show_of_hands},
-    {Command::Practice, {"E"}, "keys.practice", "menu.practice", always<ShowPractice>},
+    {Command::Practice, {"E"}, "keys.practice", "menu.practice", show_practice, WorksOnPages},
     {Command::SelectNode, {"1 … 9"}, "keys.select", "", select_node_or_answer},
     {Command::ToggleSelected, {"Ctrl 1 … 9"}, "keys.select_also", "", toggle_selected},
     {Command::KillOrRestart, {"K"}, "keys.kill", "", node_process_command<kill_or_restart>, ChangesCluster},
@@ -302,21 +313,28 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::Heal, {"H"}, "keys.heal", "faults.heal", heal, ChangesCluster},
     {Command::AddServer, {"Shift J"}, "keys.add_server", "menu.add_server", add_server, ChangesCluster},
     {Command::Timing, {"Ctrl T"}, "keys.timing", "menu.timing", open_or_close<Dialog::Timing>, ChangesCluster},
-    {Command::NewCluster, {"Ctrl N"}, "keys.new_cluster", "menu.new_cluster", open_or_close<Dialog::NewCluster>},
-    {Command::BreakIt, {"X"}, "keys.break_it", "menu.break_it", open_or_close<Dialog::BreakIt>},
-    {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo, WorksInPractice},
+    {Command::NewCluster,
+     {"Ctrl N"},
+     "keys.new_cluster",
+     "menu.new_cluster",
+     open_or_close<Dialog::NewCluster>,
+     WorksOnPages},
+    {Command::BreakIt, {"X"}, "keys.break_it", "menu.break_it", open_or_close<Dialog::BreakIt>, WorksOnPages},
+    {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo, WorksOnPages},
     {Command::Redo, {"Ctrl Y", "Ctrl Shift Z"}, "keys.redo", "menu.redo", redo},
     {Command::NextBranch, {"F"}, "keys.next_future", "", next_branch},
     {Command::Compare, {"="}, "keys.compare", "", compare},
-    {Command::Open, {"Ctrl O"}, "keys.open", "menu.open", open_or_close<Dialog::Open>, WorksInPractice},
+    {Command::Open, {"Ctrl O"}, "keys.open", "menu.open", open_or_close<Dialog::Open>, WorksOnPages},
     {Command::Save, {"Ctrl S"}, "keys.save", "menu.save", always<Save>},
     {Command::SaveAs, {"Ctrl Shift S"}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},
     {Command::CopyRun, {"Ctrl C"}, "keys.copy", "menu.copy_run", always<CopyRun>},
-    {Command::PasteRun, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<PasteRun>, WorksInPractice},
+    {Command::PasteRun, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<PasteRun>, WorksOnPages},
     {Command::Export, {"Ctrl E"}, "keys.export", "menu.export", open_or_close<Dialog::Export>},
+    {Command::Palette, {"Ctrl K"}, "keys.palette", "menu.palette", open_or_close<Dialog::Palette>, WorksInHelp},
+    {Command::Back, {"Alt ←"}, "keys.back", "", always<GoBack>, WorksOnPages},
     {Command::NextTab, {"Tab"}, "keys.next_tab", "", next_tab},
     {Command::KeyboardFocus, {"F6"}, "keys.keyboard_focus", "", always<FocusNextPart>},
-    {Command::TogglePanels, {"F9"}, "keys.fold", "menu.fold", always<TogglePanels>},
+    {Command::TogglePanels, {"F9"}, "keys.fold", "menu.fold", always<TogglePanels>, WorksOnPages},
     {Command::FullScreen, {"F11"}, "keys.full_screen", "menu.full_screen", always<ToggleFullScreen>, WorksInHelp},
     {Command::Present, {"P"}, "keys.present", "menu.present", always<TogglePresenting>, WorksInHelp},
     {Command::Theme, {"D"}, "keys.theme", "menu.theme", always<SwitchTheme>, WorksInHelp},
@@ -347,13 +365,14 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     // Not in the help.
     {Command::Escape, {"Esc"}, "", "", escape, WorksInHelp | WorksInDialogs},
     {Command::SelectAll, {}, "", "menu.select_all", select_all},
-    {Command::ShareRun, {}, "", "menu.share", always<ShareRun>},
-    {Command::PointerHalo, {}, "", "menu.pointer_halo", always<TogglePointerHalo>},
-    {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>},
-    {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>},
-    {Command::ShowTimeline, {}, "", "menu.timeline", always<ToggleTimeline>},
+    {Command::ShareRun, {}, "", "menu.share", always<ShareRun>, WorksOnPages},
+    {Command::PointerHalo, {}, "", "menu.pointer_halo", always<TogglePointerHalo>, WorksOnPages},
+    {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>, WorksOnPages},
+    {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>, WorksOnPages},
+    {Command::ShowTimeline, {}, "", "menu.timeline", always<ToggleTimeline>, WorksOnPages},
     {Command::ExportStage, {}, "", "menu.export_stage", open_or_close<Dialog::ExportStage>},
     {Command::Film, {}, "", "menu.film", open_or_close<Dialog::Film>},
+    {Command::EveryMessage, {}, "", "panel.every_message", always<ToggleMinorEvents>},
     {Command::SlowElections, {}, "", "menu.slow_elections", always<ToggleSlowElections>},
 });
 
@@ -378,7 +397,7 @@ constexpr auto kGroupStarts = std::to_array<GroupStart>({
     {Command::Request, "keys.group_cluster"},
     {Command::Undo, "keys.group_undo"},
     {Command::Open, "keys.group_files"},
-    {Command::NextTab, "keys.group_window"},
+    {Command::Palette, "keys.group_window"},
 });
 static_assert(kGroupStarts.front().command == kCommands.front().command);
 
@@ -423,7 +442,9 @@ Outcome outcome_of(Command command, const CommandState& state) {
     if ((entry.traits & ChangesCluster) != 0) {
         if (auto why_not = read_only_reason(state.world)) return {.actions = {}, .why_not = std::move(why_not)};
     }
-    return entry.outcome(state);
+    Outcome outcome = entry.outcome(state);
+    if (state.is_on_page && !entry.works_on_pages()) outcome.actions.insert(outcome.actions.begin(), ShowRun{});
+    return outcome;
 }
 
 void append(Actions& actions, Outcome outcome) {

@@ -1,5 +1,5 @@
 // The table of commands that a user can invoke by a key, a menu entry or a button. Keyboard handling, menus, the
-// toolbar, the help and docs/keys.md are all based on it.
+// palette, the help and docs/keys.md are all based on it.
 #pragma once
 
 #include <array>
@@ -70,6 +70,8 @@ enum class Command : std::uint8_t {
     CopyRun,
     PasteRun,
     Export,
+    Palette,
+    Back,
     NextTab,
     KeyboardFocus,
     TogglePanels,
@@ -91,6 +93,7 @@ enum class Command : std::uint8_t {
     ShowTimeline,
     ExportStage,
     Film,
+    EveryMessage,
     SlowElections,
 };
 inline constexpr std::size_t kCommandCount = static_cast<std::size_t>(Command::SlowElections) + 1;
@@ -107,6 +110,7 @@ struct CommandState {
     raft::NodeSet nodes = {};            // the nodes whose menu is open; empty: the selected nodes
     std::size_t digit = 0;               // which of the keys 1 … 9 was pressed
     bool has_lesson = lesson != nullptr; // menus and buttons set this too
+    bool is_on_page = false;             // the screen shows no run
 
     // Returns whether the lesson, rather than the user, decides what comes next.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }
@@ -124,7 +128,7 @@ enum CommandTrait : unsigned {
     WorksInHelp = 2,    // while the help is open
     WorksInDialogs = 4, // while another dialog is open
     ChangesCluster = 8,
-    WorksInPractice = 16, // as do all that work in the help
+    WorksOnPages = 16, // on screens that show no run, as do all that work in the help
 };
 
 struct CommandInfo {
@@ -136,6 +140,7 @@ struct CommandInfo {
     unsigned traits = 0;             // CommandTrait flags
     std::string_view help_keys = {}; // the keys listed in the help, if not just the first key
 
+    bool works_on_pages() const { return (traits & (WorksInHelp | WorksOnPages)) != 0; }
     const char* menu_key() const { return keys.front().data(); } // a literal, so null-terminated
     std::string_view keys_in_help() const { return help_keys.empty() ? keys.front() : help_keys; }
 };

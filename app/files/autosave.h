@@ -110,7 +110,7 @@ class Autosave {
     // An empty path saves nothing. If `offer_last_run` is set, reads the run of the last session in order to offer it.
     Autosave(std::filesystem::path file, bool offer_last_run);
 
-    // The run of the last session, until the user accepts or declines it; else nullptr.
+    // The run of the last session, until the user accepts it; else nullptr.
     const file::Scenario* offered() const { return offered_ ? &*offered_ : nullptr; }
     std::optional<file::Scenario> release_offered() { return std::exchange(offered_, std::nullopt); }
 

@@ -27,7 +27,7 @@ struct Settings {
     // The layout of the window.
     bool panels_hidden = false; // hides the side panel and the timeline
     bool timeline = true;
-    TabSet tabs = TabSet::all(); // the tabs in the tab bar; the others are in its overflow menu
+    TabSet tabs = TabSet::all(); // that the user has opened; with Safety, its summary stays in the side panel
     Tab tab{};
     WindowGeometry window;
 
@@ -44,8 +44,7 @@ struct Settings {
     friend bool operator==(const Settings&, const Settings&) = default;
 };
 
-// Applies a new user's layout: the stage, the request box, and the Events and Why tabs. Other panels stay visible once
-// the user has opened them.
+// Applies a new user's layout, which has no timeline and no summary of the safety properties until they are opened.
 void apply_first_run_layout(Settings& settings);
 
 void apply(Settings& settings, const SettingsAction& action, const Languages& languages);

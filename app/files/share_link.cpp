@@ -21,6 +21,8 @@ constexpr std::array<std::string_view, 12> kParameters{
     "run=", "lesson=", "scenario=", "breaks=", "challenge=", "beat=",
     "at=",  "lang=",   "theme=",    "tab=",    "why=",       "panels="};
 
+constexpr std::array<std::string_view, 4> kPageParameters{"place=", "topic=", "question=", "trace="};
+
 bool is_word_char(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
 }
@@ -166,8 +168,8 @@ bool is_link(std::string_view text) {
     if (text.find('#') == std::string_view::npos) return false;
     constexpr std::size_t kMaxNameLength = 40; // enough for the name of the first parameter
     const std::string parameters = parameters_of(text.substr(0, text.rfind('#') + kMaxNameLength));
-    return std::ranges::any_of(kParameters,
-                               [&](std::string_view parameter) { return parameters.starts_with(parameter); });
+    const auto is_first = [&](std::string_view parameter) { return parameters.starts_with(parameter); };
+    return std::ranges::any_of(kParameters, is_first) || std::ranges::any_of(kPageParameters, is_first);
 }
 
 std::variant<ShareLink, file::Problem> read_link(std::string_view text) {
@@ -184,15 +186,18 @@ std::variant<ShareLink, file::Problem> read_link(std::string_view text) {
         const std::string_view value = parameter.substr(equals + 1);
         if (name == "run" || name == "lesson" || name == "scenario" || name == "breaks" || name == "challenge") {
             if (auto problem = read_content(link, name, value)) return *problem;
+        } else if (std::ranges::count(kPageParameters, name + '=') > 0) {
+            link.page = to_lower(parameter);
         } else if (!read_option(link, name, value)) {
             link.ignored.emplace_back(parameter);
         }
     }
+    if (!(link.run + link.lesson + link.scenario + link.counterexample + link.challenge).empty()) link.page.clear();
     return link;
 }
 
 std::string file_of(const ShareLink& link, const std::filesystem::path& assets) {
-    if (!link.run.empty()) return {};
+    if (!link.run.empty() || !link.page.empty()) return {};
     if (!link.challenge.empty()) return challenges_path(assets).string();
     if (!link.counterexample.empty()) return counterexample_path(assets, link.counterexample).string();
     if (!link.scenario.empty()) return (assets / "scenarios" / (link.scenario + ".json")).string();
@@ -201,7 +206,7 @@ std::string file_of(const ShareLink& link, const std::filesystem::path& assets) 
 }
 
 std::string link_parameters(const ShareLink& link) {
-    std::string parameters;
+    std::string parameters = link.page;
     const auto add = [&](std::string_view name, std::string_view value) {
         if (!value.empty())
             parameters += (parameters.empty() ? "" : "&") + std::string(name) + "=" + std::string(value);
@@ -260,12 +265,17 @@ std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, co
     if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
     OpenedShareLink result{.link = std::get<ShareLink>(std::move(parsed)), .path = {}, .opened = {}};
     result.path = file_of(result.link, assets);
-    result.opened = result.path.empty() ? open_text(result.link.run) : open_file(result.path);
+    if (result.link.page.empty())
+        result.opened = result.path.empty() ? open_text(result.link.run) : open_file(result.path);
     if (auto problem = problem_of(result)) return std::move(*problem);
     ShareLink& link = result.link;
     if (link.run.empty() && !link.counterexample.empty()) tell_as_lesson(result.opened, languages);
     if (!link.challenge.empty() && link.challenge != kAllChallenges) link.step_id = link.challenge;
     resolve_step(link, result.opened);
+    // The challenge is opened by itself, so that Back does not lead to their list.
+    if (const auto* all = std::get_if<lesson::CompiledLesson>(&result.opened);
+        all != nullptr && link.run.empty() && !link.challenge.empty() && link.step)
+        link.page = "challenge=" + all->step(static_cast<std::size_t>(*std::exchange(link.step, std::nullopt) - 1)).id;
     if (!link.language.empty() && languages.find(link.language) == nullptr)
         link.ignored.push_back("lang=" + std::exchange(link.language, {}));
     return result;

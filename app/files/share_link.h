@@ -6,6 +6,7 @@
 //   …#scenario=story&at=600                    a scenario that comes with the program
 //   …#breaks=vote_once_per_term                a counterexample that comes with the program
 //   …#challenge=split-the-vote                 a challenge that comes with the program, or "all" for their list
+//   …#place=teach, …#topic=safety              a page; likewise question=safe and trace=etcd
 //
 // People shorten links, retype them and paste them into sentences and emails, so parsing is lenient: a link opens with
 // the parts that are understood.
@@ -37,6 +38,7 @@ struct ShareLink {
     std::string scenario;
     std::string counterexample;        // or this, by the id of its flaw
     std::string challenge;             // or this, by its id
+    std::string page;                  // or a whole parameter that the program resolves, such as "topic=safety"
     std::optional<std::uint64_t> step; // of the lesson, counted from 1
     std::string step_id;               // the step by its id; only in hand-written links
     std::optional<sim::Time> at;       // where the run is paused

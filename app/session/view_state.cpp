@@ -352,10 +352,12 @@ void sync_with_session(ViewState& view_state, const Session& session) {
     view_state.now = session.now();
 }
 
-void reset_for_new_document(ViewState& view_state) {
+void reset_for_new_screen(ViewState& view_state) {
     static_cast<RunView&>(view_state) = {};
     view_state.dialog = Dialog::None;
     view_state.desktop_dialog = Dialog::None;
+    view_state.drawing = false;
+    view_state.seeking_for = 0;
     view_state.message_filter.nodes = {};
 }
 

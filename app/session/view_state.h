@@ -19,7 +19,7 @@ namespace app {
 // How long a pressed key is shown, in seconds.
 inline constexpr double kKeyDisplaySeconds = 2.5;
 
-// The view state that refers to the open run. It is reset when another run is opened.
+// The view state that refers to the open run. Each run keeps its own while another screen is shown.
 struct RunView {
     std::optional<render::Target> selected;
     Picture selected_in{};
@@ -45,9 +45,7 @@ struct RunView {
     std::vector<RequestForm> held_requests; // see HoldRequest
     bool is_hold_newest = false;            // no input has followed the last of them
     std::vector<render::HiddenClient> hidden_clients;
-    bool is_practicing = false;       // the practice screen takes the place of the run
-    bool returns_to_practice = false; // the run was opened from there
-    bool hint_closed = false;         // the user has dismissed the scenario's hint
+    bool hint_closed = false; // the user has dismissed the scenario's hint
     std::optional<Notice> notice;
     double notice_age = 0; // seconds
 };
@@ -133,6 +131,6 @@ double seconds_until_view_change(const ViewState& view_state);
 void sync_with_session(ViewState& view_state, const Session& session);
 
 // Resets the state that refers to the open run, and closes any dialog.
-void reset_for_new_document(ViewState& view_state);
+void reset_for_new_screen(ViewState& view_state);
 
 } // namespace app

@@ -5,8 +5,8 @@
 #include <span>
 #include <string_view>
 
+#include "app/course/course.h"
 #include "app/files/autosave.h"
-#include "app/files/scenario_library.h"
 #include "app/files/settings.h"
 #include "app/files/user_files.h"
 #include "app/io/media_writer.h"
@@ -20,7 +20,6 @@
 namespace app {
 
 class LiveSearch;
-class Practice;
 
 // The progress of a film that is being recorded.
 struct FilmProgress {
@@ -33,16 +32,13 @@ struct PanelContext {
     const sim::World& world; // at the session's current time
     const ViewState& view_state;
     const PanelData& data;
-    std::string_view title;
-    std::string_view scenario_hint; // a hint for the open scenario; may be empty
-    std::span<const LibraryScenario> scenarios;
-    const file::Scenario* last_run = nullptr; // the run of the last session, while it is offered
+    std::string_view scenario_hint;           // a hint for the open scenario; may be empty
+    bool has_last_run = false;                // the run of the last session can be continued
     std::span<const EarlierRun> earlier_runs; // for the menu
     const LessonPlayer* lesson = nullptr;     // the open lesson, or nullptr
     CardLanguages card_languages;             // of the lesson
     const LessonLibrary& lessons;
-    double seconds_to_answer;     // until an unanswered question is skipped; infinity if it never is
-    std::string_view lesson_name; // the open lesson's name in the library; may be empty
+    double seconds_to_answer; // until an unanswered question is skipped; infinity if it never is
     const Settings& settings;
     std::string_view suggested_path; // the initial path of a file dialog
     std::string saved_file;          // saving may overwrite this file without confirmation
@@ -52,10 +48,12 @@ struct PanelContext {
     FilmKinds film_kinds = {}; // the formats that can be recorded, while the film dialog is open
     std::optional<FilmProgress> film = {};
     const LiveSearch* search = nullptr; // for a counterexample
-    bool has_kept_run = false;          // a counterexample has put the user's run aside
-    const Practice* practice = nullptr; // while its screen is shown
-    double seconds = 0;                 // since the last frame
-    double speed = 0; // the current playback speed; the session holds the speed that the user selected
+    const Course& course;
+    const CourseItem* next_item = nullptr; // after the one that the screen plays
+    bool is_finished = false;              // the user is at the end of what the screen plays
+    bool is_on_page = false; // the screen shows no run: `session` is the one that was shown last, and `data` is stale
+    double seconds = 0;      // since the last frame
+    double speed = 0;        // the current playback speed; the session holds the speed that the user selected
 
     // Returns whether a lesson controls what is shown. False while the user explores a branch of their own.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }

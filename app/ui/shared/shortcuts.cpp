@@ -52,7 +52,8 @@ bool is_navigation_key(ImGuiKey key) {
 }
 
 // Returns whether a text field, an open menu or the focused control consumes the key.
-bool is_captured(ImGuiKey key, const ViewState& view_state) {
+bool is_captured(ImGuiKey key, const CommandState& state) {
+    const ViewState& view_state = state.view_state;
     const ImGuiKeyChord modifiers = ImGui::GetIO().KeyMods;
     const bool typing = ImGui::GetIO().WantTextInput;
     // Escape may have closed the menu at the start of this frame.
@@ -65,7 +66,8 @@ bool is_captured(ImGuiKey key, const ViewState& view_state) {
         return key == ImGuiKey_Z || key == ImGuiKey_Y || key == ImGuiKey_C || key == ImGuiKey_V;
     }
     if (typing || (view_state.menu_open && modifiers == 0)) return true;
-    return view_state.keyboard_focus && (modifiers & ImGuiMod_Ctrl) == 0 && is_navigation_key(key);
+    const bool has_focus = state.is_on_page ? ImGui::GetIO().NavVisible : view_state.keyboard_focus;
+    return has_focus && (modifiers & (ImGuiMod_Ctrl | ImGuiMod_Alt)) == 0 && is_navigation_key(key);
 }
 
 void handle_key(std::string key, bool repeated, CommandState state, Actions& actions) {
@@ -78,12 +80,15 @@ void handle_key(std::string key, bool repeated, CommandState state, Actions& act
     if (command == nullptr || (repeated && (command->traits & Repeats) == 0)) return;
     const unsigned required_trait = state.view_state.dialog == Dialog::Help ? WorksInHelp : WorksInDialogs;
     if (state.view_state.dialog != Dialog::None && (command->traits & required_trait) == 0) return;
-    if (state.view_state.is_practicing && (command->traits & (WorksInHelp | WorksInPractice)) == 0) return;
+    if (state.is_on_page && !command->works_on_pages()) return;
     if (!command->help.empty()) {
         actions.emplace_back(
             PressedKey{state.digit > 0 ? pressed_key : std::string(command->keys_in_help()), command->help});
     }
-    append(actions, outcome_of(command->command, state));
+    Outcome outcome = outcome_of(command->command, state);
+    if (outcome.why_not)
+        std::tie(outcome.why_not->refused, outcome.why_not->digit) = std::pair(command->command, state.digit);
+    append(actions, std::move(outcome));
 }
 
 template <class Visitor>
@@ -99,7 +104,7 @@ Actions actions_of_keys(const CommandState& state) {
     Actions actions;
     for_each_pressed_key([&](ImGuiKey key) {
         const std::string name = chord_name(key);
-        if (is_captured(key, state.view_state) || is_digit(name)) return; // digits are read as characters
+        if (is_captured(key, state) || is_digit(name)) return; // digits are read as characters
         handle_key(name, !ImGui::IsKeyPressed(key, false), state, actions);
     });
     if (ImGui::GetIO().WantTextInput || state.view_state.menu_open) return actions;
