@@ -1,39 +1,14 @@
-// The layouts and widgets that the pages of the practice screen share.
+// The layouts and widgets that pages share.
 #pragma once
 
 #include <functional>
 #include <optional>
 #include <string>
 
-#include "app/actions/action.h"
-#include "app/practice/practice.h"
-#include "app/session/message_motion.h"
 #include "app/ui/shared/style.h"
 #include "render/stage_scene.h"
 
 namespace app {
-
-// The state that the pages keep between frames.
-struct PracticeMemory {
-    render::LayoutCache node_positions;
-    std::optional<render::Target> hovered; // what the move under the mouse concerns
-    std::string chosen_nodes;              // of a question whose answer is a set
-    bool hides_answers = false;            // about typed logs
-    MessageMotion messages;                // of a challenge
-    std::string challenge;                 // the id of that challenge
-    bool shows_messages = false;           // in this frame
-};
-
-struct PracticeContext {
-    const Style& style;
-    const Practice& practice;
-    PracticeMemory& memory;
-    Actions& actions;
-    bool can_share = false;    // as a link
-    bool can_simulate = false; // the open run
-
-    std::string text(const lesson::Texts& texts) const { return localized_text(texts, style.language); }
-};
 
 // --- Layouts. Each fills the rest of the window. A new `id` scrolls back to the top. ---
 
@@ -48,6 +23,7 @@ struct Panes {
 };
 void draw_panes(const Style& style, const std::string& id, const Panes& panes);
 
+inline constexpr float kPageWidth = 82; // em; of the grid that all places share
 // A centered column that scrolls. `width` is in em.
 void draw_column(const Style& style, const char* id, float width, const std::function<void()>& contents);
 
@@ -56,6 +32,8 @@ void draw_column(const Style& style, const char* id, float width, const std::fun
 // Wrapped text with **bold** words.
 void prose(const Style& style, std::string_view text, render::Color color, float size = kNormal);
 void title_text(const Style& style, std::string_view text);
+// The title and the text below it that begin a page, from the catalog keys KEY and KEY.about.
+void page_heading(const Style& style, const std::string& key);
 // With space above it. `remark` is at its right end.
 void section_heading(const Style& style, std::string_view text, std::string_view remark = {});
 // Draws the contents on a pale background of this color.
@@ -68,6 +46,8 @@ enum class CheckMark : std::uint8_t { None, Open, Done };
 // Draws at the cursor, in a square as high as a line of text, and stays on that line.
 void check_mark(const Style& style, CheckMark mark);
 
+void draw_check_mark(const Style& style, ImVec2 center, CheckMark mark);
+
 struct ListRow {
     std::string id;
     std::string text;
@@ -78,15 +58,6 @@ struct ListRow {
 };
 // A wide button whose text wraps.
 bool list_row(const Style& style, const ListRow& row);
-
-// Adds the action if the button is pressed. It continues the row of the last item, unless `begins_row`.
-struct ActionButton {
-    std::string_view key; // the catalog key of its label, and its id
-    bool is_enabled = true;
-    bool is_primary = false;
-    bool begins_row = false;
-};
-void action_button(const PracticeContext& context, const ActionButton& button, const Action& action);
 
 // Returns the new text if the user has changed it.
 std::optional<std::string> text_field(const char* id, std::string_view hint, std::string text);

@@ -1,4 +1,4 @@
-#include "app/ui/practice/practice_widgets.h"
+#include "app/ui/shared/page_widgets.h"
 
 #include <imgui.h>
 #include <imgui_internal.h>
@@ -33,18 +33,6 @@ void draw_pane(const std::string& id, const render::Rect& rect, ImVec2 padding, 
 render::Rect rest_of_window() {
     const float top = ImGui::GetCursorPosY();
     return {0, top, ImGui::GetWindowWidth(), ImGui::GetWindowHeight() - top};
-}
-
-void draw_check_mark(const Style& style, ImVec2 center, CheckMark mark) {
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    const float radius = style.em * 0.5F;
-    const float line = std::max(1.5F, style.em * 0.11F);
-    if (mark == CheckMark::Open) draw.AddCircle(center, radius - line / 2, to_u32(style.theme.link), 0, line);
-    if (mark != CheckMark::Done) return;
-    draw.AddCircleFilled(center, radius, to_u32(style.theme.leader_text));
-    const ImVec2 bottom{center.x - radius * 0.12F, center.y + radius * 0.36F};
-    draw.AddLine({center.x - radius * 0.48F, center.y}, bottom, to_u32(style.theme.surface), line);
-    draw.AddLine(bottom, {center.x + radius * 0.44F, center.y - radius * 0.4F}, to_u32(style.theme.surface), line);
 }
 
 } // namespace
@@ -103,6 +91,11 @@ void title_text(const Style& style, std::string_view text) {
     text_wrapped(text, style.theme.text);
 }
 
+void page_heading(const Style& style, const std::string& key) {
+    title_text(style, style.text(key));
+    text_wrapped(style.text(key + ".about"), style.theme.muted_text);
+}
+
 void section_heading(const Style& style, std::string_view text, std::string_view remark) {
     const SymbolScope plain(style, 0);
     const bool is_first = ImGui::GetCursorPosY() <= ImGui::GetCursorStartPos().y + ImGui::GetScrollY();
@@ -147,6 +140,18 @@ void continue_row(const Style& style, std::string_view label) {
     if (ImGui::GetContentRegionAvail().x < button_width(style, label)) ImGui::NewLine();
 }
 
+void draw_check_mark(const Style& style, ImVec2 center, CheckMark mark) {
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    const float radius = style.em * 0.5F;
+    const float line = std::max(1.5F, style.em * 0.11F);
+    if (mark == CheckMark::Open) draw.AddCircle(center, radius - line / 2, to_u32(style.theme.link), 0, line);
+    if (mark != CheckMark::Done) return;
+    draw.AddCircleFilled(center, radius, to_u32(style.theme.leader_text));
+    const ImVec2 bottom{center.x - radius * 0.12F, center.y + radius * 0.36F};
+    draw.AddLine({center.x - radius * 0.48F, center.y}, bottom, to_u32(style.theme.surface), line);
+    draw.AddLine(bottom, {center.x + radius * 0.44F, center.y - radius * 0.4F}, to_u32(style.theme.surface), line);
+}
+
 void check_mark(const Style& style, CheckMark mark) {
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     draw_check_mark(style, {corner.x + style.em / 2, corner.y + style.em * 0.72F}, mark);
@@ -180,17 +185,6 @@ bool list_row(const Style& style, const ListRow& row) {
     draw.AddText({std::round(max.x - remark_width), std::round(middle - ImGui::GetTextLineHeight() / 2)},
                  to_u32(theme.muted_text), row.remark.c_str());
     return is_pressed;
-}
-
-void action_button(const PracticeContext& context, const ActionButton& button, const Action& action) {
-    const std::string label = context.style.imgui_label(button.key, button.key);
-    if (!button.begins_row) continue_row(context.style, label);
-    ImGui::BeginDisabled(!button.is_enabled);
-    const bool is_pressed = button.is_primary && button.is_enabled
-                                ? primary_button(context.style, label.c_str())
-                                : ImGui::Button(label.c_str(), {button_width(context.style, label), 0});
-    ImGui::EndDisabled();
-    if (is_pressed) context.actions.push_back(action);
 }
 
 std::optional<std::string> text_field(const char* id, std::string_view hint, std::string text) {

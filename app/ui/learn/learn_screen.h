@@ -1,0 +1,50 @@
+// Learn: the home page with its live cluster, and the page of a topic.
+#pragma once
+
+#include "app/ui/shared/screen.h"
+#include "render/stage_scene.h"
+
+namespace app {
+
+class LearnScreen final : public Screen {
+  public:
+    explicit LearnScreen(const Workspace& workspace);
+
+    std::string place() const override { return "learn"; }
+    void tick(const Style& style, double seconds) override;
+    double seconds_until_change() const override { return is_running() ? 0 : Screen::seconds_until_change(); }
+    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    bool apply(const Action& action, Actions& consequences) override;
+
+    const Session& cluster() const { return cluster_; }
+    const render::Scene& stage() const { return stage_; } // as last drawn, in the window's coordinates
+
+  private:
+    bool is_running() const;
+    void draw_cluster(const Style& style, ImVec2 size, Actions& actions);
+    void draw_introduction(const Style& style, Actions& actions);
+
+    Session cluster_;
+    render::LayoutCache node_positions_;
+    render::Scene stage_;
+};
+
+class TopicScreen final : public Screen {
+  public:
+    TopicScreen(const Workspace& workspace, const Topic& topic) : Screen(workspace), topic_(topic) {}
+
+    std::string place() const override { return topic_.place; }
+    std::string spoken_text() const override {
+        return std::string(workspace().language().catalog.get("topic." + topic_.id));
+    }
+    ShareLink link() const override {
+        return {.page = "topic=" + topic_.id, .language = workspace().settings.language};
+    }
+    const Topic* topic() const override { return &topic_; }
+    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+
+  private:
+    const Topic& topic_;
+};
+
+} // namespace app

@@ -1,0 +1,34 @@
+// Cards on a grid, from which the user chooses an item of the course, a topic or a tool.
+#pragma once
+
+#include "app/course/course.h"
+#include "app/ui/shared/page_widgets.h"
+
+namespace app {
+
+struct Card {
+    std::string id;
+    std::string title;
+    std::string caption;
+    Actions actions;
+    std::string picture = {};           // the key of an item; may be empty
+    const CourseItem* item = nullptr;   // gives the tooltip and the check mark
+    std::optional<float> progress = {}; // from 0 to 1
+};
+
+Card card_of(const Style& style, const Course& course, const CourseItem& item);
+Card card_of(const Style& style, const Course& course, const Topic& topic);
+// Its texts have the catalog keys KEY and KEY.about.
+Card tool_card(const Style& style, const std::string& key, Actions actions);
+// Returns the cards of the topics that this place offers, except for empty ones.
+std::vector<Card> topic_cards(const Style& style, const Course& course, std::string_view place);
+// "Next challenge: Elect a leader".
+std::string next_item_text(const Style& style, const Course& course, const CourseItem& item);
+
+// Draws in up to three columns. The heading may be empty.
+void card_grid(const Style& style, const Course& course, std::string_view heading, const std::vector<Card>& cards,
+               Actions& actions);
+// Draws a grid for each section. The topic may be null.
+void topic_sections(const Style& style, const Course& course, const Topic* topic, Actions& actions);
+
+} // namespace app
