@@ -56,8 +56,7 @@ std::optional<FileProblem> Practice::apply(const PracticeAction& action, const L
         changes_progress = true;
     };
     std::visit(raft::Overloaded{
-                   [&](const ShowPractice& to) { show(to.page.value_or(page_)); },
-                   [&](PracticeBack) { go_back(); },
+                   [&](const ShowPractice& to) { show(to.page); },
                    [&](const OpenTask& task) {
                        open_task(task.is_shipped || !assignment_ ? shipped_ : *assignment_, task.index);
                    },
@@ -75,9 +74,6 @@ std::optional<FileProblem> Practice::apply(const PracticeAction& action, const L
                    [&](AskForHint) {
                        if (challenge != nullptr) challenge->ask_for_hint();
                    },
-                   [&](ContinueTask) {
-                       if (has_task) continue_task();
-                   },
                    [&](const SetStudent& student) {
                        progress_.student = student.name;
                        changes_progress = true;
@@ -87,11 +83,7 @@ std::optional<FileProblem> Practice::apply(const PracticeAction& action, const L
                    [&](const SelectRepair& nodes) { logs_->select(nodes); },
                    [&](const AssignmentDraft& draft) { assignment_draft_ = draft; },
                    [&](const ChallengeDraft& draft) { challenge_maker_->edit(draft); },
-                   [&](TryDraft) {
-                       adopt_draft(language);
-                       above_assignment_ = std::exchange(page_, PracticePage::Assignment);
-                       if (!assignment_->is_homework) open_task(*assignment_, 0, true);
-                   },
+                   [&](TryDraft) { adopt_draft(language); },
                    [&](ClearHandIns) {
                        submissions_.clear();
                        marks_.clear();
@@ -107,27 +99,15 @@ void Practice::show(PracticePage page) {
     page_ = page;
 }
 
-void Practice::go_back() {
-    const bool is_in_assignment = page_ == PracticePage::Task && task_->source == Source::Assignment;
-    const bool has_list = is_in_assignment && (assignment_->is_homework || assignment_->exercises.size() > 1);
-    if (has_list) return show(PracticePage::Assignment);
-    show(is_in_assignment || page_ == PracticePage::Assignment ? std::exchange(above_assignment_, PracticePage::Home)
-                                                               : PracticePage::Home);
-}
-
 void Practice::open(practice::Assignment assignment) {
     assignment_ = std::move(assignment);
-    above_assignment_ = PracticePage::Home;
     are_marks_outdated_ = true;
-    if (page_ == PracticePage::Marks) return;
-    page_ = PracticePage::Assignment;
-    const bool is_single_task = !assignment_->is_homework && assignment_->exercises.size() == 1;
-    if (is_single_task) open_task(*assignment_, 0);
 }
 
 void Practice::open_task(const practice::Assignment& assignment, std::size_t index, bool restarts) {
     const bool is_homework = assignment.is_homework;
-    if (index >= assignment.exercises.size() || (is_homework && needs_student())) return;
+    if (index >= assignment.exercises.size() || (is_homework && needs_student()))
+        return show(&assignment == &shipped_ ? PracticePage::Home : PracticePage::Assignment);
     const practice::Exercise& exercise = assignment.exercises[index];
     const practice::Answers& answers = work_on(assignment).answers;
     const auto stored = answers.find(exercise.id);
@@ -150,13 +130,16 @@ void Practice::open_random_question(lesson::QuestionKind kind) {
     page_ = PracticePage::Task;
 }
 
-void Practice::continue_task() {
+bool Practice::continue_task() {
     auto* const quiz = std::get_if<QuizPlayer>(&task_->player);
-    if (quiz != nullptr && quiz->show_next()) return;
-    if (task_->source == Source::Random)
-        return open_random_question(std::get<lesson::QuestionKind>(task_->exercise.task.what));
-    const practice::Assignment& assignment = assignment_of_task();
-    task_->index + 1 < assignment.exercises.size() ? open_task(assignment, task_->index + 1) : go_back();
+    if (quiz != nullptr && quiz->show_next()) return true;
+    if (task_->source == Source::Random) {
+        open_random_question(std::get<lesson::QuestionKind>(task_->exercise.task.what));
+        return true;
+    }
+    const bool has_next = task_->source == Source::Assignment && task_->index + 1 < assignment_->exercises.size();
+    if (has_next) open_task(*assignment_, task_->index + 1);
+    return has_next;
 }
 
 void Practice::record_answer() {
@@ -179,7 +162,6 @@ void Practice::record_answer() {
 
 void Practice::make_challenge(file::Scenario start, sim::World world) {
     challenge_maker_.emplace(std::move(start), std::move(world), *languages_);
-    page_ = PracticePage::NewChallenge;
 }
 
 void Practice::add_submissions(std::vector<practice::Submission> submissions) {
@@ -190,7 +172,6 @@ void Practice::add_submissions(std::vector<practice::Submission> submissions) {
         if (std::ranges::none_of(submissions_, is_same)) submissions_.push_back(std::move(added));
     }
     are_marks_outdated_ = true;
-    page_ = PracticePage::Marks;
 }
 
 // Returns the text of the draft on this page.

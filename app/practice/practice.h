@@ -53,6 +53,9 @@ class Practice {
 
     // Returns a problem if the progress cannot be saved.
     std::optional<FileProblem> apply(const PracticeAction& action, const Language& language);
+    // Goes to the next question, or to the next task of the assignment. Returns false if there is none.
+    bool continue_task();
+    void resume(QuizPlayer quiz) { task_->player = std::move(quiz); } // in place of the open one
     void open(practice::Assignment assignment);
     void make_challenge(file::Scenario start, sim::World world);
     void add_submissions(std::vector<practice::Submission> submissions);
@@ -67,10 +70,8 @@ class Practice {
     std::string key_of(const practice::Assignment& assignment) const;
     const practice::Assignment& assignment_of_task() const;
     void show(PracticePage page);
-    void go_back();
     void open_task(const practice::Assignment& assignment, std::size_t index, bool restarts = false);
     void open_random_question(lesson::QuestionKind kind);
-    void continue_task();
     void record_answer();
     std::string adopt_draft(const Language& language);
 
@@ -78,8 +79,6 @@ class Practice {
     practice::Assignment shipped_;
     PracticeProgress progress_;
     PracticePage page_ = PracticePage::Home;
-    // The page to which a teacher returns after trying a draft.
-    PracticePage above_assignment_ = PracticePage::Home;
     std::optional<practice::Assignment> assignment_;
     std::optional<OpenExercise> task_;
     std::optional<LogsEditor> logs_;

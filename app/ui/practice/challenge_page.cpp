@@ -39,8 +39,12 @@ class ChallengePage {
                                                     : player_.hint() != Hint::None ? "_hint"
                                                                                    : "");
         draw_panes(style_, id,
-                   {[this] { draw_picture(); }, [this] { draw_panel(); }, [this] { draw_buttons(); },
-                    ImGui::GetIO().DisplaySize.y * kStackedStageFraction});
+                   {[this] { draw_picture(); },
+                    [this] {
+                        draw_panel();
+                        next_item_row(context_, player_.is_finished());
+                    },
+                    [this] { draw_buttons(); }, ImGui::GetIO().DisplaySize.y * kStackedStageFraction});
     }
 
   private:
@@ -80,10 +84,10 @@ class ChallengePage {
         view.hovered = hovered_;
         view.paused = true;
         PracticeMemory& memory = context_.memory;
-        if (std::exchange(memory.challenge, task_.exercise.id) != task_.exercise.id || !player_.can_undo())
+        if (std::exchange(memory.challenge, task_.exercise.id) != task_.exercise.id || !player_.can_undo() ||
+            style_.reduced_motion)
             memory.messages = {};
-        memory.shows_messages = !style_.reduced_motion;
-        if (memory.shows_messages)
+        if (!style_.reduced_motion)
             view.gliding = memory.messages.advance(world, true, static_cast<double>(ImGui::GetIO().DeltaTime));
         for (const PlayerMove& move : player_.possible_moves()) {
             if (is_hinted(move)) view.selected = target_of(move);

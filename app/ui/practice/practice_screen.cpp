@@ -6,65 +6,15 @@
 #include <cmath>
 
 #include "app/text/practice_text.h"
+#include "app/ui/shared/cards.h"
 #include "app/ui/shared/widgets.h"
 
 namespace app {
 namespace {
 
 // In em.
-constexpr float kHomeWidth = 74;
 constexpr float kAssignmentWidth = 38;
 constexpr float kMinColumnWidth = 15.5F;
-
-std::string heading_of(const PracticeContext& context) {
-    const Practice& practice = context.practice;
-    const render::Catalog& catalog = context.style.catalog;
-    switch (practice.page()) {
-        case PracticePage::Home: return std::string(catalog.get("practice.title"));
-        case PracticePage::Assignment: return std::string(catalog.get("practice.assignment"));
-        case PracticePage::Logs: return std::string(catalog.get("exam.title"));
-        case PracticePage::NewAssignment: return std::string(catalog.get("teacher.assignment"));
-        case PracticePage::NewChallenge: return std::string(catalog.get("teacher.challenge"));
-        case PracticePage::Marks: return std::string(catalog.get("teacher.mark"));
-        case PracticePage::Task: break;
-    }
-    const OpenExercise& task = practice.task();
-    if (is_stacked(context.style)) return exercise_title(task.exercise, context.style.language, catalog);
-    if (task.source == OpenExercise::Source::Random) return std::string(catalog.get("practice.random"));
-    const practice::Assignment& assignment =
-        task.source == OpenExercise::Source::Shipped ? practice.shipped() : *practice.assignment();
-    return catalog.fill("practice.position",
-                        {{"chapter", lesson::strip_markup(context.text(task.exercise.chapter_title))},
-                         {"number", std::to_string(task.index + 1)},
-                         {"count", std::to_string(assignment.exercises.size())}});
-}
-
-void top_bar(const PracticeContext& context) {
-    const Style& style = context.style;
-    const float padding = std::round(style.em * (style.touch_size > 0 ? 0.15F : 0.5F));
-    const float width = ImGui::GetWindowWidth();
-    const float height = ImGui::GetFrameHeight() + 2 * padding;
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.AddRectFilled({0, 0}, {width, height}, to_u32(style.theme.border));
-    draw.AddRectFilled({0, 0}, {width, height - 1}, to_u32(style.theme.surface));
-
-    const bool is_home = context.practice.page() == PracticePage::Home;
-    const std::string back =
-        "← " + style.imgui_label(is_home ? "practice.to_cluster" : "practice.back", "practice_back");
-    ImGui::SetCursorPos({padding, padding});
-    if (flat_button(style, back.c_str())) context.actions.emplace_back(PracticeBack{});
-    const std::string language = style.languages.abbreviations() + "###language";
-    const float right = width - padding - button_width(style, language);
-    ImGui::SameLine();
-    ImGui::AlignTextToFramePadding();
-    {
-        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
-        text_colored(ellipsize(heading_of(context), right - ImGui::GetCursorPosX()), style.theme.text);
-    }
-    ImGui::SetCursorPos({right, padding});
-    if (flat_button(style, language.c_str())) context.actions.emplace_back(SwitchLanguage{});
-    ImGui::SetCursorPos({0, height});
-}
 
 void task_row(const PracticeContext& context, const practice::Assignment& assignment, std::size_t index) {
     const Style& style = context.style;
@@ -79,7 +29,7 @@ void task_row(const PracticeContext& context, const practice::Assignment& assign
     if (is_finished && challenge != nullptr && finished->second <= challenge->par)
         row.remark = style.text("practice.at_par");
     if (is_finished && challenge == nullptr && assignment.is_homework) row.remark = style.text("practice.answered");
-    if (list_row(style, row)) context.actions.emplace_back(OpenTask{index, &assignment == &context.practice.shipped()});
+    if (list_row(style, row)) context.actions.emplace_back(OpenTask{index, false});
 }
 
 std::string progress_text(const PracticeContext& context, const practice::Assignment& assignment) {
@@ -92,6 +42,7 @@ std::string progress_text(const PracticeContext& context, const practice::Assign
 
 void home_page(const PracticeContext& context) {
     const Style& style = context.style;
+    page_heading(style, "place.practice");
     const practice::Assignment& shipped = context.practice.shipped();
     const Work& work = context.practice.work_on(shipped);
     const auto next = std::ranges::find_if(
@@ -104,6 +55,7 @@ void home_page(const PracticeContext& context) {
                    .begins_row = true},
                   OpenTask{index});
     action_button(context, {"exam.title"}, ShowPractice{PracticePage::Logs});
+    action_button(context, {"break.title"}, ShowDialog{Dialog::BreakIt});
     if (context.practice.assignment() != nullptr)
         action_button(context, {"practice.open_assignment"}, ShowPractice{PracticePage::Assignment});
     ImGui::SameLine();
@@ -113,19 +65,7 @@ void home_page(const PracticeContext& context) {
     } else {
         ImGui::NewLine();
     }
-    chapter_columns(context, shipped, [&](std::size_t task) { task_row(context, shipped, task); });
-
-    section_heading(style, style.text("practice.random"));
-    for (std::size_t kind = 0; kind < lesson::kQuestionKinds.size(); ++kind) {
-        const std::string key = "quiz.kind_" + std::string(lesson::kQuestionKinds[kind]);
-        action_button(context, {.key = key, .begins_row = kind == 0},
-                      OpenRandomQuestion{static_cast<lesson::QuestionKind>(kind)});
-    }
-    section_heading(style, style.text("teacher.title"));
-    action_button(context, {.key = "teacher.assignment", .begins_row = true},
-                  ShowPractice{PracticePage::NewAssignment});
-    action_button(context, {"teacher.challenge", context.can_simulate}, ShowPractice{PracticePage::NewChallenge});
-    action_button(context, {"teacher.mark"}, ShowPractice{PracticePage::Marks});
+    topic_sections(style, context.window.course, context.window.course.topic("challenges"), context.actions);
 }
 
 void assignment_page(const PracticeContext& context) {
@@ -170,20 +110,97 @@ void chapter_columns(const PracticeContext& context, const practice::Assignment&
     ImGui::EndTable();
 }
 
-void practice_screen(const PracticeContext& context) {
-    const Style& style = context.style;
+void action_button(const PracticeContext& context, const ActionButton& button, const Action& action) {
+    const std::string label = context.style.imgui_label(button.key, button.key);
+    if (!button.begins_row) continue_row(context.style, label);
+    ImGui::BeginDisabled(!button.is_enabled);
+    const bool is_pressed = button.is_primary && button.is_enabled
+                                ? primary_button(context.style, label.c_str())
+                                : ImGui::Button(label.c_str(), {button_width(context.style, label), 0});
+    ImGui::EndDisabled();
+    if (is_pressed) context.actions.push_back(action);
+}
+
+void next_item_row(const PracticeContext& context, bool is_over) {
+    const PanelContext& window = context.window;
+    if (!is_over || window.next_item == nullptr) return;
+    if (list_row(context.style, {"next_item", next_item_text(context.style, window.course, *window.next_item), "▸"}))
+        context.actions.emplace_back(OpenNextItem{});
+}
+
+void PracticeScreen::enter() {
+    if (assignment_) practice_.open(*assignment_);
+    practice_.apply(opening_, workspace().language());
+    if (random_question_) practice_.resume(*random_question_);
+    if (practice_.page() == PracticePage::Assignment || (task() != nullptr && item() == nullptr))
+        assignment_ = *practice_.assignment();
+}
+
+std::optional<FileProblem> PracticeScreen::leave() {
+    if (std::holds_alternative<OpenRandomQuestion>(opening_)) random_question_ = std::get<QuizPlayer>(task()->player);
+    return std::nullopt;
+}
+
+std::string PracticeScreen::title() const {
+    // In the order of PracticePage.
+    constexpr std::array kKeys{
+        "", "practice.assignment", "", "exam.title", "teacher.assignment", "teacher.challenge", "teacher.mark"};
+    const Language& language = workspace().language();
+    if (task() != nullptr) return exercise_title(task()->exercise, language.code, language.catalog);
+    return practice_.page() == PracticePage::Home
+               ? ""
+               : std::string(language.catalog.get(kKeys[static_cast<std::size_t>(practice_.page())]));
+}
+
+ShareLink PracticeScreen::link() const {
+    ShareLink link = Screen::link();
+    if (item() != nullptr) link.page = item()->key();
+    return link;
+}
+
+const CourseItem* PracticeScreen::item() const {
+    if (const auto* question = std::get_if<OpenRandomQuestion>(&opening_)) {
+        return workspace().course.find(
+            item_key(ItemKind::Question, lesson::kQuestionKinds[static_cast<std::size_t>(question->kind)]));
+    }
+    const auto* open = std::get_if<OpenTask>(&opening_);
+    const std::vector<practice::Exercise>& shipped = practice_.shipped().exercises;
+    if (open == nullptr || !open->is_shipped || open->index >= shipped.size()) return nullptr;
+    return workspace().course.find(item_key(ItemKind::Challenge, shipped[open->index].id));
+}
+
+bool PracticeScreen::is_finished() const {
+    if (task() == nullptr) return false;
+    const auto* quiz = std::get_if<QuizPlayer>(&task()->player);
+    return quiz != nullptr ? quiz->right_count() == quiz->count()
+                           : std::get<ChallengePlayer>(task()->player).is_finished();
+}
+
+const Topic* PracticeScreen::topic() const {
+    const auto* show = std::get_if<ShowPractice>(&opening_);
+    return show != nullptr && show->page == PracticePage::Home ? workspace().course.topic("challenges") : nullptr;
+}
+
+bool PracticeScreen::apply(const Action& action, Actions& consequences) {
+    if (action.get_if<ContinueTask>() == nullptr || task() == nullptr) return false;
+    if (!practice_.continue_task()) consequences.push_back(item() != nullptr ? Action(OpenNextItem{}) : GoBack{});
+    if (auto* open = std::get_if<OpenTask>(&opening_)) open->index = practice_.task().index;
+    return true;
+}
+
+ScreenLayout PracticeScreen::draw(const Style& style, const PanelContext& window, Actions& actions) {
+    const PracticeContext context{style, practice_, memory_, actions, window};
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing,
                         {std::round(style.em * 0.45F), std::round(style.em * (is_stacked(style) ? 0.3F : 0.5F))});
-    top_bar(context);
     switch (context.practice.page()) {
-        case PracticePage::Home: draw_column(style, "###home", kHomeWidth, [&] { home_page(context); }); break;
+        case PracticePage::Home: draw_column(style, "###home", kPageWidth, [&] { home_page(context); }); break;
         case PracticePage::Assignment:
             draw_column(style, "###assignment", kAssignmentWidth, [&] { assignment_page(context); });
             break;
         case PracticePage::NewAssignment:
-            draw_column(style, "###new_assignment", kHomeWidth, [&] { new_assignment_page(context); });
+            draw_column(style, "###new_assignment", kPageWidth, [&] { new_assignment_page(context); });
             break;
-        case PracticePage::Marks: draw_column(style, "###marks", kHomeWidth, [&] { marks_page(context); }); break;
+        case PracticePage::Marks: draw_column(style, "###marks", kPageWidth, [&] { marks_page(context); }); break;
         case PracticePage::Logs: logs_page(context); break;
         case PracticePage::NewChallenge: new_challenge_page(context); break;
         case PracticePage::Task:
@@ -193,6 +210,7 @@ void practice_screen(const PracticeContext& context) {
             break;
     }
     ImGui::PopStyleVar();
+    return {};
 }
 
 } // namespace app

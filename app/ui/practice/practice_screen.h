@@ -1,12 +1,80 @@
-// The practice screen, which takes the place of the run in the window.
+// Practice: its home page, tasks, typed logs, and the pages on which a teacher makes and marks homework.
 #pragma once
 
-#include "app/ui/practice/practice_widgets.h"
+#include "app/session/message_motion.h"
+#include "app/ui/shared/page_widgets.h"
+#include "app/ui/shared/screen.h"
 
 namespace app {
 
-// Fills the current ImGui window.
-void practice_screen(const PracticeContext& context);
+// The state that the pages keep between frames.
+struct PracticeMemory {
+    render::LayoutCache node_positions;
+    std::optional<render::Target> hovered; // what the move under the mouse concerns
+    std::string chosen_nodes;              // of a question whose answer is a set
+    bool hides_answers = false;            // about typed logs
+    MessageMotion messages;                // of a challenge
+    std::string challenge;                 // the id of that challenge
+};
+
+struct PracticeContext {
+    const Style& style;
+    const Practice& practice;
+    PracticeMemory& memory;
+    Actions& actions;
+    const PanelContext& window;
+
+    std::string text(const lesson::Texts& texts) const { return localized_text(texts, style.language); }
+};
+
+// Shows one page of Practice, which holds the state that the pages share.
+class PracticeScreen final : public Screen {
+  public:
+    // `opening` is ShowPractice, OpenTask or OpenRandomQuestion.
+    explicit PracticeScreen(const Workspace& workspace, PracticeAction opening = ShowPractice{})
+        : Screen(workspace), practice_(workspace.practice), opening_(std::move(opening)) {}
+
+    std::string place() const override {
+        return practice_.page() >= PracticePage::NewAssignment ? "teach" : "practice";
+    }
+    std::string title() const override;
+    std::string spoken_text() const override { return app::spoken_text(practice_, workspace().language()); }
+    ShareLink link() const override;
+    // Homework that a link has opened must still be there after a reload.
+    std::string address() const override { return assignment_ ? "" : Screen::address(); }
+    const CourseItem* item() const override;
+    bool is_finished() const override;
+    const Topic* topic() const override;
+    void enter() override;
+    std::optional<FileProblem> leave() override;
+    void tick(const Style& /*style*/, double seconds) override { practice_.tick(seconds); }
+    double seconds_until_change() const override {
+        return practice_.is_busy() || memory_.messages.is_moving() ? 0 : Screen::seconds_until_change();
+    }
+    ScreenLayout draw(const Style& style, const PanelContext& window, Actions& actions) override;
+    bool apply(const Action& action, Actions& consequences) override;
+
+  private:
+    const OpenExercise* task() const { return practice_.page() == PracticePage::Task ? &practice_.task() : nullptr; }
+
+    Practice& practice_;
+    PracticeAction opening_;                         // leads to this page again when the user comes back
+    std::optional<practice::Assignment> assignment_; // that the page belongs to; another may be opened meanwhile
+    std::optional<QuizPlayer> random_question_;      // unlike other answers, it is not in the progress
+    PracticeMemory memory_;
+};
+
+// Adds the action if the button is pressed. It continues the row of the last item, unless `begins_row`.
+struct ActionButton {
+    std::string_view key; // the catalog key of its label, and its id
+    bool is_enabled = true;
+    bool is_primary = false;
+    bool begins_row = false;
+};
+void action_button(const PracticeContext& context, const ActionButton& button, const Action& action);
+
+// Offers the next item of the course if the task is over.
+void next_item_row(const PracticeContext& context, bool is_over);
 
 // Its pages, each in a file of that name or in teacher_pages.cpp.
 void challenge_page(const PracticeContext& context, const ChallengePlayer& player);

@@ -140,7 +140,11 @@ void quiz_page(const PracticeContext& context, const QuizPlayer& player) {
     const float picture_height = context.style.em * (player.quiz().is_about_message() ? 12.5F : 15.0F);
     draw_panes(
         context.style, context.practice.task().exercise.id + std::to_string(player.number()),
-        {[&] { draw_picture(context, player); }, [&] { draw_panel(context, player); },
+        {[&] { draw_picture(context, player); },
+         [&] {
+             draw_panel(context, player);
+             next_item_row(context, player.answer().size() == player.count());
+         },
          [&] { draw_buttons(context, player); }, std::min(picture_height, ImGui::GetIO().DisplaySize.y * 0.42F)});
 }
 

@@ -44,7 +44,7 @@ void stepper(const Style& style, std::string_view key, int& value, int min, int 
 void draft_buttons(const PracticeContext& context, bool is_ready) {
     action_button(context, {.key = "teacher.save", .is_enabled = is_ready, .is_primary = true, .begins_row = true},
                   ExportPractice{What::Draft});
-    if (context.can_share)
+    if (context.window.can_share)
         action_button(context, {"teacher.share", is_ready}, ExportPractice{What::Draft, ExportPractice::To::Link});
     action_button(context, {"teacher.try", is_ready}, TryDraft{});
 }
