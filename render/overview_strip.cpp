@@ -3,36 +3,37 @@
 #include <algorithm>
 #include <utility>
 
+#include "render/draw.h"
+#include "render/text_layout.h"
 #include "render/timeline/mark_groups.h"
-#include "render/timeline_scene.h"
 
 namespace render {
 
 namespace {
 
-// Rows from top to bottom: faults; leaders and elections; commits.
+// A track has the colour of each term while that has a leader. Elections and faults cross it, and commits lie below.
 class Strip {
   public:
     Strip(const Timeline& timeline, const View& view, Scene& scene, const OverviewStripOptions& options)
         : timeline_(timeline),
           theme_(*view.theme),
+          catalog_(*view.catalog),
           scene_(scene),
           options_(options),
           rect_(overview_strip_area(scene.area, view.font_size)),
           em_(view.font_size) {}
 
     void draw_history() {
-        const float known_x = x_of(std::min(timeline_.known_until, options_.end));
-        draw_box(rect_.x, rect_.right(), 0.46F, 0.54F, theme_.border);
-        draw_box(rect_.x, known_x, 0.46F, 0.54F, theme_.follower);
+        draw_box(rect_.x, rect_.right(), 0.3F, 0.7F, theme_.ring_track);
         draw_leaders();
         draw_marks();
         draw_commits();
     }
 
     void draw_position() {
-        draw_visible_range();
+        if (options_.visible_to > options_.visible_from) draw_visible_range();
         draw_bookmarks();
+        scene_.shapes.emplace_back(Circle{{x_of(options_.now), rect_.center().y}, 0.5F * em_, theme_.text, {}});
     }
 
   private:
@@ -65,6 +66,19 @@ class Strip {
         float last_x_ = -1e6F;
     };
 
+    void draw_term_label(raft::Term term, float left, float right) {
+        if (right - left < 3 * em_ || rect_.width < 16 * em_ || scene_.area.height < 3 * em_) return;
+        Text label{.at = {left, rect_.y},
+                   .text = catalog_.fill("stage.term", {{"term", std::to_string(term)}}),
+                   .size = kSmallText * em_,
+                   .color = theme_.muted_text};
+        const Rect box = grown(text_box(label), em_ / 4);
+        if (box.right() > right || std::ranges::any_of(labels_, [&](const Rect& other) { return overlap(box, other); }))
+            return;
+        labels_.push_back(box);
+        scene_.shapes.emplace_back(std::move(label));
+    }
+
     void draw_leaders() {
         for (raft::NodeId node = 0; node < timeline_.outline->node_count(); ++node) {
             float drawn_until = rect_.x;
@@ -73,7 +87,8 @@ class Strip {
                 const float left = std::max(drawn_until, x_of(span.from));
                 const float right = std::max(x_of(std::min(span.to, timeline_.known_until)), left + 0.5F);
                 if (right - drawn_until < 1) continue; // covered by what has already been drawn
-                draw_box(left, std::min(right, rect_.right()), 0.36F, 0.64F, theme_.leader);
+                draw_box(left, std::min(right, rect_.right()), 0.3F, 0.7F, term_fill(theme_, span.term));
+                draw_term_label(span.term, left, right);
                 drawn_until = right;
             }
         }
@@ -88,7 +103,7 @@ class Strip {
             if (mark.kind == history::Mark::Kind::NewTerm) {
                 if (elections.try_place(x, 1.5F * width)) draw_box(x, x + width, 0.3F, 0.7F, theme_.candidate);
             } else if (mark.kind == history::Mark::Kind::ByUser && tone_of(mark.input) == InputTone::Fault) {
-                if (faults.try_place(x, 1.5F * width)) draw_box(x, x + width, 0, 0.24F, theme_.trouble);
+                if (faults.try_place(x, 1.5F * width)) draw_box(x, x + width, 0.1F, 0.9F, theme_.trouble);
             }
         }
     }
@@ -122,15 +137,15 @@ class Strip {
         const float min_width = 0.5F * em_;
         const float left = std::min(x_of(options_.visible_from), rect_.right() - min_width);
         const float right = std::max(x_of(options_.visible_to), left + min_width);
-        const Rect window{left, rect_.y - 0.12F * em_, right - left, rect_.height + 0.24F * em_};
+        const Rect window{left, rect_.y + 0.15F * em_, right - left, rect_.height - 0.15F * em_};
         scene_.shapes.emplace_back(
-            Box{.rect = window, .rounding = 0.2F * em_, .fill = kNone, .stroke = {theme_.text, 0.1F * em_}});
-        const float now = x_of(options_.now);
-        scene_.shapes.emplace_back(Line{{now, window.y}, {now, window.bottom()}, {theme_.text, 0.15F * em_}});
+            Box{.rect = window, .rounding = 0.2F * em_, .fill = kNone, .stroke = {theme_.muted_text, 0.07F * em_}});
     }
 
     const Timeline& timeline_;
     const Theme& theme_;
+    const Catalog& catalog_;
+    std::vector<Rect> labels_;
     Scene& scene_;
     const OverviewStripOptions& options_;
     Rect rect_;
@@ -140,9 +155,7 @@ class Strip {
 } // namespace
 
 Rect overview_strip_area(Rect area, float font_size) {
-    const Rect lanes = lanes_area(area, font_size);
-    const float inset = std::min(0.3F * font_size, 0.2F * area.height);
-    return {lanes.x, area.y + inset, lanes.width, area.height - 2 * inset};
+    return rect_around(area.center(), area.width - 1.2F * font_size, 1.3F * font_size);
 }
 
 Scene overview_history_scene(const Timeline& timeline, const View& view, Rect area, sim::Time end) {

@@ -13,7 +13,7 @@ namespace render {
 struct OverviewStripOptions {
     sim::Time end = sim::kSecond; // the time at the right end; the left end is time 0
     sim::Time visible_from = 0;
-    sim::Time visible_to = 0;
+    sim::Time visible_to = 0; // 0: the timeline is closed
     sim::Time now = 0;
     std::span<const sim::Bookmark> bookmarks{};
 };
@@ -23,7 +23,7 @@ Scene overview_history_scene(const Timeline& timeline, const View& view, Rect ar
 Scene overview_position_scene(const Timeline& timeline, const View& view, Rect area,
                               const OverviewStripOptions& options);
 
-// The part of the strip that the time axis covers, aligned with the lanes of a timeline of the same width.
+// The part of the strip that the time axis covers.
 Rect overview_strip_area(Rect area, float font_size);
 
 } // namespace render

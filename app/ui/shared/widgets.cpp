@@ -28,30 +28,8 @@ void draw_triangle(ImDrawList& draw, ImVec2 center, float x, float size, float d
                            {center.x + base, center.y + size * 0.5F}, color);
 }
 
-// An open hand: four fingers, a thumb and the palm.
-void draw_hand(ImDrawList& draw, ImVec2 center, float size, ImU32 color) {
-    const float width = std::max(1.5F, size * 0.2F);
-    const float left = center.x - size * 0.3F;
-    const auto draw_finger = [&](float x, float top, float base_x, float base_y) {
-        const ImVec2 tip{left + size * x, center.y + size * top};
-        draw.AddLine(tip, {left + size * base_x, center.y + size * base_y}, color, width);
-        draw.AddCircleFilled(tip, width / 2, color, 12);
-    };
-    draw_finger(0, -0.38F, 0, 0.2F);
-    draw_finger(0.25F, -0.56F, 0.25F, 0.2F);
-    draw_finger(0.5F, -0.5F, 0.5F, 0.2F);
-    draw_finger(0.75F, -0.3F, 0.75F, 0.2F);
-    draw_finger(-0.3F, 0.08F, 0.05F, 0.42F);
-    draw.AddRectFilled({left - width / 2, center.y + size * 0.05F},
-                       {left + size * 0.75F + width / 2, center.y + size * 0.62F}, color, size * 0.22F);
-}
-
 void draw_icon(ImDrawList& draw, Icon icon, ImVec2 center, float size, ImU32 color) {
     switch (icon) {
-        case Icon::ToStart:
-            draw_bar(draw, center, -size * 0.5F, size, color);
-            draw_triangle(draw, center, size * 0.15F, size * 0.85F, -1, color);
-            break;
         case Icon::Back: draw_triangle(draw, center, 0, size, -1, color); break;
         case Icon::Play: draw_triangle(draw, center, size * 0.06F, size * 1.1F, 1, color); break;
         case Icon::Pause:
@@ -59,11 +37,11 @@ void draw_icon(ImDrawList& draw, Icon icon, ImVec2 center, float size, ImU32 col
             draw_bar(draw, center, size * 0.24F, size * 1.1F, color);
             break;
         case Icon::Forward: draw_triangle(draw, center, 0, size, 1, color); break;
-        case Icon::ToEnd:
+        case Icon::Step:
             draw_triangle(draw, center, -size * 0.15F, size * 0.85F, 1, color);
             draw_bar(draw, center, size * 0.5F, size, color);
             break;
-        case Icon::Hand: draw_hand(draw, center, size, color); break;
+
         case Icon::Close: {
             const float r = size * 0.4F;
             const float width = std::max(1.5F, size * 0.14F);
@@ -77,13 +55,6 @@ void draw_icon(ImDrawList& draw, Icon icon, ImVec2 center, float size, ImU32 col
 // The visible part of a label, without its id.
 std::string_view visible_part(std::string_view label) {
     return label.substr(0, label.find("##"));
-}
-
-void draw_down_arrow(const Style& style, ImVec2 center, ImU32 color) {
-    const float r = style.em * 0.2F;
-    const float y = center.y + r * 0.25F;
-    ImGui::GetWindowDrawList()->AddTriangleFilled({center.x - r, y - r * 0.6F}, {center.x + r, y - r * 0.6F},
-                                                  {center.x, y + r * 0.6F}, color);
 }
 
 // Positions the tooltip of the last item so that it covers neither the item nor the controls beside it: above or below
@@ -190,6 +161,13 @@ bool icon_button(const Style& style, const char* id, Icon icon, ImVec2 size, boo
     return pressed;
 }
 
+void draw_down_arrow(const Style& style, ImVec2 center, ImU32 color) {
+    const float r = style.em * 0.2F;
+    const float y = center.y + r * 0.25F;
+    ImGui::GetWindowDrawList()->AddTriangleFilled({center.x - r, y - r * 0.6F}, {center.x + r, y - r * 0.6F},
+                                                  {center.x, y + r * 0.6F}, color);
+}
+
 float menu_button_width(const Style& style, std::string_view text) {
     return std::max(text_width(text) + style.em * 0.75F + ImGui::GetStyle().FramePadding.x * 2, style.touch_size);
 }
@@ -208,13 +186,20 @@ bool begin_menu_button(const Style& style, const char* label, const char* popup)
     const ImVec2 min = ImGui::GetItemRectMin();
     const ImVec2 max = ImGui::GetItemRectMax();
     draw_down_arrow(style, {max.x - ImGui::GetStyle().FramePadding.x - style.em * 0.2F, (min.y + max.y) / 2}, color);
+    return begin_menu_at_item(style, popup);
+}
+
+bool begin_menu_at_item(const Style& style, const char* popup) {
+    const ImVec2 min = ImGui::GetItemRectMin();
+    const ImVec2 max = ImGui::GetItemRectMax();
     // The menu extends towards the middle of the window, so that it stays inside.
-    const bool on_the_right = min.x + max.x > ImGui::GetIO().DisplaySize.x;
-    const float top = max.y + style.em * 0.3F;
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
-    ImGui::SetNextWindowPos({on_the_right ? max.x : min.x, top}, ImGuiCond_Always, {on_the_right ? 1.0F : 0.0F, 0});
+    const ImVec2 pivot{min.x + max.x > screen.x ? 1.0F : 0.0F, min.y + max.y > screen.y ? 1.0F : 0.0F};
+    const float gap = style.em * 0.3F;
+    const float x = screen.x < screen.y ? pivot.x * screen.x : std::lerp(min.x, max.x, pivot.x);
+    ImGui::SetNextWindowPos({x, pivot.y > 0 ? min.y - gap : max.y + gap}, ImGuiCond_Always, pivot);
     // If the menu is too tall for the window, it scrolls.
-    ImGui::SetNextWindowSizeConstraints({0, 0}, {screen.x, std::max(style.em * 4, screen.y - top - style.em * 0.3F)});
+    ImGui::SetNextWindowSizeConstraints({0, 0}, {screen.x, std::max(min.y, screen.y - max.y) - 2 * gap});
     push_popup_style(style, Popup::Menu);
     const bool opened = ImGui::BeginPopup(popup);
     if (!opened) pop_popup_style();

@@ -24,7 +24,7 @@ bool segment_button(const Style& style, const std::string& label, bool selected)
 // A checkbox with a border that is visible on every background.
 bool checkbox(const Style& style, const char* label, bool* checked);
 
-enum class Icon { ToStart, Back, Play, Pause, Forward, ToEnd, Hand, Close };
+enum class Icon { Back, Play, Pause, Forward, Step, Close };
 
 // A button with a drawn icon.
 bool icon_button(const Style& style, const char* id, Icon icon, ImVec2 size, bool enabled = true, bool primary = false);
@@ -32,6 +32,9 @@ bool icon_button(const Style& style, const char* id, Icon icon, ImVec2 size, boo
 // A flat button that opens a popup below it. Returns true if the popup is open: the caller then fills it and calls
 // ImGui::EndPopup and pop_popup_style.
 bool begin_menu_button(const Style& style, const char* label, const char* popup);
+// The same for a button that the caller has just drawn, and whose popup it opens.
+bool begin_menu_at_item(const Style& style, const char* popup);
+void draw_down_arrow(const Style& style, ImVec2 center, ImU32 color);
 float menu_button_width(const Style& style, std::string_view text);
 
 // A combo box. Returns true if it is open: the caller then adds the items and calls end_combo.

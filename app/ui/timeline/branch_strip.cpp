@@ -60,12 +60,13 @@ void all_branches_menu(const Style& style, const PanelContext& context, const st
         return item_tooltip(style, style.text("help.futures_more"));
     }
     const history::BranchId current = context.session.position().branch;
+    std::vector<MenuRow> rows;
     for (const BranchRow& row : branch_tree(context.session, context.lesson != nullptr)) {
-        const std::string label = branch_name(context.session.run(), row.branch, style.catalog) + "###any_future" +
-                                  std::to_string(row.branch);
-        if (ImGui::MenuItem(label.c_str(), nullptr, row.branch == current))
-            actions.emplace_back(ShowBranch{row.branch});
+        const std::string name = branch_name(context.session.run(), row.branch, style.catalog);
+        rows.push_back(
+            {name + "###any_future" + std::to_string(row.branch), ShowBranch{row.branch}, row.branch == current});
     }
+    menu_rows(style, rows, actions);
     ImGui::EndPopup();
     pop_popup_style();
 }
@@ -81,8 +82,6 @@ void compare_button(const Style& style, const PanelContext& context, Actions& ac
     if (!is_comparing) item_tooltip(style, style.text("help.compare"));
 }
 
-} // namespace
-
 void branch_buttons(const Style& style, const PanelContext& context, Actions& actions) {
     const std::vector<BranchRow> tree = branch_tree(context.session, context.lesson != nullptr);
     if (tree.empty()) return;
@@ -91,6 +90,8 @@ void branch_buttons(const Style& style, const PanelContext& context, Actions& ac
     ImGui::SameLine(0, kTitleGap * style.em);
     compare_button(style, context, actions);
 }
+
+} // namespace
 
 float branch_buttons_height(const Style& style) {
     return std::round(ImGui::GetFrameHeight() + 2 * kButtonMargin * style.em);

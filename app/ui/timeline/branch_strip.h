@@ -28,10 +28,6 @@ float branch_buttons_height(const Style& style);
 std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const PanelContext& context,
                                                  float available_height);
 
-// Adds a menu of all branches and a Compare button to the current line of the window. Adds nothing if there is only one
-// branch.
-void branch_buttons(const Style& style, const PanelContext& context, Actions& actions);
-
 class BranchStrip {
   public:
     // Fills the current ImGui window, which must be as wide as the timeline.

@@ -11,10 +11,6 @@
 namespace app {
 namespace {
 
-constexpr float kHeight = 1.7F;             // em
-constexpr float kMinWindowHeight = 50;      // em
-constexpr float kMinTouchWindowHeight = 80; // em; on a touch screen, where the strip is taller
-
 // Moves the playhead to the mouse and centres the timeline there.
 void handle_mouse(const PanelContext& context, const render::Rect& axis, ImVec2 corner, sim::Time end,
                   Actions& actions) {
@@ -30,18 +26,9 @@ void handle_mouse(const PanelContext& context, const render::Rect& axis, ImVec2 
 
 } // namespace
 
-std::optional<OverviewStripPlan> plan_overview_strip(const Style& style, const PanelContext& context,
-                                                     float window_height) {
-    const bool hidden = context.lesson_in_control() || context.data.comparison != nullptr || style.presenting;
-    const float min_height = style.touch_size > 0 ? kMinTouchWindowHeight : kMinWindowHeight;
-    if (hidden || window_height < min_height * style.em) return {};
-    return OverviewStripPlan{.height = std::max(std::round(kHeight * style.em), style.touch_size)};
-}
-
-void overview_strip(const Style& style, const PanelContext& context, render::PaintCache<OverviewKey>& cache,
-                    Actions& actions) {
+void overview_strip(const Style& style, const PanelContext& context, ImVec2 size, bool shows_timeline,
+                    render::PaintCache<OverviewKey>& cache, Actions& actions) {
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const ImVec2 size = ImGui::GetContentRegionAvail();
     const render::Rect area{0, 0, size.x, size.y};
     const sim::Time end = std::max(context.session.end(), sim::kMillisecond);
     const render::Timeline& timeline = context.data.timeline;
@@ -55,17 +42,19 @@ void overview_strip(const Style& style, const PanelContext& context, render::Pai
                 .known_until = timeline.known_until / step * step,
                 .marks = timeline.outline->marks().size() + timeline.outline->commits().size(),
                 .rect = {corner.x, corner.y, size.x, size.y},
-                .dark = style.theme.dark},
+                .dark = style.theme.dark,
+                .catalog = &style.catalog},
                [&] {
                    render::paint(render::overview_history_scene(timeline, view, area, end), draw_list, style.fonts,
                                  {corner.x, corner.y});
                });
-    const render::Scene scene = render::overview_position_scene(timeline, view, area,
-                                                                {.end = end,
-                                                                 .visible_from = context.view_state.visible_from,
-                                                                 .visible_to = context.view_state.visible_to,
-                                                                 .now = context.session.now(),
-                                                                 .bookmarks = context.session.bookmarks()});
+    const render::Scene scene =
+        render::overview_position_scene(timeline, view, area,
+                                        {.end = end,
+                                         .visible_from = context.view_state.visible_from,
+                                         .visible_to = shows_timeline ? context.view_state.visible_to : 0,
+                                         .now = context.session.now(),
+                                         .bookmarks = context.session.bookmarks()});
     render::paint(scene, draw_list, style.fonts, {corner.x, corner.y});
     ImGui::InvisibleButton("###run_strip", size);
     handle_mouse(context, render::overview_strip_area(area, style.em), corner, end, actions);

@@ -1,4 +1,4 @@
-// A strip below the timeline that shows the whole run. A click goes to that time.
+// The strip in the time bar that shows the whole run. A click goes to that time.
 #pragma once
 
 #include <optional>
@@ -10,13 +10,6 @@
 
 namespace app {
 
-struct OverviewStripPlan {
-    float height = 0;
-};
-// Returns nullopt if the window is too short, and during a lesson, a comparison or a presentation.
-std::optional<OverviewStripPlan> plan_overview_strip(const Style& style, const PanelContext& context,
-                                                     float window_height);
-
 struct OverviewKey {
     history::Identity branch;
     sim::Time end = 0; // rounded to less than a pixel, like `known_until`
@@ -24,12 +17,13 @@ struct OverviewKey {
     std::size_t marks = 0; // including commits
     render::Rect rect;
     bool dark = false;
+    const render::Catalog* catalog = nullptr;
 
     friend bool operator==(const OverviewKey&, const OverviewKey&) = default;
 };
 
-// Fills the current ImGui window, which must be as wide as the timeline.
-void overview_strip(const Style& style, const PanelContext& context, render::PaintCache<OverviewKey>& cache,
-                    Actions& actions);
+// Draws at ImGui's cursor. If the timeline is open, the strip marks the part that it shows.
+void overview_strip(const Style& style, const PanelContext& context, ImVec2 size, bool shows_timeline,
+                    render::PaintCache<OverviewKey>& cache, Actions& actions);
 
 } // namespace app

@@ -11,16 +11,14 @@
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
-#include "app/ui/timeline/branch_strip.h"
 #include "render/timeline_scene.h"
 
 namespace app {
 namespace {
 
-constexpr float kMaxCardWidth = 30;      // em
-constexpr float kMinHintWidth = 18;      // em; a narrower space is left empty
-constexpr float kNameHeight = 1.5F;      // em; height of the name above each of two timelines
-constexpr float kCollapsedMargin = 0.2F; // em, above and below the buttons of the collapsed timeline
+constexpr float kMaxCardWidth = 30; // em
+constexpr float kMinHintWidth = 18; // em; a narrower space is left empty
+constexpr float kNameHeight = 1.5F; // em; height of the name above each of two timelines
 
 void draw_sentence(const Style& style, const Sentence& sentence) {
     const float width = style.em * kMaxCardWidth;
@@ -197,17 +195,6 @@ void draw_timeline(const Style& style, const PanelContext& context, const Timeli
                                view_state.visible_to, session.now(), options);
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
 
-    // The button is added before the lanes, because ImGui gives the mouse to the first of two overlapping items. In a
-    // lesson, the lesson decides whether the timeline is open.
-    if (context.lesson == nullptr && context.data.comparison == nullptr) {
-        ImGui::SetCursorScreenPos({corner.x + style.em * 0.3F, corner.y});
-        // Keyboard navigation goes straight to the events; keyboard users close the timeline from the View menu.
-        ImGui::PushItemFlag(ImGuiItemFlags_NoNav, true);
-        if (flat_button(style, "▼###close_timeline")) actions.emplace_back(ToggleTimeline{});
-        ImGui::PopItemFlag();
-        item_tooltip(style, style.text("help.close_timeline"));
-        ImGui::SetCursorScreenPos(corner);
-    }
     ImGui::InvisibleButton(
         source.id, size,
         ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight | ImGuiButtonFlags_MouseButtonMiddle);
@@ -318,20 +305,6 @@ void comparison_timelines(const Style& style, const PanelContext& context, const
     draw_branch(comparison.other_name,
                 {comparison.branch, context.data.comparison_timeline, "###times_beside", Picture::ComparisonStage},
                 corner.y + height_each);
-}
-
-CollapsedTimelinePlan plan_collapsed_timeline(const Style& style) {
-    return {std::round(ImGui::GetFrameHeight() + 2 * kCollapsedMargin * style.em)};
-}
-
-void collapsed_timeline(const Style& style, const PanelContext& context, Actions& actions) {
-    ImGui::SetCursorPos({style.em * 0.6F, std::round(kCollapsedMargin * style.em)});
-    const std::string label = "▲  " + style.imgui_label("menu.timeline", "open_timeline");
-    if (flat_button(style, label.c_str())) actions.emplace_back(ToggleTimeline{});
-    item_tooltip(style, style.text("help.timeline"));
-    if (context.lesson_in_control()) return;
-    ImGui::SameLine(0, style.em);
-    branch_buttons(style, context, actions);
 }
 
 } // namespace app

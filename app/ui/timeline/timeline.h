@@ -1,4 +1,4 @@
-// The timeline panel, open or collapsed: events and messages over time, and the playhead.
+// The timeline panel: events and messages over time, and the playhead.
 #pragma once
 
 #include "app/actions/action.h"
@@ -32,14 +32,5 @@ TimelinePlan plan_comparison_timelines(const Style& style, int nodes, float heig
 // dimmed.
 void comparison_timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan,
                           TimelineState& state, Actions& actions);
-
-// The thin strip that replaces the timeline while it is collapsed. The branches remain accessible from it.
-struct CollapsedTimelinePlan {
-    float height = 0;
-};
-CollapsedTimelinePlan plan_collapsed_timeline(const Style& style);
-
-// Fills the current ImGui window.
-void collapsed_timeline(const Style& style, const PanelContext& context, Actions& actions);
 
 } // namespace app

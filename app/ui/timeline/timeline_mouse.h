@@ -1,6 +1,8 @@
 // Mouse input on the timeline: moving the playhead, panning, zooming, hovering over items and selecting them.
 #pragma once
 
+#include <imgui.h>
+
 #include <optional>
 #include <span>
 
