@@ -1,33 +1,16 @@
-// The tab bar of the side panel. Tabs that do not fit go into a menu at its end.
+// Underlined tabs, and the three of the side panel with the views that they hold.
 #pragma once
 
-#include <span>
-#include <vector>
-
-#include "app/actions/action.h"
-#include "app/ui/shared/style.h"
+#include "app/ui/shared/menu_items.h"
 
 namespace app {
 
-struct TabBarPlan {
-    struct Item {
-        Tab tab{};
-        float x = 0;     // position of the label in the bar
-        float width = 0; // width of the label
-    };
-    std::vector<Item> items;
-    std::vector<Tab> overflow; // the tabs in the menu
-    float overflow_x = 0;      // position of the menu's button
-    float padding = 0;         // clickable space on both sides of a label
-};
+float tab_width(const Style& style, std::string_view label);
+bool tab_button(const Style& style, const std::string& label, ImVec2 size, bool is_current);
 
-// The current tab is always in the bar. Tabs that are not in `preferred` go into the menu.
-TabBarPlan plan_tab_bar(const Style& style, TabSet tabs, TabSet preferred, Tab current, float width);
-
-// Adds a menu item for each tab.
-void tab_items(const Style& style, std::span<const Tab> tabs, Actions& actions);
-
-// Draws at ImGui's cursor.
-void tab_bar(const Style& style, const TabBarPlan& plan, Tab current, float height, Actions& actions);
+// Returns a menu row for each view.
+std::vector<MenuRow> tab_rows(const Style& style, TabSet tabs);
+// Draws at ImGui's cursor, and leaves that below the bar.
+void tab_bar(const Style& style, TabSet tabs, Tab current, float height, Actions& actions);
 
 } // namespace app

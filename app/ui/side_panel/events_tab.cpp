@@ -246,23 +246,6 @@ render::Color fill_of(const render::Theme& theme, history::Tone tone) {
     }
 }
 
-// The checkbox that also lists minor events. Its label is longer if there is space.
-void minor_events_checkbox(const Style& style, bool show_minor, Actions& actions) {
-    const TextStyle text_style(style, kSmall);
-    const float padding = style.touch_size > 0 ? ImGui::GetStyle().FramePadding.y : style.em * 0.15F;
-    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {padding, padding});
-    ImGui::PushStyleColor(ImGuiCol_Text, to_u32(style.theme.muted_text));
-    const float box = ImGui::GetFrameHeight() + ImGui::GetStyle().ItemInnerSpacing.x;
-    const bool fits = text_width(style.text("panel.every_message_long")) + box < ImGui::GetContentRegionAvail().x;
-    const std::string_view key = fits ? "panel.every_message_long" : "panel.every_message";
-    bool checked = show_minor;
-    if (checkbox(style, style.imgui_label(key, "small_events").c_str(), &checked))
-        actions.emplace_back(ToggleMinorEvents{});
-    ImGui::PopStyleColor();
-    ImGui::PopStyleVar();
-    item_tooltip(style, style.text("help.small_events"));
-}
-
 void empty_hint(const Style& style, bool playing) {
     ImGui::Spacing();
     text_wrapped(style.text("panel.no_events"), style.theme.muted_text);
@@ -354,7 +337,10 @@ void EventList::update_scroll_state(const EventListData& events, float available
 
 void EventList::show(const Style& style, const PanelContext& context, Actions& actions) {
     const EventListData& events = *context.data.events;
-    minor_events_checkbox(style, context.view_state.minor_events, actions);
+    // The time bar's menu turns this on.
+    if (bool is_on = context.view_state.minor_events;
+        is_on && checkbox(style, style.imgui_label("panel.every_message", "small_events").c_str(), &is_on))
+        actions.emplace_back(ToggleMinorEvents{});
     if (events.rows.empty()) {
         empty_hint(style, context.session.playing());
         return;
@@ -375,6 +361,33 @@ void EventList::show(const Style& style, const PanelContext& context, Actions& a
     }
     ImGui::EndChild();
     ImGui::PopStyleVar();
+}
+
+float EventList::show_latest(const Style& style, const PanelContext& context, const render::Rect& space,
+                             Actions& actions) {
+    const auto past = std::span(context.data.events->rows).first(context.data.events->past_count);
+    if (past.empty()) return 0;
+    const SymbolScope symbols(style, context.world.node_count());
+    painter_.begin_frame(style, space.width - ImGui::GetStyle().ScrollbarSize, past.back().at);
+    const auto height_of = [&](std::size_t row) { return painter_.height_of(style, past[row], RowTime::Past, {}); };
+    std::size_t first = past.size() - 1;
+    float height = height_of(first);
+    while (first > 0 && height + height_of(first - 1) <= space.height)
+        height += height_of(--first);
+    // The answer stays where it is while rows of other heights pass above it.
+    const float reserved_height = std::round(std::max(height, context.session.playing() ? space.height : 0));
+    float y = space.y + reserved_height - height;
+    for (std::size_t row = first; row < past.size(); y += height_of(row++)) {
+        const bool is_current = row + 1 == past.size();
+        ImGui::SetCursorPos({space.x, y});
+        const ImVec2 corner = ImGui::GetCursorScreenPos();
+        const std::string id = "###latest_event" + std::to_string(past.size() - row);
+        if (ImGui::InvisibleButton(id.c_str(), {painter_.width(), height_of(row)}))
+            actions.push_back(is_current ? Action(ShowTab{Tab::Events}) : GoTo{past[row].at});
+        const auto fill = ImGui::IsItemHovered() ? std::optional(style.theme.sunken) : std::nullopt;
+        painter_.draw(style, past[row], RowTime::Past, {}, corner, height_of(row), fill, actions);
+    }
+    return reserved_height + std::round(style.em * kRowPadding);
 }
 
 void EventList::draw_row(const Style& style, const PanelContext& context, std::size_t i, Actions& actions) {

@@ -76,6 +76,9 @@ class EventList {
     // Fills the rest of the current ImGui window.
     void show(const Style& style, const PanelContext& context, Actions& actions);
 
+    // Draws the current row, and those before it that fit in `space`, above an answer. Returns the height used.
+    float show_latest(const Style& style, const PanelContext& context, const render::Rect& space, Actions& actions);
+
     // Returns how many rows to load before and after the current time. The numbers grow when the user scrolls to an
     // end, and are reset when the time changes.
     const RowLimits& load_range() const { return load_range_; }

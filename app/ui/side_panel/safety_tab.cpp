@@ -190,10 +190,10 @@ void other_violations(const Style& style, const PanelContext& context, Actions& 
 }
 
 // Draws one of the five properties of Figure 3.
-void property_section(const Style& style, const PanelContext& context, const SafetyView& safety, Property property,
+void property_section(const Style& style, const PanelContext& context, const check::Verdict& verdict, Property property,
                       Actions& actions) {
     const SafetyData& data = *context.data.safety;
-    const check::Status status = safety.verdict.status_of(property);
+    const check::Status status = verdict.status_of(property);
     property_header(style, property, status, actions);
     ImGui::Indent(style.em * kIndent);
     {
@@ -201,7 +201,8 @@ void property_section(const Style& style, const PanelContext& context, const Saf
         text_wrapped(style.text("safety." + std::string(check::id_of(property)) + ".means"), style.theme.muted_text);
     }
     if (const auto& contradiction = data.contradictions[static_cast<std::size_t>(property)]) {
-        contradiction_view(style, *safety.history.first_violation(property, safety.now), *contradiction, actions);
+        contradiction_view(style, *context.session.history().first_violation(property, context.session.now()),
+                           *contradiction, actions);
     } else if (status == check::Status::Unknown) {
         const TextStyle text_style(style, kSmall);
         const bool is_about_logs =
@@ -227,8 +228,8 @@ void property_section(const Style& style, const PanelContext& context, const Saf
 } // namespace
 
 void safety_tab(const Style& style, const PanelContext& context, Actions& actions) {
-    const SafetyView safety{context.session.history(), context.session.now()};
-    const check::Status clients = safety.verdict.linearizability;
+    const check::Verdict verdict = context.session.history().verdict(context.session.now());
+    const check::Status clients = verdict.linearizability;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.2F});
     // Violations come first, because the tab may be taller than the window.
     const bool clients_first = clients == check::Status::Violated;
@@ -236,8 +237,8 @@ void safety_tab(const Style& style, const PanelContext& context, Actions& action
     for (const bool violated : {true, false}) {
         for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
             const auto property = static_cast<Property>(i);
-            if ((safety.verdict.status_of(property) == check::Status::Violated) == violated)
-                property_section(style, context, safety, property, actions);
+            if ((verdict.status_of(property) == check::Status::Violated) == violated)
+                property_section(style, context, verdict, property, actions);
         }
         if (violated) other_violations(style, context, actions);
     }

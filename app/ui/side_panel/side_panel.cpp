@@ -45,43 +45,31 @@ SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const PanelContex
                               bool only_content) {
     const ViewState& view_state = context.view_state;
     const float em = style.em;
-    SidePanelPlan plan{.current_tab = tabs.or_first(view_state.tab),
+    SidePanelPlan plan{.tabs = tabs,
+                       .current_tab = tabs.or_first(view_state.tab),
                        .width = width,
                        .margin = std::round(em * 1.1F),
-                       .tabs_top = std::round(em * 0.25F),
-                       .tabs_height = std::max(std::round(em * 2.7F), style.touch_size),
-                       .content_top = std::max(std::round(em * 3.2F), style.touch_size + std::round(em * 0.5F)),
-                       .safety = {},
-                       .safety_margin = em * 0.55F};
-    if (only_content) {
-        plan.tabs_height = 0;
-        plan.content_top = plan.tabs_top;
-        return plan;
-    }
+                       .tabs_top = std::round(em * 0.25F)};
+    if (only_content) return plan;
+    plan.tabs_height = std::max(std::round(em * 2.5F), style.touch_size);
     if (view_state.panel_collapsed && view_state.panel_revealed)
         plan.close_button_width = std::max(std::round(em * 2), style.touch_size);
-    // A lesson chooses its tabs itself.
-    const TabSet preferred_tabs = context.lesson == nullptr ? context.settings.tabs : TabSet::all();
-    plan.tabs = plan_tab_bar(style, tabs, preferred_tabs, plan.current_tab,
-                             plan.width - plan.margin * 2 - plan.close_button_width);
-    plan.safety = plan_safety_summary(style, plan.width - plan.margin * 2);
     // The Safety tab shows everything that the summary does. A user who has never opened that tab sees the summary only
     // when a property is violated.
     const bool violated = context.session.history().verdict(context.session.now()).is_broken();
     // So does a user on a phone, where the summary would take the space of an event.
     const bool is_phone = width >= ImGui::GetIO().DisplaySize.x;
     const bool show_summary =
-        plan.current_tab != Tab::Safety && ((preferred_tabs.contains(Tab::Safety) && !is_phone) || violated);
-    plan.footer_height = !show_summary ? 0 : plan.safety.height + plan.safety_margin * 2;
+        plan.current_tab != Tab::Safety && ((context.settings.tabs.contains(Tab::Safety) && !is_phone) || violated);
+    plan.footer_height = !show_summary ? 0 : plan.tabs_height;
     return plan;
 }
 
 void side_panel(const Style& style, const PanelContext& context, const SidePanelPlan& plan, SidePanelMemory& memory,
                 bool highlighted, Actions& actions) {
-    if (plan.tabs_height > 0) {
-        ImGui::SetCursorPos({plan.margin, plan.tabs_top});
-        tab_bar(style, plan.tabs, plan.current_tab, plan.tabs_height, actions);
-    }
+    ImGui::SetCursorPos({plan.margin, plan.tabs_top});
+    if (plan.tabs_height > 0) tab_bar(style, plan.tabs, plan.current_tab, plan.tabs_height, actions);
+    float content_top = ImGui::GetCursorPosY();
     if (plan.close_button_width > 0) {
         const float height = ImGui::GetFrameHeight();
         ImGui::SetCursorPos(
@@ -92,10 +80,23 @@ void side_panel(const Style& style, const PanelContext& context, const SidePanel
     }
 
     const float bottom = ImGui::GetWindowHeight() - plan.footer_height;
-    ImGui::SetCursorPos({0, plan.content_top});
-    ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {plan.margin, style.em * 0.4F});
+    // An answer is a card below the events that have led to it. A short panel has space only for the answer.
+    constexpr float kMinAnswerHeight = 22; // em
+    const bool has_card = plan.current_tab == Tab::Why && bottom - content_top > kMinAnswerHeight * style.em;
+    const float inset = has_card ? std::round(style.em * 0.5F) : 0;
+    if (has_card) {
+        const float height = std::min(bottom - content_top - kMinAnswerHeight * style.em, bottom / 7);
+        content_top += memory.events.show_latest(
+            style, context, {plan.margin, content_top, plan.width - 2 * plan.margin, height}, actions);
+        const ImVec2 corner = ImGui::GetWindowPos();
+        ImGui::GetWindowDrawList()->AddRectFilled(
+            {corner.x + inset, corner.y + content_top}, {corner.x + plan.width - inset, corner.y + bottom - inset},
+            to_u32(render::mixed(style.theme.accent, style.theme.surface, 0.07F)), inset);
+    }
+    ImGui::SetCursorPos({inset, content_top});
+    ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {plan.margin - inset / 2, style.em * 0.4F + inset / 2});
     const std::string id = "###" + std::string(name_of(plan.current_tab)); // each tab has its own scroll position
-    if (ImGui::BeginChild(id.c_str(), {0, std::max(1.0F, bottom - plan.content_top)},
+    if (ImGui::BeginChild(id.c_str(), {-inset, std::max(1.0F, bottom - content_top - inset)},
                           ImGuiChildFlags_AlwaysUseWindowPadding | ImGuiChildFlags_NavFlattened)) {
         switch (plan.current_tab) {
             case Tab::Events: memory.events.show(style, context, actions); break;
@@ -104,7 +105,9 @@ void side_panel(const Style& style, const PanelContext& context, const SidePanel
             case Tab::Clients: clients_tab(style, context, actions); break;
             // After a tab switch, the new tab's data is available only in the next frame.
             case Tab::Why:
+                ImGui::PushStyleColor(ImGuiCol_Button, to_u32(has_card ? style.theme.surface : style.theme.sunken));
                 if (context.data.why != nullptr) why_tab(style, context, actions);
+                ImGui::PopStyleColor();
                 break;
             case Tab::Rules:
                 if (context.data.rules) memory.rules.show(style, context, actions);
@@ -121,15 +124,8 @@ void side_panel(const Style& style, const PanelContext& context, const SidePanel
     ImGui::GetWindowDrawList()->AddLine({corner.x + plan.margin, corner.y + bottom},
                                         {corner.x + ImGui::GetWindowWidth() - plan.margin, corner.y + bottom},
                                         to_u32(style.theme.border));
-    ImGui::SetCursorPos({plan.margin, bottom + plan.safety_margin});
-    ImGui::BeginGroup();
-    const bool nothing_to_check = context.data.events->past_count == 0;
-    const bool has_tab = context.view_state.tabs.contains(Tab::Safety);
-    safety_summary(
-        style,
-        {context.session.history(), context.session.now(), nothing_to_check, has_tab, context.session.wrong_answer()},
-        plan.safety, actions);
-    ImGui::EndGroup();
+    ImGui::SetCursorPos({plan.margin, bottom});
+    safety_summary(style, context, {plan.width - 2 * plan.margin, plan.footer_height}, actions);
 }
 
 } // namespace app

@@ -12,19 +12,16 @@
 namespace app {
 
 // The layout from top to bottom: the tab bar, the content of the current tab, and the summary of the safety properties.
-// If a lesson highlights the panel and space is tight, there is only the content.
+// A panel that a lesson has opened has only the content.
 struct SidePanelPlan {
-    TabBarPlan tabs;
+    TabSet tabs;
     Tab current_tab{};
     float width = 0;
     float margin = 0; // left and right
     float tabs_top = 0;
     float tabs_height = 0;
-    float content_top = 0;
     float close_button_width = 0; // 0 if the panel cannot be closed
-    SafetySummaryPlan safety;
-    float safety_margin = 0;
-    float footer_height = 0; // of the summary with its margins; 0 if there is no summary
+    float footer_height = 0;      // of the summary with its margins; 0 if there is no summary
 };
 
 // On a phone the panel takes the whole width of the window.
