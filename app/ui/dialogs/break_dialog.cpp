@@ -7,6 +7,7 @@
 
 #include "app/session/live_search.h"
 #include "app/text/flaw_text.h"
+#include "app/ui/shared/cards.h"
 #include "app/ui/shared/dialog_window.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
@@ -151,6 +152,20 @@ void BreakDialog::buttons(const Style& style, const PanelContext& context, Actio
     item_tooltip(style, style.text("help.replay_with_flaws"));
 }
 
+void BreakDialog::classics(const Style& style, const Course& course, Actions& actions) {
+    std::vector<Card> cards;
+    for (const CourseItem* item : course.topic("classics")->items()) {
+        cards.push_back(tool_card(style, "classic." + item->id, {course.action_to_open(*item)}));
+        cards.back().picture = item->key();
+    }
+    {
+        const DialogBody body(style);
+        text_wrapped(style.text("topic.classics.about"), style.theme.muted_text);
+        card_grid(style, course, "", cards, actions);
+    }
+    shows_all_ = ImGui::Button(style.imgui_label("break.all", "all_flaws").c_str());
+}
+
 void BreakDialog::show(const Style& style, const PanelContext& context, Actions& actions) {
     if (!ticked_) ticked_ = explore::flaws_of(context.session.run().config());
     const bool searches = context.search != nullptr;
@@ -158,6 +173,8 @@ void BreakDialog::show(const Style& style, const PanelContext& context, Actions&
         return;
     if (searches) {
         search_status(style, *context.search, actions);
+    } else if (!shows_all_ && context.course.topic("classics") != nullptr) {
+        classics(style, context.course, actions);
     } else {
         {
             const DialogBody body(style);

@@ -1,4 +1,4 @@
-// The dialog "Break it": the list of rules, mistakes and storage faults, and the search for what they break.
+// The dialog "Break it": six classics, the list of all flaws on request, and the search for what they break.
 #pragma once
 
 #include <optional>
@@ -14,10 +14,12 @@ class BreakDialog {
     void reset() { *this = {}; }
 
   private:
+    void classics(const Style& style, const Course& course, Actions& actions);
     void flaw_row(const Style& style, const explore::Flaw& flaw, Actions& actions);
     void flaw_list(const Style& style, Actions& actions);
     void buttons(const Style& style, const PanelContext& context, Actions& actions) const;
 
+    bool shows_all_ = false;
     std::optional<explore::Flaws> ticked_;  // nullopt until the dialog opens
     std::optional<explore::Flaw> expanded_; // a flaw that breaks nothing, whose card is shown instead of a run
 };

@@ -251,10 +251,11 @@ bool ClusterDialog::draw_fields(const Style& style) {
     choice_focused_ = false;
     const bool is_new = open_dialog_ == Dialog::NewCluster;
     if (is_new) {
-        group_heading(style, "setup.group_cluster", true);
+        if (shows_all_) group_heading(style, "setup.group_cluster", true);
         choice_focused_ = node_count_row(style, form_, focus);
-        members_row(style, form_);
         preset_row(style, form_);
+        if (!shows_all_) return false;
+        members_row(style, form_);
         field_label(style, "setup.seed");
         field(ClusterField::Seed, "seed");
         ImGui::SameLine(0, style.em * 0.5F);
@@ -295,8 +296,9 @@ bool ClusterDialog::draw_fields(const Style& style) {
 void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog dialog, Actions& actions) {
     if (open_dialog_ != dialog) init(context, dialog);
     const bool is_new = dialog == Dialog::NewCluster;
-    if (!begin_dialog(style, style.text(is_new ? "setup.title" : "setup.timing_title"), "cluster_window",
-                      is_new ? kNewClusterWidth : kTimingWidth, actions)) {
+    const char* id = shows_all_ ? "cluster_window_all" : "cluster_window"; // the long form gets a position of its own
+    if (!begin_dialog(style, style.text(is_new ? "setup.title" : "setup.timing_title"), id,
+                      is_new && shows_all_ ? kNewClusterWidth : kTimingWidth, actions)) {
         return;
     }
     bool entered = false;
@@ -311,6 +313,10 @@ void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog
     const std::string button = style.imgui_label(is_new ? "setup.begin" : "setup.apply", "accept");
     const bool pressed = primary_button(style, button.c_str(), cluster != nullptr);
     cancel_button(style, actions);
+    if (is_new && !shows_all_) {
+        ImGui::SameLine();
+        shows_all_ = flat_button(style, style.imgui_label("card.more", "more_settings").c_str());
+    }
 
     // Messages go below the buttons, so that the buttons do not move.
     if (is_new && form_.extensions.contains(raft::Rule::ReadByLease)) {

@@ -10,6 +10,7 @@
 #include "app/text/languages.h"
 #include "app/ui/shared/dialog_window.h"
 #include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/tab_bar.h"
 #include "app/ui/shared/widgets.h"
 #include "render/stage/gesture_picture.h"
 #include "render/symbols.h"
@@ -77,9 +78,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 14> kLessonB
 
 const LibraryLesson* lesson_of(const Term& term, const LessonLibrary& lessons) {
     const auto* found = std::ranges::find(kLessonByTerm, term.id, &decltype(kLessonByTerm)::value_type::first);
-    if (found == kLessonByTerm.end()) return nullptr;
-    const auto lesson = std::ranges::find(lessons.lessons(), found->second, &LibraryLesson::name);
-    return lesson == lessons.lessons().end() ? nullptr : &*lesson;
+    return found == kLessonByTerm.end() ? nullptr : lessons.find(found->second);
 }
 
 void glossary_entry(const Style& style, const Term& term, const LibraryLesson* lesson, Actions& actions) {
@@ -331,53 +330,44 @@ std::string_view text_key_of(const Style& style, const PageTab& tab) {
 }
 
 void page_tabs(const Style& style, HelpPage current, Actions& actions) {
-    const ImVec2 padding = ImGui::GetStyle().FramePadding;
-    const float gap = style.em * 0.4F;
-    const auto count = static_cast<float>(kPages.size());
-    float total_width = gap * (count - 1);
-    {
-        const TextStyle widest(style, kNormal, render::Weight::Bold);
-        for (const PageTab& tab : kPages)
-            total_width += text_width(style.text(text_key_of(style, tab)));
-    }
-    if (style.touch_size > 0) {
-        // Rows are tall on a touch screen. On a phone in landscape orientation, the tabs go beside the title to leave
-        // space for the page.
-        const TextStyle title(style, kTitle, render::Weight::Bold);
-        const ImVec2 corner = ImGui::GetCursorStartPos();
-        const float left = corner.x + text_width(style.text("help.title")) + style.em;
-        const float close_button_x = ImGui::GetWindowWidth() - style.touch_size - style.em * 2;
-        if (left + total_width + 2 * count * padding.x <= close_button_x) ImGui::SetCursorPos({left, corner.y});
-    }
-    const float spare_width = ImGui::GetContentRegionAvail().x - total_width;
-    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
-                        {std::clamp(spare_width / (2 * count), 0.0F, padding.x), padding.y});
+    const auto label_of = [&](const PageTab& tab) { return style.imgui_label(text_key_of(style, tab), tab.id); };
+    float total_width = 0;
+    for (const PageTab& tab : kPages)
+        total_width += tab_width(style, label_of(tab));
+    // On a phone in landscape orientation, the tabs go beside the title to leave space for the page.
+    const float left = ImGui::GetCursorStartPos().x + text_width(style.text("help.title")) * kTitle + 2 * style.em;
+    if (style.touch_size > 0 && left + total_width + 2 * style.touch_size <= ImGui::GetWindowWidth())
+        ImGui::SetCursorPos({left, ImGui::GetCursorStartPos().y});
+    const float scale = std::min(1.0F, ImGui::GetContentRegionAvail().x / total_width);
     for (const PageTab& tab : kPages) {
-        const bool is_current = tab.page == current;
-        const TextStyle text_style(style, kNormal, is_current ? render::Weight::Bold : render::Weight::Regular);
-        if (flat_button(style, style.imgui_label(text_key_of(style, tab), tab.id).c_str())) {
+        const ImVec2 size{std::max(tab_width(style, label_of(tab)) * scale, style.touch_size), ImGui::GetFrameHeight()};
+        if (&tab != &kPages.front()) ImGui::SameLine(0, 0);
+        if (tab_button(style, label_of(tab), size,
+                       tab.page == (current == HelpPage::AllKeys ? HelpPage::Keys : current)))
             actions.emplace_back(ShowHelpPage{tab.page});
-        }
-        const ImVec2 min = ImGui::GetItemRectMin();
-        const ImVec2 max = ImGui::GetItemRectMax();
-        const float inset = ImGui::GetStyle().FramePadding.x;
-        if (is_current) {
-            ImGui::GetWindowDrawList()->AddRectFilled({min.x + inset, max.y - style.em * 0.2F}, {max.x - inset, max.y},
-                                                      to_u32(style.theme.text));
-        }
-        ImGui::SameLine(0, gap);
     }
-    ImGui::PopStyleVar();
-    ImGui::NewLine();
     ImGui::Dummy({0, style.em * 0.3F});
 }
 
-void symbols_page(const Style& style) {
+void common_keys_page(const Style& style, Actions& actions) {
+    KeyGroup group{"keys.group_common", {}};
+    for (const Command command : {Command::Palette, Command::PlayOrPause, Command::NextEvent, Command::PreviousEvent,
+                                  Command::Slower, Command::SelectNode, Command::KillOrRestart, Command::Heal,
+                                  Command::AskWhy, Command::Undo, Command::ContinueLesson})
+        group.rows.push_back(&info(command));
+    key_group(style, group, key_cap_width(style, info(Command::ContinueLesson).keys_in_help()) + style.em);
+    if (ImGui::Button(style.imgui_label("help.all_keys", "all_keys").c_str()))
+        actions.emplace_back(ShowHelpPage{HelpPage::AllKeys});
+}
+
+// The suggestions stand beside the first keys, and beside the legend for those who have no keys.
+template <class Draw>
+void with_suggestions(const Style& style, const Draw& draw) {
     if (!ImGui::BeginTable("###help_columns", static_cast<int>(dialog_columns(style, 30, 2)),
                            ImGuiTableFlags_SizingStretchSame))
         return;
     ImGui::TableNextColumn();
-    legend(style);
+    draw();
     ImGui::TableNextColumn();
     suggestions(style);
     ImGui::EndTable();
@@ -391,9 +381,10 @@ void draw_help_window(const Style& style, HelpPage page, const LessonLibrary& le
         int& previous_page = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("page"));
         if (std::exchange(previous_page, static_cast<int>(page)) != static_cast<int>(page)) ImGui::SetScrollY(0);
         switch (page) {
-            case HelpPage::Keys: keys_page(style); break;
+            case HelpPage::Keys: with_suggestions(style, [&] { common_keys_page(style, actions); }); break;
+            case HelpPage::AllKeys: keys_page(style); break;
             case HelpPage::Mouse: gestures_page(style); break;
-            case HelpPage::Symbols: symbols_page(style); break;
+            case HelpPage::Symbols: with_suggestions(style, [&] { legend(style); }); break;
             case HelpPage::Glossary: glossary_page(style, lessons, actions); break;
         }
     }

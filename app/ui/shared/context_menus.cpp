@@ -58,13 +58,13 @@ void bookmark_items(const Style& style, const PanelContext& context, sim::Time a
         ImGui::MenuItem(style.imgui_label("menu.remove_bookmark", "remove_bookmark").c_str(), key)) {
         actions.emplace_back(SetBookmark{at, {}});
     }
-    if (bookmarks.empty()) return;
-    const Submenu menu(style, style.imgui_label("menu.bookmarks", "bookmarks"));
-    if (!menu) return;
-    for (const sim::Bookmark& bookmark : bookmarks) {
-        const std::string label = name_of(bookmark) + "###bookmark_" + std::to_string(bookmark.at);
-        if (ImGui::MenuItem(label.c_str(), seconds_text(bookmark.at).c_str())) actions.emplace_back(GoTo{bookmark.at});
+    std::vector<MenuRow> rows;
+    rows.reserve(bookmarks.size());
+    for (const sim::Bookmark& mark : bookmarks) {
+        rows.push_back(
+            {name_of(mark) + "###bookmark_" + std::to_string(mark.at), GoTo{mark.at}, false, seconds_text(mark.at)});
     }
+    submenu_of_rows(style, style.imgui_label("menu.bookmarks", "bookmarks"), rows, actions);
 }
 
 } // namespace

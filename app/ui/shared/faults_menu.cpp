@@ -134,68 +134,6 @@ void partition_items(const Style& style, const PanelContext& context, Actions& a
         }
     }
     line_tool_item(style, "menu.hint_slash", "Ctrl", LineTool::Cut, actions);
-    command_item(style, context, Command::Heal, actions, {.id = "heal"});
-}
-
-void process_items(const Style& style, const sim::World& world, Actions& actions) {
-    const auto leader = sim::leader_even_if_paused(world);
-    const std::string kill_label = style.imgui_label("faults.kill_leader", "kill_leader");
-    if (leader) {
-        const std::string name = style.catalog.fill("facts.node_n", {{"node", node_name(*leader, style.catalog)}});
-        input_item(style, kill_label, world, sim::Kill{*leader}, actions, name.c_str());
-    } else {
-        ImGui::MenuItem(kill_label.c_str(), std::string(style.text("faults.no_leader")).c_str(), false, false);
-    }
-
-    std::vector<sim::Input> restarts;
-    for (int node = 0; node < world.node_count(); ++node) {
-        const auto id = static_cast<raft::NodeId>(node);
-        if (!world.servers[id].up) restarts.emplace_back(sim::Restart{id});
-        if (world.servers[id].paused) restarts.emplace_back(sim::Resume{id});
-    }
-    if (ImGui::MenuItem(style.imgui_label("faults.restart_all", "restart_all").c_str(), nullptr, false,
-                        !restarts.empty())) {
-        actions.emplace_back(ApplyInputs{restarts});
-    }
-}
-
-void situation_items(const Style& style, Actions& actions) {
-    constexpr std::array<std::pair<sim::Situation, std::string_view>, 5> kSituations{
-        {{sim::Situation::SplitVote, "split_vote"},
-         {sim::Situation::KillAfterFirstCopy, "kill_after_copy"},
-         {sim::Situation::RemoveTwoAtOnce, "two_at_once"},
-         {sim::Situation::TwoChanges, "two_changes"},
-         {sim::Situation::DropInFlight, "drop_in_flight"}}};
-    for (const auto& [situation, id] : kSituations) {
-        const std::string label = style.imgui_label("faults." + std::string(id), id);
-        if (ImGui::MenuItem(label.c_str())) actions.emplace_back(CreateSituation{situation});
-    }
-}
-
-void network_items(const Style& style, const PanelContext& context, Actions& actions) {
-    const auto row = [&](const std::string& label, const sim::Input& input) {
-        const bool active = !sim::has_effect(context.world, input) && !read_only_reason(context.world);
-        return MenuRow{label, ApplyInputs{input}, active};
-    };
-    std::vector<MenuRow> losses;
-    losses.reserve(kLosses.size());
-    for (const int percent : kLosses)
-        losses.push_back(row(fmt::format("{0} %###loss{0}", percent), sim::Loss{percent, {}, {}}));
-    submenu_of_rows(style, style.imgui_label("faults.loss", "loss"), losses, actions);
-
-    std::vector<MenuRow> latencies;
-    for (const sim::Range& range : kLatencies) {
-        const std::string id = "###latency" + std::to_string(range.min / sim::kMillisecond);
-        latencies.push_back(row(render::milliseconds(range) + id, sim::Latency{range, {}, {}}));
-    }
-    submenu_of_rows(style, style.imgui_label("faults.latency", "latency"), latencies, actions);
-
-    std::vector<MenuRow> duplicates;
-    duplicates.reserve(kDuplicates.size());
-    for (const int percent : kDuplicates)
-        duplicates.push_back(row(fmt::format("{0} %###duplicate{0}", percent), sim::Duplicate{percent}));
-    submenu_of_rows(style, style.imgui_label("faults.duplicates", "duplicates"), duplicates, actions);
-    command_item(style, context, Command::Timing, actions, {.id = "timing"});
 }
 
 } // namespace
@@ -206,21 +144,66 @@ void line_tool_item(const Style& style, std::string_view key, const char* keys, 
     actions.emplace_back(ShowNotice{{.key = std::string(key), .values = {}}});
 }
 
+std::vector<MenuRow> process_rows(const Style& style, const sim::World& world) {
+    const auto leader = sim::leader_even_if_paused(world);
+    const raft::NodeSet all = raft::NodeSet::first(world.node_count());
+    Inputs restarts = to_each<sim::Restart>(world, all);
+    std::ranges::copy(to_each<sim::Resume>(world, all), std::back_inserter(restarts));
+    return {{.label = style.imgui_label("faults.kill_leader", "kill_leader"),
+             .action = ApplyInputs{sim::Kill{leader.value_or(0)}},
+             .enabled = leader.has_value()},
+            {.label = style.imgui_label("faults.restart_all", "restart_all"),
+             .action = ApplyInputs{restarts},
+             .enabled = !restarts.empty()}};
+}
+
+std::vector<RowGroup> network_menus(const Style& style, const sim::World& world) {
+    std::vector<RowGroup> menus{{style.imgui_label("faults.loss", "loss")},
+                                {style.imgui_label("faults.latency", "latency")},
+                                {style.imgui_label("faults.duplicates", "duplicates")}};
+    const auto add = [&](RowGroup& menu, const std::string& label, const sim::Input& input) {
+        menu.rows.push_back({label, ApplyInputs{input}, !sim::has_effect(world, input) && !read_only_reason(world)});
+    };
+    for (const int percent : kLosses)
+        add(menus[0], fmt::format("{0} %###loss{0}", percent), sim::Loss{percent, {}, {}});
+    for (const sim::Range& range : kLatencies) {
+        const std::string id = "###latency" + std::to_string(range.min / sim::kMillisecond);
+        add(menus[1], render::milliseconds(range) + id, sim::Latency{range, {}, {}});
+    }
+    for (const int percent : kDuplicates)
+        add(menus[2], fmt::format("{0} %###duplicate{0}", percent), sim::Duplicate{percent});
+    return menus;
+}
+
+std::vector<MenuRow> situation_rows(const Style& style) {
+    constexpr std::array<std::pair<sim::Situation, std::string_view>, 5> kSituations{
+        {{sim::Situation::SplitVote, "split_vote"},
+         {sim::Situation::KillAfterFirstCopy, "kill_after_copy"},
+         {sim::Situation::RemoveTwoAtOnce, "two_at_once"},
+         {sim::Situation::TwoChanges, "two_changes"},
+         {sim::Situation::DropInFlight, "drop_in_flight"}}};
+    std::vector<MenuRow> rows;
+    rows.reserve(kSituations.size());
+    for (const auto& [situation, id] : kSituations)
+        rows.push_back({style.imgui_label("faults." + std::string(id), id), CreateSituation{situation}});
+    return rows;
+}
+
 void faults_menu_items(const Style& style, const PanelContext& context, Actions& actions) {
     const auto reason = read_only_reason(context.world);
     if (reason) menu_heading(style, style.text(reason->key));
     ImGui::BeginDisabled(reason.has_value());
-    menu_heading(style, style.text("faults.partition"));
-    partition_items(style, context, actions);
-    menu_separator();
-    menu_heading(style, style.text("faults.processes"));
-    process_items(style, context.world, actions);
-    menu_separator();
-    menu_heading(style, style.text("faults.set_pieces"));
-    situation_items(style, actions);
-    menu_separator();
-    menu_heading(style, style.text("faults.network"));
-    network_items(style, context, actions);
+    menu_rows(style, process_rows(style, context.world), actions);
+    if (const Submenu menu(style, style.imgui_label("faults.partition", "partition"), 22 * style.em); menu)
+        partition_items(style, context, actions);
+    command_item(style, context, Command::Heal, actions, {.id = "heal"});
+    if (const Submenu menu(style, style.imgui_label("menu.more", "more_faults"), 26 * style.em); menu) {
+        for (const RowGroup& group : network_menus(style, context.world))
+            submenu_of_rows(style, group.label, group.rows, actions);
+        command_item(style, context, Command::Timing, actions, {.id = "timing"});
+        menu_separator();
+        menu_rows(style, situation_rows(style), actions);
+    }
     ImGui::EndDisabled();
     command_item(style, context, Command::BreakIt, actions);
 }

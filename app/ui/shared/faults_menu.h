@@ -2,10 +2,16 @@
 #pragma once
 
 #include "app/actions/action.h"
+#include "app/ui/shared/menu_items.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
 
 namespace app {
+
+// The palette finds these rows too.
+std::vector<MenuRow> process_rows(const Style& style, const sim::World& world);
+std::vector<RowGroup> network_menus(const Style& style, const sim::World& world);
+std::vector<MenuRow> situation_rows(const Style& style);
 
 // Adds the items to the open menu.
 void faults_menu_items(const Style& style, const PanelContext& context, Actions& actions);

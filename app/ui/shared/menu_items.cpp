@@ -12,7 +12,8 @@ CommandState command_state(const PanelContext& context) {
     return {.session = context.session,
             .world = context.world,
             .view_state = context.view_state,
-            .has_lesson = context.lesson != nullptr};
+            .has_lesson = context.lesson != nullptr,
+            .is_on_page = context.is_on_page};
 }
 
 void command_item(const Style& style, const PanelContext& context, Command command, Actions& actions,
@@ -77,22 +78,27 @@ Submenu::Submenu(const Style& style, const std::string& label, float max_item_wi
                                                  ImGuiTreeNodeFlags_NoTreePushOnOpen);
     ImGui::EndDisabled();
     open_ = open_ && enabled;
-    if (open_) ImGui::Indent();
+    if (open_) ImGui::Indent(ImGui::GetTreeNodeToLabelSpacing());
 }
 
 Submenu::~Submenu() {
     if (!open_) return;
     if (inline_) {
-        ImGui::Unindent();
+        ImGui::Unindent(ImGui::GetTreeNodeToLabelSpacing());
     } else {
         ImGui::EndMenu();
     }
 }
 
 void menu_rows(const Style& style, const std::vector<MenuRow>& rows, Actions& actions) {
-    for (const MenuRow& row : rows) {
-        if (ImGui::MenuItem(row.label.c_str(), nullptr, row.checked)) actions.push_back(row.action);
+    const auto end = rows.size() > kMaxMenuRows ? rows.begin() + kMaxMenuRows - 1 : rows.end();
+    for (const MenuRow& row : std::vector(rows.begin(), end)) {
+        if (ImGui::MenuItem(row.label.c_str(), nullptr, row.checked, row.enabled)) actions.push_back(row.action);
         if (!row.tooltip.empty()) item_tooltip(style, row.tooltip);
+    }
+    if (end != rows.end()) {
+        submenu_of_rows(style, style.imgui_label("menu.more", "more_rows" + std::to_string(rows.size())),
+                        {end, rows.end()}, actions);
     }
 }
 
@@ -103,6 +109,18 @@ void submenu_of_rows(const Style& style, const std::string& label, const std::ve
         max_item_width = std::max(max_item_width, text_width(row.label.substr(0, row.label.find("###"))));
     const Submenu menu(style, label, max_item_width);
     if (menu) menu_rows(style, rows, actions);
+}
+
+void recent_submenus(const Style& style, const PanelContext& context, Actions& actions) {
+    std::vector<MenuRow> files;
+    for (const RecentFile& file : context.recent_files)
+        files.push_back({file.name + "###" + file.path, OpenScenario{file.path}, false, file.path});
+    submenu_of_rows(style, style.imgui_label("menu.recent_files", "recent_files"), files, actions);
+
+    std::vector<MenuRow> runs;
+    for (const EarlierRun& run : context.earlier_runs)
+        runs.push_back({run.modified + "###" + run.path, ContinueEarlierRun{run.path}});
+    submenu_of_rows(style, style.imgui_label("menu.earlier_runs", "earlier_runs"), runs, actions);
 }
 
 void menu_heading(const Style& style, std::string_view text) {

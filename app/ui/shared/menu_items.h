@@ -56,10 +56,20 @@ struct MenuRow {
     Action action;
     bool checked = false;
     std::string tooltip = {};
+    bool enabled = true;
 };
+struct RowGroup {
+    std::string label; // of their submenu; empty if they have none
+    std::vector<MenuRow> rows = {};
+};
+inline constexpr std::size_t kMaxMenuRows = 12;
+// Further rows go into a submenu.
 void menu_rows(const Style& style, const std::vector<MenuRow>& rows, Actions& actions);
 // Draws nothing if there are no rows.
 void submenu_of_rows(const Style& style, const std::string& label, const std::vector<MenuRow>& rows, Actions& actions);
+
+// Adds the submenus of recent files and earlier runs.
+void recent_submenus(const Style& style, const PanelContext& context, Actions& actions);
 
 void menu_heading(const Style& style, std::string_view text);
 

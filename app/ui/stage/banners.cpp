@@ -39,65 +39,23 @@ void scenario_hint(const Style& style, const ScenarioHintPlan& plan, Actions& ac
     ImGui::PopStyleColor();
 }
 
-namespace {
-
-constexpr float kBadgePadding = 0.6F; // in em, left and right of the text
-constexpr float kBadgeGap = 0.5F;
-constexpr float kStageMargin = 0.8F; // in em; the stage leaves this much free above the nodes anyway
-
-float badge_width(const Style& style, const std::string& label) {
-    return text_width(label) + 2 * kBadgePadding * style.em;
-}
-
-float line_width(const Style& style, const std::vector<std::string>& badges) {
-    float width = 0;
-    for (const std::string& label : badges)
-        width += badge_width(style, label) + kBadgeGap * style.em;
-    return width - kBadgeGap * style.em;
-}
-
-} // namespace
-
-UnusualSettingsPlan plan_unusual_settings(const Style& style, std::vector<std::string> settings, float width) {
+float unusual_settings_line(const Style& style, const std::vector<std::string>& settings, float width) {
     const TextStyle text_style(style, kSmall);
-    UnusualSettingsPlan plan{.height = std::round(ImGui::GetTextLineHeight() + style.em * 0.7F),
-                             .all = std::move(settings)};
-    plan.top_margin = std::max(0.0F, plan.height - kStageMargin * style.em);
-    plan.visible = plan.all;
-    std::size_t hidden = 0;
-    while (plan.visible.size() > 1 && line_width(style, plan.visible) > width - 2 * style.em) {
-        if (hidden > 0) plan.visible.pop_back();
-        plan.visible.pop_back();
-        hidden = plan.all.size() - plan.visible.size();
-        plan.visible.push_back(style.catalog.fill("conditions.more", {{"count", std::to_string(hidden)}}));
+    std::string all;
+    std::string line;
+    for (std::size_t i = 0; i < settings.size(); ++i) {
+        all += (i == 0 ? "" : " · ") + settings[i];
+        const std::size_t rest = settings.size() - i - 1;
+        const std::string longer =
+            rest == 0 ? all : all + " · " + style.catalog.fill("conditions.more", {{"count", std::to_string(rest)}});
+        if (i == 0 || text_width(longer) <= width - 2 * style.em) line = longer;
     }
-    return plan;
-}
-
-void unusual_settings_line(const Style& style, const UnusualSettingsPlan& plan, float width) {
-    const TextStyle text_style(style, kSmall);
-    const float em = style.em;
-    const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const float height = ImGui::GetTextLineHeight() + em * 0.3F;
-    float x = corner.x + std::round(std::max(em, (width - line_width(style, plan.visible)) / 2));
-    const float left = x;
-    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
-    for (const std::string& label : plan.visible) {
-        const ImVec2 min{x, corner.y + std::round(em * 0.2F)};
-        const ImVec2 max{x + badge_width(style, label), min.y + height};
-        draw_list.AddRectFilled(min, max, to_u32(style.theme.surface), height / 2);
-        outlines::rect(draw_list, min, max, to_u32(style.theme.link), height / 2);
-        draw_list.AddText({min.x + kBadgePadding * em, min.y + em * 0.15F}, to_u32(style.theme.text), label.data(),
-                          label.data() + label.size());
-        x = max.x + kBadgeGap * em;
+    if (!line.empty()) {
+        ImGui::SetCursorPos({std::round(std::max(0.0F, width - text_width(line)) / 2), std::round(style.em * 0.3F)});
+        text_colored(line, style.theme.muted_text);
+        if (line != all) item_tooltip(style, all);
     }
-    // The tooltip lists all of them, also those that did not fit.
-    ImGui::SetCursorScreenPos({left, corner.y});
-    ImGui::InvisibleButton("###conditions", {std::max(1.0F, x - left), plan.height});
-    std::string tooltip;
-    for (const std::string& label : plan.all)
-        tooltip += (tooltip.empty() ? "" : " · ") + label;
-    item_tooltip(style, tooltip);
+    return ImGui::GetTextLineHeight();
 }
 
 } // namespace app

@@ -20,17 +20,8 @@ struct ScenarioHintPlan {
 ScenarioHintPlan plan_scenario_hint(const Style& style, std::string_view text, float width);
 void scenario_hint(const Style& style, const ScenarioHintPlan& plan, Actions& actions);
 
-// A line above the nodes with the settings that differ from the defaults, such as message loss.
-struct UnusualSettingsPlan {
-    float height = 0;
-    float top_margin = 0;             // space to keep free above the nodes: the height minus the stage's own margin
-    std::vector<std::string> visible; // the labels that fit; if some do not, the last one gives their number
-    std::vector<std::string> all;
-};
-
-UnusualSettingsPlan plan_unusual_settings(const Style& style, std::vector<std::string> settings, float width);
-
-// Draws at ImGui's cursor, centered in `width`.
-void unusual_settings_line(const Style& style, const UnusualSettingsPlan& plan, float width);
+// Draws a line at the top of the current window with the settings that differ from the defaults, such as message loss.
+// Returns the height to keep free above the nodes, whether or not there are any.
+float unusual_settings_line(const Style& style, const std::vector<std::string>& settings, float width);
 
 } // namespace app

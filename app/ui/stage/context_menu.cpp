@@ -38,7 +38,8 @@ void why_items(const Style& style, const PanelContext& context, const render::Ta
     const std::vector<why::Claim> claims = why::false_claims(target, world);
     if (claims.empty()) return;
     menu_separator();
-    for (std::size_t i = 0; i < claims.size(); ++i) {
+    constexpr std::size_t kMaxQuestions = 3; // the answer offers the others
+    for (std::size_t i = 0; i < std::min(claims.size(), kMaxQuestions); ++i) {
         const std::string label = question_text(claims[i], world, style.catalog) + "###why_" + std::to_string(i + 1);
         const char* keys = i == 0 ? visible_shortcut(style, info(Command::AskWhy).menu_key()) : nullptr;
         if (!ImGui::MenuItem(label.c_str(), keys)) continue;
@@ -117,9 +118,20 @@ void node_menu(const Style& style, const PanelContext& context, raft::NodeId nod
     };
     const bool is_leader = server.up && server.node.role == raft::Role::Leader;
     item(Command::KillOrRestart, server.up ? "menu.kill" : "menu.restart");
-    if (!server.up) storage_fault_menu(style, world, node, actions);
     item(Command::PauseOrResume, server.paused ? "menu.resume" : "menu.pause");
     item(Command::FireTimer, is_leader ? "menu.beat" : "menu.timeout");
+    menu_separator();
+    item(Command::IsolateOrRejoin, is_isolated(world, node) ? "menu.rejoin" : "menu.isolate");
+    menu_separator();
+    if (const Submenu menu(style, node_item_label(style, "menu.request", node)); menu) {
+        request_items(style, context.view_state, world, free_client(world), node, actions);
+    }
+    if (ImGui::MenuItem(style.imgui_label("menu.details", "details").c_str())) {
+        actions.emplace_back(Select{render::NodeTarget{node}});
+        actions.emplace_back(ShowTab{Tab::Node});
+    }
+    const Submenu more(style, style.imgui_label("menu.more", "more"), 18 * style.em);
+    if (!more) return;
     item(Command::TakeSnapshot, "menu.snapshot");
     item(Command::JoinOrLeave, join_or_leave_key(world, node));
     if (sim::current_leader(world) == node) {
@@ -127,20 +139,11 @@ void node_menu(const Style& style, const PanelContext& context, raft::NodeId nod
     } else {
         item(Command::TransferLeadership, "menu.hand_over");
     }
-    menu_separator();
-    item(Command::IsolateOrRejoin, is_isolated(world, node) ? "menu.rejoin" : "menu.isolate");
-    menu_separator();
-    if (const Submenu menu(style, node_item_label(style, "menu.request", node)); menu) {
-        request_items(style, context.view_state, world, free_client(world), node, actions);
-    }
+    if (!server.up) storage_fault_menu(style, world, node, actions);
     if (const Submenu menu(style, node_item_label(style, "menu.messages", node)); menu) {
         messages_items(style, world, messages_of(world, node), actions);
     }
     clock_menu(style, world, node, actions);
-    if (ImGui::MenuItem(style.imgui_label("menu.details", "details").c_str())) {
-        actions.emplace_back(Select{render::NodeTarget{node}});
-        actions.emplace_back(ShowTab{Tab::Node});
-    }
 }
 
 void multi_selection_menu(const Style& style, const sim::World& world, raft::NodeSet nodes, Actions& actions) {
@@ -163,6 +166,10 @@ void multi_selection_menu(const Style& style, const sim::World& world, raft::Nod
     item(Command::KillOrRestart, "restart_all", to_each<sim::Restart>(world, nodes));
     item(Command::PauseOrResume, "pause_all", to_each<sim::Pause>(world, nodes));
     item(Command::PauseOrResume, "resume_all", to_each<sim::Resume>(world, nodes));
+    item(Command::IsolateOrRejoin, "isolate_all", to_each<sim::Isolate>(world, nodes));
+    item(Command::IsolateOrRejoin, "rejoin_all", rejoin_all(world, nodes));
+    const Submenu more(style, style.imgui_label("menu.more", "more"), 26 * style.em);
+    if (!more) return;
     item(Command::FireTimer, "timeout_all", to_each<sim::FireTimer>(world, nodes));
     item(Command::TakeSnapshot, "snapshot_all", to_each<sim::TakeSnapshot>(world, nodes));
     menu_separator();
@@ -170,9 +177,6 @@ void multi_selection_menu(const Style& style, const sim::World& world, raft::Nod
          join_or_leave(world, nodes));
     item(std::nullopt, "only_members", set_members(world, nodes, false));
     item(std::nullopt, "only_members_jointly", set_members(world, nodes, true));
-    menu_separator();
-    item(Command::IsolateOrRejoin, "isolate_all", to_each<sim::Isolate>(world, nodes));
-    item(Command::IsolateOrRejoin, "rejoin_all", rejoin_all(world, nodes));
 }
 
 // Shows the menu of a node, or that of all selected nodes if it is one of them.

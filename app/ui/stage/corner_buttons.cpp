@@ -8,6 +8,7 @@
 #include <optional>
 #include <variant>
 
+#include "app/ui/shared/cards.h"
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
 #include "app/ui/side_panel/logs_tab.h"
@@ -74,7 +75,6 @@ void corner_buttons(const Style& style, const PanelContext& context, const Lesso
     const render::Rect area = render::area_above_violation(view, stage.area);
     const bool shows_log_view = view.shows_log_view();
     const bool offers_logs = shows_log_view || (view.visible.logs && render::newest_index(context.world) > 0);
-    const bool offers_breaking = !shows_log_view && context.lesson == nullptr && !style.presenting;
     const render::LogTable table = shows_log_view ? render::log_view(context.world, view, area) : render::LogTable{};
     const bool scrolls = table.first > 1 || table.last < table.newest;
     if (scrolls && ImGui::IsWindowHovered() && !ImGui::GetIO().KeyCtrl) scroll_logs_with_wheel(table, actions);
@@ -83,7 +83,6 @@ void corner_buttons(const Style& style, const PanelContext& context, const Lesso
     const float height = ImGui::GetFrameHeight();
     const float gap = std::round(0.3F * style.em);
     const float logs_width = offers_logs ? button_width(style, style.text(key)) : 0;
-    const float break_width = button_width(style, style.text("break.title"));
     const render::Rect free_area = render::grown(area, -gap);
     const auto begin_buttons = [&](const char* id, ImVec2 at, ImVec2 size) {
         ImGui::SetCursorPos(at);
@@ -102,22 +101,19 @@ void corner_buttons(const Style& style, const PanelContext& context, const Lesso
         ImGui::EndChild();
     }
     const render::Rect taken = at ? render::Rect{at->x, at->y, size.x, size.y} : render::Rect{};
-    if (!offers_breaking) return;
-    // If both buttons have no free corner, the first may still have one.
-    for (const float width : {break_width + gap + button_width(style, style.text("practice.title")), break_width}) {
-        const auto break_at = position_of(stage, free_area, {width, height}, false, taken);
-        if (!break_at) continue;
-        begin_buttons("###break_button", *break_at, {width, height});
-        if (ImGui::Button(style.imgui_label("break.title", "break_it").c_str(), {break_width, height}))
-            actions.emplace_back(ShowDialog{Dialog::BreakIt});
-        item_tooltip(style, style.text("help.break_it"));
-        if (width > break_width) {
-            ImGui::SameLine(0, gap);
-            if (ImGui::Button(style.imgui_label("practice.title", "practice").c_str(),
-                              {width - break_width - gap, height}))
-                actions.emplace_back(ShowPractice{});
-            item_tooltip(style, style.text("help.practice"));
-        }
+    const bool offers_next = context.is_finished && context.next_item != nullptr;
+    if (shows_log_view || context.lesson != nullptr || (style.presenting && !offers_next)) return;
+    // If the title of the next item has no free corner, a shorter button may still have one.
+    const std::string next = offers_next ? next_item_text(style, context.course, *context.next_item) : "";
+    for (const std::string& text : {next, std::string(style.text(offers_next ? "course.next" : "break.title"))}) {
+        const ImVec2 button_size{button_width(style, text), height};
+        const bool may_fit = !text.empty() && button_size.x <= free_area.width;
+        const auto button_at = may_fit ? position_of(stage, free_area, button_size, false, taken) : std::nullopt;
+        if (!button_at) continue;
+        begin_buttons("###break_button", *button_at, button_size);
+        if (segment_button(style, text + (offers_next ? "###next_item" : "###break_it"), offers_next))
+            actions.push_back(offers_next ? Action(OpenNextItem{}) : ShowDialog{Dialog::BreakIt});
+        item_tooltip(style, offers_next ? next : style.text("help.break_it"));
         return ImGui::EndChild();
     }
 }

@@ -1,5 +1,5 @@
 // The buttons in the corners of the stage: one switches between the nodes and the log view, two scroll long logs, and
-// one opens the dialog "Break it".
+// one opens the dialog "Break it" or, at the end of a scenario, the next item.
 #pragma once
 
 #include "app/actions/action.h"

@@ -112,8 +112,6 @@ raft::NodeId next_to_join(raft::NodeSet outside, const ViewState& view_state) {
     return selected && outside.contains(*selected) ? *selected : nodes_in(outside).front();
 }
 
-} // namespace
-
 float add_server_button_width(const Style& style, const PanelContext& context) {
     return context.lesson == nullptr ? button_width(style, add_server_label(style)) : 0;
 }
@@ -128,6 +126,8 @@ void add_server_button(const Style& style, const PanelContext& context, Actions&
     if (pressed) append(actions, std::move(outcome));
 }
 
+} // namespace
+
 bool uses_membership(const sim::World& world) {
     return raft::initial_members(world.config.options).size() < world.node_count() ||
            std::ranges::any_of(world.servers, [](const sim::Server& server) {
@@ -139,10 +139,10 @@ bool has_membership_work(const Style& style, const sim::World& world) {
     return !outsiders(world).empty() || !pending_change_text(world, style.catalog).empty();
 }
 
-MembersBarPlan plan_members_bar(const Style& style, float width, bool has_add_button) {
+MembersBarPlan plan_members_bar(const Style& style, float width) {
     const bool text_above = width < kMinWidthForOneLine * style.em;
     const float text_height = text_above ? ImGui::GetTextLineHeight() + kGap * style.em : 0;
-    return {std::round(text_height + ImGui::GetFrameHeight() + kGap * style.em), width, text_above, has_add_button};
+    return {std::round(text_height + ImGui::GetFrameHeight() + kGap * style.em), width, text_above};
 }
 
 void members_bar(const Style& style, const PanelContext& context, const MembersBarPlan& plan, Actions& actions) {
@@ -176,7 +176,7 @@ void members_bar(const Style& style, const PanelContext& context, const MembersB
         return fits;
     };
     const bool has_joint_button = reserve(button_width(style, joint_label));
-    const bool has_add_button = plan.has_add_button && reserve(add_server_button_width(style, context));
+    const bool has_add_button = reserve(add_server_button_width(style, context));
 
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const auto move_to = [&](float width, float y) {

@@ -8,10 +8,6 @@
 
 namespace app {
 
-// Returns 0 if the button is not offered, as in a lesson.
-float add_server_button_width(const Style& style, const PanelContext& context);
-void add_server_button(const Style& style, const PanelContext& context, Actions& actions);
-
 // Returns whether a server is or was outside the cluster, or a change has been requested.
 bool uses_membership(const sim::World& world);
 // Returns whether a server can join, or a change is in progress.
@@ -21,10 +17,9 @@ struct MembersBarPlan {
     float height = 0;
     float width = 0;
     bool text_above = false; // the text has a line of its own
-    bool has_add_button = false;
 };
 // The height does not depend on the text, so that the stage does not move during a change.
-MembersBarPlan plan_members_bar(const Style& style, float width, bool has_add_button);
+MembersBarPlan plan_members_bar(const Style& style, float width);
 
 // Draws at ImGui's cursor.
 void members_bar(const Style& style, const PanelContext& context, const MembersBarPlan& plan, Actions& actions);

@@ -16,7 +16,6 @@ namespace {
 
 // In em. A shorter stage gives a line to the membership controls only while there is something to do.
 constexpr float kMinHeightForExtraLine = 26;
-constexpr float kMinWidthForRequestBox = 36; // beside the button
 constexpr float kHintIconWidth = 1.9F;
 constexpr float kHintGap = 1;
 
@@ -48,8 +47,8 @@ void draw_hint_icon(const Style& style, Gesture gesture, render::Point center) {
     render::paint(icon, *ImGui::GetWindowDrawList(), style.fonts, center);
 }
 
-// Each hint takes the first area in which it fits. One that fits nowhere appears when an earlier one has gone.
-void draw_hints(const Style& style, const Settings& settings, std::vector<render::Rect> areas, ImVec2 corner) {
+// A hint that does not fit appears when an earlier one has gone.
+void draw_hints(const Style& style, const Settings& settings, render::Rect area, ImVec2 corner) {
     const float icon_width = std::round(kHintIconWidth * style.em);
     const TextStyle text_style(style, style.touch_size > 0 ? kSmall : kNormal);
     for (const Hint& hint : kHints) {
@@ -58,25 +57,20 @@ void draw_hints(const Style& style, const Settings& settings, std::vector<render
         // Two even lines are preferred, then two uneven ones, then one.
         float width = 0;
         float height = 0;
-        auto area = areas.end();
-        for (const float fraction : {0.57F, 0.68F, 1.02F}) {
+        const bool fits = std::ranges::any_of(std::array{0.57F, 0.68F, 1.02F}, [&](float fraction) {
             width = std::ceil(fraction * text_width(text));
             height = wrapped_height(text, width);
-            if (height > 2 * ImGui::GetTextLineHeight()) continue;
-            area = std::ranges::find_if(areas, [&](const render::Rect& free) {
-                return icon_width + width <= free.width && height <= free.height;
-            });
-            if (area != areas.end()) break;
-        }
-        if (area == areas.end()) continue;
-        const ImVec2 at{std::round(corner.x + area->x), std::round(corner.y + area->center().y - height / 2)};
+            return height <= std::min(2 * ImGui::GetTextLineHeight(), area.height) && icon_width + width <= area.width;
+        });
+        if (!fits) continue;
+        const ImVec2 at{std::round(corner.x + area.x), std::round(corner.y + area.center().y - height / 2)};
         draw_hint_icon(style, hint.gesture, {at.x + 0.7F * style.em, at.y + height / 2});
         draw_wrapped({at.x + icon_width, at.y}, width, text, style.theme.muted_text);
         ImGui::ItemAdd({at.x, at.y, at.x + icon_width + width, at.y + height}, ImGui::GetID(hint.key), nullptr,
                        ImGuiItemFlags_NoNav | ImGuiItemFlags_NoTabStop);
         const float used = icon_width + width + kHintGap * style.em;
-        area->x += used;
-        area->width -= used;
+        area.x += used;
+        area.width -= used;
     }
 }
 
@@ -87,44 +81,32 @@ StageControlsPlan plan_stage_controls(const Style& style, const PanelContext& co
     const sim::World& world = context.world;
     if (!sim::Capabilities(world).accepts_inputs()) return {};
     const float em = style.em;
-    const float button_width = add_server_button_width(style, context);
     const bool is_tall = size.y >= kMinHeightForExtraLine * em;
-    const bool button_beside =
-        has_request_box && button_width > 0 && size.x - button_width >= kMinWidthForRequestBox * em;
     StageControlsPlan plan;
     if (!context.lesson_in_control() && uses_membership(world) && (is_tall || has_membership_work(style, world))) {
-        plan.members = plan_members_bar(style, size.x, !button_beside);
+        plan.members = plan_members_bar(style, size.x);
         plan.height = plan.members->height;
-    } else if (has_request_box && button_width > 0 && !button_beside && is_tall) {
-        plan.add_button = ImVec2(std::round(size.x - button_width - em / 2), 0);
-        plan.height = ImGui::GetFrameHeight();
     }
     if (!has_request_box) return plan;
-    plan.request = plan_request_box(style, context, size.x - (button_beside ? button_width + em / 2 : 0));
+    plan.request = plan_request_box(style, context, size.x);
     const render::Rect& frame = plan.request->frame;
-    const float right = size.x - (button_beside ? button_width + em / 2 : 0);
     if (context.lesson == nullptr && !style.presenting && !context.view_state.shows_log_view) {
         const float left = frame.right() + em / 2;
-        plan.hint_areas.push_back({left, plan.height + frame.y, right - left, frame.height});
-        if (plan.add_button) plan.hint_areas.push_back({frame.x, 0, plan.add_button->x - frame.x, plan.height});
+        plan.hint_area = {left, plan.height + frame.y, size.x - left, frame.height};
     }
-    if (button_beside) plan.add_button = ImVec2(std::round(right), std::round(plan.height + frame.y + 0.4F * em));
     plan.height += plan.request->height;
     return plan;
 }
 
 void stage_controls(const Style& style, const PanelContext& context, const StageControlsPlan& plan,
                     const RequestBoxMemory& memory, Actions& actions) {
-    draw_hints(style, context.settings, plan.hint_areas, ImGui::GetCursorScreenPos());
+    draw_hints(style, context.settings, plan.hint_area, ImGui::GetCursorScreenPos());
     const ImVec2 corner = ImGui::GetCursorPos();
     if (plan.members) members_bar(style, context, *plan.members, actions);
     if (plan.request) {
         ImGui::SetCursorPos({corner.x, corner.y + plan.height - plan.request->height});
         request_box(style, context, *plan.request, memory, actions);
     }
-    if (!plan.add_button) return;
-    ImGui::SetCursorPos({corner.x + plan.add_button->x, corner.y + plan.add_button->y});
-    add_server_button(style, context, actions);
 }
 
 } // namespace app

@@ -1,5 +1,4 @@
-// Arranges the controls below the nodes: the members bar, the request box, the button that adds a server, and the hints
-// about gestures.
+// Arranges the controls below the nodes: the members bar, the request box, and the hints about gestures.
 #pragma once
 
 #include <optional>
@@ -19,8 +18,7 @@ struct StageControlsPlan {
     float height = 0;
     std::optional<MembersBarPlan> members;
     std::optional<RequestBoxPlan> request;
-    std::optional<ImVec2> add_button;     // its position, if it is not in the members bar
-    std::vector<render::Rect> hint_areas; // space that the controls leave free, so that hints cover and move nothing
+    render::Rect hint_area; // space that the controls leave free, so that hints cover and move nothing
 };
 
 // `size` is that of the stage together with these controls.
