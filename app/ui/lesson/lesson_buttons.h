@@ -1,5 +1,4 @@
-// The bottom row of the lesson card: the Back and Next buttons, which never move, and the extra buttons at the start
-// and end of a lesson.
+// The bottom row of the lesson card: the Back and Next buttons, which never move, and at most one more.
 #pragma once
 
 #include "app/actions/action.h"

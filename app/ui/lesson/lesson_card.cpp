@@ -9,6 +9,7 @@
 #include "app/text/languages.h"
 #include "app/text/short_text.h"
 #include "app/text/text_analysis.h"
+#include "app/ui/shared/cards.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
 #include "render/sentence.h"
@@ -190,6 +191,11 @@ void chapter_row(const Style& style, const PanelContext& context, float width) {
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float line = ImGui::GetTextLineHeight();
+    if (context.is_finished && context.next_item != nullptr) {
+        const std::string next = ellipsize(next_item_text(style, context.course, *context.next_item), width);
+        ImGui::SetCursorScreenPos({std::round(corner.x + width - text_width(next)), corner.y});
+        return text_colored(next, style.theme.text);
+    }
     const auto& chapters = lesson.lesson().lesson.chapters;
     const std::size_t chapter = lesson.compiled_step().chapter;
     std::string title = localized_text(chapters[chapter].title, language);
