@@ -2,416 +2,13 @@
 
 #include <imgui_internal.h>
 
-#include <algorithm>
-#include <cmath>
-#include <optional>
-#include <utility>
-#include <vector>
-
-#include "app/commands/step_commands.h"
-#include "app/lesson/lesson_focus.h"
-#include "app/text/unusual_settings_text.h"
 #include "app/ui/dialogs/help_dialog.h"
 #include "app/ui/notices.h"
-#include "app/ui/responsive_layout.h"
-#include "app/ui/shared/shortcuts.h"
-#include "app/ui/side_panel/next_events_list.h"
-#include "app/ui/stage/banners.h"
-#include "app/ui/stage/comparison_view.h"
-#include "app/ui/stage/corner_buttons.h"
-#include "app/ui/stage/stage.h"
-#include "app/ui/stage/stage_controls.h"
-#include "app/ui/timeline/overview_strip.h"
-#include "app/ui/timeline/timeline.h"
-#include "app/ui/top_bar/status_bars.h"
-#include "app/ui/top_bar/toolbar.h"
-#include "raft/sim/capabilities.h"
-#include "raft/sim/cuts.h"
+#include "app/ui/play/responsive_layout.h"
+#include "app/ui/play/status_bars.h"
 
 namespace app {
 namespace {
-
-constexpr float kMinHeightForHint = 40;         // em; a shorter window omits the scenario's hint
-constexpr float kMaxNextEventsFraction = 0.45F; // of the side panel's height
-constexpr ImGuiWindowFlags kNoScrolling = ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse;
-
-render::Camera camera_at_node(raft::NodeId node) {
-    const raft::NodeSet nodes{node};
-    return {.from = nodes, .to = nodes, .progress = 1};
-}
-
-void advance_seat_change(const Style& style, const PanelContext& context, FrameMemory& memory) {
-    render::SeatChange& change = memory.seat_change;
-    change.progress = std::min(1.0F, change.progress + static_cast<float>(context.seconds / kCameraMoveSeconds));
-    const std::optional<sim::Groups> before = std::exchange(memory.groups, sim::groups_of(context.world));
-    if (!before || style.reduced_motion || context.data.comparison != nullptr) {
-        change = {};
-    } else if (before != memory.groups) {
-        change = {.from = *before, .progress = 0};
-    }
-}
-
-class Window {
-  public:
-    Window(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions)
-        : style_(style), context_(context), memory_(memory), actions_(actions), size_(ImGui::GetIO().DisplaySize) {}
-
-    void draw();
-
-  private:
-    void lay_out();
-    void lay_out_card();
-    void lay_out_above();
-    void lay_out_below();
-    void lay_out_side_panel();
-    std::optional<TimelinePlan> timeline_plan(float available_height) const;
-    std::optional<Region> next_focused_region();
-    bool has_region(Region region) const;
-
-    void begin_region(const char* id, const render::Rect& rect, render::Color background, std::optional<Region> region);
-    void end_region(Edge edge, bool highlighted);
-    render::Rect draw_strip(const Strip& strip, float y);
-    void draw_stage(const render::Rect& rect);
-    float draw_unusual_settings(float width);
-    void draw_side_panel(const render::Rect& rect);
-    void begin_window() const;
-    void draw_practice();
-    void draw_dialog();
-    float top_of_notice(const NoticePlan& notice) const;
-    void draw_notice(float stage_width);
-
-    const Style& style_;
-    const PanelContext& context_;
-    FrameMemory& memory_;
-    Actions& actions_;
-    ImVec2 size_;
-    LessonFocus focus_;
-
-    std::optional<ManualMode> manual_mode_;
-    std::vector<Strip> above_;
-    std::vector<Strip> below_;
-    std::optional<Strip> card_beside_stage_; // the lesson card, if it is beside the stage
-    std::optional<SidePanelPlan> side_;
-    std::optional<ComparisonPlan> comparison_;
-    bool timeline_closed_ = false; // by the user
-    std::optional<Region> focus_request_;
-};
-
-// Lays out the bars above the stage, from top to bottom.
-void Window::lay_out_above() {
-    const render::Theme& theme = style_.theme;
-    const float width = size_.x;
-    above_.push_back(make_strip("###toolbar", plan_toolbar(style_, context_, width), theme.surface, Edge::Bottom,
-                                [this](const auto& plan) { toolbar(style_, context_, plan, actions_); }));
-    above_.back().region = Region::TopBar;
-    above_.back().highlighted = focus_.points_at(Panel::TopBar);
-    if (context_.view_state.keyboard_focus) {
-        above_.push_back(make_strip("###keyboard", plan_keyboard_hint(style_, width), theme.accent, Edge::None,
-                                    [this](const auto& plan) { keyboard_hint(style_, plan); }));
-    }
-    if (manual_mode_) {
-        above_.push_back(make_strip("###hand_bar", plan_manual_mode_bar(style_, *manual_mode_, context_.world, width),
-                                    theme.accent, Edge::None,
-                                    [this](const auto& plan) { manual_mode_bar(style_, plan); }));
-    }
-    if (context_.settings.pressed_keys) {
-        above_.push_back(make_strip("###pressed", plan_key_display(style_), theme.surface, Edge::Bottom,
-                                    [this](const auto& plan) { key_display(style_, plan, context_.view_state); }));
-    }
-    if (context_.has_kept_run) {
-        above_.push_back(make_strip("###kept_run", plan_kept_run_bar(style_, context_.view_state), theme.sunken,
-                                    Edge::Bottom, [this](const auto& plan) { kept_run_bar(style_, plan, actions_); }));
-    }
-    // At most one of the following bars is shown, and none in a comparison, which needs their space.
-    if (comparison_ || above_.size() > 1) return;
-    // While presenting, the nodes need the hint's space, and the lecturer says what to look for. On a phone the
-    // last-run bar would take space from the logs that a lesson refers to; the menu has the same command.
-    const bool hide_offer = style_.touch_size > 0 && context_.lesson_in_control() && context_.lesson->step() > 0;
-    if (const file::Scenario* last = context_.last_run; last != nullptr && !hide_offer) {
-        const std::string name =
-            scenario_title(style_.catalog, find_scenario_id(context_.scenarios, last->name), last->name);
-        above_.push_back(make_strip("###offer", plan_last_run_bar(style_, *last, name, width), theme.sunken,
-                                    Edge::Bottom, [this](const auto& plan) { last_run_bar(style_, plan, actions_); }));
-    } else if (!context_.scenario_hint.empty() && !style_.presenting && size_.y > style_.em * kMinHeightForHint) {
-        above_.push_back(make_strip("###look_for", plan_scenario_hint(style_, context_.scenario_hint, width),
-                                    theme.sunken, Edge::Bottom,
-                                    [this](const auto& plan) { scenario_hint(style_, plan, actions_); }));
-    }
-}
-
-// `available_height` is the window's height without the bars and the lesson card.
-std::optional<TimelinePlan> Window::timeline_plan(float available_height) const {
-    const int nodes = context_.world.node_count();
-    if ((!comparison_ || context_.lesson_in_control()) && !focus_.timeline) return std::nullopt;
-    constexpr float kPhoneSize = 42; // em; on a phone, two stages need all the space
-    if (comparison_ && (context_.settings.panels_hidden || size_.x < kPhoneSize * style_.em)) return std::nullopt;
-    TimelinePlan plan = comparison_ ? plan_comparison_timelines(style_, nodes, available_height)
-                                    : plan_timeline(style_, nodes, size_.y);
-    if (plan.height <= 0) return std::nullopt;
-    // While presenting, the lanes have their minimum height, so reserve space for branches that may be created.
-    if (style_.presenting && !comparison_ && !context_.lesson_in_control())
-        plan.height += branch_buttons_height(style_);
-    plan.height += filter_height(style_, context_.view_state);
-    return plan;
-}
-
-// Lays out the strips below the stage, from top to bottom. The lesson card has already been added.
-void Window::lay_out_below() {
-    const render::Color background = style_.theme.background;
-    const float available_height = size_.y - height_of(above_) - height_of(below_);
-    std::optional<TimelinePlan> timeline_plan = this->timeline_plan(available_height);
-    std::vector<Strip> strips;
-    if (timeline_plan && !comparison_ && !context_.lesson_in_control()) {
-        // The list of branches takes its space from the timeline, so that a new branch does not move the stage.
-        const int nodes = context_.world.node_count();
-        const float spare =
-            timeline_plan->height - filter_height(style_, context_.view_state) - plan_timeline(style_, nodes, 0).height;
-        if (const auto plan = plan_branch_strip(style_, context_, spare)) {
-            timeline_plan->height -= plan->height;
-            strips.push_back(make_strip("###futures", *plan, background, Edge::Top, [this](const auto& branches) {
-                memory_.branches.show(style_, context_, branches, actions_);
-            }));
-            strips.back().region = Region::Branches;
-        }
-    }
-    if (timeline_plan) {
-        strips.push_back(make_strip("###timeline", *timeline_plan, background, Edge::Top, [this](const auto& plan) {
-            comparison_ ? comparison_timelines(style_, context_, plan, memory_.timeline, actions_)
-                        : timeline(style_, context_, memory_.timeline, actions_);
-        }));
-        strips.back().region = Region::Timeline;
-        strips.back().highlighted = focus_.points_at(Panel::Timeline);
-    } else if (timeline_closed_ && !comparison_) {
-        strips.push_back(make_strip("###closed_timeline", plan_collapsed_timeline(style_), background, Edge::Top,
-                                    [this](const auto&) { collapsed_timeline(style_, context_, actions_); }));
-        strips.back().region = Region::Timeline;
-    }
-    if (timeline_plan && !comparison_) {
-        if (const auto plan = plan_overview_strip(style_, context_, size_.y)) {
-            strips.push_back(make_strip("###run", *plan, background, Edge::None, [this](const auto&) {
-                overview_strip(style_, context_, memory_.overview, actions_);
-            }));
-        }
-    }
-    below_.insert(below_.begin(), strips.begin(), strips.end());
-}
-
-// Lays out the lesson card below the stage, or beside it if the window is short and wide.
-void Window::lay_out_card() {
-    constexpr float kMaxHeight = 27; // em
-    constexpr float kMinAspectRatio = 1.7F;
-    constexpr float kWidthFraction = 0.42F; // of the window's width
-    const bool beside = context_.lesson_in_control() && !context_.view_state.panel_revealed &&
-                        size_.y < kMaxHeight * style_.em && size_.x > kMinAspectRatio * size_.y;
-    CardSpace space{size_.x, size_.y};
-    if (beside)
-        space = {std::round(kWidthFraction * size_.x), size_.y - plan_toolbar(style_, context_, size_.x).height, true};
-    Strip card = make_strip("###lesson_card", memory_.lesson_card.plan(style_, context_, space),
-                            style_.theme.background, beside ? Edge::None : Edge::Top, [this](const auto& plan) {
-                                lesson_card(style_, context_, plan, focus_request_ == Region::LessonCard, actions_);
-                            });
-    if (context_.view_state.dialog == Dialog::ShowOfHands && context_.lesson->is_asking()) {
-        card = make_strip("###hands_window",
-                          memory_.hands_dialog.plan(style_, context_, {space.width, space.height}, beside),
-                          style_.theme.surface, beside ? Edge::Left : Edge::Top,
-                          [this](const auto& plan) { memory_.hands_dialog.show(style_, plan, actions_); });
-    }
-    card.region = Region::LessonCard;
-    if (!beside) return below_.push_back(std::move(card));
-    card.width = space.width;
-    card_beside_stage_ = std::move(card);
-}
-
-// If a lesson highlights the side panel and space is tight, the panel is compact, because the lesson's text explains
-// it.
-void Window::lay_out_side_panel() {
-    constexpr float kMinWidthBesideCard = 15; // em; three columns of numbers
-    const float remaining_width = card_beside_stage_ ? size_.x - card_beside_stage_->width : size_.x;
-    const float width = card_beside_stage_ ? std::max(std::round(remaining_width / 2), kMinWidthBesideCard * style_.em)
-                                           : side_panel_width(style_, size_.x);
-    const bool small = card_beside_stage_ || width >= size_.x;
-    side_ = plan_side_panel(style_, focus_.tabs, context_, width, small && !focus_.pointed_tabs().empty());
-}
-
-void Window::lay_out() {
-    focus_ = context_.lesson == nullptr ? LessonFocus{} : focus_of(*context_.lesson, context_.world);
-    if (context_.view_state.zoomed_node) focus_.camera = camera_at_node(*context_.view_state.zoomed_node);
-    if (!style_.reduced_motion) focus_.camera = advance_camera(memory_.camera, focus_.camera.to, context_.seconds);
-    memory_.camera = focus_.camera;
-    focus_.seat_change = memory_.seat_change;
-    // A lesson makes the moves itself.
-    if (!context_.lesson_in_control())
-        manual_mode_ = manual_mode_of(context_.session, context_.world, context_.view_state);
-    if (context_.lesson != nullptr) {
-        lay_out_card();
-    }
-    ResponsiveLayout layout = responsive_layout(focus_, style_, context_, size_, height_of(below_));
-    // In a lesson, the lesson decides whether the timeline is visible.
-    timeline_closed_ = layout.focus.timeline && context_.lesson == nullptr && !context_.settings.timeline;
-    if (timeline_closed_) {
-        focus_.timeline = false;
-        layout = responsive_layout(std::move(focus_), style_, context_, size_, height_of(below_));
-    }
-    focus_ = std::move(layout.focus);
-    // Three columns do not fit, so the side panel is hidden unless the lesson refers to it. If the user opens it, the
-    // card moves below the stage.
-    if (card_beside_stage_ && focus_.pointed_tabs().empty()) focus_.tabs = {};
-    memory_.tabs = layout.tabs;
-    memory_.panel_collapsible = layout.panel_collapsible;
-    memory_.panel_and_request_box_fit = layout.panel_and_request_box_fit;
-
-    if (context_.data.comparison != nullptr) comparison_.emplace();
-    lay_out_above();
-    lay_out_below();
-    if (comparison_) {
-        const float available_height = size_.y - height_of(above_) - height_of(below_);
-        comparison_ = plan_comparison(style_, *context_.data.comparison, {size_.x, available_height});
-    } else if (focus_.side_panel()) {
-        lay_out_side_panel();
-    }
-    // A card directly below the stage needs no separator.
-    const bool card_alone =
-        context_.lesson != nullptr && !card_beside_stage_ && !side_ && !has_region(Region::Timeline);
-    if (card_alone) below_.back().edge = Edge::None;
-}
-
-bool Window::has_region(Region region) const {
-    const auto matches = [region](const Strip& strip) { return strip.region == region; };
-    return region == Region::Stage || (region == Region::SidePanel && side_) ||
-           (region == Region::LessonCard && card_beside_stage_) || std::ranges::any_of(above_, matches) ||
-           std::ranges::any_of(below_, matches);
-}
-
-// Returns the region whose first control gets the keyboard focus in this frame, or nullopt if the focus does not move.
-std::optional<Region> Window::next_focused_region() {
-    const ViewState& view_state = context_.view_state;
-    std::optional<Region>& focused = memory_.focused_region;
-    if (!view_state.keyboard_focus) focused.reset();
-    if (view_state.focus == ViewState::Focus::Unchanged) return std::nullopt;
-    // Close open menus, or they would swallow the next key press.
-    if (view_state.dialog == Dialog::None && !ImGui::GetCurrentContext()->OpenPopupStack.empty()) {
-        ImGui::ClosePopupToLevel(0, false);
-    }
-    // Dear ImGui shows the navigation cursor only after it has moved, and puts it back on the last focused control when
-    // that is drawn again.
-    ImGui::SetNavCursorVisible(true);
-    ImGui::GetCurrentContext()->NavId = 0;
-    if (view_state.focus == ViewState::Focus::Card) return focused = Region::LessonCard;
-    int next = focused ? static_cast<int>(*focused) + 1 : 0;
-    while (!has_region(static_cast<Region>(next % kRegionCount)))
-        ++next;
-    return focused = static_cast<Region>(next % kRegionCount);
-}
-
-void Window::begin_region(const char* id, const render::Rect& rect, render::Color background,
-                          std::optional<Region> region) {
-    ImGui::SetCursorPos({rect.x, rect.y});
-    ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(background));
-    ImGui::BeginChild(id, {rect.width, rect.height}, ImGuiChildFlags_NavFlattened, kNoScrolling);
-    ImGui::PopStyleColor();
-    // The card chooses its focused control itself.
-    const bool takes_focus = region && region == focus_request_ && region != Region::LessonCard;
-    if (takes_focus) ImGui::SetKeyboardFocusHere();
-}
-
-void Window::end_region(Edge edge, bool highlighted) {
-    if (highlighted) draw_highlight(style_);
-    draw_edge(style_, edge);
-    ImGui::EndChild();
-}
-
-render::Rect Window::draw_strip(const Strip& strip, float y) {
-    const float width = strip.width > 0 ? strip.width : size_.x;
-    const render::Rect rect{size_.x - width, y, width, strip.height};
-    begin_region(strip.id, rect, strip.background, strip.region);
-    strip.draw();
-    end_region(strip.edge, strip.highlighted);
-    return rect;
-}
-
-void Window::draw_stage(const render::Rect& rect) {
-    begin_region("###stage", rect, style_.theme.background, Region::Stage);
-    memory_.stage_corner = {rect.x, rect.y};
-    memory_.shows_log_view = focus_.layers.logs && context_.view_state.log_view.value_or(focus_.log_view);
-    if (comparison_) {
-        memory_.stage_corner.y += comparison_->header_height;
-        memory_.stage = comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height},
-                                   {memory_.node_positions, memory_.gesture, memory_.messages, memory_.stage_painter},
-                                   memory_.compared_node_positions, actions_);
-        return ImGui::EndChild();
-    }
-    const float top_margin = draw_unusual_settings(rect.width);
-    const auto controls = plan_stage_controls(style_, context_, {rect.width, rect.height}, focus_.request_box);
-    const float available_height = std::max(1.0F, rect.height - controls.height);
-    ImGui::SetCursorPos({0, 0});
-    memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
-                          {memory_.node_positions, memory_.gesture, memory_.messages, memory_.stage_painter}, actions_);
-    corner_buttons(style_, context_, focus_, memory_.stage, actions_);
-    if (controls.height > 0) {
-        ImGui::SetCursorPos({0, available_height});
-        stage_controls(style_, context_, controls, {memory_.stage, memory_.stage_corner, memory_.value}, actions_);
-    }
-    ImGui::EndChild();
-}
-
-// Draws the line of unusual settings above the nodes, in the space that it shares with the short-lived notices. The
-// space is always reserved, so that a partition does not move the stage. Returns its height.
-float Window::draw_unusual_settings(float width) {
-    const float reserved_height = reserved_notice_height(style_, context_);
-    // A lesson describes the settings of its cluster itself.
-    if (context_.lesson_in_control()) return reserved_height;
-    auto labels = unusual_settings(context_.world, style_.catalog);
-    if (manual_mode_) std::erase(labels, style_.text("conditions.by_hand")); // the manual mode bar shows this
-    // A client's request to the minority may be redirected to a leader on the other side.
-    const bool partitioned =
-        sim::Capabilities(context_.world).knows_clients() && sim::groups_of(context_.world).count > 1;
-    if (partitioned) labels.emplace_back(style_.text("conditions.clients_reach"));
-    const bool hidden = !notice_covers_bar(style_) && plan_notice(style_, context_, width);
-    const UnusualSettingsPlan plan = plan_unusual_settings(style_, std::move(labels), width);
-    if (!hidden && !plan.visible.empty()) unusual_settings_line(style_, plan, width);
-    return std::max(reserved_height, plan.top_margin);
-}
-
-// In manual mode the list of possible next events is above the side panel.
-void Window::draw_side_panel(const render::Rect& rect) {
-    render::Rect panel = rect;
-    if (manual_mode_) {
-        const NextEventsPlan plan =
-            plan_next_events_list(style_, *manual_mode_, context_.world, kMaxNextEventsFraction * rect.height);
-        begin_region("###hand_list", {rect.x, rect.y, rect.width, plan.height}, style_.theme.surface,
-                     Region::SidePanel);
-        next_events_list(style_, plan, *manual_mode_, context_.view_state, actions_);
-        end_region(Edge::Left, false);
-        panel.y += plan.height;
-        panel.height = std::max(1.0F, panel.height - plan.height);
-    }
-    begin_region("###panel", panel, style_.theme.surface,
-                 manual_mode_ ? std::nullopt : std::optional(Region::SidePanel));
-    side_panel(style_, context_, *side_, memory_.side, focus_.points_at(Panel::Inspector), actions_);
-    end_region(Edge::Left, !focus_.pointed_tabs().empty());
-}
-
-void Window::draw_dialog() {
-    const Dialog dialog = context_.view_state.dialog;
-    if (dialog == Dialog::Help) return help_dialog(style_, context_.view_state.help_page, context_.lessons, actions_);
-    if (dialog == Dialog::NewCluster || dialog == Dialog::Timing) {
-        return memory_.cluster_dialog.show(style_, context_, dialog, actions_);
-    }
-    memory_.cluster_dialog.reset();
-    if (dialog == Dialog::RunUntil) return memory_.until_dialog.show(style_, context_, actions_);
-    memory_.until_dialog.reset();
-    if (dialog == Dialog::BreakIt) return memory_.break_dialog.show(style_, context_, actions_);
-    memory_.break_dialog.reset();
-    if (dialog == Dialog::ShowOfHands) { // lay_out_card() places it
-        if (context_.lesson == nullptr || !context_.lesson->is_asking())
-            actions_.emplace_back(ShowDialog{Dialog::None});
-        return;
-    }
-    if (dialog == Dialog::Film) return memory_.film_dialog.show(style_, context_, actions_);
-    memory_.film_dialog.reset();
-    if (dialog == Dialog::None) return memory_.file_dialog.reset();
-    memory_.file_dialog.show(style_, dialog, std::string(context_.suggested_path), context_.saved_file, actions_);
-}
 
 // Dear ImGui closes only the innermost menu, which reopens at once if the mouse is still on its item.
 void close_menus_on_escape(const ViewState& view_state) {
@@ -419,112 +16,60 @@ void close_menus_on_escape(const ViewState& view_state) {
     if (pressed && !ImGui::GetCurrentContext()->OpenPopupStack.empty()) ImGui::ClosePopupToLevel(0, true);
 }
 
-// A notice overlays the stage, so that nothing moves, and is below the bars, so that their buttons stay visible. On a
-// phone it covers the timeline instead, or the toolbar if there is a lesson or no timeline.
-float Window::top_of_notice(const NoticePlan& notice) const {
-    if (!notice_covers_bar(style_)) return height_of(above_) + (comparison_ ? comparison_->header_height : 0);
-    const bool timeline_is_lowest = context_.lesson == nullptr && has_region(Region::Timeline);
-    return timeline_is_lowest ? size_.y - notice.card_height - std::round(0.3F * style_.em) : 0;
-}
-
-void Window::draw_notice(float stage_width) {
-    auto notice = plan_notice(style_, context_, stage_width);
-    if (!notice) return;
-    const float top = top_of_notice(*notice);
-    float center_x = stage_width / 2;
-    if (notice_covers_bar(style_) && top <= 0) {
-        // On a phone in landscape orientation, most notices fit in the toolbar beside the playback buttons.
-        constexpr float kMinWidth = 20; // em
-        const float buttons_right = playback_buttons_right(style_, plan_toolbar(style_, context_, size_.x));
-        const float available_width = size_.x - buttons_right;
-        const auto beside =
-            available_width < kMinWidth * style_.em ? std::nullopt : plan_notice(style_, context_, available_width);
-        if (beside && !beside->button_below) {
-            notice = beside;
-            center_x = buttons_right + available_width / 2;
-        }
-    }
-    notice_card(style_, context_, *notice, {center_x, top}, actions_);
-}
-
-void Window::begin_window() const {
-    ImGui::SetNextWindowPos({0, 0});
-    ImGui::SetNextWindowSize(size_);
-    ImGui::Begin("###raftarium", nullptr,
-                 ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
-                     ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoScrollWithMouse);
-}
-
-void Window::draw_practice() {
-    begin_window();
-    const bool can_simulate = sim::Capabilities(context_.world).can_simulate();
-    practice_screen({style_, *context_.practice, memory_.practice, actions_, context_.can_share, can_simulate});
-    draw_dialog();
-    ImGui::End();
-    if (const auto notice = plan_notice(style_, context_, size_.x))
-        notice_card(style_, context_, *notice, {size_.x / 2, size_.y - notice->card_height - style_.em}, actions_);
-    memory_.text.glossary.show(style_);
-    if (context_.settings.pointer_halo) pointer_halo(style_);
-}
-
-void Window::draw() {
-    close_menus_on_escape(context_.view_state);
-    if (context_.practice != nullptr) return draw_practice();
-    lay_out();
-    begin_window();
-    focus_request_ = next_focused_region();
-    float y = 0;
-    for (const Strip& strip : above_)
-        y = draw_strip(strip, y).bottom();
-    const float middle_height = std::max(1.0F, size_.y - height_of(below_) - y);
-    const bool side_below = side_ && side_->width >= size_.x; // as on a phone
-    const float stage_height = side_below ? std::round(0.5F * middle_height) : middle_height;
-    const float side_width = side_ && !side_below ? side_->width : 0;
-    const float stage_width =
-        std::max(1.0F, size_.x - side_width - (card_beside_stage_ ? card_beside_stage_->width : 0));
-    draw_stage({0, y, stage_width, stage_height});
-    if (side_below) draw_side_panel({0, y + stage_height, size_.x, middle_height - stage_height});
-    if (side_ && !side_below) draw_side_panel({stage_width, y, side_width, middle_height});
-    memory_.card_rect = {0, size_.y, size_.x, 0};
-    if (card_beside_stage_) memory_.card_rect = draw_strip(*card_beside_stage_, y);
-    y = size_.y - height_of(below_);
-    for (const Strip& strip : below_) {
-        const render::Rect rect = draw_strip(strip, y);
-        if (strip.region == Region::LessonCard) memory_.card_rect = rect;
-        y = rect.bottom();
-    }
-    draw_dialog();
-    claim_tab_key(context_.view_state);
-    ImGui::End();
-
-    draw_notice(stage_width);
-    memory_.text.glossary.show(style_);
-    if (context_.settings.pointer_halo) pointer_halo(style_);
-}
-
 } // namespace
 
-void draw_frame(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions) {
-    const history::Identity& run = context.session.run().identity(0);
-    const history::BranchId branch = context.session.position().branch;
-    const bool is_other_run = std::exchange(memory.run, run) != run || context.practice != nullptr;
-    if (is_other_run) {
-        memory.gesture = {};
-        memory.groups.reset();
+void MainWindow::draw_dialog(const Style& style, const PanelContext& context, Actions& actions) {
+    const Dialog dialog = context.view_state.dialog;
+    if (std::exchange(last_dialog_, dialog) != dialog) {
+        file_dialog_.reset();
+        film_dialog_.reset();
+        cluster_dialog_.reset();
+        until_dialog_.reset();
+        break_dialog_.reset();
+        palette_ = {};
     }
-    advance_seat_change(style, context, memory);
-    if (std::exchange(memory.branch, branch) != branch || is_other_run) memory.messages = {};
-    memory.value.rect = {};
-    memory.practice.shows_messages = false;
+    switch (dialog) {
+        case Dialog::None:
+        case Dialog::ShowOfHands: return; // it takes the place of the lesson card
+        case Dialog::Help: return help_dialog(style, context.view_state.help_page, context.lessons, actions);
+        case Dialog::NewCluster:
+        case Dialog::Timing: return cluster_dialog_.show(style, context, dialog, actions);
+        case Dialog::RunUntil: return until_dialog_.show(style, context, actions);
+        case Dialog::BreakIt: return break_dialog_.show(style, context, actions);
+        case Dialog::Film: return film_dialog_.show(style, context, actions);
+        case Dialog::Palette: return palette_.show(style, context, actions);
+        default: file_dialog_.show(style, dialog, std::string(context.suggested_path), context.saved_file, actions);
+    }
+}
 
-    Window(style, context, memory, actions).draw();
+void MainWindow::draw(const Style& style, const PanelContext& context, Screen& screen, const TopBarPlan& bar,
+                      Actions& actions) {
+    constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoScrollWithMouse;
+    const ImVec2 size = ImGui::GetIO().DisplaySize;
+    close_menus_on_escape(context.view_state);
+    ImGui::SetNextWindowPos({0, 0});
+    ImGui::SetNextWindowSize(size);
+    ImGui::Begin("###raftarium", nullptr, kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus);
+    ImGui::SetCursorPos({0, bar.height});
+    const ScreenLayout layout = screen.draw(style, context, actions);
 
-    // What was not drawn does not go on moving.
-    if (memory.value.rect.width <= 0) memory.value = {};
-    if (!memory.practice.shows_messages) memory.practice.messages = {};
-    memory.is_animating = memory.messages.is_moving() || memory.practice.messages.is_moving() ||
-                          memory.gesture.has_pending_click() || memory.seat_change.progress < 1 ||
-                          memory.text.symbols.hovered != memory.text.symbols.last_hovered;
+    ImGui::SetCursorPos({0, 0});
+    ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(style.theme.surface));
+    ImGui::BeginChild("###top_bar", {size.x, bar.height}, ImGuiChildFlags_NavFlattened, kFlags);
+    ImGui::PopStyleColor();
+    draw_edge(style, Edge::Bottom);
+    if (layout.focuses_top_bar) ImGui::SetKeyboardFocusHere();
+    top_bar(style, context, screen, bar, actions);
+    ImGui::EndChild();
+    draw_dialog(style, context, actions);
+    ImGui::End();
+
+    const float width = layout.notice_area ? layout.notice_area->width : size.x;
+    if (const auto notice = plan_notice(style, context, width)) {
+        const float top = layout.notice_area ? layout.notice_area->y : size.y - notice->card_height - style.em;
+        notice_card(style, context, *notice, {width / 2, top}, actions);
+    }
+    if (context.settings.pointer_halo) pointer_halo(style);
 }
 
 } // namespace app

@@ -1,72 +1,31 @@
-// Lays out and draws one frame of the whole interface.
+// What the window has on every screen: the top bar, the dialogs and the notice.
 #pragma once
 
-#include <optional>
-#include <vector>
-
-#include "app/actions/action.h"
-#include "app/panel_data/panel_data.h"
 #include "app/ui/dialogs/break_dialog.h"
 #include "app/ui/dialogs/cluster_dialog.h"
 #include "app/ui/dialogs/file_dialog.h"
 #include "app/ui/dialogs/film_dialog.h"
-#include "app/ui/dialogs/hands_dialog.h"
 #include "app/ui/dialogs/run_until_dialog.h"
-#include "app/ui/lesson/lesson_card.h"
-#include "app/ui/practice/practice_screen.h"
-#include "app/ui/responsive_layout.h"
-#include "app/ui/shared/panel_context.h"
-#include "app/ui/shared/rich_text.h"
-#include "app/ui/shared/style.h"
-#include "app/ui/side_panel/side_panel.h"
-#include "app/ui/stage/request_box.h"
-#include "app/ui/stage/stage.h"
-#include "app/ui/timeline/branch_strip.h"
-#include "app/ui/timeline/overview_strip.h"
-#include "app/ui/timeline/timeline_mouse.h"
-#include "render/stage/node_layout.h"
+#include "app/ui/palette.h"
+#include "app/ui/top_bar.h"
 
 namespace app {
 
-// The state that panels keep between frames, including the layout of the last frame.
-struct FrameMemory {
-    PanelDataCache panel_data;
-    SidePanelMemory side;
-    TextState text;
-    TimelineState timeline;
-    render::PaintCache<OverviewKey> overview;
-    render::ScenePainter stage_painter;
-    BranchStrip branches;
-    FileDialog file_dialog;
-    FilmDialog film_dialog;
-    ClusterDialog cluster_dialog;
-    RunUntilDialog until_dialog;
-    BreakDialog break_dialog;
-    HandsDialog hands_dialog;
-    PracticeMemory practice;
-    LessonCard lesson_card;
-    render::Camera camera;
-    render::SeatChange seat_change;
-    std::optional<sim::Groups> groups;  // in the last frame of this run
-    render::LayoutCache node_positions; // on the stage
-    render::LayoutCache compared_node_positions;
-    StageGesture gesture;   // on the stage
-    MessageMotion messages; // on the stage
-    history::Identity run;  // which `gesture` and `messages` belong to
-    history::BranchId branch = 0;
-    ValueChip value;                       // of the request box
-    bool is_animating = false;             // the next frame differs even without input
-    render::Scene stage;                   // as last painted, laid out at the origin
-    render::Point stage_corner;            // the screen position of `stage`
-    std::optional<Region> focused_region;  // the region that has the keyboard focus
-    TabSet tabs = TabSet::all();           // of the side panel
-    bool panel_collapsible = false;        // see ResponsiveLayout
-    bool panel_and_request_box_fit = true; // see ResponsiveLayout
-    bool shows_log_view = false;           // on the stage
-    render::Rect card_rect;                // the screen rectangle of the lesson card's strip; empty without a lesson
-};
+class MainWindow {
+  public:
+    // Call between ImGui::NewFrame and ImGui::Render.
+    void draw(const Style& style, const PanelContext& context, Screen& screen, const TopBarPlan& bar, Actions& actions);
 
-// Call between ImGui::NewFrame and ImGui::Render.
-void draw_frame(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions);
+  private:
+    void draw_dialog(const Style& style, const PanelContext& context, Actions& actions);
+
+    Dialog last_dialog_ = Dialog::None;
+    FileDialog file_dialog_;
+    FilmDialog film_dialog_;
+    ClusterDialog cluster_dialog_;
+    RunUntilDialog until_dialog_;
+    BreakDialog break_dialog_;
+    Palette palette_;
+};
 
 } // namespace app

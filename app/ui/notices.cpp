@@ -26,14 +26,9 @@ constexpr float kMinTextWidth = 18; // with less width beside the button, the bu
 constexpr float kMinTextWidthOnPhone = 11;
 constexpr float kProgressBarHeight = 0.22F;
 
-// Sizes of the last-run bar, in em.
-constexpr float kBarMargin = 1.3F;  // left and right
-constexpr float kBarPadding = 0.3F; // above and below
-constexpr float kBarGap = 0.4F;     // between its buttons
-
 // During a long seek, the progress is shown instead of the notice.
 bool shows_progress(const PanelContext& context) {
-    return context.session.progress() && context.view_state.seeking_for >= kSeekProgressDelay;
+    return !context.is_on_page && context.session.progress() && context.view_state.seeking_for >= kSeekProgressDelay;
 }
 
 std::string notice_text(const Style& style, const PanelContext& context) {
@@ -206,48 +201,6 @@ void notice_card(const Style& style, const PanelContext& context, const NoticePl
     }
     ImGui::End();
     ImGui::PopStyleColor();
-}
-
-LastRunBarPlan plan_last_run_bar(const Style& style, const file::Scenario& recording, std::string_view name,
-                                 float width) {
-    const std::string text = style.catalog.fill("app.last_run", {{"name", name},
-                                                                 {"count", std::to_string(recording.inputs.size())},
-                                                                 {"time", seconds_text(recording.until.value_or(0))}});
-    const float padding = ImGui::GetStyle().FramePadding.x * 2;
-    const float buttons = text_width(style.text("app.continue_last")) + text_width(kDismiss) + padding * 2;
-    return {.height = std::round(ImGui::GetFrameHeight() + style.em * 2 * kBarPadding),
-            .text = ellipsize(text, width - buttons - style.em * (2 * kBarMargin + 1 + kBarGap))};
-}
-
-void last_run_bar(const Style& style, const LastRunBarPlan& plan, Actions& actions) {
-    const float em = style.em;
-    ImGui::SetCursorPos({em * kBarMargin, std::round((plan.height - ImGui::GetFrameHeight()) / 2)});
-    ImGui::AlignTextToFramePadding();
-    text_colored(plan.text, style.theme.text);
-    ImGui::SameLine(0, em);
-    if (raised_button(style, style.imgui_label("app.continue_last", "continue_last").c_str())) {
-        actions.emplace_back(ContinueLastRun{});
-    }
-    ImGui::SameLine(0, em * kBarGap);
-    if (flat_button(style, (std::string(kDismiss) + "###dismiss_last").c_str())) {
-        actions.emplace_back(DismissLastRun{});
-    }
-}
-
-KeptRunBarPlan plan_kept_run_bar(const Style& style, const ViewState& view_state) {
-    return {std::round(ImGui::GetFrameHeight() + style.em * kBarPadding), view_state.returns_to_practice};
-}
-
-void kept_run_bar(const Style& style, const KeptRunBarPlan& plan, Actions& actions) {
-    ImGui::SetCursorPos({style.em * kBarMargin, std::round((plan.height - ImGui::GetFrameHeight()) / 2)});
-    if (raised_button(
-            style,
-            ("← " + style.imgui_label(plan.returns_to_practice ? "exam.back" : "break.back", "back_to_run")).c_str()))
-        actions.emplace_back(ReturnToKeptRun{});
-    if (plan.returns_to_practice) return;
-    ImGui::SameLine(0, style.em * kBarGap);
-    if (flat_button(style, style.imgui_label("break.another", "break_another").c_str()))
-        actions.emplace_back(ShowDialog{Dialog::BreakIt});
 }
 
 } // namespace app

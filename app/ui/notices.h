@@ -1,4 +1,4 @@
-// Notifications: a card at a fixed position below the toolbar, and a bar that offers to continue the last run.
+// Notifications: a card at a fixed position below the top bar.
 #pragma once
 
 #include <optional>
@@ -36,22 +36,5 @@ std::optional<NoticePlan> plan_notice(const Style& style, const PanelContext& co
 // Draws the card, which disappears after a while. It is centered horizontally below the point `anchor`.
 void notice_card(const Style& style, const PanelContext& context, const NoticePlan& plan, ImVec2 anchor,
                  Actions& actions);
-
-// A bar that offers to continue the run of the last session.
-struct LastRunBarPlan {
-    float height = 0;
-    std::string text; // shortened to the available width
-};
-LastRunBarPlan plan_last_run_bar(const Style& style, const file::Scenario& recording, std::string_view name,
-                                 float width);
-void last_run_bar(const Style& style, const LastRunBarPlan& plan, Actions& actions);
-
-// A bar that leads from a counterexample back to the user's run, or from the run of typed logs back to those.
-struct KeptRunBarPlan {
-    float height = 0;
-    bool returns_to_practice = false;
-};
-KeptRunBarPlan plan_kept_run_bar(const Style& style, const ViewState& view_state);
-void kept_run_bar(const Style& style, const KeptRunBarPlan& plan, Actions& actions);
 
 } // namespace app

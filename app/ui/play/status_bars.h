@@ -1,4 +1,4 @@
-// The bars below the toolbar (key display, keyboard navigation hint, manual mode) and the halo around the pointer.
+// The bars below the top bar (key display, keyboard navigation hint, manual mode) and the halo around the pointer.
 #pragma once
 
 #include <string>

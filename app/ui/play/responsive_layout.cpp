@@ -1,4 +1,4 @@
-#include "app/ui/responsive_layout.h"
+#include "app/ui/play/responsive_layout.h"
 
 #include <algorithm>
 #include <cmath>
@@ -42,7 +42,6 @@ void draw_edge(const Style& style, Edge edge) {
 namespace {
 
 // In em.
-constexpr float kToolbarHeight = 3.3F;
 constexpr float kRequestBoxHeight = 3.4F;
 constexpr float kMinWidthForSidePanel = 80; // the stage and the side panel fit side by side
 constexpr float kMinWidth = 72;             // the smallest window that shows everything: 1024 × 640 pixels
@@ -68,7 +67,7 @@ bool add_requested_why_tab(LessonFocus& focus, const PanelContext& context) {
 } // namespace
 
 ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const PanelContext& context, ImVec2 window,
-                                   float card_height) {
+                                   float used_height) {
     ResponsiveLayout result{.focus = std::move(focus)};
     result.panel_collapsible = add_requested_why_tab(result.focus, context);
     result.tabs = result.focus.tabs;
@@ -85,7 +84,7 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     if (result.panel_collapsible && !context.view_state.panel_revealed) visible.tabs = visible.pointed_tabs();
     const int nodes = context.world.node_count();
     const float timeline_height = plan_timeline(style, nodes, 0).height;
-    float height_left = window.y - kToolbarHeight * em - card_height - min_stage_height(nodes) * em;
+    float height_left = window.y - used_height - min_stage_height(nodes) * em;
     // On a phone the lesson's text refers to the stage, which is larger without the timeline.
     const bool phone = style.touch_size > 0 && side_panel_width(style, window.x) >= window.x;
     if (visible.timeline && !timeline_highlighted) {

@@ -1,4 +1,4 @@
-// The building blocks of the main window's layout: its strips, and which panels fit in a small window.
+// The building blocks of a run's layout: its strips, and which panels fit in a small window.
 #pragma once
 
 #include <functional>
@@ -15,8 +15,8 @@ namespace app {
 
 // The regions of the window, in the order in which they get the keyboard focus. The lesson card is first, because it
 // holds the user's next action.
-enum class Region { LessonCard, Stage, SidePanel, Branches, Timeline, TopBar };
-inline constexpr int kRegionCount = 6;
+enum class Region { LessonCard, Stage, SidePanel, Branches, Timeline, TimeBar, TopBar };
+inline constexpr int kRegionCount = 7;
 
 // The side on which a thin line separates a region from its neighbor.
 enum class Edge { None, Top, Bottom, Left };
@@ -56,8 +56,8 @@ struct ResponsiveLayout {
 
 // Decides which panels a small window shows. The stage, the playback controls and the lesson card are always visible.
 // The other panels are hidden one by one, except those that a lesson highlights or that the user has opened.
-// `card_height` is the height of the lesson card, or 0 without a lesson.
+// `used_height` is the height of the bars and the lesson card.
 ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const PanelContext& context, ImVec2 window,
-                                   float card_height);
+                                   float used_height);
 
 } // namespace app

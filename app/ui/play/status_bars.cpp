@@ -1,4 +1,4 @@
-#include "app/ui/top_bar/status_bars.h"
+#include "app/ui/play/status_bars.h"
 
 #include <cmath>
 #include <vector>
