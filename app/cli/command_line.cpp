@@ -22,7 +22,7 @@ std::string as_png_name(const Argument& argument) {
 
 // --picture is hidden from the help: `dev` uses it on a machine without a display, and so do tests.
 void add_window_options(Subcommand& program, StartupRequest& request) {
-    program.option("FILE", "TEXT", "A scenario, lesson or trace to open in the window (default: the walkthrough)",
+    program.option("FILE", "TEXT", "A scenario, lesson or trace to open in the window (default: the home page)",
                    request.file);
     program.option("--beat", "N", "Start at this step of the lesson, counting from 1", request.step, as_unsigned);
     program.option("--at", "MS", "Start paused at this moment of the scenario, in simulated ms", request.at, as_time);

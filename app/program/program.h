@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,10 +14,7 @@
 #include "app/files/settings.h"
 #include "app/files/user_files.h"
 #include "app/lesson/lesson_library.h"
-#include "app/lesson/lesson_player.h"
-#include "app/lesson/lesson_text.h"
 #include "app/practice/practice.h"
-#include "app/program/document.h"
 #include "app/program/media_export.h"
 #include "app/program/startup.h"
 #include "app/session/live_search.h"
@@ -24,25 +22,14 @@
 #include "app/text/languages.h"
 #include "app/ui/input_queue.h"
 #include "app/ui/main_window.h"
+#include "app/ui/play/run_screen.h"
+#include "app/ui/shared/rich_text.h"
 
 namespace app {
 
-// Derives a lesson's languages and reading time from the settings.
-struct LessonReadingSettings {
-    const Settings& settings;
-    const Languages& languages;
-
-    CardLanguages card_languages_of(const LessonPlayer& lesson) const;
-    std::string text(const LessonPlayer& lesson) const; // the whole text that the card shows now
-    LessonOptions options(const LessonPlayer& lesson) const;
-};
-
-// The catalog key of the notice that a lesson resumes where the user left it.
-inline constexpr std::string_view kLessonResumedKey = "lesson.goes_on";
-
 enum class PointingDevice { Mouse, Touch };
 
-// The program without its window: owns all parts, draws each frame, and passes each action to the part that handles it.
+// The program without its window: owns the stack of screens and the parts that they share, and passes on each action.
 class Program {
   public:
     explicit Program(Startup startup);
@@ -73,42 +60,61 @@ class Program {
 
     const ViewState& view_state() const { return view_state_; }
     const Settings& settings() const { return settings_.current(); }
-    Session& session() { return document_.session(); }
-    const FrameMemory& memory() const { return memory_; }
-    const PanelData& data() const { return data_; }
+    const Screen& screen() const { return *stack_.back().screen; }
+    const Course& course() const { return course_; }
+    bool is_on_page() const { return &screen() != run_.get(); }
+    bool can_go_back() const { return stack_.size() > 1; }
+    // Each entry of the stack has a number that is never used again. A browser keeps it in its history.
+    int visit() const { return stack_.back().number; }
+    // Goes back to that entry. Returns false if it has left the stack.
+    bool return_to(int visit);
+
+    // These belong to the run that is shown, or was shown last.
+    Session& session() { return document().session(); }
+    const FrameMemory& memory() const { return run_->memory(); }
+    const PanelData& data() const { return run_->data(); }
     const Autosave& autosave() const { return autosave_; }
-    const LessonPlayer* lesson() const { return document_.lesson(); }
+    const LessonPlayer* lesson() const { return run_->lesson(); }
     // Returns nullptr unless the practice screen is shown.
-    const Practice* practice() const { return view_state_.is_practicing ? &*practice_ : nullptr; }
+    const Practice* practice() const;
     const render::Theme& theme() const;
     const render::Catalog& catalog() const;
     std::string window_title() const;
     // A text for screen readers: the lesson's text with its question, or the last event.
-    std::string screen_reader_text() const;
+    std::string screen_reader_text() const { return screen().spoken_text(); }
     // Describes what the user has just selected, asked, or focused with the keyboard.
-    std::string screen_reader_focus() const;
+    std::string screen_reader_focus() const { return is_on_page() ? "" : run_->spoken_focus(); }
     // A link that opens the current view.
-    ShareLink link() const;
+    ShareLink link() const { return screen().link(); }
 
   private:
-    void handle(const SessionAction& action);
+    // Actions of a screen mean nothing while another one is shown.
+    template <class Other>
+    void handle(const Other& /*action*/) {}
+    void handle(const NavigationAction& action);
     void handle(const ViewAction& action);
-    void handle(const LessonAction& action);
     void handle(const SettingsAction& action);
     void handle(const FileAction& action);
     void handle(const PracticeAction& action);
-    void handle(const CreateSituation& action);
     void handle(const WindowAction& action) { window_actions_.push_back(action); }
+
+    void push(std::shared_ptr<Screen> screen);
+    // Keeps the first `count` entries of the stack, and then adds `added` unless it is null.
+    void change_stack(std::size_t count, std::shared_ptr<Screen> added);
+    std::shared_ptr<Screen> screen_of_place(const std::string& id);
+    void open_page(const std::string& parameter);
+    const CourseItem* next_item(bool is_lesson = false) const;
+    Document& document() const { return run_->document(); }
+    PanelContext panel_context(const std::string& suggested_path, double seconds) const;
 
     // Opens a file, and returns false on failure. The second overload takes a document that has already been read; its
     // `path` is empty for a text, and `error_key` is the catalog key of the error message.
     bool open(const std::string& path, std::optional<std::size_t> chapter);
     bool open(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
               std::string_view error_key);
-    void open(const file::Scenario& scenario, const std::string& file);
+    void open(const file::Scenario& scenario, const std::string& file, const CourseItem* item = nullptr);
     bool open_desktop_dialog(Dialog dialog);
     void on_dialog_answer(const FileDialogAnswer& answer);
-    void save_current_run();
     void open_dropped(const std::vector<std::string>& paths);
     void add_recent_file(const std::string& path);
     void begin_run(const CreateCluster& cluster);
@@ -116,12 +122,10 @@ class Program {
     void begin_run(const ReplayWithFlaws& change);
     void show_what_breaks(const ShowWhatBreaks& action);
     void continue_search();
-    void open_counterexample(lesson::CompiledLesson lesson, const std::string& file);
-    void return_to_kept_run();
-    // Returns false if the challenges cannot be read.
-    bool show_practice();
     void open_assignment(const lesson::Lesson& lesson, const std::string& file);
+    void show_assignment();
     void go_to_step(std::size_t step); // of the lesson or assignment that was just opened
+    void add_submissions(std::vector<practice::Submission> submissions);
     bool is_marking() const;
     // Returns false, and does nothing, if the files are not for marking.
     bool open_hand_ins(std::span<const std::string> paths);
@@ -139,21 +143,10 @@ class Program {
     void export_picture(const ExportPicture& picture);
     void record(const RecordFilm& film);
     void continue_recording();
-    double speed() const; // the effective playback speed, including slow motion
     PictureContents picture_contents() const;
-    void save_progress();
-    void handle_after_lesson(const LessonAction& action);
     void advance(double seconds);
     void delay_input_on_focus_change();
-    void send_held_requests();
-    bool frozen() const;
-    void focus_question();
 
-    LessonReadingSettings reading_settings() const { return {settings_.current(), languages_}; }
-    LessonOptions lesson_options() const;
-    std::string title() const;
-    std::string title_with_unsaved_mark() const;
-    std::string_view scenario_hint() const;
     std::string suggested_path(Dialog dialog) const;
     Style style() const;
 
@@ -168,19 +161,27 @@ class Program {
     OpenClipboard open_clipboard_;
     bool downloads_files_;
     bool has_full_screen_;
+    bool is_embedded_;
     SettingsFile settings_;
     ScenarioLibrary scenarios_;
     LessonLibrary lessons_;
     Autosave autosave_;
     RecentFiles recent_files_;
-    std::string last_lesson_; // the file of the lesson that the user left last; may be empty
-    Document document_;
-    std::optional<Document> kept_document_; // while a counterexample is open
-    std::optional<LiveSearch> search_;      // for a counterexample, while its dialog is open
-    std::filesystem::path practice_file_;
-    std::optional<Practice> practice_; // from its first use on
+    std::optional<LiveSearch> search_; // for a counterexample, while its dialog is open
     ExportedText practice_export_;     // waits for its file dialog
     ViewState view_state_;
+    Practice practice_;
+    Course course_{assets_, languages_, lessons_, scenarios_, practice_};
+    Workspace workspace_{languages_, settings(), scenarios_, lessons_, practice_, course_, autosave_, view_state_};
+
+    struct Visit {
+        std::shared_ptr<Screen> screen;
+        int number = 0;
+    };
+    std::vector<Visit> stack_; // the last one is shown; a place may be in it several times
+    int visit_count_ = 0;
+    std::map<std::string, std::shared_ptr<Screen>> places_;                    // those that were opened, by id
+    std::shared_ptr<RunScreen> run_ = std::make_shared<RunScreen>(workspace_); // the one that was shown last
     std::vector<WindowAction> window_actions_;
 
     render::PaintFonts fonts_;
@@ -188,9 +189,8 @@ class Program {
     // The text size relative to this screen's default: above 1 by the user's choice or in presentation mode.
     float text_scale_ = 1;
     float touch_size_ = 0; // smallest size of a touch target in pixels; 0 with a mouse
-    FrameMemory memory_;
-    PanelData data_;             // for the newest frame
-    bool data_outdated_ = false; // the side panel's tabs have changed since data_ was computed
+    TextState text_;
+    MainWindow window_;
 
     // The control that receives the keyboard input.
     struct KeyboardTarget {

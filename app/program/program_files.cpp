@@ -38,26 +38,25 @@ void Program::handle(const FileAction& action) {
                        const auto last = autosave_.release_offered();
                        if (!last) return;
                        continue_run(*last);
-                       const auto problem = autosave_.resume(document_.session());
+                       const auto problem = autosave_.resume(document().session());
                        if (problem) show_error(view_state_, "error.recording", problem->message);
                    },
                    [&](const ContinueEarlierRun& run) {
                        const auto earlier = AutosaveFile(run.path).load_last();
                        if (!earlier) return show_error(view_state_, "error.open", run.path);
                        continue_run(*earlier);
-                       const auto problem = autosave_.resume_earlier({run.path, {}}, document_.session());
+                       const auto problem = autosave_.resume_earlier({run.path, {}}, document().session());
                        if (problem) show_error(view_state_, "error.recording", problem->message);
-                   },
-                   [&](DismissLastRun) {
-                       autosave_.release_offered();
-                       autosave_.refresh_earlier(document_.session());
                    },
                    [&](const CreateCluster& cluster) { begin_run(cluster); },
                    [&](const ReplayWithRuleToggled& change) { begin_run(change); },
                    [&](const ReplayWithFlaws& change) { begin_run(change); },
                    [&](const ShowWhatBreaks& request) { show_what_breaks(request); },
                    [&](CancelSearch) { search_.reset(); },
-                   [&](ReturnToKeptRun) { return_to_kept_run(); },
+                   [&](const PlayOn& run) {
+                       continue_run({.config = run.config, .inputs = run.inputs, .until = run.at});
+                       session().set_playing(true);
+                   },
                },
                action);
 }
@@ -108,7 +107,7 @@ bool Program::open(OpenedFile opened, const std::string& path, std::optional<std
     }
     std::visit(raft::Overloaded{
                    [&](const file::Scenario& scenario) { open(scenario, path); },
-                   [&](const EventFileRun& run) { open(run.scenario, ""); },
+                   [&](const EventFileRun& run) { open(run.scenario, "", course_.item_at(path)); },
                    [&](lesson::CompiledLesson& lesson) { open(std::move(lesson), path, chapter); },
                    [&](const file::Problem&) {},
                },
@@ -116,24 +115,12 @@ bool Program::open(OpenedFile opened, const std::string& path, std::optional<std
     return true;
 }
 
-void Program::open(const file::Scenario& scenario, const std::string& file) {
-    open_desktop_dialog(Dialog::None); // an open file dialog was about the previous run
-    reset_for_new_document(view_state_);
-    save_current_run(); // may show a notice, so call it after reset_for_new_document()
-    kept_document_.reset();
-    document_.open(scenario, {file, scenarios_.id_of(file)});
-    if (scenario.now) document_.session().show_as_saved(*scenario.now);
-    autosave_.refresh_earlier(document_.session());
-    last_lesson_.clear();
-    app::apply(view_state_, ShowTimeRange{0, view_state_.visible_to - view_state_.visible_from});
-    sync_with_session(view_state_, document_.session());
-}
-
-// Saves the current run with its current time, so that the user can continue it from there.
-void Program::save_current_run() {
-    if (document_.lesson_in_control()) return;
-    if (const auto problem = autosave_.close(document_.session()))
-        show_error(view_state_, "error.recording", problem->message);
+void Program::open(const file::Scenario& scenario, const std::string& file, const CourseItem* item) {
+    const std::string id = scenarios_.id_of(file);
+    Document opened(scenario, {file, id}, document().speed_of_next_run());
+    if (scenario.now) opened.session().show_as_saved(*scenario.now);
+    push(std::make_shared<RunScreen>(workspace_, std::move(opened),
+                                     item != nullptr ? item : course_.find(item_key(ItemKind::Scenario, id))));
 }
 
 void Program::open_dropped(const std::vector<std::string>& paths) {
@@ -151,13 +138,13 @@ void Program::begin_run(const CreateCluster& cluster) {
     open(scenario, "");
     // An election timeout takes as long on screen as in a cluster with the timing of the paper.
     const sim::Time timeout = cluster.config.timing.election.min;
-    document_.play_faster(static_cast<double>(timeout) / static_cast<double>(sim::Timing{}.election.min));
+    document().play_faster(static_cast<double>(timeout) / static_cast<double>(sim::Timing{}.election.min));
 }
 
 // Continues a saved run at its last moment, paused. All of its inputs can be undone.
 void Program::continue_run(const file::Scenario& saved) {
     open(saved, "");
-    Session& session = document_.session();
+    Session& session = document().session();
     session.make_undoable();
     session.set_playing(false);
     session.apply(GoTo{saved.until.value_or(0)});
@@ -170,22 +157,17 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
     const std::string name = counterexample_id(assets_, file).empty() ? lessons_.name_of(file) : "";
     const std::size_t steps = lesson.steps.size();
     const std::size_t saved_step = lessons_.resume_step(name, lesson);
-    // A finished lesson restarts from the beginning, unless the user is returning from exploring its last step.
-    const bool returning = this->lesson() == nullptr && !last_lesson_.empty() && file == last_lesson_;
-    const std::size_t resume_at = saved_step + 1 == steps && !returning ? 0 : saved_step;
-    const std::size_t step = chapter ? lesson.first_step(*chapter) : resume_at;
-    open_desktop_dialog(Dialog::None);
-    reset_for_new_document(view_state_);
-    save_current_run();
-    kept_document_.reset();
-    document_.open(std::move(lesson), {file, name});
-    memory_.lesson_card = LessonCard{};
-    handle(LessonAction(GoToStep{step}));
-    if (!chapter && !returning && step > 0 && !view_state_.notice) {
+    // A finished lesson restarts from the beginning.
+    const std::size_t step = chapter ? lesson.first_step(*chapter) : saved_step + 1 == steps ? 0 : saved_step;
+    course_.add_own_lesson(name);
+    const CourseItem* item = name.empty() ? course_.item_at(file) : course_.find(item_key(ItemKind::Lesson, name));
+    push(std::make_shared<RunScreen>(workspace_,
+                                     Document(std::move(lesson), {file, name}, document().speed_of_next_run()), item));
+    apply(GoToStep{step});
+    if (!chapter && step > 0 && !view_state_.notice) {
         show_notice(view_state_, {.key = std::string(kLessonResumedKey),
                                   .values = {{"beat", std::to_string(step + 1)}, {"count", std::to_string(steps)}}});
     }
-    autosave_.refresh_earlier(document_.session());
     const std::vector<lesson::Defect>& defects = this->lesson()->lesson().defects;
     if (defects.empty()) return;
     show_notice(view_state_, {.is_error = true,
@@ -194,67 +176,38 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
                                          {"what", defects.front().location + ": " + defects.front().message}}});
 }
 
-// Adds the file to the recent files, unless it is bundled: bundled files have their own menus.
+// Adds the file to the recent files, unless it is bundled: bundled files are in the course.
 void Program::add_recent_file(const std::string& path) {
+    const CourseItem* item = course_.item_at(path);
     const bool bundled = !scenarios_.id_of(path).empty() || lessons_.name_of(path) != path ||
-                         path == challenges_path(assets_).string() || !counterexample_id(assets_, path).empty();
+                         path == challenges_path(assets_).string() ||
+                         (item != nullptr && item->kind != ItemKind::Lesson);
     if (path.empty() || path == "-" || bundled) return;
     if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
 }
 
 void Program::save() {
-    const std::string path = document_.replaceable_file();
+    const std::string path = document().replaceable_file();
     if (!path.empty() && !downloads_files_) return save(path);
     handle(ViewAction(ShowDialog{Dialog::Save}));
-    if (path.empty() && !document_.saved_file().empty()) {
-        show_notice(view_state_, {.key = "app.changed_meanwhile", .values = {{"path", document_.saved_file()}}});
+    if (path.empty() && !document().saved_file().empty()) {
+        show_notice(view_state_, {.key = "app.changed_meanwhile", .values = {{"path", document().saved_file()}}});
     }
 }
 
 void Program::save(const std::string& path) {
-    file::Scenario scenario = document_.session().scenario();
-    scenario.now = document_.session().now();
+    file::Scenario scenario = document().session().scenario();
+    scenario.now = document().session().now();
     const auto problem = write_whole_file(path, file::write_scenario(scenario));
     if (problem) return show_error(view_state_, "error.save", path + ": " + problem->message);
-    document_.saved_as(path);
+    document().saved_as(path);
     view_state_.dialog = Dialog::None;
     show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
     add_recent_file(path);
 }
 
-// A link that shows the current view to another user.
-ShareLink Program::link() const {
-    ShareLink link{.language = settings().language};
-    if (practice() != nullptr) {
-        const bool is_shipped =
-            practice()->page() == PracticePage::Task && practice()->task().source == OpenExercise::Source::Shipped;
-        link.challenge = is_shipped ? practice()->task().exercise.id : kAllChallenges;
-        return link;
-    }
-    if (document_.lesson_in_control()) {
-        const std::string& name = document_.origin().name;
-        link.counterexample = counterexample_id(assets_, document_.origin().file);
-        if (lessons_.has(name) || !link.counterexample.empty()) {
-            link.lesson = name;
-            link.step = lesson()->step() + 1;
-            return link;
-        }
-        // A lesson that does not come with the program cannot be opened by name. Its run can be shared instead.
-    }
-    const Session& session = document_.session();
-    // An unchanged bundled scenario needs only its name.
-    const bool unchanged = !document_.lesson_in_control() && !session.undo_history().can_undo() &&
-                           session.run().branch_count() == 1 && session.run().config().spare_servers == 0;
-    if (unchanged) link.scenario = document_.origin().name;
-    if (link.scenario.empty()) link.run = file::write_compactly(session.scenario());
-    link.at = session.now();
-    link.tab = view_state_.tab;
-    if (view_state_.tab == Tab::Why) link.question = view_state_.question;
-    return link;
-}
-
 void Program::copy_run() {
-    ImGui::SetClipboardText(file::write_compactly(document_.session().scenario()).c_str());
+    ImGui::SetClipboardText(file::write_compactly(document().session().scenario()).c_str());
     show_notice(view_state_, {.key = "app.copied", .values = {}});
 }
 
@@ -263,8 +216,8 @@ void Program::paste_run() {
     const char* const pasted = ImGui::GetClipboardText();
     const std::string_view text = pasted == nullptr ? "" : pasted;
     if (is_link(text)) return open_link(text);
-    if (practice::contains_hand_in(text) && show_practice())
-        return practice_->add_submissions({{std::string(catalog().get("marks.pasted")), std::string(text)}});
+    if (practice::contains_hand_in(text))
+        return add_submissions({{std::string(catalog().get("marks.pasted")), std::string(text)}});
     if (practice() != nullptr && practice()->page() == PracticePage::Logs)
         return handle(PracticeAction(EditLogs{std::string(text)}));
     OpenedFile opened = open_text(text);
@@ -285,30 +238,29 @@ void Program::open_link(std::string_view text) {
     apply_link(link, requested);
     settings_.override_with(std::move(requested));
     // If the lesson is already open, go to the step without reopening it, which keeps its answers.
-    const bool is_open =
-        lesson() != nullptr && practice() == nullptr && !path.empty() && document_.origin().file == path;
-    if (!is_open) open(std::move(opened), path, {}, "error.link");
+    const bool is_open = lesson() != nullptr && !is_on_page() && !path.empty() && document().origin().file == path;
+    if (!link.page.empty()) open_page(link.page);
+    if (!is_open && link.page.empty()) open(std::move(opened), path, {}, "error.link");
     if (link.tab) view_state_.tab = *link.tab;
-    if (link.step && (lesson() != nullptr || practice() != nullptr))
-        go_to_step(static_cast<std::size_t>(*link.step - 1));
-    if (link.at && lesson() == nullptr) {
-        document_.session().set_playing(false);
-        handle(SessionAction(GoTo{*link.at}));
+    if (link.step) go_to_step(static_cast<std::size_t>(*link.step - 1));
+    if (link.at && !is_on_page() && lesson() == nullptr) {
+        document().session().set_playing(false);
+        apply(GoTo{*link.at});
     }
     if (link.question) handle(ViewAction(AskWhyNot{link.question}));
     if (auto notice = notice_about(link)) show_notice(view_state_, std::move(*notice));
 }
 
 PictureContents Program::picture_contents() const {
-    return {.title = title(),
-            .narration = document_.lesson_in_control() ? reading_settings().text(*lesson()) : std::string(),
+    return {.title = run_->name(),
+            .narration = document().lesson_in_control() ? run_->lesson_text() : std::string(),
             .lesson = lesson()};
 }
 
 void Program::export_picture(const ExportPicture& picture) {
     PictureContents contents = picture_contents();
     contents.timeline = picture.timeline;
-    const Session& session = document_.session();
+    const Session& session = document().session();
     const PictureMoment moment{session.history(), session.world(), session.speed(), render::kLongestEffect};
     const PictureExport picture_export = export_of(style(), view_state_, moment, contents);
     if (const auto error = write_export(picture_export, picture.path, paint_png_, catalog())) {
@@ -324,10 +276,10 @@ void Program::record(const RecordFilm& film) {
     auto writer = film_writer_factory_(
         {.path = film.path, .width = kPictureWidth, .height = kPictureHeight, .background = theme().background});
     if (const auto* error = std::get_if<std::string>(&writer)) return show_error(view_state_, "error.export", *error);
-    const Session& session = document_.session();
+    const Session& session = document().session();
     history::Run run(session.run().config(), session.run().inputs(session.position().branch).to_vector());
     film_.emplace(std::get<std::unique_ptr<FilmWriter>>(std::move(writer)), film, std::move(run),
-                  settings().slow_elections && !document_.lesson_in_control());
+                  settings().slow_elections && !document().lesson_in_control());
     const double seconds = static_cast<double>(film_->progress().frame_count) / kFilmFrameRate;
     if (film_kind(film.path) != FilmKind::Gif || seconds <= kMaxGifSeconds + 1) return;
     film_.reset(); // slow motion made it longer than the form could predict

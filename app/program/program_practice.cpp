@@ -6,48 +6,40 @@
 #include "app/lesson/counterexample.h"
 #include "app/os/atomic_file.h"
 #include "app/program/program.h"
+#include "app/ui/practice/practice_screen.h"
 #include "raft/lesson/lesson_json.h"
 
 namespace app {
 
-// The challenges are read on first use, which keeps startup fast.
-bool Program::show_practice() {
-    if (!practice_) {
-        LoadedAssignment shipped = load_challenges(assets_);
-        if (const auto* problem = std::get_if<file::Problem>(&shipped)) {
-            show_error(view_state_, "error.open", problem->location + ": " + problem->message);
-            return false;
-        }
-        practice_.emplace(std::get<practice::Assignment>(std::move(shipped)), practice_file_, languages_);
-    }
-    if (!view_state_.is_practicing) view_state_.notice.reset();
-    view_state_.is_practicing = true;
-    view_state_.keyboard_focus = false;
-    return true;
+const Practice* Program::practice() const {
+    return !stack_.empty() && dynamic_cast<const PracticeScreen*>(&screen()) != nullptr ? &practice_ : nullptr;
 }
 
 void Program::handle(const PracticeAction& action) {
-    const bool is_home = practice_ && practice_->page() == PracticePage::Home;
-    if (is_home && std::holds_alternative<PracticeBack>(action)) {
-        view_state_.is_practicing = false;
-        return;
-    }
-    if (!show_practice()) return;
-    const auto* show = std::get_if<ShowPractice>(&action);
-    if (show != nullptr && show->page.value_or(practice_->page()) == PracticePage::NewChallenge)
-        return make_challenge();
+    const auto push_page = [&] { push(std::make_shared<PracticeScreen>(workspace_, action)); };
     std::visit(raft::Overloaded{
+                   [&](const ShowPractice& show) {
+                       if (show.page == PracticePage::NewChallenge) make_challenge();
+                       show.page == PracticePage::Home ? apply(ShowPlace{"practice"}) : push_page();
+                   },
+                   [&](const OpenTask&) { push_page(); },
+                   [&](const OpenRandomQuestion&) { push_page(); },
+                   [&](TryDraft) {
+                       practice_.apply(action, workspace_.language());
+                       show_assignment();
+                       apply(RestartTask{});
+                   },
                    [&](const WatchLogsRun& watch) { watch_logs_run(watch.run); },
                    [&](StartClusterFromLogs) {
                        open(file::Scenario{.name = std::string(catalog().get("exam.title")),
-                                           .config = practice::cluster_with(practice_->logs().logs())},
+                                           .config = practice::cluster_with(practice_.logs().logs())},
                             "");
-                       document_.session().set_playing(false);
+                       document().session().set_playing(false);
                    },
                    [&](const ExportPractice& request) { export_practice(request); },
                    [&](const SavePracticeFile& file) { save_practice_file(file.path); },
                    [&](const auto&) {
-                       if (const auto problem = practice_->apply(action, languages_.get(settings().language)))
+                       if (const auto problem = practice_.apply(action, languages_.get(settings().language)))
                            show_error(view_state_, "error.settings", problem->message);
                    },
                },
@@ -55,34 +47,43 @@ void Program::handle(const PracticeAction& action) {
 }
 
 void Program::open_assignment(const lesson::Lesson& lesson, const std::string& file) {
-    const bool was_practicing = view_state_.is_practicing;
-    if (!show_practice()) return;
     if (os::same_file(file, challenges_path(assets_).string()))
         return handle(PracticeAction(ShowPractice{PracticePage::Home}));
-    auto assignment = practice::assignment_of(lesson, practice_->shipped().exercises);
+    auto assignment = practice::assignment_of(lesson, practice_.shipped().exercises);
     if (const auto* problem = std::get_if<file::Problem>(&assignment)) {
-        view_state_.is_practicing = was_practicing;
         return show_error(view_state_, "error.open",
                           (file.empty() ? "" : file + ": ") + problem->location + ": " + problem->message);
     }
     view_state_.dialog = Dialog::None;
-    practice_->open(std::get<practice::Assignment>(std::move(assignment)));
+    practice_.open(std::get<practice::Assignment>(std::move(assignment)));
+    if (!is_marking()) show_assignment();
+}
+
+void Program::show_assignment() {
+    const bool is_single_task = !practice_.assignment()->is_homework && practice_.assignment()->exercises.size() == 1;
+    apply(is_single_task ? Action(OpenTask{0, false}) : ShowPractice{PracticePage::Assignment});
+}
+
+void Program::add_submissions(std::vector<practice::Submission> submissions) {
+    if (!is_marking()) apply(ShowPractice{PracticePage::Marks});
+    practice_.add_submissions(std::move(submissions));
 }
 
 void Program::go_to_step(std::size_t step) {
-    if (!view_state_.is_practicing) return handle(LessonAction(GoToStep{step}));
-    handle(PracticeAction(OpenTask{step, practice_->page() == PracticePage::Home}));
+    if (practice() == nullptr) return apply(GoToStep{step});
+    if (practice_.page() != PracticePage::Task)
+        handle(PracticeAction(OpenTask{step, practice_.page() == PracticePage::Home}));
 }
 
 bool Program::is_marking() const {
-    return view_state_.is_practicing && practice_->page() == PracticePage::Marks;
+    return practice() != nullptr && practice_.page() == PracticePage::Marks;
 }
 
 bool Program::open_hand_ins(std::span<const std::string> paths) {
     std::vector<practice::Submission> submissions;
     std::optional<std::string> assignment;
     // A student may hand in a lesson too, which must not replace the teacher's.
-    const bool may_have_assignment = paths.size() == 1 || !practice_ || practice_->assignment() == nullptr;
+    const bool may_have_assignment = paths.size() == 1 || practice_.assignment() == nullptr;
     for (const std::string& path : paths) {
         std::error_code error;
         const bool is_file = std::filesystem::is_regular_file(path, error);
@@ -98,31 +99,30 @@ bool Program::open_hand_ins(std::span<const std::string> paths) {
     const auto has_answers = [](const practice::Submission& submission) {
         return practice::contains_hand_in(submission.text);
     };
-    if ((!is_marking() && std::ranges::none_of(submissions, has_answers)) || !show_practice()) return false;
+    if (!is_marking() && std::ranges::none_of(submissions, has_answers)) return false;
     view_state_.dialog = Dialog::None;
-    practice_->add_submissions(std::move(submissions));
+    add_submissions(std::move(submissions));
     if (assignment) open(*assignment, {});
     return true;
 }
 
 void Program::make_challenge() {
-    Session& session = document_.session();
+    Session& session = document().session();
     file::Scenario start{.config = session.run().config(), .until = session.now()};
     start.inputs = session.run().inputs(session.position().branch).until(session.now()).to_vector();
-    practice_->make_challenge(std::move(start), session.world());
+    practice_.make_challenge(std::move(start), session.world());
 }
 
 void Program::watch_logs_run(LogsRun which) {
     // In the order of LogsRun.
     constexpr std::array kTitleKeys{"exam.origin_title", "exam.loss_title", "exam.repair_title"};
-    const practice::PlayedRun* run = practice_->logs().run(which);
+    const practice::PlayedRun* run = practice_.logs().run(which);
     if (run == nullptr) return;
-    open_counterexample(played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(which)], languages_), "");
-    view_state_.returns_to_practice = true;
+    open(played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(which)], languages_), "", 0);
 }
 
 void Program::export_practice(const ExportPractice& request) {
-    practice_export_ = practice_->export_text(request.what, languages_.get(settings().language));
+    practice_export_ = practice_.export_text(request.what, languages_.get(settings().language));
     switch (request.to) {
         case ExportPractice::To::File: return handle(ViewAction(ShowDialog{Dialog::SavePractice}));
         case ExportPractice::To::Link: return share_({.run = practice_export_.text});

@@ -49,6 +49,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     const Settings saved_settings = stored_settings(folders, known_languages, request);
     Settings settings = saved_settings;
     std::string path;
+    std::string page;
     OpenedFile opened;
     std::optional<why::Claim> question;
     std::optional<Notice> notice;
@@ -60,11 +61,15 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
         opened = std::move(link.opened);
         // Options of the command line take precedence over the link.
         apply_link(link.link, settings);
+        page = link.link.page;
         question = link.link.question;
         notice = notice_about(link.link);
         if (!request.step) request.step = link.link.step;
         const bool is_scenario = !std::holds_alternative<lesson::CompiledLesson>(opened);
         if (!request.at && is_scenario) request.at = link.link.at;
+    } else if (!request.file && !request.step && !request.at && !request.picture && !request.present &&
+               !request.is_embedded) {
+        page = "place=learn";
     } else {
         path = request.file ? lesson_path(*request.file) : file_of({}, *assets);
         opened = open_file(path);
@@ -87,9 +92,11 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
                     .settings = std::move(settings),
                     .file = path,
                     .scenario = {},
-                    .offers_last_run = !request.file && !request.picture,
+                    .offers_last_run = (!request.file || !page.empty()) && !request.picture,
                     .paint_png = {}};
     startup.saved_settings = saved_settings;
+    startup.is_embedded = request.is_embedded;
+    startup.page = std::move(page);
     startup.question = question;
     startup.notice = std::move(notice);
     if (auto* scenario = std::get_if<file::Scenario>(&opened)) startup.scenario = std::move(*scenario);

@@ -46,6 +46,8 @@ struct Startup {
     OpenClipboard open_clipboard = {};          // may be empty
     bool downloads_files = false;               // files are downloaded: a saved file cannot be written again
     bool has_full_screen = true;
+    bool is_embedded = false; // in a frame of another web page
+    std::string page = {};    // replaces the scenario and the lesson; see ShareLink::page
 
     // Replaces the scenario. Starts at `step`, or where the user left the lesson.
     std::optional<lesson::CompiledLesson> lesson = std::nullopt;

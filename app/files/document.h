@@ -21,14 +21,12 @@ struct Origin {
 
 class Document {
   public:
-    Document(const file::Scenario& scenario, Origin origin)
-        : origin_(std::move(origin)), session_(scenario), user_file_(user_path(), session_.version()) {}
+    // `speed` is the user's playback speed. A lesson shows nothing before the first GoToStep.
+    Document(const file::Scenario& scenario, Origin origin, double speed);
+    Document(lesson::CompiledLesson lesson, Origin origin, double speed);
 
-    // Replaces the document. A new run keeps the playback speed of the last run, ignoring any lesson in between and any
-    // factor from play_faster(). A lesson shows nothing before the first GoToStep.
-    void open(const file::Scenario& scenario, Origin origin);
-    void open(lesson::CompiledLesson lesson, Origin origin);
-
+    // Returns the user's playback speed, without what a lesson or play_faster() has done to it.
+    double speed_of_next_run() const { return lesson_ ? speed_before_lesson_ : session_.speed() / speed_factor_; }
     // Multiplies the playback speed for this run only.
     void play_faster(double factor);
     // The factor that play_faster() applied; 1 for other runs.
@@ -70,7 +68,6 @@ class Document {
 
   private:
     void leave_lesson();
-    double speed_of_next_run() const { return lesson_ ? speed_before_lesson_ : session_.speed() / speed_factor_; }
     // Empty for a bundled file.
     std::string user_path() const { return origin_.name.empty() ? origin_.file : std::string(); }
 

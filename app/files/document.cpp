@@ -1,4 +1,4 @@
-#include "app/program/document.h"
+#include "app/files/document.h"
 
 #include <utility>
 
@@ -7,25 +7,16 @@
 
 namespace app {
 
-void Document::open(const file::Scenario& scenario, Origin origin) {
-    const double speed = speed_of_next_run();
-    speed_factor_ = 1;
-    lesson_.reset();
-    last_lesson_title_ = {};
-    session_ = Session(scenario);
+Document::Document(const file::Scenario& scenario, Origin origin, double speed)
+    : origin_(std::move(origin)), session_(scenario), user_file_(user_path(), session_.version()) {
     session_.apply(SetSpeed{speed});
-    origin_ = std::move(origin);
-    user_file_ = SavedFile(user_path(), session_.version());
 }
 
-void Document::open(lesson::CompiledLesson lesson, Origin origin) {
-    speed_before_lesson_ = speed_of_next_run();
-    speed_factor_ = 1;
-    last_lesson_title_ = {};
-    lesson_.emplace(std::move(lesson), speed_before_lesson_);
-    origin_ = std::move(origin);
-    user_file_ = {};
-}
+Document::Document(lesson::CompiledLesson lesson, Origin origin, double speed)
+    : origin_(std::move(origin)),
+      session_({}),
+      lesson_(std::in_place, std::move(lesson), speed),
+      speed_before_lesson_(speed) {}
 
 void Document::play_faster(double factor) {
     const double before = session_.speed();

@@ -1,0 +1,83 @@
+// The stack of screens: going to a place, a topic or the next item, and going back.
+#include <algorithm>
+
+#include "app/program/program.h"
+#include "app/ui/learn/learn_screen.h"
+#include "app/ui/places.h"
+
+namespace app {
+
+void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
+    constexpr std::size_t kMaxDepth = 16; // each run keeps its whole history in memory
+    const auto problem = stack_.empty() ? std::nullopt : stack_.back().screen->leave();
+    open_desktop_dialog(Dialog::None); // an open file dialog was about the previous screen
+    reset_for_new_screen(view_state_);
+    stack_.resize(count);
+    if (added) stack_.push_back({std::move(added), ++visit_count_});
+    if (stack_.size() > kMaxDepth) stack_.erase(stack_.begin());
+
+    if (run_->place() == "play") places_["play"] = run_;
+    if (auto run = std::dynamic_pointer_cast<RunScreen>(stack_.back().screen)) run_ = std::move(run);
+    if (is_on_page()) view_state_.keyboard_focus = false;
+    stack_.back().screen->enter();
+    if (problem) show_error(view_state_, "error.recording", problem->message);
+}
+
+void Program::push(std::shared_ptr<Screen> screen) {
+    if (stack_.empty() || stack_.back().screen != screen) change_stack(stack_.size(), std::move(screen));
+}
+
+bool Program::return_to(int visit) {
+    const auto count = static_cast<std::size_t>(std::ranges::find(stack_, visit, &Visit::number) - stack_.begin()) + 1;
+    if (count < stack_.size()) change_stack(count, nullptr);
+    return count == stack_.size();
+}
+
+// A place keeps its screen, and with it its state. Returns nullptr for an unknown id.
+std::shared_ptr<Screen> Program::screen_of_place(const std::string& id) {
+    const auto place = std::ranges::find(places(), id, &Place::id);
+    if (place == places().end()) return nullptr;
+    if (id == "play" && run_->place() == id) return run_;
+    if (!places_.contains(id)) places_[id] = place->make_screen(workspace_);
+    return places_[id];
+}
+
+// Opens what ShareLink::page names.
+void Program::open_page(const std::string& parameter) {
+    const std::string id = parameter.substr(parameter.find('=') + 1);
+    if (parameter.starts_with("place=") && screen_of_place(id)) return push(screen_of_place(id));
+    if (const Topic* topic = parameter.starts_with("topic=") ? course_.topic(id) : nullptr)
+        return push(std::make_shared<TopicScreen>(workspace_, *topic));
+    if (const CourseItem* item = course_.find(parameter)) return apply(course_.action_to_open(*item));
+    show_error(view_state_, "error.link_part", parameter);
+}
+
+// Follows the list from which the user came, such as a lecture plan.
+const CourseItem* Program::next_item(bool is_lesson) const {
+    const auto list = std::find_if(stack_.rbegin(), stack_.rend(),
+                                   [](const Visit& earlier) { return earlier.screen->item() == nullptr; });
+    const Topic* topic = list == stack_.rend() ? nullptr : list->screen->topic();
+    return screen().item() == nullptr ? nullptr : course_.after(screen().item(), topic, is_lesson);
+}
+
+void Program::handle(const NavigationAction& action) {
+    std::visit(raft::Overloaded{
+                   [&](GoBack) {
+                       // A screen that the program started with leads up to its place.
+                       if (can_go_back()) return change_stack(stack_.size() - 1, nullptr);
+                       if (auto place = screen_of_place(screen().place()); place && place.get() != &screen())
+                           change_stack(0, std::move(place));
+                   },
+                   [&](const ShowPlace& place) { open_page("place=" + place.id); },
+                   [&](const ShowTopic& topic) { open_page("topic=" + topic.id); },
+                   [&](ShowRun) { push(run_); },
+                   [&](OpenNextItem wanted) {
+                       if (const CourseItem* next = next_item(wanted.is_lesson))
+                           return apply(course_.action_to_open(*next, 0));
+                       apply(screen().item() == nullptr ? Action(GoBack{}) : ShowPlace{screen().place()});
+                   },
+               },
+               action);
+}
+
+} // namespace app
