@@ -11,7 +11,7 @@ from selenium.webdriver.common.keys import Keys
 from promise import test
 
 LINK = "#scenario=story&at=300&lang=en"
-FILE_MENU = (792, 24)
+MAIN_MENU = (1250, 24)
 FRAME_RATE = 30
 
 
@@ -28,7 +28,9 @@ def move_to(page, name, key):
 def open_dialog(page):
     page.until(lambda: page.ask("return films.can_record('.webm')"), "the browser has named its encoders")
     page.ask("services.save = (file, path) => { window.saved = { file, path }; }")
-    page.click(*FILE_MENU)
+    page.click(*MAIN_MENU)
+    move_to(page, "Link, picture or film", Keys.DOWN)
+    page.press(Keys.RIGHT)
     move_to(page, "Film", Keys.UP)
     page.press(Keys.ENTER)
     page.settles()

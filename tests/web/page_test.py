@@ -26,7 +26,7 @@ import serve  # noqa: E402 (the server of ./dev web --serve)
 FOLDER = pathlib.Path(sys.argv[1]).resolve()
 
 
-@test(firefox=True)
+@test(link="#lesson=walkthrough", firefox=True)
 def a_lesson_goes_on_by_enter_and_back_by_the_browser(page):
     page.tells("one computer")
     page.press(Keys.ENTER)
@@ -35,12 +35,38 @@ def a_lesson_goes_on_by_enter_and_back_by_the_browser(page):
     page.tells("one computer")
 
 
-@test()
+@test(link="#lesson=walkthrough")
 def one_press_goes_on_however_long_a_beat_has_been_over(page):
     for beat in range(2, 6):
         page.press(Keys.ENTER)
         page.until(lambda: f"beat={beat}&" in page.link() + "&", f"one press leads to beat {beat}")
         page.rests()
+
+
+@test(firefox=True)
+def the_browser_goes_back_and_forward_through_the_screens_and_keeps_a_run(page):
+    def arrives_at(parameter):
+        page.until(lambda: parameter in page.link(), f"the address has {parameter}")
+
+    page.tells("five computers")
+    page.ask("location.hash = 'scenario=story&at=300'")
+    page.until(lambda: "at=300" in page.state()[0], "the scenario is open")
+    page.press("2", "k")
+    arrives_at("place=play")
+    page.press("e")
+    arrives_at("place=practice")
+    page.browser.back()
+    page.until(lambda: '"kill"' in page.state()[1], "the run is as the user left it")
+    page.browser.back()
+    page.tells("five computers")
+    page.browser.forward()
+    page.until(lambda: '"kill"' in page.state()[1], "Play still has the run")
+    page.browser.forward()
+    page.tells("Practice")
+    page.press(Keys.ESCAPE)  # the program's own Back adds no entry
+    arrives_at("place=play")
+    page.browser.back()
+    page.tells("five computers")
 
 
 @test(link="#lesson=walkthrough&beat=12&lang=zh", firefox=True)
@@ -205,17 +231,17 @@ def a_link_shows_the_answer_to_its_question_where_panels_have_no_room(page):
     assert page.ask("return call('closes', page)"), "Escape would close the panel: it is open"
 
 
-@test(size=(393, 660), touch=True)
+@test(size=(393, 660), link="#lesson=walkthrough", touch=True)
 def a_new_reader_reads_the_first_step_while_the_program_loads(page):
     def arrives(bytes_per_second):
         page.browser.execute_cdp_cmd("Network.emulateNetworkConditions", {
             "offline": False, "latency": 0, "downloadThroughput": bytes_per_second, "uploadThroughput": -1})
 
-    bar_ground_node_card = [(196, 5), (20, 300), (196, 300), (370, 560)]
+    bar_ground_node_card = [(300, 5), (20, 300), (196, 300), (370, 560)]
     page.ask("localStorage.clear()")
     page.browser.execute_cdp_cmd("Network.enable", {})
     arrives(60_000)
-    page.browser.get(page.browser.current_url.split("#")[0] + "?new")
+    page.browser.get(page.browser.current_url.split("#")[0] + "?new#lesson=walkthrough")
     assert not page.ask("return document.getElementById('wait').hidden"), "the program is not here yet"
     assert "one computer" in page.ask("return document.elementFromPoint(150, 500).textContent")
     before = page.colors(*bar_ground_node_card)
@@ -318,8 +344,8 @@ def time_goes_on_after_a_file_dialog_that_closes_without_a_word_or_gives_a_file_
 @test(link="#scenario=story&at=300&lang=en")
 def the_page_suits_ios_as_its_documentation_describes_it(page):
     def first_in_view_menu():
-        page.click(1100, 24)
-        page.press(Keys.DOWN, Keys.HOME)
+        page.click(1250, 24)
+        page.press(Keys.DOWN, Keys.HOME, Keys.DOWN, Keys.DOWN, Keys.DOWN, Keys.RIGHT)
         page.settles()
         return page.ask("return document.getElementById('focus').textContent")
 
@@ -334,6 +360,8 @@ def the_page_suits_ios_as_its_documentation_describes_it(page):
 
 @test(link="file:", firefox=True)
 def one_file_from_the_disk_is_all_it_takes(page):
+    page.tells("five computers")
+    page.press(Keys.ENTER)
     page.tells("one computer")
 
 
@@ -345,7 +373,7 @@ def the_page_carries_the_licence_texts_of_what_it_contains(page):
             assert author.lower() in texts.lower(), author
 
 
-@test()
+@test(link="#lesson=walkthrough")
 def a_lost_picture_comes_back(page):
     page.rests()
     before = page.picture()

@@ -32,9 +32,10 @@ extern "C" {
 
 // `link` is the part of the page's address from the '#' on; it may be empty. If the link cannot be opened, passes the
 // error to the script and returns null.
-EMSCRIPTEN_KEEPALIVE Page* raftarium_open(const char* link, bool dark, bool reduced_motion) {
+EMSCRIPTEN_KEEPALIVE Page* raftarium_open(const char* link, bool dark, bool reduced_motion, bool in_frame) {
     app::StartupRequest request;
     if (*link != 0) request.file = link;
+    request.is_embedded = in_frame;
     request.prefers_dark = dark;
     request.prefers_reduced_motion = reduced_motion;
     auto opened = Page::open(request);
@@ -69,8 +70,9 @@ EMSCRIPTEN_KEEPALIVE void raftarium_close_menus(Page* page) {
 EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
     return view_state.dialog != app::Dialog::None || view_state.menu_open || view_state.keyboard_focus ||
-           view_state.is_practicing || view_state.compared_branch || view_state.zoomed_node || view_state.selected ||
-           (view_state.panel_collapsed && view_state.panel_revealed) || ImGui::GetIO().WantTextInput;
+           (page->program().is_on_page() && page->program().can_go_back()) || view_state.compared_branch ||
+           view_state.zoomed_node || view_state.selected || (view_state.panel_collapsed && view_state.panel_revealed) ||
+           ImGui::GetIO().WantTextInput;
 }
 
 // Called when a touch that began at (x, y) has moved down by `delta_y` pixels. Returns true if this only scrolls.
@@ -135,7 +137,7 @@ EMSCRIPTEN_KEEPALIVE const char* raftarium_stage(Page* page, float scale) {
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_tab(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
     return view_state.dialog != app::Dialog::None || view_state.menu_open || view_state.keyboard_focus ||
-           view_state.is_practicing || ImGui::GetIO().WantTextInput;
+           page->program().is_on_page() || ImGui::GetIO().WantTextInput;
 }
 
 // Called when the system changes between light and dark. The program follows; the user may change it back.
@@ -199,9 +201,8 @@ EMSCRIPTEN_KEEPALIVE void raftarium_context_restored(Page* page) {
 }
 
 // Called when the page's address has changed to another link.
-EMSCRIPTEN_KEEPALIVE void raftarium_go(Page* page, const char* link) {
-    page->program().apply(app::OpenLink{link});
-    page->wake();
+EMSCRIPTEN_KEEPALIVE void raftarium_go(Page* page, const char* link, int visit) {
+    page->go(link, visit);
 }
 
 // Called when the browser cannot store the program's files.

@@ -86,32 +86,20 @@ void Page::update_page() {
     if (text != screen_reader_text_) script::announce(text.status, text.notice);
     screen_reader_text_ = std::move(text);
     announce_focus();
-    const Session& session = program_.session();
-    // Homework that a link has opened must still be there after a reload.
-    if (program_.practice() != nullptr) {
-        const bool is_assignment = program_.practice()->assignment() != nullptr;
-        std::string parameters = is_assignment ? link_parameters_ : link_parameters(program_.link());
-        if (parameters != link_parameters_) script::set_location(link_parameters_ = std::move(parameters));
-        step_ = std::numeric_limits<std::size_t>::max();
-        return;
-    }
-    const std::size_t step = program_.lesson() == nullptr ? 0 : program_.lesson()->step() + 1;
-    const history::Identity& run = session.run().identity(0);
-    const bool same_run = std::exchange(run_identity_, run) == run;
-    const std::string& language = program_.settings().language;
-    const bool same_language = std::exchange(language_, language) == language;
-    if (std::exchange(step_, step) != step || !same_run || !same_language) {
-        const ShareLink link = step == 0 ? ShareLink() : program_.link();
-        if (std::string parameters = link.lesson.empty() ? std::string() : link_parameters(link);
-            parameters != link_parameters_) {
-            script::set_location(link_parameters_ = std::move(parameters));
-        }
-    }
-    // The address names a lesson or scenario only until the user changes the run. From then on a reload must open the
-    // saved run instead.
-    const std::size_t change_count =
-        session.run().inputs(session.position().branch).size() + session.world().node_count();
-    if (std::exchange(change_count_, change_count) != change_count && same_run && step == 0) script::set_location({});
+    // A link that has opened a run stays in the address until the user changes that run.
+    Location location{program_.screen().address(), program_.visit(),
+                      program_.lesson() == nullptr ? program_.session().version() : 0};
+    if (location != location_) script::set_location(location.parameters, location.visit);
+    location_ = std::move(location);
+}
+
+void Page::go(const std::string& link, int visit) {
+    // A screen that is still on the stack has its state. Only the step of a lesson must follow the link.
+    const bool has_returned = program_.return_to(visit);
+    const bool is_there = ("#" + program_.screen().address()).starts_with(link + "&");
+    if (!has_returned || (link.find("beat=") != std::string::npos && !is_there)) program_.apply(OpenLink{link});
+    location_ = {};
+    wake();
 }
 
 void Page::announce_focus() {

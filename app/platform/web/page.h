@@ -28,6 +28,8 @@ class Page {
 
     // Call after every event, so that the next few frames are drawn.
     void wake();
+    // Follows a new address. `visit` is the Program::visit() of its entry in the history, or 0.
+    void go(const std::string& link, int visit);
 
     void set_pointing_device(PointingDevice pointer) { pointing_device_ = pointer; }
 
@@ -70,12 +72,14 @@ class Page {
         friend bool operator==(const Focus&, const Focus&) = default;
     };
     Focus focus_;
-    bool awaits_answer_ = false;   // a question was asked in the last frame, and its answer is not computed yet
-    std::size_t change_count_ = 0; // inputs of the current branch plus servers: what the user can add to a run
-    history::Identity run_identity_;
-    std::string language_;
-    std::size_t step_ = 0;        // of the current lesson, counted from 1; 0: no lesson
-    std::string link_parameters_; // the position in the lesson, as link parameters; empty without a lesson
+    bool awaits_answer_ = false; // a question was asked in the last frame, and its answer is not computed yet
+    struct Location {
+        std::string parameters;
+        int visit = 0;
+        std::uint64_t run_version = 0;
+        friend bool operator==(const Location&, const Location&) = default;
+    };
+    Location location_; // as the script last heard it
 };
 
 } // namespace app

@@ -9,7 +9,7 @@ const in_frame = window !== window.top;
 let left = in_frame; // keys belong to the surrounding page until the user clicks here
 document.documentElement.classList.toggle("in-frame", in_frame);
 
-// Shows an error instead of the program, with a link to the walkthrough if the address may be the cause.
+// Shows an error instead of the program, with a link to the home page if the address may be the cause.
 function complain(what) {
   document.getElementById("first").hidden = true;
   Object.assign(document.getElementById("wait"), { hidden: false, className: "" });
@@ -147,6 +147,11 @@ function translate(dialog) {
   }
 }
 let as_opened = only(location.hash, "theme", "panels"); // kept when the user reloads the page
+// The program numbers its screens from 1, and again after a reload.
+const loaded_at = Date.now();
+const visit_of_entry = () => (history.state?.loaded_at === loaded_at ? history.state.visit : 0);
+const visits = []; // by position in the history
+let position = history.state?.position ?? 0;
 const services = {
   complain,
   save,
@@ -158,17 +163,24 @@ const services = {
     if (place.textContent !== text) place.textContent = text;
   }),
   announceFocus: (text) => { document.getElementById("focus").textContent = text; },
-  // Each step of a lesson is an entry of the browser's history, whatever the language.
-  setLocation: (place) => {
-    if (!place) keep(true);
-    const parameters = place && [place, as_opened].filter(Boolean).join("&");
-    const now = location.hash.slice(1);
-    if (now === parameters && history.state) return;
-    const same_place = without(now, "lang") === without(parameters, "lang");
+  // Each screen and each step of a lesson is an entry of the browser's history, whatever the language.
+  setLocation: (place, visit) => {
+    const is_step = place.includes("beat="), now = location.hash.slice(1);
+    if (!is_step) keep(true);
+    // The address that has opened a screen may say more than `place`, such as a whole run.
+    const arrives = returning || !visit_of_entry();
+    const parameters = !place || (arrives && !is_step) ? now : [place, as_opened].filter(Boolean).join("&");
+    const same_place = visit === visit_of_entry() && (!is_step || without(now, "lang") === without(parameters, "lang"));
+    if (same_place && now === parameters) return;
     // In a frame, the history belongs to the surrounding page. Going back must not add new entries.
-    const stays = !history.state || !parameters || same_place || returning || in_frame;
+    const stays = arrives || same_place || in_frame;
+    // The program's own Back goes back in the history too, unless the browser has dropped that entry.
+    const earlier = stays || visit === visit_of_entry() ? -1 : visits.lastIndexOf(visit, position);
+    if (earlier >= 0 && visits.length - earlier <= history.length) return history.go(earlier - position);
+    if (!stays) visits.length = ++position;
+    visits[position] = visit;
     try {
-      history[stays ? "replaceState" : "pushState"]({ parameters }, "", parameters ? "#" + parameters : location.pathname + location.search);
+      history[stays ? "replaceState" : "pushState"]({ visit, loaded_at, position }, "", parameters ? "#" + parameters : location.pathname + location.search);
     } catch { /* browsers allow only so many entries in a short time */ }
   },
   // These change the focus or take time, so they must not run during a frame of the program.
@@ -237,7 +249,7 @@ const code_of = (event) => (/^[a-z]$/i.test(event.key) ? "Key" + event.key.toUpp
 
 // Leaves the browser's own shortcuts to the browser.
 function listen_to_keys() {
-  const with_control = new Set(["KeyA", "KeyC", "KeyE", "KeyO", "KeyS", "KeyV", "KeyX", "KeyY", "KeyZ"]);
+  const with_control = new Set(["KeyA", "KeyC", "KeyE", "KeyK", "KeyO", "KeyS", "KeyV", "KeyX", "KeyY", "KeyZ"]);
   const is_modifier = (event) => /^(Control|Meta|Shift)/.test(event.code);
   const ours = (event) => !(event.ctrlKey || event.metaKey) || with_control.has(code_of(event)) || is_modifier(event);
   const modifiers = (event) => (event.ctrlKey || event.metaKey ? 1 : 0) + (event.shiftKey ? 2 : 0) + (event.altKey ? 4 : 0);
@@ -317,7 +329,7 @@ function follow(event) {
   const keys = { next: "Enter", back: "Backspace", play: "Space" };
   const command = event.data?.raftarium;
   if (keys[command]) for (const down of [1, 0]) send_event("key", keys[command], down, 0);
-  else if (typeof command === "string" && command.startsWith("#")) unpack(command).then((link) => send_event("go", link));
+  else if (typeof command === "string" && command.startsWith("#")) unpack(command).then((link) => send_event("go", link, 0));
 }
 
 // Dear ImGui asks for the state of WebGL before each frame, to restore it afterwards, and each question waits for the
@@ -369,7 +381,7 @@ async function start() {
   await storage.load(FS).catch(() => {}); // the error is reported as soon as there is something to store
   const likes = (what) => Number(matchMedia(what).matches);
   page = call("open", location.hash && (await unpack(location.hash)),
-    likes("(prefers-color-scheme: dark)"), likes("(prefers-reduced-motion: reduce)"));
+    likes("(prefers-color-scheme: dark)"), likes("(prefers-reduced-motion: reduce)"), Number(in_frame));
   if (!page) return;
   matchMedia("(prefers-color-scheme: dark)").onchange = ({ matches }) => only(location.hash, "theme") || send_event("system_theme", matches);
   listen_to_mouse();
@@ -379,12 +391,13 @@ async function start() {
   listen_to_keys();
   listen_to_writing();
   listen_to_files();
-  // An address without a link means the current run.
   addEventListener("popstate", async () => {
-    if (!location.hash) return;
+    if (!history.state) visits.length = position + 1;
+    position = history.state?.position ?? position + 1;
     // Going back keeps the settings that the user has changed since. A new address sets everything that it names.
     if (!history.state) as_opened = only(location.hash, "theme", "panels");
-    send_event("go", await unpack(history.state ? "#" + without(location.hash, "lang", "theme", "panels") : location.hash));
+    const link = history.state ? without(location.hash, "lang", "theme", "panels") : location.hash.slice(1);
+    send_event("go", await unpack("#" + (link || "place=learn")), visit_of_entry());
     returning = true;
     draw();
     returning = false;

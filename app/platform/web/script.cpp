@@ -32,7 +32,8 @@ EM_JS(char*, raftarium_unpacked, (const char* packed), {
 EM_JS(void, raftarium_announce, (const char* status, const char* notice),
       { Module.page.announce(UTF8ToString(status), UTF8ToString(notice)); });
 EM_JS(void, raftarium_announce_focus, (const char* text), { Module.page.announceFocus(UTF8ToString(text)); });
-EM_JS(void, raftarium_set_location, (const char* parameters), { Module.page.setLocation(UTF8ToString(parameters)); });
+EM_JS(void, raftarium_set_location, (const char* parameters, int visit),
+      { Module.page.setLocation(UTF8ToString(parameters), visit); });
 EM_JS(void, raftarium_show, (int cursor, bool writes, const char* title, const char* language),
       { Module.page.show(cursor, writes, UTF8ToString(title), UTF8ToString(language)); });
 // NOLINTEND
@@ -113,8 +114,8 @@ void announce_focus(const std::string& text) {
     raftarium_announce_focus(text.c_str());
 }
 
-void set_location(const std::string& parameters) {
-    raftarium_set_location(parameters.c_str());
+void set_location(const std::string& parameters, int visit) {
+    raftarium_set_location(parameters.c_str(), visit);
 }
 
 void update_page(int cursor, bool typing, const std::string& title, const std::string& language) {

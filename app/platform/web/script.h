@@ -35,8 +35,8 @@ std::optional<std::string> unpacked(const std::string& packed);
 void announce(const std::string& status, const std::string& notice);
 // Announces the newly focused item to screen readers.
 void announce_focus(const std::string& text);
-// Puts the position in a lesson into the page's address, so that the browser's Back button returns to it.
-void set_location(const std::string& parameters);
+// Puts a screen, or the position in a lesson, into the page's address, so that the browser's Back button returns to it.
+void set_location(const std::string& parameters, int visit);
 
 // Call after each frame. `cursor` is an ImGuiMouseCursor, `typing` says whether a text field is active, `title` is the
 // page's title, and `language` is a language code.

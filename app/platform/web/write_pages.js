@@ -41,10 +41,12 @@ async function main() {
     }
   }
   const sizes = Object.fromEntries(["raftarium.wasm", "raftarium.data"].map((name) => [name, read(name).length]));
+  const catalog = (code) => JSON.parse(raftarium.FS.readFile(`/assets/i18n/${code}.json`, { encoding: "utf8" }));
   const address = process.env.RAFTARIUM_ADDRESS;
   const picture = address ? `<meta property="og:image" content="${new URL("preview.png", address)}">` : "";
   const index = fs.readFileSync(template, "utf8")
     .replace("<!-- picture in a chat -->", () => picture)
+    .replace("{ /* headlines */ }", () => JSON.stringify(Object.fromEntries(languages.map((code) => [code, catalog(code)["place.learn.about"]]))))
     .replace("/* sizes */", () => JSON.stringify(sizes).slice(1, -1))
     .replace("<!-- first step -->", () => Object.entries(first).map(([language, html]) => `<div lang="${language}">${html}</div>`).join("\n"));
   write("index.html", index);
