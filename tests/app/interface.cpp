@@ -67,7 +67,7 @@ std::string id_of_label(std::string_view label) {
 // ImGui calls these hooks during a frame if IMGUI_ENABLE_TEST_ENGINE is set. All four must be defined here.
 void ImGuiTestEngineHook_ItemAdd(ImGuiContext* context, ImGuiID id, const ImRect& box, const ImGuiLastItemData* data) {
     if (id == 0) return;
-    const ImGuiWindow* window = context->CurrentWindow;
+    ImGuiWindow* window = context->CurrentWindow;
     ImRect clipped = box;
     clipped.ClipWith(window->ClipRect);
     const bool inside = clipped.Min.x < clipped.Max.x && clipped.Min.y < clipped.Max.y;
@@ -78,14 +78,17 @@ void ImGuiTestEngineHook_ItemAdd(ImGuiContext* context, ImGuiID id, const ImRect
                                             .rect = app_tests::as_rect(inside ? clipped : box),
                                             .full_rect = app_tests::as_rect(box),
                                             .enabled = enabled,
-                                            .visible = inside});
+                                            .visible = inside,
+                                            .window = window});
 }
 
-void ImGuiTestEngineHook_ItemInfo(ImGuiContext* context, ImGuiID id, const char* label, ImGuiItemStatusFlags) {
+void ImGuiTestEngineHook_ItemInfo(ImGuiContext* context, ImGuiID id, const char* label, ImGuiItemStatusFlags flags) {
     auto& items = app_tests::items_of(context);
     const auto item =
         std::find_if(items.rbegin(), items.rend(), [id](const auto& candidate) { return candidate.id == id; });
-    if (item != items.rend()) item->label = app_tests::id_of_label(label);
+    if (item == items.rend()) return;
+    item->label = app_tests::id_of_label(label);
+    item->opens_menu = (flags & ImGuiItemStatusFlags_Openable) != 0;
 }
 
 void ImGuiTestEngineHook_Log(ImGuiContext*, const char*, ...) {}
@@ -173,6 +176,7 @@ Interface::Interface(Setup setup)
                      .offers_last_run = setup.offers_last_run,
                      .paint_png = {},
                      .open_desktop_dialog = std::move(setup.open_desktop_dialog),
+                     .page = setup.page,
                      .lesson = std::move(lesson),
                      .at = setup.at});
     if (setup.before_first_frame) setup.before_first_frame();
@@ -295,6 +299,21 @@ void Interface::click(std::string_view id) {
     const auto rect = rect_of(id);
     ASSERT_TRUE(rect) << "no control with the id " << id;
     click_at(rect->center());
+}
+
+void Interface::choose(std::initializer_list<std::string_view> path) {
+    for (const std::string_view id : path) {
+        if (const Item* item = find(id);
+            item != nullptr && (!item->visible || item->rect.height < item->full_rect.height)) {
+            ImGui::SetScrollFromPosY(item->window, item->full_rect.center().y - item->window->Pos.y, 0.5F);
+            run_frames(2);
+        }
+        click(id);
+    }
+}
+
+bool Interface::Item::is_control() const {
+    return visible && !label.empty() && id != window->ID;
 }
 
 void Interface::move_to(render::Point at) {

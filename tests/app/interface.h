@@ -46,6 +46,7 @@ struct Setup {
     app::OpenDesktopDialog open_desktop_dialog = {};
     app::PointingDevice pointing_device = app::PointingDevice::Mouse;
     std::function<void()> before_first_frame = {};
+    std::string page = {}; // such as "place=learn"; it opens instead of the scenario
 };
 
 // Loads a shipped lesson. Throws if it has errors.
@@ -97,6 +98,8 @@ class Interface {
     // These find a control by id: "play" for a label that ends in ###play. click() fails the test if there is no such
     // control.
     void click(std::string_view id);
+    // Clicks one control after the other, such as a menu and its item, and scrolls to those that are clipped.
+    void choose(std::initializer_list<std::string_view> path);
     bool exists(std::string_view id);
     bool enabled(std::string_view id);
     bool has_focus(std::string_view id); // the keyboard focus
@@ -138,7 +141,12 @@ class Interface {
         render::Rect full_rect; // before clipping
         bool enabled = true;
         bool visible = true; // not clipped away
+        bool opens_menu = false;
+        ImGuiWindow* window = nullptr;
+
+        bool is_control() const;
     };
+    const std::vector<Item>& items() const { return items_; }
 
   private:
     const Item* find(std::string_view id) const;

@@ -1,0 +1,160 @@
+// The course: everything that comes with the program has a place in it, leads on, and is remembered.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "tests/app/interface.h"
+
+namespace app_tests {
+namespace {
+
+std::string open_item(Interface& ui) {
+    const app::CourseItem* item = ui.program().screen().item();
+    return item == nullptr ? "" : item->key();
+}
+
+void finish_lesson(Interface& ui) {
+    while (!ui.program().screen().is_finished())
+        ui.program().apply(app::ContinueLesson{});
+    ui.run_frames();
+}
+
+TEST(Course, everything_shipped_is_two_clicks_from_the_home_page) {
+    std::set<std::string> missing;
+    for (const auto& [folder, prefix] :
+         {std::pair{"lessons", "lesson="}, {"scenarios", "scenario="}, {"counterexamples", "breaks="}}) {
+        for (const std::string& name : shipped_names(folder))
+            missing.insert(prefix + name);
+    }
+    const auto challenges = std::get<practice::Assignment>(app::load_challenges(assets()));
+    for (const practice::Exercise& exercise : challenges.exercises)
+        missing.insert("challenge=" + exercise.id);
+    for (const std::string_view kind : lesson::kQuestionKinds)
+        missing.insert("question=" + std::string(kind));
+
+    Interface ui({.size = {1280, 720}, .page = "place=learn"});
+    const app::Course& course = ui.program().course();
+    for (const std::string_view topic : lesson::kTopics) {
+        ui.click("topic." + std::string(topic));
+        for (const app::CourseItem* item : course.topic(topic)->items()) {
+            ui.choose({item->key()});
+            EXPECT_EQ(missing.erase(open_item(ui)), 1U) << item->key();
+            EXPECT_GT(item->minutes, 0) << item->key();
+            ui.apply(app::GoBack{});
+            while (course.picture(item->key()) == nullptr && course.lacks_picture())
+                ui.run_frames(1);
+            EXPECT_NE(course.picture(item->key()), nullptr) << item->key();
+        }
+        ui.click("back");
+    }
+    EXPECT_THAT(missing, testing::IsEmpty());
+}
+
+TEST(Course, every_list_has_its_texts_and_a_lecture_plan_fits_its_time) {
+    Interface ui({.page = "place=teach"});
+    const app::Course& course = ui.program().course();
+    for (const app::Topic& topic : course.topics()) {
+        EXPECT_TRUE(ui.program().catalog().contains("topic." + topic.id + ".about")) << topic.id;
+        for (const app::Topic::Section& section : topic.sections)
+            EXPECT_FALSE(section.title.in("en").starts_with("section."));
+    }
+    for (const int length : {45, 90}) {
+        int minutes = 0;
+        for (const app::CourseItem* item : course.topic("lecture-" + std::to_string(length))->items())
+            minutes += item->minutes;
+        EXPECT_THAT(minutes, testing::AllOf(testing::Gt(length * 3 / 4), testing::Le(length - 4)));
+    }
+}
+
+TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
+    const TempFolder folder;
+    {
+        Interface ui({.folder = folder.path(), .page = "lesson=old-term-commit"});
+        finish_lesson(ui);
+        ui.click("lesson_next");
+        ASSERT_EQ(open_item(ui), "scenario=figure-8");
+        EXPECT_FALSE(ui.exists("next_item"));
+        ui.press("End");
+        ui.click("next_item");
+        ASSERT_EQ(open_item(ui), "challenge=figure-8");
+        ui.choose({"title_menu", "related", "breaks=commit_only_current_term"});
+        finish_lesson(ui);
+        ui.click("lesson_next");
+        EXPECT_EQ(open_item(ui), "breaks=commit_scan_stops");
+
+        ui.apply(app::OpenLink{"#question=safe"});
+        ui.apply(app::GiveAnswer{std::get<app::QuizPlayer>(ui.program().practice()->task().player).quiz().correct});
+        ui.choose({"next_item"});
+        EXPECT_EQ(open_item(ui), "question=possible");
+        ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
+        ui.choose({"timeout A", "deliver 1", "deliver 2"});
+        EXPECT_TRUE(ui.exists("next_item"));
+    }
+    Interface ui({.folder = folder.path(), .page = "place=learn"});
+    const app::Course& course = ui.program().course();
+    for (const char* key : {"lesson=old-term-commit", "scenario=figure-8", "breaks=commit_only_current_term",
+                            "question=safe", "challenge=elect-a-leader"})
+        EXPECT_TRUE(course.is_done(*course.find(key))) << key;
+    for (const char* key : {"challenge=figure-8", "breaks=commit_scan_stops", "question=possible"})
+        EXPECT_FALSE(course.is_done(*course.find(key))) << key;
+    ui.click("continue_course");
+    EXPECT_EQ(open_item(ui), "scenario=first-election");
+}
+
+TEST(Course, a_lecture_plan_leads_on_in_its_own_order) {
+    Interface ui({.page = "place=teach"});
+    ui.choose({"topic.lecture-45", "lesson=why-random-timeouts"});
+    finish_lesson(ui);
+    ui.press("PgDn");
+    ui.press("PgDn");
+    EXPECT_EQ(open_item(ui), "lesson=vote-refused");
+    ui.apply(app::OpenNextItem{});
+    EXPECT_EQ(open_item(ui), "challenge=make-e-the-leader");
+}
+
+TEST(Course, continues_a_lesson_from_an_older_progress_file) {
+    const TempFolder folder;
+    std::filesystem::create_directory(folder.path() / "state");
+    std::ofstream(folder.path() / "state" / "lessons.json") << R"({"lessons": {"walkthrough": {"beat": "silence"}}})";
+    Interface ui({.folder = folder.path(), .page = "place=learn"});
+    for (const char* button : {"continue_course", "start_walkthrough"}) {
+        ui.choose({"place_learn", button});
+        EXPECT_EQ(ui.program().lesson()->content().id, "silence") << button;
+    }
+}
+
+TEST(Course, lists_a_teachers_lesson_under_its_topic_from_then_on) {
+    const TempFolder folder;
+    const std::string path = (folder.path() / "Week 1.json").string();
+    std::ofstream(path) << R"({ "raftarium": 1, "languages": ["en"], "title": { "en": "Mine" }, "topic": "safety",
+        "chapters": [{ "id": "c", "title": { "en": "C" }, "world": {},
+                       "beats": [{ "id": "b", "text": { "en": "Look." } }] }] })";
+    {
+        Interface ui({.folder = folder.path(), .page = "place=learn"});
+        EXPECT_FALSE(ui.exists("topic.own"));
+        ui.apply(app::OpenScenario{path});
+    }
+    Interface ui({.folder = folder.path(), .page = "place=learn"});
+    for (const char* page : {"topic.own", "topic.safety", "place_teach"}) {
+        ui.choose({"place_learn", page, "lesson=" + path});
+        EXPECT_EQ(ui.program().screen().title(), "Mine") << page;
+        EXPECT_THAT(ui.program().screen().address(), testing::Not(testing::HasSubstr("Week")));
+    }
+}
+
+TEST(Course, a_damaged_file_names_its_problem_and_loses_no_lesson) {
+    const TempFolder folder;
+    std::filesystem::create_directory(folder.path() / "lessons");
+    std::filesystem::copy(assets() / "lessons" / "timing.json", folder.path() / "lessons");
+    std::ofstream(folder.path() / "course.json") << R"({"topics": [{"id": "a", "place": "learn", "sections": 3}]})";
+    const app::LessonLibrary lessons(folder.path(), {});
+    const app::ScenarioLibrary scenarios(folder.path());
+    const app::Practice practice({}, {}, languages());
+    const app::Course course(folder.path(), languages(), lessons, scenarios, practice);
+    EXPECT_EQ(course.problem().value().location, "topics[0].sections");
+    EXPECT_EQ(course.topic_of(course.find("lesson=timing")), course.topic("own"));
+}
+
+} // namespace
+} // namespace app_tests

@@ -1,0 +1,178 @@
+// The home page, the places, Back, and the palette.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "app/commands/cluster_commands.h"
+#include "app/ui/learn/learn_screen.h"
+#include "app/ui/places.h"
+#include "app/ui/stage/stage_gesture.h"
+#include "tests/app/interface.h"
+
+namespace app_tests {
+namespace {
+
+const app::LearnScreen& home_of(Interface& ui) {
+    return dynamic_cast<const app::LearnScreen&>(ui.program().screen());
+}
+
+std::string address_of(Interface& ui) {
+    const std::string address = ui.program().screen().address();
+    return address.substr(0, address.find('&'));
+}
+
+void search_palette(Interface& ui, std::string_view query) {
+    ui.press("Ctrl K");
+    ui.type(query);
+}
+
+TEST(Home, opens_unless_the_request_is_about_the_walkthrough) {
+    EXPECT_EQ(std::get<app::Startup>(app::prepare_startup({})).page, "place=learn");
+    for (const app::StartupRequest& request : std::vector<app::StartupRequest>{
+             {.step = 3}, {.present = true}, {.is_embedded = true}, {.file = "#lang=zh"}}) {
+        const auto startup = std::get<app::Startup>(app::prepare_startup(request));
+        EXPECT_EQ(startup.page, "");
+        EXPECT_THAT(startup.file, testing::EndsWith("walkthrough.json"));
+    }
+}
+
+TEST(Home, enter_and_a_clicker_start_the_walkthrough) {
+    Interface ui({.page = "place=learn"});
+    for (const char* key : {"Enter", "PgDn"}) {
+        ui.press(key);
+        EXPECT_EQ(ui.program().screen().address(), "lesson=walkthrough&beat=1&lang=en") << key;
+        ui.click("back");
+    }
+}
+
+TEST(Home, its_cluster_can_be_clicked_and_goes_on_in_play) {
+    Interface ui({.page = "place=learn"});
+    const app::LearnScreen& home = home_of(ui);
+    const raft::NodeId leader = sim::current_leader(home.cluster().world()).value();
+    ui.click_at(app::disc_of(home.stage(), leader)->a);
+    ui.click_at((app::disc_of(home.stage(), 0)->a + app::disc_of(home.stage(), 1)->a) * 0.5F);
+    EXPECT_FALSE(home.cluster().world().servers[leader].up);
+    EXPECT_EQ(app::link_state(home.cluster().world(), 0, 1), app::LinkState::Cut);
+    ui.click("play_with_cluster");
+    EXPECT_EQ(address_of(ui), "place=play");
+    EXPECT_GT(ui.session().now(), home.cluster().now());
+    ui.pause_at(home.cluster().now());
+    EXPECT_TRUE(ui.world() == home.cluster().world());
+}
+
+TEST(Home, with_less_motion_the_cluster_waits_for_a_click) {
+    Interface ui({.settings = {.reduced_motion = true}, .page = "place=learn"});
+    const sim::Time start = home_of(ui).cluster().now();
+    ui.run_frames(30);
+    EXPECT_EQ(home_of(ui).cluster().now(), start);
+    EXPECT_GT(ui.program().seconds_until_change(), 10);
+    ui.click_at(app::disc_of(home_of(ui).stage(), 0)->a);
+    EXPECT_GT(home_of(ui).cluster().now(), start);
+}
+
+TEST(Navigation, back_retraces_the_way_and_finds_each_screen_as_it_was) {
+    Interface ui({.scenario = quiet_scenario(), .at = 500'000});
+    ui.type("3");
+    ui.press("K");
+    const sim::World before = ui.world();
+    std::vector<std::string> titles;
+    for (const char* control :
+         {"place_learn", "topic.elections", "scenario=first-election", "place_practice", "challenge=split-the-vote",
+          "place_teach", "teacher.mark", "place_your-raft", "trace=etcd", "place_play"}) {
+        titles.push_back(ui.program().window_title() + address_of(ui));
+        ui.choose({control});
+    }
+    EXPECT_EQ(address_of(ui), "scenario=first-election") << "Play shows the latest run of the engine";
+    for (; !titles.empty(); titles.pop_back()) {
+        titles.size() % 2 == 0 ? ui.click("back") : ui.press("Alt ←");
+        EXPECT_EQ(ui.program().window_title() + address_of(ui), titles.back());
+    }
+    EXPECT_TRUE(ui.world() == before);
+    EXPECT_EQ(ui.view_state().selected_node(), 2);
+    EXPECT_FALSE(ui.exists("back"));
+}
+
+TEST(Navigation, back_returns_to_the_same_random_question) {
+    Interface ui({.page = "question=safe"});
+    ui.click("choice_0");
+    const std::string feedback = ui.program().screen_reader_text();
+    ui.choose({"place_practice", "challenge=elect-a-leader", "back", "back"});
+    EXPECT_EQ(ui.program().screen_reader_text(), feedback);
+}
+
+TEST(Navigation, switching_between_two_runs_displaces_no_earlier_run) {
+    Interface ui;
+    ui.apply(app::ApplyInputs{sim::Kill{0}});
+    ui.apply(app::OpenLink{"#lesson=vote-refused"});
+    ui.apply(app::ApplyInputs{sim::Isolate{0}});
+    ui.choose({"place_play", "back", "place_play", "back"});
+    EXPECT_EQ(ui.program().autosave().earlier().size(), 1U);
+}
+
+TEST(Navigation, every_place_and_topic_has_a_link_and_suits_a_finger) {
+    Interface ui({.size = {393, 660}, .pointing_device = app::PointingDevice::Touch, .page = "topic=none"});
+    EXPECT_EQ(address_of(ui), "place=learn");
+    EXPECT_TRUE(ui.view_state().notice.value().is_error);
+    std::vector<std::string> links;
+    for (const app::Place& place : app::places())
+        links.push_back("place=" + place.id);
+    for (const app::Topic& topic : ui.program().course().topics())
+        links.push_back("topic=" + topic.id);
+    for (const std::string& link : links) {
+        EXPECT_TRUE(app::is_link("https://example.org/#" + link));
+        ui.apply(app::OpenLink{"#" + link});
+        EXPECT_EQ(address_of(ui), link);
+        EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty()) << link;
+    }
+}
+
+TEST(Navigation, presenting_hides_the_places_but_the_menu_has_them) {
+    Interface ui({.settings = {.presenting = true}, .lesson = "walkthrough"});
+    EXPECT_FALSE(ui.exists("place_teach"));
+    ui.choose({"main_menu", "place_teach"});
+    EXPECT_EQ(address_of(ui), "place=teach");
+}
+
+TEST(Navigation, a_film_from_teach_has_a_run_to_show) {
+    Interface ui({.page = "place=teach"});
+    ui.choose({"teach.film"});
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Film);
+    EXPECT_GT(ui.session().end(), sim::kSecond);
+}
+
+TEST(Palette, finds_a_name_in_either_language) {
+    Interface ui({.page = "place=learn"});
+    for (const char* query : {"figure 8", "图 8"}) {
+        search_palette(ui, query);
+        for (const char* key :
+             {"lesson=old-term-commit", "scenario=figure-8", "challenge=figure-8", "breaks=commit_only_current_term"})
+            EXPECT_TRUE(ui.exists(std::string("found_") + key)) << query << key;
+        EXPECT_FALSE(ui.exists("found_lesson=walkthrough"));
+        ui.press("Esc");
+    }
+    search_palette(ui, "FIGURE 8");
+    ui.press("↓");
+    ui.press("Enter");
+    EXPECT_EQ(address_of(ui), "challenge=figure-8");
+}
+
+TEST(Palette, lists_every_command_and_flaw_and_runs_a_command_from_a_page) {
+    Interface ui({.page = "place=teach"});
+    search_palette(ui, "");
+    for (const app::CommandInfo& command : app::all_commands()) {
+        // Escape has no name, and only a web page shares links.
+        const bool is_listed = command.command != app::Command::Escape && command.command != app::Command::ShareRun &&
+                               command.command != app::Command::Palette;
+        EXPECT_EQ(ui.exists("found_" + std::string(command.menu.empty() ? command.help : command.menu)), is_listed)
+            << command.help;
+    }
+    for (const explore::Flaw& flaw : explore::all_flaws())
+        EXPECT_TRUE(ui.exists("found_breaks=" + std::string(explore::id_of(flaw))));
+    EXPECT_TRUE(ui.exists("found_loss25") && ui.exists("found_both_languages"));
+    ui.type("add server");
+    ui.press("Enter");
+    EXPECT_EQ(address_of(ui), "place=play");
+    EXPECT_EQ(ui.world().node_count(), 6);
+}
+
+} // namespace
+} // namespace app_tests
