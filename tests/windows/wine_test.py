@@ -138,7 +138,7 @@ def the_window_plays_saves_and_opens(windows):
             choose_file("ctrl+o", "^Open a", "saved run.json")
             find_window("^First")
 
-            xdotool("mousemove", "--window", window, "1172", "24", "sleep", "0.5", "click", "1")
+            xdotool("mousemove", "--window", window, "1133", "24", "sleep", "0.5", "click", "1")
             wait_for("a click has switched the language", lambda: '"zh"' in text_of(settings))
             xdotool("key", "ctrl+q")
             assert program.wait(60) == 0

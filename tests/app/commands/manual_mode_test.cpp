@@ -149,7 +149,7 @@ TEST(ManualMode, selection_moves_with_arrow_keys_and_advances_after_a_drop) {
 TEST(ManualMode, click_in_the_list_or_on_the_stage_triggers_the_event) {
     Interface ui;
     wait_for_messages(ui);
-    ui.click("by_hand");
+    ui.choose({"time_menu", "by_hand"});
     const std::vector<sim::Choice> next = manual_mode_in(ui).choices;
     ui.click("next_1");
     EXPECT_EQ(last_input(ui), next[1].input);

@@ -20,8 +20,7 @@ TEST(Files, saved_run_opens_again) {
     const std::string path = (ui.folder() / "mine.json").string();
     ui.apply(app::SaveScenario{path});
     EXPECT_EQ(ui.view_state().notice->key, "app.saved");
-    ui.click("scenario");
-    ui.click("story");
+    ui.choose({"title_menu", "scenarios", "scenario=story"});
     EXPECT_NE(app_tests::inputs_of(ui.session()), inputs);
     ui.apply(app::OpenScenario{path});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), inputs);

@@ -87,18 +87,20 @@ TEST(AutosaveFile, is_offered_at_the_next_start_and_continues_where_it_was) {
     std::vector<sim::TimedInput> inputs;
     {
         Interface ui({.scenario = app_tests::quiet_scenario(), .folder = folder.path()});
+        ui.click("place_learn");
         EXPECT_FALSE(ui.exists("continue_last"));
+        ui.click("back");
         ui.pause_at(600 * kMs);
         ui.type("2");
         ui.key(ImGuiKey_K);
         inputs = app_tests::inputs_of(ui.session());
     }
     Interface ui({.scenario = app_tests::quiet_scenario(), .offers_last_run = true, .folder = folder.path()});
-    ASSERT_TRUE(ui.exists("continue_last"));
-    ui.click("continue_last");
+    ui.choose({"place_learn", "continue_last"});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), inputs);
     EXPECT_GE(ui.session().now(), 600 * kMs);
     EXPECT_FALSE(ui.world().servers[1].up);
+    ui.click("place_learn");
     EXPECT_FALSE(ui.exists("continue_last"));
 }
 
@@ -123,8 +125,7 @@ TEST(AutosaveFile, new_run_sets_the_previous_one_aside) {
         second = kill_node(ui, "3");
         EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), second);
         // The offer still refers to the first run, which becomes the autosaved run once it is accepted.
-        ASSERT_TRUE(ui.exists("continue_last"));
-        ui.click("continue_last");
+        ui.choose({"place_learn", "continue_last"});
         EXPECT_EQ(app_tests::inputs_of(ui.session()), first);
         EXPECT_FALSE(ui.session().playing());
         EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), first);
@@ -157,7 +158,7 @@ TEST(AutosaveFile, continued_run_keeps_its_file_and_its_inputs_can_be_undone) {
         ui.key(ImGuiKey_K);
     }
     Interface ui(setup);
-    ui.click("continue_last");
+    ui.choose({"place_learn", "continue_last"});
     EXPECT_TRUE(ui.program().autosave().earlier().empty());
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), 1U);
@@ -187,16 +188,21 @@ TEST(AutosaveFile, run_replaced_by_another_can_be_continued_without_a_restart) {
     EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), inputs);
 }
 
-TEST(AutosaveFile, offer_can_be_dismissed_and_is_not_made_if_a_file_was_named) {
+TEST(AutosaveFile, is_not_offered_if_a_file_was_named_and_opens_at_the_link_to_play) {
     app_tests::TempFolder folder;
     std::filesystem::create_directories(folder.path() / "state");
     app::AutosaveFile(folder.path() / "state" / "last.json").save(app_tests::quiet_scenario());
     {
         Interface ui({.scenario = app_tests::quiet_scenario(), .offers_last_run = false, .folder = folder.path()});
+        ui.click("place_learn");
         EXPECT_FALSE(ui.exists("continue_last"));
     }
-    Interface ui({.scenario = app_tests::quiet_scenario(), .offers_last_run = true, .folder = folder.path()});
-    ui.click("dismiss_last");
+    Interface ui({.scenario = app_tests::quiet_scenario(),
+                  .offers_last_run = true,
+                  .folder = folder.path(),
+                  .page = "place=play"});
+    EXPECT_EQ(ui.session().name(), "Quiet");
+    ui.click("place_learn");
     EXPECT_FALSE(ui.exists("continue_last"));
     EXPECT_TRUE(std::filesystem::exists(folder.path() / "state" / "last.json"));
 }
@@ -221,6 +227,7 @@ TEST(AutosaveFile, damaged_file_is_not_offered) {
     std::filesystem::create_directories(folder.path() / "state");
     std::ofstream(folder.path() / "state" / "last.json") << "{\"raftarium\": 1, \"inp";
     Interface ui({.scenario = app_tests::quiet_scenario(), .offers_last_run = true, .folder = folder.path()});
+    ui.click("place_learn");
     EXPECT_FALSE(ui.exists("continue_last"));
 }
 
@@ -250,7 +257,7 @@ TEST(AutosaveFile, continued_run_has_its_scenario_title_in_every_language) {
         ui.program().apply(app::ApplyInputs{sim::Kill{0}});
     }
     Interface ui({.scenario = {}, .offers_last_run = true, .folder = folder.path()});
-    ui.click("continue_last");
+    ui.choose({"place_learn", "continue_last"});
     EXPECT_EQ(ui.program().window_title(), title);
     EXPECT_EQ(ui.session().name(), "The whole story") << "the name in the file";
     ui.key(ImGuiKey_L);

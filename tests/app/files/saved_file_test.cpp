@@ -79,7 +79,7 @@ TEST(RecentFiles, appear_in_the_menu_after_a_restart_unless_deleted) {
     const std::string second = (folder.path() / "second.json").string();
     {
         Interface ui({.scenario = app_tests::quiet_scenario(), .folder = folder.path()});
-        ui.click("file");
+        ui.choose({"main_menu", "file"});
         EXPECT_FALSE(ui.exists("recent_files"));
         ui.key(ImGuiKey_Escape);
         ui.apply(app::SaveScenario{first});
@@ -87,13 +87,13 @@ TEST(RecentFiles, appear_in_the_menu_after_a_restart_unless_deleted) {
         ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
     }
     Interface ui({.scenario = app_tests::quiet_scenario(9), .folder = folder.path()});
-    ui.click("file");
+    ui.choose({"main_menu", "file"});
     ui.click("recent_files");
     EXPECT_TRUE(ui.exists(second));
     ui.click(first);
     EXPECT_EQ(ui.world().node_count(), 5);
     std::filesystem::remove(second);
-    ui.click("file");
+    ui.choose({"main_menu", "file"});
     ui.click("recent_files");
     EXPECT_TRUE(ui.exists(first));
     EXPECT_FALSE(ui.exists(second));

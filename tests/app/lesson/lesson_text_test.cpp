@@ -51,8 +51,8 @@ std::string_view trim_right(std::string_view line) {
 TEST(Paragraph, no_lesson_line_is_too_wide_or_starts_with_closing_punctuation) {
     constexpr float kWidth = 260;
     const app::LessonLibrary library(app_tests::assets(), {});
-    for (const auto& entry : library.lessons()) {
-        const auto lesson = app_tests::shipped_lesson(entry.name);
+    for (const std::string& name : library.names()) {
+        const auto lesson = app_tests::shipped_lesson(name);
         lesson::for_each_text(lesson.lesson, [&](const lesson::TextLocation& location, const lesson::Texts& texts) {
             for (const auto& [language, text] : texts.all()) {
                 const auto paragraph = render::layout_paragraph(app::text_runs(text), 15, kWidth);
@@ -74,7 +74,7 @@ TEST(Paragraph, no_lesson_line_is_too_wide_or_starts_with_closing_punctuation) {
                     EXPECT_FALSE(line_text.starts_with("，") || line_text.starts_with("。") ||
                                  line_text.starts_with("！") || line_text.starts_with("？") ||
                                  line_text.starts_with(".") || line_text.starts_with("）"))
-                        << entry.name << ' ' << location.path << ' ' << language << ": " << line_text;
+                        << name << ' ' << location.path << ' ' << language << ": " << line_text;
                 }
             }
         });
@@ -217,8 +217,7 @@ TEST(LessonLibrary, forgets_a_step_that_the_lesson_no_longer_has) {
     std::ofstream(file) << R"({"lessons": {"walkthrough": {"beat": "gone", "seen": {}}}})";
     const app::LessonLibrary library(app_tests::assets(), file);
     EXPECT_EQ(library.resume_step("walkthrough", app_tests::shipped_lesson("walkthrough")), 0U);
-    ASSERT_FALSE(library.lessons().empty());
-    EXPECT_EQ(library.lessons().front().name, "walkthrough");
+    EXPECT_EQ(library.resume_step("walkthrough"), 0U);
 }
 
 TEST(FindUrls, url_ends_before_trailing_punctuation) {

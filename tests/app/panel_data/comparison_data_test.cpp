@@ -82,7 +82,7 @@ TEST(Comparison, menu_entry_toggles_it) {
     Interface ui;
     make_two_branches(ui);
     for (const bool on : {true, false}) {
-        ui.click("scenario");
+        ui.click("title_menu");
         ui.run_frames(30);
         ui.click("compare");
         ui.run_frames(30);
@@ -161,7 +161,7 @@ TEST(Comparison, after_undo_compares_with_the_undone_branch_and_is_in_the_menu) 
     ASSERT_NE(comparison, nullptr);
     EXPECT_TRUE(ui.world().servers[0].up);
     EXPECT_FALSE(comparison->world.servers[0].up);
-    ui.click("scenario");
+    ui.click("title_menu");
     ui.run_frames(30);
     ui.click("compare");
     ui.run_frames(30);

@@ -270,7 +270,7 @@ TEST(EventList, lists_inputs_applied_during_playback) {
     const auto leader = sim::current_leader(ui.world()).value();
     const auto other = static_cast<raft::NodeId>((leader + 1) % 5);
     ui.program().apply(app::PlayOrPause{});
-    ui.click("faults");
+    ui.choose({"title_menu", "faults"});
     ui.click("kill_leader");
     ui.run_frames(5);
     ui.program().apply(app::Select{render::NodeTarget{other}});
@@ -301,9 +301,9 @@ TEST(EventList, keeps_the_newest_row_visible_when_the_window_gets_smaller) {
 TEST(EventList, minor_events_can_be_toggled) {
     Interface ui;
     ui.pause_at(600 * kMs);
-    ui.click("small_events");
+    ui.choose({"time_menu", "every_message"});
     EXPECT_TRUE(ui.view_state().minor_events);
-    ui.click("small_events");
+    ui.choose({"time_menu", "every_message"});
     EXPECT_FALSE(ui.view_state().minor_events);
 }
 

@@ -81,7 +81,7 @@ TEST(Violation, does_not_stop_a_lesson) {
 TEST(Safety, row_opens_the_tab_which_links_to_both_sides_of_a_contradiction) {
     Interface ui({.scenario = two_leaders()});
     ui.pause_at(500 * kMs);
-    ui.click("election_safety");
+    ui.click("violation");
     ui.run_frames(3);
     ASSERT_EQ(ui.view_state().tab, app::Tab::Safety);
     const check::Violation violation =

@@ -84,7 +84,7 @@ TEST(Practice, the_walkthrough_ends_by_offering_the_first_challenge) {
         Interface ui(setup);
         ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
         ui.apply(app::ContinueLesson{});
-        ui.click("lesson_challenge");
+        ui.click("lesson_next");
         EXPECT_EQ(practice_of(ui).task().exercise.id, "elect-a-leader");
     }
 }
@@ -152,7 +152,7 @@ TEST(Practice, keeps_the_run_and_its_keys_out_of_the_way) {
     ui.pause_at(500 * sim::kMillisecond);
     ui.apply(app::Select{render::NodeTarget{0}});
     ui.apply(app::PlayOrPause{});
-    ui.click("practice");
+    ui.click("place_practice");
     const sim::World before = ui.world();
     ui.press("K");
     ui.run_frames(10);
@@ -190,7 +190,7 @@ TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
     ui.apply(app::ContinueLesson{});
     for (raft::NodeId node = 0; node < logs.size(); ++node)
         EXPECT_EQ(practice::terms_of(ui.world().servers[node].node.log), logs[node].terms);
-    ui.click("back_to_run");
+    ui.click("back");
     ui.click("exam.start");
     EXPECT_EQ(ui.program().practice(), nullptr);
     EXPECT_EQ(practice::terms_of(ui.world().servers[2].node.log), logs[2].terms);
@@ -230,7 +230,7 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
     const std::filesystem::path assignment = folder.path() / "week.json";
     {
         Interface teacher;
-        teacher.press("E");
+        teacher.click("place_teach");
         teacher.click("teacher.assignment");
         teacher.type("Week 1");
         for (const char* control : {"choose_elect-a-leader", "more_quiz.kind_safe"})
@@ -248,7 +248,7 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
         student.click("task_elect-a-leader");
         for (const char* move : {"timeout A", "deliver 0", effort > 0 ? "deliver 2" : "drop 2"})
             student.click(move);
-        student.click("practice_back");
+        student.click("back");
         student.click("task_safe-1");
         const std::string right = quiz_of(student).quiz().correct;
         student.click("choice_" + std::string(right == "0" ? "1" : "0"));
@@ -288,7 +288,7 @@ TEST(NewChallenge, begins_at_the_present_moment_and_has_a_par) {
     ui.apply(app::ApplyInputs{std::vector<sim::Input>{sim::Kill{2}, sim::Request{1, 0, {raft::Op::Set, 5}}}});
     ui.pause_at(700 * sim::kMillisecond);
     const sim::World moment = ui.world();
-    ui.press("E");
+    ui.click("place_teach");
     ui.click("teacher.challenge");
     wait_until_idle(ui);
     ASSERT_EQ(practice_of(ui).challenge_maker().status(), app::ChallengeMaker::Status::Ready)

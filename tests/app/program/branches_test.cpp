@@ -64,9 +64,9 @@ TEST(Branches, are_listed_in_the_menu_and_autosaved) {
     ui.program().apply(app::ApplyInputs{sim::Kill{2}});
     ui.program().apply(app::ApplyInputs{sim::Kill{3}});
     ui.run_frames();
-    ui.click("scenario");
+    ui.click("title_menu");
     ui.run_frames(30);
-    ui.click("futures");
+    ui.click("other_futures");
     ui.run_frames(30);
     ui.click("future0");
     EXPECT_EQ(app_tests::inputs_of(ui.session()), (Inputs{{900 * kMs, sim::Kill{1}}}));
@@ -111,7 +111,7 @@ TEST(UserBranch, can_be_shown_again_from_any_step_of_the_lesson) {
     // This step belongs to another episode. The user's branch of the first one must survive the switch.
     ui.program().apply(app::GoToStep{0});
     ui.run_frames(2);
-    ui.click("lesson");
+    ui.click("title_menu");
     ui.run_frames(30);
     ui.click("own_future");
     EXPECT_TRUE(ui.program().lesson()->taken_over());
@@ -168,7 +168,7 @@ TEST(AutosaveFile, saves_the_time_at_which_the_program_exited) {
             EXPECT_FALSE(ui.program().close());
         }
         Interface ui(setup);
-        ui.click("continue_last");
+        ui.choose({"place_learn", "continue_last"});
         EXPECT_EQ(ui.session().now(), left_time);
         EXPECT_EQ(app_tests::inputs_of(ui.session()), (Inputs{{600 * kMs, sim::Kill{1}}}));
     }

@@ -20,7 +20,7 @@ using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
 std::string trace_file() {
-    return (tests::source_folder() / "tests" / "file" / "traces" / "etcd.jsonl").string();
+    return (tests::source_folder() / "assets" / "traces" / "etcd.jsonl").string();
 }
 
 file::Scenario trace() {
@@ -73,7 +73,9 @@ TEST(ImportedTraceWindow, refuses_changes_and_says_why) {
     ui.apply(app::DismissNotice{});
     ui.apply(app::ApplyInputs{sim::Kill{raft::NodeId{0}}});
     EXPECT_EQ(ui.view_state().notice->key, "keys.why_told");
-    EXPECT_FALSE(ui.enabled("by_hand"));
+    ui.click("time_menu");
+    EXPECT_TRUE(ui.exists("by_hand") && !ui.enabled("by_hand"));
+    ui.press("Esc");
     EXPECT_FALSE(ui.exists("send"));
     EXPECT_EQ(ui.world(), before);
     EXPECT_EQ(ui.session().run().branch_count(), 1U);

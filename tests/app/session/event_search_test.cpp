@@ -215,7 +215,7 @@ TEST(RunUntil, play_button_plays_to_the_match) {
 TEST(StepMenu, seeks_to_an_event_kind_and_shift_arrows_repeat_it) {
     Interface ui({.scenario = story()});
     ui.pause_at(0);
-    ui.click("steps");
+    ui.choose({"time_menu", "steps"});
     ui.click("next_fault");
     EXPECT_EQ(ui.session().now(), 900 * kMs);
     ui.key(ImGuiKey_RightArrow, ImGuiMod_Shift);

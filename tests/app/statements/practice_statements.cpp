@@ -434,16 +434,10 @@ const Registration kPractice([](Registry& registry) {
     registry.texts_without_placeholders(
         {"practice.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "sheet.*", "hands.*"});
     // Questions, goals, and frames around other texts.
-    registry.labels({"exam.loss_question", "quiz.accept",
-                     "quiz.commit",        "quiz.repair",
-                     "quiz.truncate",      "quiz.vote",
-                     "quiz.decided_by",    "goal.commit",
-                     "goal.leader",        "goal.lose_entry",
-                     "practice.try_move",  "practice.rule_says",
-                     "practice.section",   "practice.wrong_suspect",
-                     "practice.position",  "quiz.number",
-                     "sheet.key",          "sheet.variant",
-                     "marks.assignment",   "marks.total_of"});
+    registry.labels({"exam.loss_question", "quiz.accept", "quiz.commit", "quiz.repair", "quiz.truncate", "quiz.vote",
+                     "quiz.decided_by", "goal.commit", "goal.leader", "goal.lose_entry", "practice.try_move",
+                     "practice.rule_says", "practice.section", "practice.wrong_suspect", "quiz.number", "sheet.key",
+                     "sheet.variant", "marks.assignment", "marks.total_of"});
     // About the user's input and score.
     registry.general_texts({"exam.not_a_term", "exam.too_many_entries", "practice.count", "practice.done",
                             "practice.solved", "practice.solved_at_par", "quiz.score", "quiz.wrong", "marks.files",

@@ -71,19 +71,10 @@ void expect_fits(std::string_view id, std::string_view where) {
 }
 
 TEST(Panels, fit_their_planned_size_in_a_run) {
-    app_tests::TempFolder folder;
-    {
-        Interface before({.scenario = app_tests::quiet_scenario(), .folder = folder.path()});
-        before.program().apply(app::ApplyInputs{sim::Kill{raft::NodeId{0}}});
-    }
     for (const Screen& screen : screens()) {
-        Interface ui({.scenario = app_tests::quiet_scenario(9),
-                      .settings = settings_of(screen),
-                      .size = screen.size,
-                      .offers_last_run = true,
-                      .folder = folder.path()});
+        Interface ui({.scenario = app_tests::quiet_scenario(9), .settings = settings_of(screen), .size = screen.size});
         ui.pause_at(1'234'567);
-        for (const char* id : {"###toolbar", "###offer", "###stage"})
+        for (const char* id : {"###top_bar", "###time_bar", "###stage"})
             expect_fits(id, describe(screen));
         // With large text these panels may be hidden to make space for the stage.
         for (const char* id : {"###panel", "###timeline"}) {
@@ -109,7 +100,7 @@ TEST(Panels, fit_their_planned_size_at_every_step_of_a_lesson) {
             finish_step(ui);
             ui.run_frames(2);
             const std::string where = describe(screen) + ", step " + std::to_string(step + 1);
-            for (const char* id : {"###toolbar", "###stage", "###lesson_card"})
+            for (const char* id : {"###top_bar", "###stage", "###lesson_card"})
                 expect_fits(id, where);
         }
         ui.program().apply(app::TakeOver{});

@@ -57,6 +57,7 @@ TEST(Phone, shows_dialog_buttons_without_scrolling) {
 TEST(Phone, keeps_the_active_field_above_the_keyboard) {
     Interface ui = phone({393, 660});
     ui.apply(app::ShowDialog{app::Dialog::NewCluster});
+    ui.click("more_settings");
     ui.run_frames(5); // the focus moves to the first control
     EXPECT_GT(ui.rect_of("seed").value().bottom(), 390) << "otherwise the field would be visible anyway";
     ui.click("seed");
@@ -75,7 +76,7 @@ TEST(Phone, notices_do_not_cover_nodes) {
             const ImRect node{at.x - area.radius, at.y - area.radius, at.x + area.radius, at.y + area.radius};
             EXPECT_FALSE(notice->Rect().Overlaps(node)) << context;
         }
-        if (ui.exists("send")) EXPECT_LT(ui.rect_of("send").value().bottom(), notice->Pos.y + 1) << context;
+        if (ui.exists("send")) EXPECT_GT(ui.rect_of("send").value().y, notice->Rect().Max.y) << context;
     };
     for (const ImVec2 size : {ImVec2{393, 660}, ImVec2{412, 785}}) {
         for (const char* language : {"en", "zh"}) {
@@ -117,14 +118,7 @@ TEST(Phone, first_step_has_a_button_that_leaves_the_lesson) {
     for (const char* language : {"en", "zh"}) {
         for (const ImVec2 size : {kScreens[0], kScreens[1], kScreens[2]}) {
             Interface ui = phone(size, "walkthrough", language);
-            ASSERT_TRUE(ui.exists("open_cluster")) << describe(size);
-            EXPECT_LE(ui.rect_of("open_cluster").value().right(), ui.rect_of("lesson_continue").value().x)
-                << describe(size);
-            ui.click("lesson_continue");
-            EXPECT_TRUE(ui.exists("lesson_back")) << describe(size);
-            EXPECT_FALSE(ui.exists("open_cluster")) << describe(size);
-            ui.click("lesson_back");
-            ui.click("open_cluster");
+            ui.choose({"home", "place_play"});
             EXPECT_EQ(ui.program().lesson(), nullptr) << describe(size);
         }
     }
@@ -161,7 +155,7 @@ TEST(Phone, text_can_be_enlarged_and_controls_stay_on_screen) {
             for (int more = 0; more < 10; ++more)
                 ui.apply(app::TextLarger{});
             ui.apply(app::GoToStep{2});
-            for (const char* control : {"play", "all", "lesson_back", "lesson_continue"}) {
+            for (const char* control : {"title_menu", "main_menu", "lesson_back", "lesson_continue"}) {
                 const auto rect = ui.rect_of(control);
                 ASSERT_TRUE(rect) << control;
                 EXPECT_GE(rect->x, 0) << control << describe(size);
@@ -221,13 +215,12 @@ TEST(Phone, last_step_hides_the_timeline_and_fits_the_explore_button) {
             EXPECT_EQ(app_tests::window_of("###timeline"), nullptr) << describe(size);
             const render::Rect card = ui.program().memory().card_rect;
             const auto explore = ui.rect_of("lesson_explore");
-            // The offer of the first challenge takes the place of Back where there is no other.
-            const auto back = ui.rect_of(ui.exists("lesson_back") ? "lesson_back" : "lesson_challenge");
+            const auto back = ui.rect_of("lesson_back");
             ASSERT_TRUE(explore && back) << describe(size);
-            EXPECT_LE(explore->right(), card.right()) << describe(size);
-            EXPECT_LE(back->right(), explore->x) << describe(size);
-            EXPECT_GE(back->x, card.x) << describe(size);
-            if (const auto dot = ui.rect_of("beat4")) EXPECT_LE(dot->right(), back->x) << describe(size);
+            EXPECT_LE(ui.rect_of("lesson_next").value().right(), card.right()) << describe(size);
+            EXPECT_LE(explore->right(), back->x) << describe(size);
+            EXPECT_GE(explore->x, card.x) << describe(size);
+            if (const auto dot = ui.rect_of("beat4")) EXPECT_LE(dot->right(), explore->x) << describe(size);
         }
     }
 }
@@ -263,7 +256,7 @@ TEST(Phone, scrolls_to_the_answer_when_a_what_if_branch_is_shown) {
     ui.wheel(ui.rect_of("reason_1").value().center(), -2);
     ui.run_frames(20);
     ASSERT_GT(app_tests::window_of("###why")->Scroll.y, 0);
-    ui.click("see_1");
+    ui.choose({"see_1"});
     ui.run_frames(2);
     EXPECT_EQ(app_tests::window_of("###why")->Scroll.y, 0);
 }
@@ -275,8 +268,8 @@ TEST(Phone, notices_do_not_cover_playback_buttons_in_landscape) {
             ui.apply(app::ShowNotice{{.key = "gesture.cuts_none", .values = {}}});
             const ImGuiWindow* notice = app_tests::window_of("###notice");
             ASSERT_NE(notice, nullptr);
-            for (const char* button : {"play", "by_hand"})
-                EXPECT_LE(ui.rect_of(button).value().right(), notice->Pos.x) << button << describe(size);
+            EXPECT_LE(notice->Rect().Max.y, ui.rect_of(*lesson == 0 ? "play" : "lesson_continue").value().y)
+                << describe(size);
             EXPECT_LE(notice->Rect().Max.x, size.x) << describe(size);
         }
     }

@@ -19,6 +19,7 @@ class Monkey {
     Monkey(unsigned seed, Interface& ui) : random_(seed), ui_(ui) {}
 
     void random_input() {
+        if (ui_.program().is_on_page() && random_below(8) == 0) ui_.apply(app::ShowRun{}); // most input is for the run
         switch (random_below(12)) {
             case 0:
             case 1: return press_some_key();
@@ -106,6 +107,7 @@ TEST_P(RandomInput, leaves_the_lesson_valid) {
     expect_valid_run(ui);
     const app::LessonPlayer* lesson = ui.program().lesson();
     if (lesson == nullptr) return; // the random input left the lesson
+    ui.program().apply(app::ShowRun{});
     ui.program().apply(app::ReturnToLesson{});
     const lesson::CompiledStep& step = lesson->compiled_step();
     EXPECT_GE(ui.session().now(), step.start);

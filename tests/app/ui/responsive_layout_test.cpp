@@ -86,17 +86,11 @@ TEST(LargeText, keeps_playback_buttons_and_menus_usable) {
     for (const Screen& config : large_text_screens()) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .settings = config.settings(), .size = config.size});
         ui.pause_at(812'345);
-        for (const char* id : {"to_start", "step_back", "play", "step", "to_end"})
+        for (const char* id : {"step_back", "play", "step", "time_menu", "main_menu"})
             expect_usable(ui, id, 2.4F * em(), config.describe());
-        expect_unclipped("###toolbar", config.describe());
-        if (!ui.exists("faults")) ui.click("all");
-        ui.click("faults");
-        ui.run_frames(30);
-        // A menu that is taller than the window scrolls.
-        const render::Point heading = ui.rect_of("faults").value().center();
-        for (int i = 0; i < 9 && ui.rect_of("partition_groups").value().bottom() > config.size.y - em(); ++i)
-            ui.wheel({heading.x, config.size.y / 2}, -0.5F);
-        ui.click("partition_groups");
+        expect_unclipped("###top_bar", config.describe());
+        ui.choose({"title_menu", "faults", "partition"});
+        ui.choose({"partition_groups"});
         EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), 1U) << config.describe();
     }
 }
@@ -117,7 +111,7 @@ TEST(LargeText, keeps_the_request_box_usable) {
     }
 }
 
-TEST(Notice, is_unclipped_and_does_not_cover_toolbar_timeline_or_card) {
+TEST(Notice, is_unclipped_and_does_not_cover_top_bar_timeline_or_card) {
     std::vector<Screen> all = large_text_screens();
     for (const int percent : {100, 200}) {
         all.push_back({{1024, 640}, "en", percent});
@@ -138,7 +132,7 @@ TEST(Notice, is_unclipped_and_does_not_cover_toolbar_timeline_or_card) {
             expect_unclipped("###notice", config.describe());
             expect_usable(ui, "dismiss", em(), config.describe());
             const ImRect card = window_of("###notice")->Rect();
-            for (const char* id : {"###timeline", "###lesson_card", "###toolbar"}) {
+            for (const char* id : {"###timeline", "###lesson_card", "###top_bar"}) {
                 if (const ImGuiWindow* other = window_of(id)) {
                     EXPECT_FALSE(card.Overlaps(other->Rect())) << id << ", " << config.describe();
                 }
@@ -162,17 +156,16 @@ TEST(Menus, do_not_cover_each_other) {
     for (const Screen& config : large_text_screens()) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .settings = config.settings(), .size = config.size});
         ui.pause_at(500'000);
-        if (!ui.exists("scenario")) ui.click("all");
-        ui.click("scenario");
+        ui.click("title_menu");
         ui.run_frames(30);
         ASSERT_EQ(open_menus().size(), 1U) << config.describe();
         const ImRect first = open_menus()[0];
-        const auto too_low = [&] { return ui.rect_of("more_scenarios").value().bottom() > first.Max.y - em(); };
+        const auto too_low = [&] { return ui.rect_of("faults").value().bottom() > first.Max.y - em(); };
         for (int turn = 0; turn < 30 && too_low(); ++turn)
             ui.wheel({first.GetCenter().x, first.GetCenter().y}, -1);
-        ui.click("more_scenarios");
+        ui.click("faults");
         ui.run_frames(30);
-        EXPECT_TRUE(ui.exists("figure-8")) << config.describe();
+        EXPECT_TRUE(ui.exists("kill_leader")) << config.describe();
         const std::vector<ImRect> menus = open_menus();
         ASSERT_FALSE(menus.empty()) << config.describe();
         if (menus.size() < 2) continue;
@@ -202,13 +195,13 @@ TEST(LongSeek, shows_progress_and_can_be_stopped) {
     }
 }
 
-TEST(SmallWindow, keeps_the_stage_and_the_toolbar) {
+TEST(SmallWindow, keeps_the_stage_and_the_top_bar) {
     for (const ImVec2 size : {ImVec2{640, 400}, ImVec2{800, 500}, ImVec2{1024, 640}, ImVec2{1280, 400}}) {
         for (const char* lesson : {"", "walkthrough"}) {
             Interface ui({.scenario = app_tests::quiet_scenario(), .settings = {}, .size = size, .lesson = lesson});
             const std::string context = std::to_string(static_cast<int>(size.x)) + ' ' + lesson;
-            expect_unclipped("###toolbar", context);
-            expect_usable(ui, "play", 2 * em(), context);
+            expect_unclipped("###top_bar", context);
+            expect_usable(ui, *lesson == 0 ? "play" : "lesson_continue", 2 * em(), context);
             const ImRect stage = window_of("###stage")->Rect();
             EXPECT_GE(stage.GetHeight(), (*lesson == 0 ? 0.5F : 0.25F) * size.y) << context;
             if (size.x < 1000) {

@@ -29,10 +29,10 @@ TEST(Tooltip, appears_while_the_run_is_paused) {
 TEST(Tooltip, disappears_after_the_control_is_pressed) {
     Interface ui;
     ui.pause_at(300 * kMs);
-    ui.move_to(ui.rect_of("by_hand")->center());
+    ui.move_to(ui.rect_of("step")->center());
     ui.run_frames(60);
     EXPECT_NE(app_tests::window_of("##Tooltip"), nullptr);
-    ui.click("by_hand");
+    ui.click("step");
     ui.run_frames(60);
     EXPECT_EQ(app_tests::window_of("##Tooltip"), nullptr);
 }
@@ -50,7 +50,7 @@ TEST(Notice, does_not_move_the_panels) {
     ui.pause_at(300 * kMs);
     const auto positions = [] {
         std::set<std::pair<float, float>> layout;
-        for (const char* id : {"###stage", "###panel", "###timeline", "###toolbar"}) {
+        for (const char* id : {"###stage", "###panel", "###timeline", "###top_bar"}) {
             const ImGuiWindow* window = app_tests::window_of(id);
             EXPECT_NE(window, nullptr) << id;
             if (window != nullptr) layout.emplace(window->Pos.y, window->Size.y);
@@ -103,7 +103,7 @@ TEST(Stage, does_not_move_when_a_partition_or_a_branch_is_created) {
             ui.apply(app::GoTo{400 * kMs});
             ui.apply(app::ApplyInputs{sim::Kill{1}});
             ui.run_frames(2);
-            ASSERT_TRUE(ui.exists("compare_futures"));
+            ASSERT_TRUE(ui.exists(timeline ? "compare_futures" : "toggle_timeline"));
             EXPECT_EQ(nodes(), before) << "branches, " << size.x << (timeline ? " with timeline" : "");
         }
     }
@@ -117,13 +117,12 @@ TEST(FirstStart, shows_a_reduced_interface_and_remembers_opened_panels) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .settings = settings, .folder = folder.path()});
         EXPECT_EQ(app_tests::window_of("###timeline"), nullptr);
         EXPECT_TRUE(ui.exists("tab_events"));
-        EXPECT_TRUE(ui.exists("tab_why")) << "the Why tab is visible from the start";
-        EXPECT_FALSE(ui.exists("tab_node"));
-        ui.click("open_timeline");
+        EXPECT_TRUE(ui.exists("tab_rules"));
+        EXPECT_FALSE(ui.exists("tab_logs"));
+        ui.click("toggle_timeline");
         EXPECT_NE(app_tests::window_of("###timeline"), nullptr);
-        ui.click("more_tabs");
         ui.click("tab_node");
-        EXPECT_TRUE(ui.exists("tab_node"));
+        EXPECT_TRUE(ui.exists("tab_logs"));
     }
     const auto& languages = app_tests::languages();
     const app::Settings saved =
@@ -133,17 +132,15 @@ TEST(FirstStart, shows_a_reduced_interface_and_remembers_opened_panels) {
     EXPECT_FALSE(saved.tabs.contains(app::Tab::Rules));
 }
 
-TEST(FirstStart, shows_the_branch_list_as_soon_as_there_is_a_second_branch) {
+TEST(FirstStart, offers_a_comparison_as_soon_as_there_is_a_second_branch) {
     app::Settings settings;
     app::apply_first_run_layout(settings);
     Interface ui({.scenario = app_tests::quiet_scenario(), .settings = settings});
     ui.pause_at(600 * kMs);
-    EXPECT_FALSE(ui.exists("compare_futures"));
     ui.apply(app::GoTo{400 * kMs});
     ui.apply(app::ApplyInputs{sim::Kill{1}});
     ui.run_frames(2);
-    ASSERT_TRUE(ui.exists("compare_futures"));
-    ui.click("compare_futures");
+    ui.choose({"title_menu", "compare", "compare0"});
     EXPECT_TRUE(ui.view_state().compared_branch);
 }
 
@@ -164,10 +161,10 @@ TEST(NodeCard, kills_the_clicked_node_and_closes_when_the_mouse_leaves) {
 TEST(Escape, closes_a_menu_with_its_submenu) {
     Interface ui;
     ui.pause_at(300 * kMs);
-    ui.click("scenario");
-    ui.click("more_scenarios");
+    ui.click("title_menu");
+    ui.click("faults");
     ui.run_frames(30);
-    ASSERT_TRUE(ui.exists("figure-8"));
+    ASSERT_TRUE(ui.exists("kill_leader"));
     ui.key(ImGuiKey_Escape);
     ui.run_frames(30);
     EXPECT_FALSE(ui.view_state().menu_open);

@@ -34,9 +34,9 @@ class TouchScreen : public testing::TestWithParam<Device> {
         ui.run_frames(3);
         for (const std::string& small : ui.controls_smaller_than(kTouchSize)) {
             // Exceptions: step dots ("beat") duplicate Back and Continue; branch rows ("future_row") are also in a
-            // menu; "conditions" only show an explanation; a panel may cover the stage ("world").
-            const bool may_be_small = small.starts_with("world") || small.starts_with("beat") ||
-                                      small.starts_with("future_row") || small.starts_with("conditions");
+            // menu; a panel may cover the stage ("world").
+            const bool may_be_small =
+                small.starts_with("world") || small.starts_with("beat") || small.starts_with("future_row");
             if (!may_be_small) ADD_FAILURE() << where << ": " << small;
         }
     }
@@ -74,7 +74,7 @@ TEST_P(TouchScreen, comparison_buttons_are_touch_sized_and_above_the_nodes) {
     ui.type("=");
     ASSERT_TRUE(ui.view_state().compared_branch);
     expect_touch_sized(ui, "comparison");
-    const float bar = ui.rect_of("all").value_or(render::Rect{}).bottom();
+    const float bar = ui.rect_of("main_menu").value_or(render::Rect{}).bottom();
     for (const char* button : {"go_on_here", "end_comparison"}) {
         const auto rect = ui.rect_of(button);
         ASSERT_TRUE(rect) << button;
@@ -89,19 +89,21 @@ TEST_P(TouchScreen, menu_items_are_touch_sized) {
     ui.click_at(ui.on_stage(render::NodeTarget{1}), ImGuiMouseButton_Right);
     expect_touch_sized(ui, "menu of a node");
     ui.key(ImGuiKey_Escape);
-    ASSERT_TRUE(ui.exists("all")) << "no device here has space for the menus side by side";
-    ui.click("all");
-    expect_touch_sized(ui, "menu");
-    for (const char* menu : {"playback", "file", "lesson", "scenario", "faults", "view"}) {
-        ui.click(menu);
-        expect_touch_sized(ui, menu);
-        ui.click(menu);
+    for (const auto& [menu, submenu] : {std::pair{"main_menu", "file"},
+                                        {"main_menu", "sharing"},
+                                        {"main_menu", "view"},
+                                        {"title_menu", "faults"},
+                                        {"time_menu", "steps"}}) {
+        ui.choose({menu, submenu});
+        expect_touch_sized(ui, submenu);
+        ui.click(submenu);
+        ui.key(ImGuiKey_Escape);
     }
 }
 
 TEST_P(TouchScreen, dialog_controls_are_touch_sized) {
-    for (const app::Dialog dialog :
-         {app::Dialog::NewCluster, app::Dialog::Timing, app::Dialog::RunUntil, app::Dialog::Help}) {
+    for (const app::Dialog dialog : {app::Dialog::NewCluster, app::Dialog::Timing, app::Dialog::RunUntil,
+                                     app::Dialog::Help, app::Dialog::BreakIt, app::Dialog::Palette}) {
         Interface ui(setup());
         ui.pause_at(500'000);
         ui.apply(app::ShowDialog{dialog});
@@ -121,7 +123,7 @@ TEST_P(TouchScreen, side_panel_controls_are_touch_sized) {
 
 TEST(TouchTexts, do_not_mention_keys) {
     for (const app::Language& language : app_tests::languages().all()) {
-        for (const char* key : {"help.play", "help.step", "help.to_end", "help.lesson_continue", "panel.close"}) {
+        for (const char* key : {"help.play", "help.step", "help.step_back", "help.lesson_continue", "panel.close"}) {
             const std::string_view with_keys = language.catalog.get(key);
             const std::string_view without = language.touch_catalog.get(key);
             EXPECT_TRUE(with_keys.starts_with(without) && without.size() < with_keys.size()) << language.code << key;
@@ -165,9 +167,11 @@ TEST(TouchMenus, show_no_shortcuts) {
             }
             if (text.find("Shift") != std::string::npos) ++shortcut_count;
         };
-        ui.click("all");
-        count_shortcuts();
-        ui.key(ImGuiKey_Escape);
+        for (const char* menu : {"main_menu", "title_menu", "time_menu"}) {
+            ui.click(menu);
+            count_shortcuts();
+            ui.key(ImGuiKey_Escape);
+        }
         ui.click_at(ui.on_stage(render::NodeTarget{1}), ImGuiMouseButton_Right);
         count_shortcuts();
         if (device == app::PointingDevice::Mouse) {

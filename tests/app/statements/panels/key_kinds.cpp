@@ -8,9 +8,9 @@ namespace {
 void add_labels(Registry& registry) {
     registry.labels({"card.*", "cluster.*", "file.*", "film.*", "language.*", "menu.*", "steps.*", "until.*", "panel.*",
                      "picture.time"});
-    registry.labels({"app.bring_back", "app.client", "app.client_n", "app.continue_last", "app.no", "app.nobody",
-                     "app.own_future", "app.product", "app.seed", "app.speed", "app.stop_here", "app.the_leader",
-                     "app.unnamed", "app.yes"});
+    registry.labels({"place.*", "topic.*", "section.*", "kind.*", "course.*", "teach.*", "palette.*"});
+    registry.labels({"app.bring_back", "app.client", "app.client_n", "app.no", "app.nobody", "app.own_future",
+                     "app.product", "app.seed", "app.stop_here", "app.the_leader", "app.unnamed", "app.yes"});
     registry.labels({"chapter.between", "client.another", "client.answer", "client.before", "client.begin_load",
                      "client.end_load", "client.end_loads", "client.number", "client.put_all_away", "client.put_away",
                      "client.repeat", "client.request", "client.show_all", "client.since"});
@@ -20,8 +20,7 @@ void add_labels(Registry& registry) {
     registry.labels({"faults.drop_in_flight", "faults.duplicates", "faults.everybody_alone",
                      "faults.followers_in_minority", "faults.heal", "faults.kill_*", "faults.latency",
                      "faults.leader_alone", "faults.leader_in_minority", "faults.loss", "faults.move_node*",
-                     "faults.network", "faults.partition", "faults.processes", "faults.restart_all",
-                     "faults.set_pieces", "faults.split_vote", "faults.two_*"});
+                     "faults.partition", "faults.restart_all", "faults.split_vote", "faults.two_*"});
     registry.labels({"futures.compare_button", "futures.delete", "futures.delete_several", "futures.first",
                      "futures.new_name", "futures.title*"});
     registry.labels(
@@ -46,7 +45,7 @@ void add_general_texts(Registry& registry) {
                             "means.append.entries", "means.append_reply.success", "means.install.part",
                             "means.install.parts"});
     // About the shipped scenarios and lessons, which have tests of their own.
-    registry.general_texts({"scenario.*", "lesson.*"});
+    registry.general_texts({"scenario.*", "lesson.*", "classic.*", "trace.*"});
     // About the user's gesture, about the labels of a picture, and what a situation needs that was not found.
     registry.general_texts({"gesture.*", "timeline.and_more", "faults.why_*"});
     // About the program, its files and its view.
@@ -54,8 +53,8 @@ void add_general_texts(Registry& registry) {
                             "compared.on_its_way", "futures.deleted*", "futures.shown", "timeline.no_heartbeats",
                             "timeline.only_of"});
     registry.general_texts({"app.changed_meanwhile", "app.copied*", "app.exported", "app.first_of", "app.keyboard",
-                            "app.last_run", "app.looks_ahead", "app.no_key_yet", "app.plays_differently",
-                            "app.run_is_full", "app.saved", "app.way"});
+                            "app.looks_ahead", "app.no_key_yet", "app.plays_differently", "app.run_is_full",
+                            "app.saved", "app.way"});
     registry.general_texts({"keys.why_bookmark_led", "keys.why_choice", "keys.why_compare_led", "keys.why_fastest",
                             "keys.why_first_step", "keys.why_lesson*", "keys.why_no_message", "keys.why_no_panel",
                             "keys.why_no_question", "keys.why_one_successor", "keys.why_redo", "keys.why_select*",

@@ -26,33 +26,34 @@ void wait_for_search(Interface& ui) {
     ASSERT_NE(ui.program().lesson(), nullptr);
 }
 
-TEST(BreakDialog, two_clicks_lead_from_the_stage_to_a_counterexample_and_one_leads_back) {
+TEST(BreakDialog, two_clicks_lead_from_the_stage_to_a_counterexample_and_back_returns_to_the_run) {
     Interface ui;
     ui.pause_at(500 * sim::kMillisecond);
     ui.apply(app::ApplyInputs{sim::Kill{2}});
     const sim::World before = ui.world();
     ui.click("break_it");
-    ui.click("break_vote_once_per_term");
+    ui.click("classic.vote_once_per_term");
     ASSERT_NE(ui.program().lesson(), nullptr);
     EXPECT_EQ(ui.world().node_count(), 3);
     EXPECT_EQ(ui.program().link().counterexample, "vote_once_per_term");
 
-    ui.click("break_another");
+    ui.press("X");
+    ui.click("all_flaws");
     ui.click("break_half_is_majority");
     EXPECT_EQ(ui.world().node_count(), 4);
 
-    ui.click("back_to_run");
+    ui.choose({"back", "back"});
     EXPECT_EQ(ui.program().lesson(), nullptr);
     EXPECT_TRUE(ui.world() == before);
     EXPECT_TRUE(ui.session().undo_history().can_undo());
-    EXPECT_FALSE(ui.exists("back_to_run"));
+    EXPECT_FALSE(ui.exists("back"));
 }
 
 TEST(BreakDialog, a_finger_finds_it_on_the_stage_of_a_phone) {
     Interface ui({.scenario = quiet_scenario(), .size = {393, 660}, .pointing_device = app::PointingDevice::Touch});
     ui.click("break_it");
-    EXPECT_GT(ui.rect_of("break_vote_once_per_term")->width, 200);
-    ui.click("break_vote_once_per_term");
+    EXPECT_GT(ui.rect_of("classic.vote_once_per_term")->width, 200);
+    ui.click("classic.vote_once_per_term");
     EXPECT_NE(ui.program().lesson(), nullptr);
 }
 
@@ -90,6 +91,7 @@ TEST(BreakDialog, every_stored_run_plays_to_its_end_with_texts_in_every_language
 TEST(BreakDialog, a_combination_is_searched_live) {
     Interface ui;
     ui.press("X");
+    ui.click("all_flaws");
     ui.click("tick_vote_only_if_up_to_date");
     ui.click("tick_commit_only_on_majority");
     ui.click("accept");
@@ -115,13 +117,14 @@ TEST(BreakDialog, cancel_ends_a_search_and_keeps_the_run) {
     EXPECT_EQ(ui.program().seconds_until_change(), 0);
     ui.run_frames();
     ui.click("cancel_search");
-    EXPECT_TRUE(ui.exists("break_vote_once_per_term"));
+    EXPECT_TRUE(ui.exists("classic.vote_once_per_term"));
     EXPECT_EQ(ui.program().lesson(), nullptr);
 }
 
 TEST(BreakDialog, the_users_run_can_be_replayed_with_a_mistake) {
     Interface ui;
     ui.press("X");
+    ui.click("all_flaws");
     ui.click("tick_leader_reads_locally");
     ui.click("replay_with_flaws");
     EXPECT_EQ(ui.world().config.options.mistakes, raft::MistakeSet{raft::Mistake::LeaderReadsLocally});

@@ -15,6 +15,7 @@ using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
 void fill_in(Interface& ui, std::string_view field, std::string_view text) {
+    if (!ui.exists(field)) ui.click("more_settings");
     ui.click(field);
     ui.key(ImGuiKey_A, ImGuiMod_Ctrl);
     ui.type(text);
@@ -22,7 +23,7 @@ void fill_in(Interface& ui, std::string_view field, std::string_view text) {
 
 TEST(NewCluster, uses_the_entered_values) {
     Interface ui;
-    ui.click("scenario");
+    ui.click("title_menu");
     ui.click("menu.new_cluster");
     ui.click("nodes_3");
     fill_in(ui, "election_least", "200");
@@ -140,7 +141,7 @@ TEST(NewCluster, invalid_values_cannot_be_accepted) {
 TEST(NewCluster, buttons_step_values_and_randomize_the_seed) {
     Interface ui;
     ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
-    ui.click("more_heartbeat");
+    ui.choose({"more_settings", "more_heartbeat"});
     ui.click("less_latency_least");
     fill_in(ui, "seed", "5");
     ui.click("roll");
@@ -156,6 +157,7 @@ TEST(NewCluster, buttons_do_not_move_when_a_preset_is_selected) {
         Interface ui(
             {.scenario = app_tests::quiet_scenario(), .settings = {.language = language}, .size = {1280, 720}});
         ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
+        ui.click("more_settings");
         ui.run_frames(5);
         const float before = ui.rect_of("accept").value().y;
         for (const char* choice : {"like_paper", "like_etcd", "like_hashicorp", "like_lab", "read_by_lease"}) {
@@ -170,8 +172,7 @@ TEST(NewCluster, buttons_do_not_move_when_a_preset_is_selected) {
 TEST(TimingDialog, changes_the_timing_from_now_on_and_can_be_undone) {
     Interface ui;
     ui.pause_at(600 * kMs);
-    ui.click("faults");
-    ui.click("timing");
+    ui.choose({"title_menu", "faults", "more_faults", "timing"});
     EXPECT_FALSE(ui.exists("nodes_3"));
     EXPECT_FALSE(ui.exists("seed"));
     fill_in(ui, "latency_most", "80");

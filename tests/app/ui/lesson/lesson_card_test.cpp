@@ -63,7 +63,7 @@ TEST(LessonWindow, buttons_do_not_move_between_steps) {
     ui.run_frames();
     const auto return_button = ui.rect_of("lesson_return");
     ASSERT_TRUE(return_button);
-    EXPECT_EQ(return_button->bottom(), next->bottom());
+    EXPECT_EQ(return_button->bottom() + app_tests::window_of("###time_bar")->Size.y, next->bottom());
     EXPECT_EQ(return_button->right(), next->right());
     EXPECT_EQ(return_button->height, next->height);
 }
@@ -98,9 +98,10 @@ TEST(LessonWindow, lesson_can_hide_one_tab) {
     ui.program().apply(app::OpenScenario{path.string()});
     ui.run_frames();
     ASSERT_EQ(lesson_of(ui).lesson().lesson.title.in("en"), "T");
+    ui.choose({"title_menu", "panels"});
     EXPECT_TRUE(ui.exists("tab_node"));
     EXPECT_FALSE(ui.exists("tab_events"));
-    EXPECT_FALSE(ui.exists("small_events")) << "another tab is shown";
+    EXPECT_EQ(app_tests::window_of("###events"), nullptr) << "another tab is shown";
 }
 
 raft::NodeSet only(raft::NodeId node) {
@@ -235,25 +236,22 @@ TEST(LessonWindow, next_lesson_starts_at_its_first_step) {
     app_tests::Setup setup = walkthrough();
     setup.folder = folder.path();
     Interface ui(setup);
-    ui.click("lesson");
-    ui.click("topic_elections");
-    ui.click("lesson_why-random-timeouts");
+    ui.choose({"place_learn", "topic.elections", "lesson=why-random-timeouts"});
     finish_step(ui);
     ui.key(ImGuiKey_Enter);
     ASSERT_GT(lesson_of(ui).step(), 0U);
-    ui.click("lesson");
-    ui.click("walkthrough_the-end");
+    ui.apply(app::OpenLink{"#topic=lecture-90"});
+    ui.click("lesson=walkthrough");
     go_to(ui, "sandbox");
     finish_step(ui);
     ui.click("lesson_next");
-    EXPECT_EQ(lesson_of(ui).lesson().lesson.order, 2);
+    EXPECT_EQ(ui.program().screen().item()->id, "why-random-timeouts");
     EXPECT_EQ(lesson_of(ui).step(), 0U);
 }
 
 TEST(LessonWindow, questions_can_be_disabled) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
-    ui.click("lesson");
-    ui.click("ask_first");
+    ui.choose({"title_menu", "lesson_options", "ask_first"});
     EXPECT_FALSE(ui.program().settings().ask_first);
     const std::size_t steps = lesson_of(ui).lesson().steps.size();
     for (std::size_t step = 0; step < steps; ++step) {
@@ -301,14 +299,11 @@ TEST(LessonWindow, resumes_with_a_notice_and_restarts_once_finished) {
 
 TEST(LessonWindow, menu_opens_chapters_and_other_lessons) {
     Interface ui(walkthrough());
-    ui.click("lesson");
-    ui.click("walkthrough_election");
+    ui.choose({"title_menu", "chapters", "chapter_election"});
     EXPECT_EQ(lesson_of(ui).content().id, "two-timeouts");
     ui.click("beat3");
     EXPECT_EQ(lesson_of(ui).compiled_step().index_in_chapter, 2U);
-    ui.click("lesson");
-    ui.click("topic_log");
-    ui.click("lesson_log-repair");
+    ui.choose({"place_learn", "topic.log", "lesson=log-repair"});
     EXPECT_EQ(lesson_of(ui).step(), 0U);
     EXPECT_EQ(lesson_of(ui).lesson().lesson.title.in("en"), "Figure 7: log repair");
 }

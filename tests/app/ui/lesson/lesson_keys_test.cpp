@@ -136,13 +136,12 @@ TEST(LessonKeys, remote_goes_forward_and_back) {
 
 TEST(LessonKeys, remote_opens_the_next_lesson_from_the_explored_cluster) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "vote-refused"});
-    const auto order = lesson_of(ui).lesson().lesson.order;
     ui.program().apply(app::LeaveLesson{});
     ui.key(ImGuiKey_Enter);
     ASSERT_EQ(ui.program().lesson(), nullptr) << "Enter does not open the next lesson";
     ui.key(ImGuiKey_PageDown);
     ASSERT_NE(ui.program().lesson(), nullptr);
-    EXPECT_GT(lesson_of(ui).lesson().lesson.order, order);
+    EXPECT_EQ(ui.program().screen().item()->id, "old-term-commit");
     EXPECT_EQ(lesson_of(ui).step(), 0U);
 }
 

@@ -58,13 +58,13 @@ TEST(KeyboardFocus, f6_cycles_through_the_regions) {
     ui.pause_at(900 * kMs);
     std::vector<std::optional<app::Region>> regions;
     std::vector<ImGuiID> focused_ids;
-    for (int i = 0; i < 4; ++i) {
+    for (int i = 0; i < 5; ++i) {
         ui.key(ImGuiKey_F6);
         regions.push_back(ui.program().memory().focused_region);
         focused_ids.push_back(focused());
     }
     using enum app::Region;
-    EXPECT_EQ(regions, (std::vector<std::optional<app::Region>>{Stage, SidePanel, Timeline, TopBar}))
+    EXPECT_EQ(regions, (std::vector<std::optional<app::Region>>{Stage, SidePanel, Timeline, TimeBar, TopBar}))
         << "without a lesson";
     std::ranges::sort(focused_ids);
     EXPECT_EQ(std::ranges::adjacent_find(focused_ids), focused_ids.end()) << "each region focuses a different control";
@@ -165,7 +165,7 @@ TEST(KeyboardFocus, moving_to_another_region_closes_an_open_menu) {
 TEST(KeyboardFocus, tab_stops_only_once_in_the_event_list) {
     Interface ui;
     ui.pause_at(3000 * kMs);
-    ui.click("small_events");
+    ui.choose({"time_menu", "every_message"});
     ui.move_to({-1000, -1000});
     ui.key(ImGuiKey_F6);
     const auto stops = tab_stops(ui);

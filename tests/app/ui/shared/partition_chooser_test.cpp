@@ -15,11 +15,11 @@ sim::Input last_input(Interface& ui) {
 TEST(PartitionChooser, suggests_a_minority_and_moves_a_node_with_each_click) {
     Interface ui;
     ui.pause_at(kSettled);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults", "partition"});
     ui.click("partition_groups");
     EXPECT_EQ(last_input(ui), sim::Input(sim::Partition{{0, 0, 1, 1, 1}}));
     EXPECT_FALSE(ui.view_state().menu_open);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults", "partition"});
     EXPECT_FALSE(ui.enabled("partition_groups")) << "this partition already exists";
     ui.click("group_of_1");
     ui.click("group_of_4");
@@ -30,7 +30,7 @@ TEST(PartitionChooser, suggests_a_minority_and_moves_a_node_with_each_click) {
 TEST(PartitionChooser, needs_two_groups) {
     Interface ui;
     ui.pause_at(kSettled);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults", "partition"});
     ui.click("group_of_0");
     ui.click("group_of_1");
     EXPECT_FALSE(ui.enabled("partition_groups"));
@@ -41,7 +41,7 @@ TEST(PartitionChooser, begins_with_the_selected_nodes) {
     ui.pause_at(kSettled);
     ui.key(ImGuiKey_1, ImGuiMod_Ctrl);
     ui.key(ImGuiKey_3, ImGuiMod_Ctrl);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults", "partition"});
     ui.click("partition_groups");
     EXPECT_EQ(last_input(ui), sim::Input(sim::Partition{{0, 1, 0, 1, 1}}));
 }
@@ -49,7 +49,8 @@ TEST(PartitionChooser, begins_with_the_selected_nodes) {
 TEST(PartitionChooser, works_with_the_keyboard) {
     Interface ui;
     ui.pause_at(kSettled);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults", "partition"});
+    ui.key(ImGuiKey_RightArrow); // into the submenu
     for (int i = 0; i < 20 && !ui.has_focus("group_of_0"); ++i)
         ui.key(ImGuiKey_DownArrow);
     ASSERT_TRUE(ui.has_focus("group_of_0"));
@@ -66,8 +67,7 @@ TEST(PartitionChooser, is_large_enough_for_touch) {
     Interface ui(
         {.scenario = app_tests::quiet_scenario(), .size = {390, 844}, .pointing_device = app::PointingDevice::Touch});
     ui.pause_at(kSettled);
-    ui.click("all");
-    ui.click("faults");
+    ui.choose({"title_menu", "faults", "partition"});
     ui.run_frames(3);
     for (const char* id : {"group_of_0", "group_of_4", "partition_groups"}) {
         const auto rect = ui.rect_of(id);

@@ -285,7 +285,7 @@ TEST(Keys, full_screen_and_quit_go_to_the_window) {
 TEST(Keys, escape_closes_a_menu_before_clearing_the_selection) {
     Interface ui;
     ui.type("1");
-    ui.click("faults");
+    ui.choose({"title_menu", "faults"});
     ASSERT_TRUE(ui.exists("kill_leader"));
     ui.key(ImGuiKey_Escape);
     EXPECT_FALSE(ui.exists("kill_leader"));

@@ -18,7 +18,7 @@ void type_number(Interface& ui, const std::string& text) {
 }
 
 void show_clients(Interface& ui) {
-    ui.click("tab_clients");
+    ui.choose({"tab_node", "tab_clients"});
     ui.run_frames();
 }
 

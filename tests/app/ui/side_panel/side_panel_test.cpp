@@ -11,12 +11,12 @@ namespace {
 
 using app_tests::Interface;
 
-constexpr std::array<const char*, app::kTabCount> kTabs{"tab_events",  "tab_why",   "tab_node",  "tab_logs",
+constexpr std::array<const char*, app::kTabCount> kTabs{"tab_events",  "row_why",   "tab_node",  "tab_logs",
                                                         "tab_clients", "tab_rules", "tab_safety"};
 constexpr std::array<const char*, app::kTabCount> kTabWindows{"###events",  "###why",   "###node",  "###logs",
                                                               "###clients", "###rules", "###safety"};
 
-TEST(SidePanel, every_tab_is_in_the_tab_bar_or_its_overflow_menu) {
+TEST(SidePanel, three_tabs_lead_to_every_view) {
     for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{1600, 1000}}) {
         for (const char* language : {"en", "zh"}) {
             for (const int percent : {100, 150, 200}) {
@@ -28,11 +28,7 @@ TEST(SidePanel, every_tab_is_in_the_tab_bar_or_its_overflow_menu) {
                     if (app_tests::window_of("###panel") == nullptr) ui.key(ImGuiKey_Tab);
                     ui.run_frames(2);
                     for (std::size_t tab = 0; tab < kTabs.size(); ++tab) {
-                        if (!ui.exists(kTabs[tab])) {
-                            ui.click("more_tabs");
-                            ui.run_frames(30);
-                        }
-                        ui.click(kTabs[tab]);
+                        ui.choose({kTabs[tab]});
                         ui.run_frames(2);
                         EXPECT_EQ(ui.view_state().tab, static_cast<app::Tab>(tab));
                         ASSERT_NE(app_tests::window_of(kTabWindows[tab]), nullptr) << kTabWindows[tab];
@@ -55,7 +51,7 @@ TEST(SidePanel, logs_tab_and_stage_highlight_the_same_entry) {
     ui.pause_at(600'000);
     ui.program().apply(app::ApplyInputs{sim::Request{1, std::nullopt, {raft::Op::Set, 5}}});
     ui.pause_at(900'000);
-    ui.click("tab_logs");
+    ui.choose({"tab_node", "tab_logs"});
     ui.run_frames(2);
     const auto table = ui.rect_of("log_table");
     ASSERT_TRUE(table);
@@ -83,7 +79,7 @@ TEST(SidePanel, logs_tab_has_a_button_that_returns_to_the_newest_entries) {
         scenario.inputs.push_back({(600 + 10 * i) * 1000, sim::Request{1, std::nullopt, {raft::Op::Set, i}}});
     Interface ui({.scenario = scenario});
     ui.pause_at(9'000'000);
-    ui.click("tab_logs");
+    ui.choose({"tab_node", "tab_logs"});
     ui.run_frames(2);
     EXPECT_FALSE(ui.exists("logs_newest"));
     ui.program().apply(app::ShowLogsFrom{1});

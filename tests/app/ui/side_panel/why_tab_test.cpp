@@ -65,7 +65,7 @@ TEST(Why, what_if_result_can_be_shown_as_a_branch) {
     const sim::Time reached = *effective->finding.reached;
     const std::string id = "see_" + std::to_string(effective - trials.begin() + 1);
     const std::size_t branches = ui.session().run().branch_count();
-    ui.click(id);
+    ui.choose({id});
     EXPECT_EQ(ui.session().run().branch_count(), branches + 1);
     EXPECT_TRUE(ui.session().playing());
     for (int i = 0; i < 2000 && ui.session().playing(); ++i)

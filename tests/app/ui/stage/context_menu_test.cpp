@@ -217,7 +217,7 @@ TEST(MultiSelectionMenu, applies_to_all_selected_nodes) {
     open_menu(ui, render::NodeTarget{1});
     ui.run_frames(10);
     const raft::Term term = ui.world().servers[3].node.current_term;
-    ui.click("timeout_all");
+    ui.choose({"more", "timeout_all"});
     EXPECT_GT(ui.world().servers[3].node.current_term, term);
 }
 

@@ -63,9 +63,9 @@ TEST(MessageMotion, messages_of_a_challenge_glide_and_come_to_rest) {
     ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
     const auto& player = std::get<app::ChallengePlayer>(ui.program().practice()->task().player);
     ui.apply(app::GiveAnswer{practice::write_move(player.possible_moves().front())});
-    EXPECT_TRUE(ui.program().memory().is_animating);
+    EXPECT_EQ(ui.program().screen().seconds_until_change(), 0);
     ui.run_frames(30);
-    EXPECT_FALSE(ui.program().memory().is_animating);
+    EXPECT_GT(ui.program().screen().seconds_until_change(), 0);
 }
 
 } // namespace

@@ -44,7 +44,7 @@ TEST(StageControls, add_a_server_to_three_and_let_it_join) {
         Interface ui(setup);
         ui.pause_at(400 * kMs);
         EXPECT_FALSE(ui.exists("joint_change")) << "nobody uses membership yet";
-        ui.click("add_server");
+        ui.choose({"title_menu", "menu.add_server"});
         EXPECT_EQ(ui.view_state().selected_node(), 3);
         EXPECT_EQ(ui.session().now(), 400 * kMs);
         EXPECT_EQ(members_of(ui), "ABC");
@@ -77,12 +77,12 @@ TEST(StageControls, change_several_members_jointly) {
         SCOPED_TRACE(setup.size.x);
         Interface ui(setup);
         ui.pause_at(400 * kMs);
-        ui.click("add_server");
-        ui.click("add_server");
+        ui.choose({"title_menu", "menu.add_server"});
+        ui.choose({"title_menu", "menu.add_server"});
         ui.click("joint_change");
         ui.click("member_B");
         ui.click("member_C");
-        ui.click("start_joint_change");
+        ui.choose({"start_joint_change"});
         EXPECT_FALSE(ui.view_state().menu_open);
         EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input, sim::Input(sim::ChangeMembers{{0, 3, 4}, false}));
         play_for(ui, 900 * kMs);
@@ -94,7 +94,7 @@ TEST(StageControls, cancel_a_change_that_waits) {
     Interface ui({.scenario = three_nodes()});
     const auto pending = [&] { return app::pending_change_text(ui.world(), ui.program().catalog()); };
     ui.pause_at(400 * kMs);
-    ui.click("add_server");
+    ui.choose({"title_menu", "menu.add_server"});
     ui.press("K");
     const float stage_height = ui.rect_of("world").value().height;
     ui.click("join");
@@ -141,7 +141,7 @@ TEST(StageControls, added_server_is_saved_and_shared) {
     ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
     ui.pause_at(900 * kMs);
     ASSERT_EQ(ui.program().link().scenario, "story");
-    ui.click("add_server");
+    ui.choose({"title_menu", "menu.add_server"});
     EXPECT_EQ(std::get<file::Scenario>(app::parse_scenario(ui.program().link().run)).config.options.nodes, 6);
 
     ui.click("join");
@@ -150,7 +150,7 @@ TEST(StageControls, added_server_is_saved_and_shared) {
         return std::distance(std::filesystem::recursive_directory_iterator(ui.folder()), {});
     };
     const auto files_before = file_count();
-    ui.click("add_server");
+    ui.choose({"title_menu", "menu.add_server"});
     EXPECT_EQ(file_count(), files_before) << "the run does not become an earlier run of its own";
 
     const std::string members = members_of(ui);
@@ -174,7 +174,7 @@ TEST(StageControls, lesson_and_imported_trace_refuse_a_server) {
         ui.apply(app::AddServer{});
         EXPECT_EQ(ui.world().node_count(), nodes);
         ui.apply(app::LeaveLesson{});
-        ui.click("add_server");
+        ui.choose({"title_menu", "menu.add_server"});
         EXPECT_EQ(ui.world().node_count(), nodes + 1);
     }
     const auto trace =
@@ -213,7 +213,7 @@ TEST(StageControls, request_retries_if_the_user_asks) {
         Interface ui(setup);
         ui.pause_at(400 * kMs);
         ui.click("request_options");
-        ui.click("retries");
+        ui.choose({"retries"});
         ui.click("send");
         EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input,
                   sim::Input(sim::Request{1, {}, {raft::Op::Set, 5}, true}))
@@ -286,9 +286,12 @@ TEST(StageControls, hints_cover_nothing_and_go_for_good_once_used) {
         const auto stage = ui.rect_of("world");
         for (const char* hint : {"gesture.hint_write", "gesture.hint_cut", "gesture.hint_partition"}) {
             ASSERT_TRUE(ui.exists(hint)) << hint;
-            for (const char* control : {"world", "request_options", "add_server"})
+            for (const char* control : {"world", "request_options"})
                 EXPECT_FALSE(render::overlap(*ui.rect_of(hint), ui.rect_of(control).value())) << hint << control;
-            if (ui.exists("gesture.hint_write")) drop_value_on(ui, 0);
+            if (ui.exists("gesture.hint_write"))
+                drop_value_on(ui, 0);
+            else
+                ui.apply(app::RememberGesture{app::Gesture::Cut});
         }
         EXPECT_FALSE(ui.exists("gesture.hint_write"));
         EXPECT_EQ(ui.rect_of("world"), stage);

@@ -127,15 +127,14 @@ TEST(Window, top_bar_items_do_not_overlap_at_any_text_size) {
                               .settings = {.language = language, .text_percent = percent},
                               .size = size});
                 float right = 0;
-                for (const char* id :
-                     {"to_start", "to_end", "speed", "file", "lesson", "scenario", "faults", "language", "all"}) {
+                for (const char* id : {"home", "place_learn", "place_your-raft", "title_menu", "language", "theme",
+                                       "help", "main_menu"}) {
                     const auto rect = ui.rect_of(id);
                     if (!rect) continue; // hidden for lack of space
                     EXPECT_GE(rect->x, right - 1) << id << " at " << percent << " % of " << size.x;
                     right = rect->right();
                 }
-                EXPECT_TRUE(ui.rect_of("to_end"));
-                EXPECT_NE(ui.exists("lesson"), ui.exists("all")) << "either the menus or one menu that contains them";
+                EXPECT_TRUE(ui.exists("title_menu") && ui.exists("main_menu"));
             }
         }
     }
@@ -164,12 +163,8 @@ TEST(Window, everything_stays_inside_from_one_to_nine_nodes_at_every_size) {
                     {.scenario = app_tests::quiet_scenario(nodes), .settings = {.language = language}, .size = size});
                 ui.pause_at(600 * kMs);
                 float right = 0;
-                // In the smallest window one menu may hold them all.
-                const bool one_menu = size.x < 1280 && ui.exists("all");
-                const std::vector<const char*> all{"to_start", "to_end", "speed",    "file",  "scenario",
-                                                   "faults",   "view",   "language", "theme", "help"};
-                const std::vector<const char*> collapsed{"to_start", "to_end", "speed", "all"};
-                for (const char* id : one_menu ? collapsed : all) {
+                for (const char* id : {"home", "place_learn", "place_your-raft", "title_menu", "language", "theme",
+                                       "help", "main_menu"}) {
                     const auto rect = ui.rect_of(id);
                     ASSERT_TRUE(rect) << id;
                     EXPECT_GE(rect->x, right - 1) << id << " overlaps its neighbour at " << size.x;

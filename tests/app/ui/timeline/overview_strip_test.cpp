@@ -30,11 +30,11 @@ TEST(OverviewStrip, press_and_drag_move_the_playhead_and_the_visible_range) {
     EXPECT_FALSE(ui.session().undo_history().can_undo()) << "navigation is not undoable";
 }
 
-TEST(OverviewStrip, is_hidden_in_a_short_window_and_in_a_lesson) {
+TEST(OverviewStrip, stays_in_a_short_window_and_is_hidden_in_a_lesson) {
     Interface ui;
     EXPECT_TRUE(ui.exists("run_strip"));
     ui.resize({1280, 620});
-    EXPECT_FALSE(ui.exists("run_strip"));
+    EXPECT_TRUE(ui.exists("run_strip"));
     Interface in_lesson({.scenario = {}, .lesson = "walkthrough"});
     EXPECT_FALSE(in_lesson.exists("run_strip"));
 }

@@ -1,4 +1,4 @@
-// The menus of the toolbar and the context menus of nodes, links and messages. Each item changes the world as it says,
+// The menus of the top bar and the context menus of nodes, links and messages. Each item changes the world as it says,
 // or is disabled.
 #include <gtest/gtest.h>
 
@@ -157,15 +157,15 @@ TEST(ClientMenu, retries_the_request_of_a_waiting_client) {
 TEST(FaultsMenu, partitions_and_heals) {
     Interface ui;
     ui.pause_at(kSettled);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults"});
     EXPECT_FALSE(ui.enabled("heal"));
-    ui.click("leader_in_minority");
+    ui.choose({"partition", "leader_in_minority"});
     const raft::NodeId leader = leader_of(ui);
     int cut = 0;
     for (raft::NodeId peer = 0; peer < 5; ++peer)
         cut += ui.world().network.link(leader, peer).cut ? 1 : 0;
     EXPECT_EQ(cut, 3);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults"});
     ui.click("heal");
     EXPECT_EQ(app::link_state(ui.world(), leader, static_cast<raft::NodeId>((leader + 2) % 5)), app::LinkState::Intact);
 }
@@ -181,7 +181,8 @@ file::Scenario without_leader() {
 TEST(FaultsMenu, leader_items_are_disabled_without_a_leader) {
     Interface ui({.scenario = without_leader()});
     ui.pause_at(kSettled);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults"});
+    ui.click("partition");
     for (const char* item : {"leader_in_minority", "leader_alone", "followers_in_minority", "kill_leader"})
         EXPECT_FALSE(ui.enabled(item)) << item;
     EXPECT_TRUE(ui.enabled("everybody_alone"));
@@ -192,8 +193,8 @@ TEST(FaultsMenu, leader_items_apply_to_a_paused_leader) {
     ui.pause_at(kSettled);
     const raft::NodeId leader = leader_of(ui);
     ui.session().apply(app::ApplyInputs{sim::Pause{leader}});
-    ui.click("faults");
-    ui.click("leader_alone");
+    ui.choose({"title_menu", "faults"});
+    ui.choose({"partition", "leader_alone"});
     EXPECT_TRUE(app::is_isolated(ui.world(), leader));
 }
 
@@ -223,11 +224,11 @@ TEST(FaultsMenu, kills_the_leader_and_restarts_all) {
     Interface ui;
     ui.pause_at(kSettled);
     const raft::NodeId leader = leader_of(ui);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults"});
     EXPECT_FALSE(ui.enabled("restart_all"));
     ui.click("kill_leader");
     EXPECT_FALSE(ui.world().servers[leader].up);
-    ui.click("faults");
+    ui.choose({"title_menu", "faults"});
     ui.click("restart_all");
     EXPECT_TRUE(ui.world().servers[leader].up);
 }
@@ -235,13 +236,11 @@ TEST(FaultsMenu, kills_the_leader_and_restarts_all) {
 TEST(FaultsMenu, sets_loss_and_latency) {
     Interface ui;
     ui.pause_at(kSettled);
-    ui.click("faults");
-    ui.click("loss");
+    ui.choose({"title_menu", "faults", "more_faults", "loss"});
     ui.run_frames(30);
     ui.click("loss25");
     EXPECT_EQ(ui.world().network.link(0, 1).loss_percent, 25);
-    ui.click("faults");
-    ui.click("latency");
+    ui.choose({"title_menu", "faults", "more_faults", "latency"});
     ui.run_frames(30);
     ui.click("latency100");
     EXPECT_EQ(ui.world().config.timing.latency, (sim::Range{100 * kMs, 200 * kMs}));
@@ -250,8 +249,7 @@ TEST(FaultsMenu, sets_loss_and_latency) {
 TEST(ScenarioMenu, opens_a_scenario_that_plays_at_once) {
     Interface ui;
     ui.pause_at(kSettled);
-    ui.click("scenario");
-    ui.click("story");
+    ui.choose({"title_menu", "scenarios", "scenario=story"});
     EXPECT_TRUE(ui.session().playing());
     EXPECT_LT(ui.session().now(), kSettled);
     EXPECT_FALSE(app_tests::inputs_of(ui.session()).empty());

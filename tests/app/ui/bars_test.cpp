@@ -1,4 +1,4 @@
-// The toolbar: each of its controls does what it says.
+// The top bar and the time bar: each of their controls does what it says.
 #include <gtest/gtest.h>
 #include <imgui.h>
 #include <imgui_internal.h>
@@ -11,7 +11,7 @@ namespace {
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-TEST(Toolbar, play_button_pauses_and_resumes) {
+TEST(TimeBar, play_button_pauses_and_resumes) {
     Interface ui;
     ASSERT_TRUE(ui.session().playing());
     ui.click("play");
@@ -25,7 +25,7 @@ TEST(Toolbar, play_button_pauses_and_resumes) {
     EXPECT_GT(ui.session().now(), paused_at);
 }
 
-TEST(Toolbar, step_buttons_go_to_the_adjacent_events_and_pause) {
+TEST(TimeBar, step_buttons_go_to_the_adjacent_events_and_pause) {
     Interface ui;
     ui.program().apply(app::ToggleMinorEvents{}); // every event gets a row
     ui.pause_at(500 * kMs);
@@ -39,28 +39,29 @@ TEST(Toolbar, step_buttons_go_to_the_adjacent_events_and_pause) {
     EXPECT_FALSE(ui.session().playing());
 }
 
-TEST(Toolbar, start_and_end_buttons_go_to_the_ends_of_the_run) {
+TEST(TimeBar, start_and_end_buttons_go_to_the_ends_of_the_run) {
     Interface ui;
     ui.pause_at(800 * kMs);
-    ui.click("to_start");
+    ui.choose({"time_menu", "menu.to_start"});
     EXPECT_EQ(ui.session().now(), 0);
-    ui.click("to_end");
+    ui.choose({"time_menu", "menu.to_end"});
     EXPECT_EQ(ui.session().now(), 800 * kMs);
 }
 
-TEST(Toolbar, buttons_without_effect_are_disabled) {
+TEST(TimeBar, buttons_without_effect_are_disabled) {
     Interface ui;
     ui.pause_at(0);
-    EXPECT_FALSE(ui.enabled("to_start"));
+    ui.click("time_menu");
+    EXPECT_FALSE(ui.enabled("menu.to_start"));
     EXPECT_FALSE(ui.enabled("step_back"));
     EXPECT_TRUE(ui.enabled("step"));
     ui.pause_at(300 * kMs);
-    EXPECT_TRUE(ui.enabled("to_start"));
+    EXPECT_TRUE(ui.enabled("menu.to_start"));
     EXPECT_TRUE(ui.enabled("step_back"));
-    EXPECT_FALSE(ui.enabled("to_end"));
+    EXPECT_FALSE(ui.enabled("menu.to_end"));
 }
 
-TEST(Toolbar, step_in_manual_mode_triggers_the_oldest_pending_event) {
+TEST(TimeBar, step_in_manual_mode_triggers_the_oldest_pending_event) {
     file::Scenario scenario = app_tests::quiet_scenario();
     scenario.config.time_mode = sim::TimeMode::Manual;
     Interface ui({.scenario = scenario});
@@ -71,8 +72,9 @@ TEST(Toolbar, step_in_manual_mode_triggers_the_oldest_pending_event) {
     EXPECT_EQ(ui.world().servers[0].node.role, raft::Role::Candidate);
 }
 
-TEST(Toolbar, speed_slider_spans_the_whole_scale) {
+TEST(TimeBar, speed_slider_spans_the_whole_scale) {
     Interface ui;
+    ui.click("time_menu");
     const auto slider = ui.rect_of("speed");
     ASSERT_TRUE(slider);
     const float y = slider->center().y;
@@ -84,7 +86,7 @@ TEST(Toolbar, speed_slider_spans_the_whole_scale) {
     EXPECT_DOUBLE_EQ(ui.session().speed(), 2);
 }
 
-TEST(Toolbar, language_button_changes_the_text_but_no_ids) {
+TEST(TopBar, language_button_changes_the_text_but_no_ids) {
     Interface ui;
     ui.pause_at(700 * kMs);
     ui.run_frames(5);
@@ -99,7 +101,7 @@ TEST(Toolbar, language_button_changes_the_text_but_no_ids) {
 TEST(View, menu_toggles_the_settings) {
     Interface ui;
     const auto choose = [&](const char* item) {
-        ui.click("view");
+        ui.choose({"main_menu", "view"});
         ui.click(item);
         return ui.program().settings();
     };
@@ -143,7 +145,7 @@ TEST(Help, fits_without_scrolling) {
     Interface ui({.scenario = app_tests::quiet_scenario(), .size = {1280, 720}});
     for (int language = 0; language < 2; ++language) {
         ui.click("help");
-        for (const char* page : {"help_keys", "help_mouse", "help_signs"}) {
+        for (const char* page : {"help_keys", "all_keys", "help_mouse", "help_signs"}) {
             ui.click(page);
             ui.run_frames(3);
             const ImGuiWindow* window = app_tests::window_of("###body"); // only this part of a dialog scrolls
@@ -157,7 +159,7 @@ TEST(Help, fits_without_scrolling) {
     }
 }
 
-TEST(Toolbar, theme_button_switches_the_theme_and_help_button_opens_the_help) {
+TEST(TopBar, theme_button_switches_the_theme_and_help_button_opens_the_help) {
     Interface ui;
     ui.click("theme");
     EXPECT_TRUE(ui.program().settings().dark);
