@@ -2,7 +2,7 @@
 # make.sh PROGRAM [NAME…]: takes the screenshots of the README and the manual, or only the named ones, and saves them
 # beside this script. `./dev pictures` builds the program and calls it.
 #
-# Each function picture_NAME below makes NAME.png. Most open a paused run or lesson on a virtual display, with fresh
+# Each function picture_NAME below makes NAME.png or NAME.gif. Most open a paused run or lesson on a virtual display, with fresh
 # settings, and press keys as a user would. Positions are pixels in a window of 1280×720, so look at the pictures after
 # a change of the layout.
 set -euo pipefail
@@ -110,6 +110,24 @@ save() {
 
 # --- the pictures -----------------------------------------------------------------------------------------------------
 
+# The film of the README. Few frames and colours keep it below 1 MB.
+picture_election() {
+    "$program" film "$RAFTARIUM_ASSETS/scenarios/partition-and-heal.json" --to 1950 --speed 1/10 --present \
+        --size "${width}x$height" --out "$work/film.gif"
+    ffmpeg -nostdin -v error -y -i "$work/film.gif" -filter_complex \
+        'fps=12,scale=800:-1:flags=area,split[a][b];[a]palettegen=32[p];[b][p]paletteuse=dither=none' "$pictures/$name.gif"
+}
+
+picture_home() {
+    open_window ''
+    save
+}
+
+picture_topic() {
+    open_window '' '#topic=safety'
+    save
+}
+
 picture_lesson() {
     open_window '' walkthrough --beat 73
     save
@@ -135,7 +153,7 @@ picture_story() {
 picture_timeline() {
     open_window '"timeline": true' "$story" --at 4100
     close_introduction
-    save 0 510 "$width" 210
+    save 0 484 "$width" 236
 }
 
 picture_interfering() {
@@ -189,7 +207,7 @@ picture_challenge() {
 
 picture_exam_logs() {
     open_window '' '#challenge=all'
-    dismiss 380 80
+    dismiss 335 140
     save
 }
 
@@ -215,5 +233,5 @@ done
 start_display
 for name in "$@"; do
     "picture_${name//-/_}"
-    echo "$name.png: $(($(wc -c <"$pictures/$name.png") / 1000)) KB"
+    echo "$name: $(($(cat "$pictures/$name".* | wc -c) / 1000)) KB"
 done
