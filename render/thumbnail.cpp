@@ -48,7 +48,7 @@ ThumbnailSubject subject_of(const sim::World& world) {
     }
     subject.node_interest = (leaders > 1 ? 4 : leaders) + (has_waiting_read ? 6 : 0) +
                             (candidates > 2 ? 5 : candidates + candidates / 2) +
-                            (absent > 0 ? std::min(3 + absent, 6) : 0) + (has_cut ? 4 : 0);
+                            (absent > 0 ? std::min(3 + absent, 6) : 0) + (has_cut ? 11 : 0);
     if (distinct_logs > 1)
         subject.log_interest = static_cast<int>(distinct_logs) + 3 + (has_conflict || has_snapshot ? 8 : 0);
     return subject;

@@ -110,12 +110,19 @@ save() {
 
 # --- the pictures -----------------------------------------------------------------------------------------------------
 
-# The film of the README. Few frames and colours keep it below 1 MB.
+# The film of the README, without title and timeline. Few frames and colours keep it small.
 picture_election() {
-    "$program" film "$RAFTARIUM_ASSETS/scenarios/partition-and-heal.json" --to 1950 --speed 1/10 --present \
-        --size "${width}x$height" --out "$work/film.gif"
-    ffmpeg -nostdin -v error -y -i "$work/film.gif" -filter_complex \
-        'fps=12,scale=800:-1:flags=area,split[a][b];[a]palettegen=32[p];[b][p]paletteuse=dither=none' "$pictures/$name.gif"
+    local frames='fps=12.5,crop=iw:ih*0.72:0:ih*0.07,scale=840:-1:flags=area'
+    "$program" film - --from 80 --to 1000 --speed 1/16 --present --size "${width}x$height" --out "$work/film.gif" <<END
+{ "raftarium": 1, "nodes": 5, "seed": 25, "inputs": [
+  { "at": 100, "do": "timeout", "node": "B" },
+  { "at": 230, "do": "request", "client": 1, "to": "B", "op": "SET 5" },
+  { "at": 400, "do": "partition", "groups": ["AB", "CDE"] },
+  { "at": 830, "do": "heal" } ] }
+END
+    ffmpeg -nostdin -v error -y -i "$work/film.gif" \
+        -filter_complex "$frames,split[a][b];[a]palettegen=48[p];[b][p]paletteuse=dither=none" "$pictures/$name.gif"
+    [[ $(wc -c <"$pictures/$name.gif") -lt 1000000 ]] || fail "$name: the film has 1 MB or more"
 }
 
 picture_home() {

@@ -104,7 +104,7 @@ void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
     constexpr float kHeadlineWidth = 15.6F; // in multiples of its text size
     const bool stacks = is_stacked(style);
     const float width = std::round(ImGui::GetContentRegionAvail().x * (stacks ? 1 : 0.52F));
-    const float height = std::round(std::clamp(ImGui::GetWindowHeight() - style.em * 23, style.em * 19, style.em * 32));
+    const float height = std::round(std::clamp(ImGui::GetWindowHeight() - style.em * 23, style.em * 19, style.em * 44));
     const ImVec2 corner = ImGui::GetCursorPos();
     if (!stacks) ImGui::SetCursorPosY(corner.y + std::round(height / 2 - style.em * 9));
     {
