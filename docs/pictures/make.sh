@@ -113,7 +113,8 @@ save() {
 # The film of the README, without title and timeline. Few frames and colours keep it small.
 picture_election() {
     local frames='fps=12.5,crop=iw:ih*0.72:0:ih*0.07,scale=840:-1:flags=area'
-    "$program" film - --from 80 --to 1000 --speed 1/16 --present --size "${width}x$height" --out "$work/film.gif" <<END
+    "$program" film - --from 80 --to 1000 --speed 1/16 --slow-elections \
+        --present --size "${width}x$height" --out "$work/film.gif" <<END
 { "raftarium": 1, "nodes": 5, "seed": 25, "inputs": [
   { "at": 100, "do": "timeout", "node": "B" },
   { "at": 230, "do": "request", "client": 1, "to": "B", "op": "SET 5" },
