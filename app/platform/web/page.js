@@ -166,9 +166,9 @@ const services = {
   // Each screen and each step of a lesson is an entry of the browser's history, whatever the language.
   setLocation: (place, visit) => {
     const is_step = place.includes("beat="), now = location.hash.slice(1);
-    if (!is_step) keep(true);
     // The address that has opened a screen may say more than `place`, such as a whole run.
     const arrives = returning || !visit_of_entry();
+    keep(!arrives && !is_step && visit === visit_of_entry()); // on the same screen, the user has changed something
     const parameters = !place || (arrives && !is_step) ? now : [place, as_opened].filter(Boolean).join("&");
     const same_place = visit === visit_of_entry() && (!is_step || without(now, "lang") === without(parameters, "lang"));
     if (same_place && now === parameters) return;

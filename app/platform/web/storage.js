@@ -161,17 +161,18 @@ const storage = (() => {
     for (const [name, version] of now) stored.set(name, version);
   }
 
-  let waits = 0, writes = false, complained = false;
+  let waits = 0, writes = false;
+  const complaints = new Set(); // opening a scenario stores progress, but the warning matters most after the first change
   function keep(complain, acted, at_once) {
-    const trouble = () => { if (!complained) complain(complained = true); };
+    const trouble = (reason) => { if (!complaints.has(reason)) { complaints.add(reason); complain(); } };
     const start = async () => {
       waits = 0;
       if (writes) return keep(complain);
       writes = true;
-      await write().catch(() => { may_write = false; trouble(); });
+      await write().catch(() => { may_write = false; trouble("full"); });
       writes = false;
     };
-    if (!may_write) return acted && trouble();
+    if (!may_write) return acted && trouble("acted");
     if (at_once) clearTimeout(waits), start();
     else waits ||= setTimeout(start, 500);
   }
@@ -179,8 +180,8 @@ const storage = (() => {
   return {
     // Reads the stored files. If that fails, nothing is written either, so that what is stored stays as it is.
     load,
-    // To be called after every event: writes what has changed, after a short time or `at_once`. `complain` is called once if
-    // nothing is kept, and the user has `acted` or the browser has no space left.
+    // To be called after every event: writes what has changed, after a short time or `at_once`. If nothing is kept, `complain` is
+    // called once when the user has `acted`, and once when the browser has no space left.
     keep,
   };
 })();
