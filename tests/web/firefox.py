@@ -55,6 +55,9 @@ class Firefox:
     def back(self):
         self.do("browsingContext.traverseHistory", context=self.page, delta=-1)
 
+    def forward(self):
+        self.do("browsingContext.traverseHistory", context=self.page, delta=1)
+
     @property
     def current_url(self):
         return self.execute_script("return location.href")
