@@ -360,7 +360,7 @@ void common_keys_page(const Style& style, Actions& actions) {
         actions.emplace_back(ShowHelpPage{HelpPage::AllKeys});
 }
 
-// The suggestions stand beside the first keys, and beside the legend for those who have no keys.
+// Calls `draw` in one column, and lists things to try in another.
 template <class Draw>
 void with_suggestions(const Style& style, const Draw& draw) {
     if (!ImGui::BeginTable("###help_columns", static_cast<int>(dialog_columns(style, 30, 2)),

@@ -53,7 +53,8 @@ class Screen {
     // The list that the screen shows. An item that is opened from it leads on to the next one of that list.
     virtual const Topic* topic() const { return nullptr; }
 
-    // The screen comes to the top of the stack, or leaves it. The result is a problem with saving its run.
+    // Called when the screen becomes the top of the stack, and when it stops being that. leave() returns a problem if
+    // the screen cannot save its run.
     virtual void enter() {}
     virtual std::optional<FileProblem> leave() { return std::nullopt; }
 

@@ -1,4 +1,4 @@
-// Underlined tabs, and the three of the side panel with the views that they hold.
+// A bar of underlined tabs, and the table that says which views each tab of the side panel holds.
 #pragma once
 
 #include "app/ui/shared/menu_items.h"

@@ -163,24 +163,32 @@ TEST(StageControls, added_server_is_saved_and_shared) {
     EXPECT_NE(notice_of(ui), "app.plays_differently");
 }
 
+bool offers_server(Interface& ui) {
+    ui.click("title_menu");
+    const bool is_offered = ui.exists("menu.add_server") && ui.enabled("menu.add_server");
+    ui.press("Esc");
+    return is_offered;
+}
+
 TEST(StageControls, lesson_and_imported_trace_refuse_a_server) {
     {
         Interface ui({.scenario = {}, .lesson = "terms-are-a-clock"});
         const int nodes = ui.world().node_count();
         ui.apply(app::TakeOver{});
-        EXPECT_FALSE(ui.exists("add_server"));
+        EXPECT_FALSE(offers_server(ui));
         ui.press("Shift J");
         EXPECT_EQ(notice_of(ui), "keys.why_lesson_servers");
         ui.apply(app::AddServer{});
         EXPECT_EQ(ui.world().node_count(), nodes);
         ui.apply(app::LeaveLesson{});
+        EXPECT_TRUE(offers_server(ui));
         ui.choose({"title_menu", "menu.add_server"});
         EXPECT_EQ(ui.world().node_count(), nodes + 1);
     }
     const auto trace =
         app::parse_scenario("{\"event\": \"cluster\", \"nodes\": 3}\n{\"node\": \"A\", \"role\": \"leader\"}");
     Interface ui({.scenario = std::get<file::Scenario>(trace)});
-    EXPECT_FALSE(ui.exists("add_server"));
+    EXPECT_FALSE(offers_server(ui));
     ui.press("Shift J");
     EXPECT_EQ(notice_of(ui), "keys.why_told");
     ui.type("4");
