@@ -35,7 +35,12 @@ std::string_view variant_of(const raft::Judgement& judgement) {
         case raft::Rule::ApplyWhatIsCommitted: return fact_is(Fact::LastApplied, 0) ? ".none" : "";
         case raft::Rule::StartElectionOnTimeout: return value_of(judgement, Fact::Votes) ? ".again" : "";
         case raft::Rule::VoteOncePerTerm:
+            if (!value_of(judgement, Fact::CurrentTerm)) return ".any_term";
             return value_of(judgement, Fact::VotedFor) == value_of(judgement, Fact::Candidate) ? ".again" : "";
+        case raft::Rule::VoteOnlyIfUpToDate:
+            if (fact_is(Fact::CandidateIndex, 0) || fact_is(Fact::LastIndex, 0)) return "";
+            return value_of(judgement, Fact::CandidateTerm) == value_of(judgement, Fact::LastTerm) ? ".length"
+                                                                                                   : ".term";
         case raft::Rule::CountOnlyCurrentVotes: return value_of(judgement, Fact::Candidate) ? ".earlier" : "";
         case raft::Rule::LeadWithMajority: return fact_is(Fact::Votes, 1) ? ".one" : "";
         case raft::Rule::AppendOnlyAsLeader: return fact_is(Fact::Leader, raft::kNobody) ? ".nobody" : "";

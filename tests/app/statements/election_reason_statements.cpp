@@ -225,6 +225,8 @@ void add_voter_reasons(Registry& registry) {
                         claim.is("current_term", claim.after.current_term) &&
                         claim.names("voted_for", claim.before.voted_for) && claim.before.voted_for != raft::kNobody;
              }},
+            {{"why.vote_once_per_term.failed.any_term", "why.vote_once_per_term.held.any_term"},
+             [](const StepClaim& claim) { return claim.names("voted_for", claim.before.voted_for); }},
             {{"why.vote_once_per_term.held"},
              [](const StepClaim& claim) {
                  return claim.is("current_term", claim.after.current_term) &&
@@ -243,6 +245,21 @@ void add_voter_reasons(Registry& registry) {
             {{"why.vote_only_if_up_to_date.failed"},
              [](const StepClaim& claim) {
                  return names_both_logs(claim) && candidates_end(claim.message()) < end_of(claim.before.log);
+             }},
+            {{"why.vote_only_if_up_to_date.held.term", "why.vote_only_if_up_to_date.failed.term"},
+             [](const StepClaim& claim) {
+                 const auto [term, index] = candidates_end(claim.message());
+                 const raft::Term own = claim.before.log.last_term();
+                 return claim.is("candidate_term", term) && claim.is("last_term", own) &&
+                        (claim.said.key.ends_with("held.term") ? term > own : term < own);
+             }},
+            {{"why.vote_only_if_up_to_date.held.length", "why.vote_only_if_up_to_date.failed.length"},
+             [](const StepClaim& claim) {
+                 const auto [term, index] = candidates_end(claim.message());
+                 const raft::Log& own = claim.before.log;
+                 return claim.is("last_term", term) && term == own.last_term() && claim.is("candidate_index", index) &&
+                        claim.is("last_index", own.last_index()) &&
+                        claim.said.key.ends_with("held.length") == (index >= own.last_index());
              }},
             {{"why.log_ends", "why.log_is_empty"},
              [](const StepClaim& claim) {
@@ -353,6 +370,8 @@ const Registration kElectionReasons([](Registry& registry) {
                    "why.step_down_on_higher_term.failed", "why.step_down_unheard.failed",
                    "why.step_down_unheard.failed.members", "why.vote_once_per_term.held",
                    "why.vote_once_per_term.held.again", "why.vote_only_in_current_term.held"});
+    // The random runs make no mistakes.
+    registry.rare({"why.vote_once_per_term.failed.any_term", "why.vote_once_per_term.held.any_term"});
     // The usual runs are too few for these.
     registry.rare({"why.lead_with_majority.failed.one", "why.stand_when_told.failed.leads",
                    "why.stand_when_told.failed.no_member", "why.step_down_unheard.held.members"});
