@@ -18,6 +18,13 @@ bool is_tally(const why::Statement& statement) {
     return !statement.members.empty();
 }
 
+// Such a vote may be from any term, so its sentence names none.
+bool is_about_uncleared_vote(const why::Statement& statement, const sim::World& world) {
+    const bool is_about_vote = statement.kind == Kind::VotedForOther || statement.kind == Kind::VotedForItself ||
+                               (statement.kind == Kind::Refused && value_of(statement.judgement, raft::Fact::VotedFor));
+    return is_about_vote && world.config.options.mistakes.contains(raft::Mistake::VoteNotCleared);
+}
+
 // A rule without a sentence of its own gets the general one, which quotes the rule.
 std::string key_of(std::string_view prefix, const why::Statement& statement, const Catalog& catalog) {
     const std::string key = std::string(prefix) + std::string(name_of(statement.kind));
@@ -62,7 +69,8 @@ std::string sentence_of(const why::Statement& statement, const sim::World& world
     };
     const std::string client = catalog.fill("answer.client", {{"client", std::to_string(statement.client)}});
     const std::string text = catalog.fill(
-        key_of(prefix, statement, catalog),
+        is_about_uncleared_vote(statement, world) ? std::string(prefix) + "holds_vote"
+                                                  : key_of(prefix, statement, catalog),
         {{"node", statement.node == raft::kClientSide ? client : node_name(statement.node, catalog)},
          {"nodes", listed_names(statement.nodes, catalog)},
          {"peer", node_name(static_cast<raft::NodeId>(fact(Fact::VotedFor, Fact::Server, statement.peer)), catalog)},

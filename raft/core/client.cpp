@@ -146,6 +146,8 @@ void answer_applied(Node& node, const Entry& entry, std::int64_t result, Effects
         return is_request(entry, candidate.client, candidate.request);
     });
     if (pending == node.pending_requests.end()) return;
+    // A node that overlooks copies in its log waits for the entry that it has appended last.
+    if (makes(node, Mistake::AppliesRetryAgain) && pending->index > node.last_applied) return;
     node.pending_requests.erase(pending);
     const ClientSession* session = find_session(node.machine, entry.client);
     const bool is_newest = session != nullptr && session->request == entry.request;

@@ -80,14 +80,25 @@ bool is_log_up_to_date(const Node& node, const RequestVote& request, Effects& ou
     return is_up_to_date;
 }
 
+// A vote that is never cleared may be from any term, so an explanation must not name one.
+FactValue term_of_vote(const Node& node) {
+    const bool is_unknown = makes(node, Mistake::VoteNotCleared) && node.voted_for != kNobody;
+    return is_unknown ? FactValue() : FactValue(Fact::CurrentTerm, node.current_term);
+}
+
+// Returns whether a mistake makes the node count a reply that does not belong to an election that it is running.
+bool counts_by_mistake(const Node& node, const RequestVoteReply& reply, Effects& out) {
+    const bool has_stepped_down = node.role == Role::Follower && !node.votes_granted.empty();
+    return errs(node, Mistake::CountsVotesAsFollower, has_stepped_down && reply.vote_granted, out) ||
+           errs(node, Mistake::ReplyTermIgnored, Rule::CountOnlyCurrentVotes, node.role == Role::Candidate, out);
+}
+
 // Returns the rule that forbids the vote, or nullopt if the vote is granted.
 std::optional<Rule> reason_to_refuse(const Node& node, const Message& message, const RequestVote& request,
                                      Effects& out) {
     if (!is_term_up_to_date(node, message, out)) return Rule::VoteOnlyInCurrentTerm;
     if (!out.judge(Rule::VoteOncePerTerm, node.voted_for == kNobody || node.voted_for == message.from,
-                   {{Fact::VotedFor, node.voted_for},
-                    {Fact::Candidate, message.from},
-                    {Fact::CurrentTerm, node.current_term}})) {
+                   {{Fact::VotedFor, node.voted_for}, {Fact::Candidate, message.from}, term_of_vote(node)})) {
         return Rule::VoteOncePerTerm;
     }
     if (!is_log_up_to_date(node, request, out)) return Rule::VoteOnlyIfUpToDate;
@@ -143,7 +154,8 @@ void handle(Node& node, const Message& message, const RequestVoteReply& reply, E
         return out.emit(NodeEventKind::IgnoresStaleReply, node.current_term, message.from);
     }
     if (!out.judge(Rule::CountOnlyCurrentVotes, node.role == Role::Candidate && message.term == node.current_term,
-                   {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}})) {
+                   {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}}) &&
+        !counts_by_mistake(node, reply, out)) {
         const bool late = message.term == node.current_term;
         return out.emit(late ? NodeEventKind::IgnoresLateVote : NodeEventKind::IgnoresStaleReply, node.current_term,
                         message.from);
@@ -164,8 +176,13 @@ bool adopt_higher_term(Node& node, const Message& message, Effects& out) {
                    {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}})) {
         return false;
     }
+    if (errs(node, Mistake::ReplyTermIgnored, is_reply(message.body), out)) {
+        out.emit(NodeEventKind::IgnoresRule, node.current_term);
+        return false;
+    }
     node.current_term = message.term;
-    node.voted_for = kNobody;
+    if (!errs(node, Mistake::VoteNotCleared, Rule::VoteOncePerTerm, node.voted_for != kNobody, out))
+        node.voted_for = kNobody;
     node.pre_votes = {};
     out.persist = true;
     out.emit(NodeEventKind::AdoptsTerm, node.current_term, message.from);
@@ -181,7 +198,10 @@ void become_follower(Node& node, NodeId leader, Effects& out) {
     // A candidate's election timer keeps running; a leader did not have one.
     if (node.role == Role::Leader) out.arm(Timer::Election);
     refuse_reads(node, out);
+    const NodeSet votes = node.votes_granted;
     reset(node, Role::Follower, leader);
+    // Keeping the votes breaks no rule until the node counts another one.
+    if (makes(node, Mistake::CountsVotesAsFollower)) node.votes_granted = votes;
 }
 
 // --- Extensions ---

@@ -190,6 +190,11 @@ inline std::string_view name_of(const Body& body) {
     return kBodyNames[body.index()];
 }
 
+inline bool is_reply(const Body& body) {
+    return is_replication_reply(body) || std::holds_alternative<RequestVoteReply>(body) ||
+           std::holds_alternative<RequestPreVoteReply>(body) || std::holds_alternative<ClientReply>(body);
+}
+
 constexpr std::string_view name_of(Outcome outcome) {
     switch (outcome) {
         case Outcome::Done: return "done";

@@ -27,6 +27,11 @@ enum class Mistake : std::uint8_t {
     CommitScanStops,
     RequestVoteResetsTimer,
     LeaderReadsLocally,
+    TermNotPersisted,
+    VoteNotCleared,
+    CountsVotesAsFollower,
+    ReplyTermIgnored,
+    AppliesRetryAgain,
 };
 
 struct MistakeInfo {
@@ -50,6 +55,11 @@ inline constexpr auto kMistakes = std::to_array<MistakeInfo>({
     {Mistake::CommitScanStops, "commit_scan_stops", Rule::CommitOnlyCurrentTerm},
     {Mistake::RequestVoteResetsTimer, "request_vote_resets_timer", Rule::StartElectionOnTimeout},
     {Mistake::LeaderReadsLocally, "leader_reads_locally", Rule::ReadIndex},
+    {Mistake::TermNotPersisted, "term_not_persisted", Rule::StepDownOnHigherTerm},
+    {Mistake::VoteNotCleared, "vote_not_cleared", Rule::StepDownOnHigherTerm},
+    {Mistake::CountsVotesAsFollower, "counts_votes_as_follower", Rule::CountOnlyCurrentVotes},
+    {Mistake::ReplyTermIgnored, "reply_term_ignored", Rule::StepDownOnHigherTerm},
+    {Mistake::AppliesRetryAgain, "applies_retry_again", Rule::AppendRequestOnce},
 });
 
 static_assert(std::ranges::is_sorted(kMistakes, {}, &MistakeInfo::mistake) &&

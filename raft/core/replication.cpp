@@ -232,6 +232,16 @@ bool is_of_current_term(const Node& node, Index index, bool gained_replica, Effe
     return true;
 }
 
+// Applies an entry although the session of its client shows that the request has been applied.
+Applied apply_again(Node& node, const Entry& entry, Effects& out) {
+    ClientSession& session = *std::ranges::find(node.machine.sessions, entry.client, &ClientSession::client);
+    out.report(Rule::AppendRequestOnce, false,
+               {{Fact::Client, entry.client}, {Fact::Request, entry.request}, {Fact::AppliedRequest, session.request}});
+    const Applied applied = apply(node.machine, {entry.term, entry.command});
+    if (session.request == entry.request) session.result = applied.result;
+    return applied;
+}
+
 } // namespace
 
 NodeSet nodes_storing(const Node& leader, Index index) {
@@ -310,7 +320,8 @@ void handle(Node& node, const Message& message, const AppendEntries& request, Ef
 
 bool accept_reply(Node& node, const Message& message, Effects& out) {
     if (!out.judge(Rule::CountOnlyCurrentReplies, node.role == Role::Leader && message.term == node.current_term,
-                   {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}})) {
+                   {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}}) &&
+        !errs(node, Mistake::ReplyTermIgnored, Rule::CountOnlyCurrentReplies, node.role == Role::Leader, out)) {
         out.emit(NodeEventKind::IgnoresStaleReply, node.current_term, message.from);
         return false;
     }
@@ -391,7 +402,8 @@ void apply_committed(Node& node, Effects& out) {
                      {{Fact::CommitIndex, node.commit_index}, {Fact::LastApplied, node.last_applied}})) {
         const Index index = ++node.last_applied;
         const Entry& entry = node.log.at(index);
-        const Applied applied = apply(node.machine, entry);
+        Applied applied = apply(node.machine, entry);
+        if (errs(node, Mistake::AppliesRetryAgain, !applied.took_effect, out)) applied = apply_again(node, entry, out);
         out.emit_entry(applied.took_effect ? NodeEventKind::Applies : NodeEventKind::AppliesWithoutEffect,
                        node.current_term, index, entry, applied.result);
         answer_applied(node, entry, applied.result, out);

@@ -21,7 +21,7 @@ constexpr raft::MistakeSet kCoveredMistakes{
     Mistake::AppendEntriesClearsVote, Mistake::VoteNotPersisted, Mistake::CountsVotesNotVoters, Mistake::HalfIsMajority,
     Mistake::LengthBeforeTerm, Mistake::CheckIgnoresTerm, Mistake::TruncatesWithoutConflict,
     Mistake::MatchIndexFromOwnLog, Mistake::CommitScanStops, Mistake::RequestVoteResetsTimer,
-    Mistake::LeaderReadsLocally};
+    Mistake::LeaderReadsLocally, Mistake::VoteNotCleared, Mistake::ReplyTermIgnored};
 // clang-format on
 
 bool is_correct(const SearchTask& task) {

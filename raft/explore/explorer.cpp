@@ -26,7 +26,7 @@ sim::Config new_cluster(const Flaws& flaws, int nodes) {
 
 bool needs_crashes(const Flaws& flaws) {
     return !storage_faults_of(flaws).empty() || contains(flaws, raft::Mistake::VoteNotPersisted) ||
-           contains(flaws, raft::Mistake::ReplyBeforeWrite);
+           contains(flaws, raft::Mistake::ReplyBeforeWrite) || contains(flaws, raft::Mistake::TermNotPersisted);
 }
 
 bool breaks_only_progress(Flaws flaws) {
@@ -164,7 +164,9 @@ std::vector<Bounds> Explorer::neighbors(const Bounds& bounds, int direction) con
         result.emplace_back(bounds).*field = static_cast<Value>(value);
     };
     const auto limit = [](std::uint64_t first) { return static_cast<std::int64_t>(first + Processes::kMaxGrowth); };
-    vary(&Bounds::log, request_.log.has_value() || !(request_.allowed.writes || bounds.changes), limit(narrowest_.log));
+    const bool logs_grow =
+        request_.allowed.writes || bounds.changes || contains(request_.flaws, raft::Mistake::AppliesRetryAgain);
+    vary(&Bounds::log, request_.log.has_value() || !logs_grow, limit(narrowest_.log));
     vary(&Bounds::terms, request_.terms.has_value() || !request_.allowed.timeouts, limit(narrowest_.terms));
     vary(&Bounds::crashes, request_.crashes.has_value(), 1);
     vary(&Bounds::nodes, request_.nodes.has_value(), kMaxClusterSize);

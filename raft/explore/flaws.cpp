@@ -29,8 +29,8 @@ std::optional<Flaw> find_flaw(std::string_view id) {
 
 Damage damage_of(const Flaw& flaw) {
     using enum raft::Rule;
-    if (flaw == Flaw(raft::Mistake::CommitScanStops) || flaw == Flaw(raft::Mistake::RequestVoteResetsTimer))
-        return Damage::Progress;
+    using enum raft::Mistake;
+    if (contains({CommitScanStops, RequestVoteResetsTimer, VoteNotCleared}, flaw)) return Damage::Progress;
     const auto* rule = std::get_if<raft::Rule>(&flaw);
     if (rule == nullptr || *rule == RemoveConflicts || *rule == FollowLeaderOfThisTerm) return Damage::Safety;
     if (*rule == CatchUpBeforeVoting) return Damage::Progress;

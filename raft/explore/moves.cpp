@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/explore/retries.h"
 #include "raft/sim/logs.h"
 
 namespace explore {
@@ -42,6 +43,10 @@ sim::Input MovePlayer::first_input_of(const Move& move) const {
         case EndWrite: return sim::EndWrite{move.node};
         case Crash:
         case Kill: return sim::Kill{move.node};
+        case Retry: {
+            const sim::Client* client = detail::client_retrying_at(world_, move.node);
+            return sim::Retry{client == nullptr ? raft::ClientId{0} : client->id};
+        }
         case Restart: break;
     }
     return sim::Restart{move.node, move.fault};
@@ -64,6 +69,12 @@ bool MovePlayer::play(const Move& move, sim::Listener listener, bool keeps_messa
     if (move.kind == Move::Kind::Crash) apply(sim::Restart{move.node, move.fault}, listener);
     if (move.kind == Move::Kind::Write && !move.command) ++next_value_;
     if (std::holds_alternative<sim::Request>(input)) apply(sim::Deliver{first_new}, listener);
+    if (const auto* retry = std::get_if<sim::Retry>(&input)) {
+        // The client picks a node at random. Its attempts at other nodes are lost.
+        while (sim::find_client(world_, retry->client)->target != move.node)
+            apply(input, listener);
+        apply(sim::Deliver{world_.network.next_id() - 1}, listener);
+    }
     finish_move(first_new, listener);
     return true;
 }

@@ -24,6 +24,7 @@ struct Move {
         Crash,    // the node is killed and restarts at once
         Kill,
         Restart,
+        Retry, // a client that has no answer yet sends its request again, to the node
     };
 
     Kind kind = Kind::FireTimer;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "raft/core/client.h"
+#include "raft/explore/retries.h"
 
 namespace explore {
 namespace {
@@ -125,7 +126,12 @@ std::uint64_t hash_of_message(const raft::Message& message) {
 Processes::Processes(const SearchTask& task)
     : bounds_(task.bounds),
       world_(task.start),
-      tracks_clients_(task.start.config.options.mistakes.contains(raft::Mistake::LeaderReadsLocally)) {
+      tracks_clients_(task.start.config.options.mistakes.contains(raft::Mistake::LeaderReadsLocally) ||
+                      task.start.config.options.mistakes.contains(raft::Mistake::AppliesRetryAgain)) {
+    for (NodeId node = 0; node < world_.node_count(); ++node) {
+        if (const sim::Client* client = detail::client_retrying_at(world_, node))
+            retries_at_start_[node] = raft::ClientRequest{client->id, client->request, client->command};
+    }
     while (!world_.network.in_flight().empty())
         world_.network.take(world_.network.in_flight().front()->id);
     world_.writes.clear();
@@ -177,6 +183,16 @@ void Processes::deliver_now(raft::Message message) {
     sim::apply(world_, sim::Deliver{world_.network.send(std::move(message), world_.now, sim::kNever, false, false).id});
 }
 
+// A state has no clients. Those of the search's own writes stay with their node, which knows that they wait.
+void Processes::retry(const raft::Node& node) {
+    std::optional<raft::ClientRequest> request = retries_at_start_[node.id];
+    if (!request && !node.pending_requests.empty()) {
+        const raft::PendingRequest& pending = node.pending_requests.front();
+        request = raft::ClientRequest{pending.client, pending.request, node.log.at(pending.index).command};
+    }
+    if (request) deliver_now({.from = raft::kClientSide, .to = node.id, .body = *request});
+}
+
 void Processes::apply(const Move& move, std::uint32_t variant) {
     const auto request = [&](raft::ClientId client, raft::Command command) {
         deliver_now({.from = raft::kClientSide, .to = move.node, .body = raft::ClientRequest{client, 1, command}});
@@ -188,6 +204,7 @@ void Processes::apply(const Move& move, std::uint32_t variant) {
         case Write: return request(writer, move.command.value_or(raft::Command{raft::Op::Set, writer}));
         case Read: return request(kReader, {raft::Op::Get, 0});
         case ChangeMembers: return sim::apply(world_, sim::ChangeMembers{move.members});
+        case Retry: return retry(world_.servers[move.node].node);
         case EndWrite: return sim::apply(world_, sim::EndWrite{move.node});
         case Kill: return sim::apply(world_, sim::Kill{move.node});
         case Crash: sim::apply(world_, sim::Kill{move.node}); [[fallthrough]];

@@ -75,6 +75,7 @@ class Processes {
   private:
     ProcessId add(Process process);
     void deliver_now(raft::Message message);
+    void retry(const raft::Node& node);
     void apply(const Move& move, std::uint32_t variant);
     template <class Act>
     const Transition& transition(ProcessId id, std::uint32_t code, Act act);
@@ -83,6 +84,7 @@ class Processes {
     Bounds bounds_;
     sim::World world_; // all servers are stopped, except the one that makes a move
     bool tracks_clients_;
+    std::array<std::optional<raft::ClientRequest>, raft::kMaxNodes> retries_at_start_; // by receiver
     Interner<Process> processes_;
     std::vector<std::uint32_t> signatures_;
     Interner<raft::Message> messages_;

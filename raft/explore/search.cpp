@@ -111,8 +111,12 @@ void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft:
     const bool leads = node.role == raft::Role::Leader;
     if (leads || task.allowed.timeouts) moves.push_back({.kind = FireTimer, .node = id});
     const bool appends = leads || node.options.disabled_rules.contains(raft::Rule::AppendOnlyAsLeader);
+    // Only this mistake makes a retry harmful, and only an ADD shows that it was applied twice.
+    const bool retries = makes(node, raft::Mistake::AppliesRetryAgain);
+    const auto any_write = retries ? std::optional(raft::Command{raft::Op::Add, 1}) : std::nullopt;
+    if (leads && retries) moves.push_back({.kind = Retry, .node = id});
     if (task.allowed.writes && appends && node.log.last_index() < task.bounds.log) {
-        if (goal.commands.empty()) moves.push_back({.kind = Write, .node = id});
+        if (goal.commands.empty()) moves.push_back({.kind = Write, .node = id, .command = any_write});
         for (const raft::Command& command : goal.commands)
             moves.push_back({.kind = Write, .node = id, .command = command});
     }

@@ -103,7 +103,8 @@ MovePlayer stage(const sim::World& start, std::span<const Move> moves, Ending en
             wait_after(last_move, i == step.front() ? kTimeBetweenSteps + kTimeBetweenMoves : kTimeBetweenMoves);
             last_move = player.world().now;
             Move move = moves[i];
-            if (concerns_message(move)) move.message = new_numbers[move.message];
+            // A message does not exist if the move that should have sent it was not possible.
+            if (concerns_message(move) && move.message < new_numbers.size()) move.message = new_numbers[move.message];
             player.play(move, {}, is_delivered_again(moves, i));
             const bool is_last = i == steps.back().back() && ending == Ending::AtLastMove;
             note_messages(played[i].first_sent, played[i].end_sent, !is_verbatim && !is_last);

@@ -187,7 +187,7 @@ void StateSearch::for_each_successor(const State& state, bool only_deliveries, V
     // older leader has not heard of the newer term, and could have made its move before that term began.
     const bool skips_old_leaders =
         !proves_ || (task_.start.network.next_id() == 1 &&
-                     !task_.start.config.options.disabled_rules.contains(raft::Rule::StepDownOnHigherTerm));
+                     !task_.start.config.options.broken_rules().contains(raft::Rule::StepDownOnHigherTerm));
     for (const Move& move : local_moves_) {
         const bool is_old_leader = present_nodes_[move.node]->current_term < newest_leader_term;
         if (move.kind == Move::Kind::ChangeMembers && is_old_leader && skips_old_leaders) continue;

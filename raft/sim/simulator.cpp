@@ -30,7 +30,9 @@ UnsavedState unsaved_state_of(const Server& server) {
     const raft::Disk& disk = server.disk;
     UnsavedState unsaved;
     if (node.current_term != disk.current_term) unsaved.term = node.current_term;
-    if (unsaved.term != 0 || node.voted_for != disk.voted_for) unsaved.voted_for = node.voted_for;
+    // The disk's vote is that of an earlier term, unless the node writes votes without their terms.
+    const bool has_older_vote = unsaved.term != 0 && !makes(node, raft::Mistake::TermNotPersisted);
+    if (has_older_vote || node.voted_for != disk.voted_for) unsaved.voted_for = node.voted_for;
     const raft::Index min_last_index = std::min(node.log.last_index(), disk.log.last_index());
     raft::Index common_length = min_last_index;
     while (common_length > 0 && node.log.term_at(common_length) != disk.log.term_at(common_length))
@@ -236,7 +238,7 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
     if (effects_.persist && server.node.options.slow_disk) [[unlikely]] {
         queue_write(server);
     } else if (effects_.persist) {
-        server.disk.current_term = server.node.current_term;
+        if (!makes(server.node, raft::Mistake::TermNotPersisted)) server.disk.current_term = server.node.current_term;
         server.disk.voted_for = raft::persisted_vote(server.node);
         server.disk.log = server.node.log;
         server.disk.snapshot = server.node.snapshot;

@@ -90,13 +90,14 @@ void Simulator::end_write_manually(NodeId node) {
 void Simulator::end_write(NodeId node, std::uint64_t cause) {
     const auto write = first_unwritten(world_.writes, node);
     assert(write != world_.writes.end());
-    world_.servers[node].disk = write->contents;
+    raft::Disk& disk = world_.servers[node].disk;
+    const raft::Term term_before = std::exchange(disk, write->contents).current_term;
+    // The write itself keeps the node's term, by which the node recognizes its Stored event.
+    if (makes(world_.servers[node].node, raft::Mistake::TermNotPersisted)) disk.current_term = term_before;
     write->written = true;
     write->due = world_.now;
     write->frozen = {};
-    write->cause = emit(
-        node, DiskWritten{write->contents.current_term, write->contents.log.last_index(), write->contents.voted_for},
-        cause);
+    write->cause = emit(node, DiskWritten{disk.current_term, disk.log.last_index(), disk.voted_for}, cause);
     const auto next = first_unwritten(world_.writes, node);
     if (next != world_.writes.end()) begin_write(*next);
     next_write_ = earliest_write(world_);

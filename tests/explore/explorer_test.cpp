@@ -118,6 +118,24 @@ TEST(Explorer, proves_correct_raft_within_bounds) {
     EXPECT_FALSE(explorer.coverage()[0].depth);
 }
 
+TEST(Explorer, a_retry_reaches_the_chosen_node_unless_the_request_was_addressed_to_another) {
+    for (const std::optional<NodeId> to : {std::optional<NodeId>(), std::optional<NodeId>(0)}) {
+        const Moment moment = ordinary_moment();
+        MovePlayer start(end_of({.config = moment.config, .inputs = moment.inputs, .until = moment.at}));
+        take_control(start, false);
+        EXPECT_FALSE(start.is_possible({.kind = Move::Kind::Retry}));
+        start.apply(sim::Request{1, to, {raft::Op::Add, 1}});
+        for (NodeId node = 0; node < 5; ++node) {
+            raft::NodeSet acted;
+            const auto observe = [&](const sim::World&, const sim::TraceEvent& event) {
+                if (std::holds_alternative<sim::NodeActed>(event.payload)) acted.insert(event.node);
+            };
+            MovePlayer(start).play({.kind = Move::Kind::Retry, .node = node}, observe);
+            EXPECT_EQ(acted, !to || to == node ? raft::NodeSet{node} : raft::NodeSet());
+        }
+    }
+}
+
 TEST(Explorer, two_leaders_take_two_elections_of_three_moves) {
     const Explorer explorer = explored({.flaws = {Rule::VoteOncePerTerm}});
     EXPECT_TRUE(explorer.finding()->is_shortest);

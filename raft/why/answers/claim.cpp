@@ -90,7 +90,8 @@ struct IsTrue {
         const sim::RecentVoteRequest& request = server(claim.node).recent.vote_requests[candidate.id];
         if (counts && request.term == candidate.current_term && request.answered && !request.refused_by) return true;
         const bool only_current_votes =
-            !world.config.options.disabled_rules.contains(raft::Rule::CountOnlyCurrentVotes);
+            !world.config.options.broken_rules().contains(raft::Rule::CountOnlyCurrentVotes) &&
+            !makes(candidate, raft::Mistake::ReplyTermIgnored);
         const bool leads = candidate.role == raft::Role::Leader;
         const raft::NodeSet counted = leads ? server(claim.candidate).recent.election.granted : candidate.votes_granted;
         return counts &&

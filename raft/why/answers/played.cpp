@@ -31,10 +31,6 @@ sim::Time start_of_attempts(const history::History& history, const sim::World& w
     return std::max<sim::Time>(start, 0);
 }
 
-bool is_reply(const raft::Body& body) {
-    return name_of(body).ends_with("Reply");
-}
-
 // Membership changes are examined at the end of each step of a leader.
 bool postpones_change(const raft::Judgement& judgement) {
     if (judgement.rule == raft::Rule::RefuseDuringTransfer) return judgement.held;

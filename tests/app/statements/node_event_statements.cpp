@@ -419,7 +419,7 @@ void add_ignored_rule_events(Registry& registry) {
              }},
             {{"event.ignores_rule.step_down_on_higher_term"},
              [](const StepClaim& claim) {
-                 return claim.is_disabled(Rule::StepDownOnHigherTerm) &&
+                 return claim.after.options.broken_rules().contains(Rule::StepDownOnHigherTerm) &&
                         claim.message().term > claim.after.current_term;
              }},
             {{"event.ignores_rule.apply_what_is_committed"},

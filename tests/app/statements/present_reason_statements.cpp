@@ -124,6 +124,8 @@ void add_elections(Registry& registry) {
     });
     add(registry, "voted_for_itself",
         [](R r) { return r.state(r.one).voted_for == r.one && r.state(r.one).current_term == r.term(); });
+    add(registry, "holds_vote", [](R r) { return r.state(r.one).voted_for == r.peer(); });
+    registry.rare({"because.holds_vote"}); // the random runs make no mistakes
     add(registry, "refused*", [](R r) {
         return std::ranges::any_of(r.context.moment.past().events, [&](const Event& event) {
             const auto* acted = event.as<Acted>();

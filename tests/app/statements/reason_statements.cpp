@@ -207,6 +207,15 @@ void add_refusals(Registry& registry) {
                    step.before.current_term == r.term();
         });
     });
+    add(registry, "holds_vote", [](R r) {
+        const auto holds_it = [&](const raft::Node& node) { return node.id == r.one && node.voted_for == r.peer(); };
+        const auto held_it = [&](const auto& step) { return holds_it(step->before); };
+        const Recording& future = r.asked().branch != nullptr ? *r.asked().branch : r.context.moment.future();
+        return makes(r.state(r.one), raft::Mistake::VoteNotCleared) &&
+               (holds_it(r.state(r.one)) || std::ranges::any_of(r.context.moment.past().steps, held_it) ||
+                std::ranges::any_of(future.steps, held_it));
+    });
+    registry.rare({"answer.holds_vote"}); // the random runs make no mistakes
     add(registry, "voted_for_itself", [](R r) {
         return r.refuses([&](const Step& step, M) {
             return step.before.voted_for == r.one && step.before.current_term == r.term();
