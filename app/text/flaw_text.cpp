@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/text/decision_text.h"
 #include "app/text/event_text.h"
 #include "app/text/input_group_text.h"
 #include "app/text/rule_reason_text.h"
@@ -46,8 +47,10 @@ std::string event_sentence(const history::RecordedEvent& event, int nodes, bool 
 // Describes one step. An election that ends within the step is one sentence.
 class StepNarrator {
   public:
-    StepNarrator(const history::History& history, sim::Time after, sim::Time end, const Catalog& catalog)
+    StepNarrator(const history::History& history, std::span<const history::JudgedStep> steps, sim::Time after,
+                 sim::Time end, const Catalog& catalog)
         : history_(history),
+          steps_(steps),
           events_(history.events(after + 1, end)),
           after_(after),
           nodes_(history.newest_world().node_count()),
@@ -59,7 +62,10 @@ class StepNarrator {
             if (event.record.kind == Record::Kind::Input) add_input(event);
             if (event.record.kind == Record::Kind::NodeEvent) add_node_event(event);
             const bool is_client_event = event.record.kind == Record::Kind::Client;
-            if (is_client_event && event.page.client_event_of(event.record).kind == sim::ClientEvent::Kind::Done)
+            const auto is = [&](auto kind) {
+                return is_client_event && event.page.client_event_of(event.record).kind == kind;
+            };
+            if (is(sim::ClientEvent::Kind::Done) || is(sim::ClientEvent::Kind::Retries))
                 add(event_sentence(event, nodes_, false, catalog_));
         }
         // The goal of a search may be any small event.
@@ -84,25 +90,28 @@ class StepNarrator {
         return std::move(text_);
     }
 
+    history::Decision decision_behind(const history::RecordedEvent& event) const {
+        const std::uint64_t number = event.page.number_of(event.record);
+        for (const history::JudgedStep& step : steps_) {
+            if (number >= step.first_event && number - step.first_event < step.events.size()) {
+                return history::decision_of(step.events[static_cast<std::size_t>(number - step.first_event)],
+                                            step.judgements);
+            }
+        }
+        return history::decision_of(event.page.node_event_of(event.record), {});
+    }
+
     // Says why the event is wrong: with the facts if the broken rule decided it, and otherwise by naming the flaw.
     void add_deviation(const std::string& what, const history::RecordedEvent& event) {
-        const raft::NodeEvent acted = event.page.node_event_of(event.record);
-        std::string why;
-        for (const raft::RuleInfo& rule : raft::kAllRules) {
-            if (acted.ignored.contains(rule.rule))
-                why = catalog_.fill("story.ignores", {{"name", flaw_name(rule.rule, catalog_)}});
+        const history::Decision decision = decision_behind(event);
+        if (decision.event.kind == NodeEventKind::IgnoresRule) {
+            add(with_reason(what, "", catalog_), true);
+        } else if (contradicts_judgement(decision)) {
+            add(decision_sentence(what, decision, event, nodes_, catalog_), true);
+        } else if (const auto flaw = flaw_behind(decision.event, history_.newest_world().config.options)) {
+            const char* key = std::holds_alternative<raft::Rule>(*flaw) ? "story.ignores" : "story.errs";
+            add(with_reason(what, catalog_.fill(key, {{"name", flaw_name(*flaw, catalog_)}}), catalog_), true);
         }
-        for (const raft::MistakeInfo& mistake : raft::kMistakes) {
-            raft::RuleSet rules{mistake.rule};
-            if (mistake.mistake == raft::Mistake::HalfIsMajority) rules.insert(raft::Rule::CommitOnlyOnMajority);
-            if (history_.newest_world().config.options.mistakes.contains(mistake.mistake) &&
-                acted.ignored.has_any(rules))
-                why = catalog_.fill("story.errs", {{"name", flaw_name(mistake.mistake, catalog_)}});
-        }
-        const bool facts_show_flaw =
-            !acted.reason.held && acted.kind != NodeEventKind::ErasesVote && acted.kind != NodeEventKind::AnswersRead;
-        if (acted.ignored.contains(acted.reason.rule) && facts_show_flaw) why = judgement_of(event, nodes_, catalog_);
-        add(with_reason(what, acted.kind == NodeEventKind::IgnoresRule ? "" : why, catalog_), true);
         // Some flaws do their harm beside the event, where no event shows it.
         for (const explore::Flaw& flaw : explore::flaws_of(history_.newest_world().config)) {
             const std::string key = key_of(flaw) + ".effect";
@@ -224,6 +233,10 @@ class StepNarrator {
             if (!is_implied || deviates_as_candidate(record.node)) {
                 add(catalog_.fill("story.campaigns", {{"node", node}, {"term", term}}));
             }
+        } else if (is_surprising_vote(history_, event) && !std::exchange(explained_vote_, true)) {
+            const history::Decision decision = history::decision_of(event.page.node_event_of(record), {});
+            add(decision_sentence(sentence_of(event.page, record, nodes_, catalog_).title, decision, event, nodes_,
+                                  catalog_));
         } else if (record.is(ChangesMembers)) {
             if (!appends_configuration()) add(event_sentence(event, nodes_, false, catalog_));
         } else if (record.is(GrantsVote) ? !has_event(BecomesLeader, record.peer, record.term) : is_narrated(record)) {
@@ -239,12 +252,14 @@ class StepNarrator {
     }
 
     const history::History& history_;
+    std::span<const history::JudgedStep> steps_;
     history::EventRange events_;
     sim::Time after_;
     int nodes_;
     const Catalog& catalog_;
     std::uint64_t mentioned_cause_ = 0;
     bool mentioned_old_leader_ = false;
+    bool explained_vote_ = false;
     std::string text_;
 };
 
@@ -269,6 +284,18 @@ std::string flaw_title(const explore::Flaw& flaw, const Catalog& catalog) {
     return catalog.fill(kKeys[flaw.index()], {{"name", flaw_name(flaw, catalog)}});
 }
 
+std::optional<explore::Flaw> flaw_behind(const raft::NodeEvent& event, const raft::Options& options) {
+    for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+        raft::RuleSet rules{mistake.rule};
+        if (mistake.mistake == raft::Mistake::HalfIsMajority) rules.insert(raft::Rule::CommitOnlyOnMajority);
+        if (mistake.mistake == raft::Mistake::VoteNotCleared) rules.insert(raft::Rule::VoteOncePerTerm);
+        if (mistake.mistake == raft::Mistake::ReplyTermIgnored)
+            rules.insert_all({raft::Rule::CountOnlyCurrentVotes, raft::Rule::CountOnlyCurrentReplies});
+        if (options.mistakes.contains(mistake.mistake) && event.ignored.has_any(rules)) return mistake.mistake;
+    }
+    return history::decision_of(event, {}).broken_rule;
+}
+
 FlawCard card_of(const explore::Flaw& flaw, const Catalog& catalog) {
     const auto get = [&](const std::string& key) { return capitalized(std::string(catalog.get(key))); };
     if (const auto* rule = std::get_if<raft::Rule>(&flaw))
@@ -286,8 +313,9 @@ std::vector<std::string> step_texts(const explore::Story& story, const Catalog& 
     std::vector<std::string> texts;
     texts.reserve(story.step_ends.size());
     sim::Time after = story.begin;
+    const std::vector<history::JudgedStep> steps = history::judged_steps(story.run, after, story.run.known_until(0));
     for (const sim::Time end : story.step_ends)
-        texts.push_back(StepNarrator(story.run.history(0), std::exchange(after, end), end, catalog).text());
+        texts.push_back(StepNarrator(story.run.history(0), steps, std::exchange(after, end), end, catalog).text());
     return texts;
 }
 

@@ -16,6 +16,9 @@ std::string flaw_name(const explore::Flaw& flaw, const render::Catalog& catalog)
 // Like flaw_name, for use outside a list of rules: "Without the rule “one vote per term”".
 std::string flaw_title(const explore::Flaw& flaw, const render::Catalog& catalog);
 
+// Returns the mistake or the disabled rule because of which the event breaks a rule, if it does.
+std::optional<explore::Flaw> flaw_behind(const raft::NodeEvent& event, const raft::Options& options);
+
 struct FlawCard {
     std::string does;   // what the flawed code does; empty for a missing rule
     std::string says;   // what the paper says
@@ -27,7 +30,7 @@ FlawCard card_of(const explore::Flaw& flaw, const render::Catalog& catalog);
 // The card as one paragraph, with its labels in **bold**.
 std::string card_text(const explore::Flaw& flaw, const render::Catalog& catalog);
 
-// One text for each step of the story. What a flaw makes a node do is in **bold**.
+// One text for each step of the story. What a flaw makes a node do is in **bold**. It runs the engine.
 std::vector<std::string> step_texts(const explore::Story& story, const render::Catalog& catalog);
 
 // The name of what breaks, such as "Election Safety"; empty if nothing does.

@@ -107,6 +107,19 @@ void add_steps(Registry& registry) {
             return is_named(said, message->in_flight.message) && std::ranges::any_of(example.run->steps, overtakes);
         });
     });
+    add(registry, {"story.old_entry"}, [](P said, S example) {
+        return example.acts(NodeEventKind::Commits, [&](const Step& step) {
+            const raft::Node& leader = step.after();
+            return leader.commit_index == said.number("index") &&
+                   raft::committed_term(leader) == said.number("entry_term") &&
+                   said.number("entry_term") < leader.current_term;
+        });
+    });
+    add(registry, {"story.broken_rule"}, [](P said, S example) {
+        const std::string& key = said.phrase("name").key;
+        return example.run->end.config.options.broken_rules().contains(
+            raft::find_rule(key.substr(key.find('.') + 1)).value());
+    });
     add(registry, {"story.errs", "story.ignores"}, [](P said, S example) {
         const std::string& key = said.phrase("name").key;
         return explore::contains(explore::flaws_of(example.run->end.config),
@@ -183,7 +196,8 @@ const Registration kStories([](Registry& registry) {
     registry.texts_without_placeholders({"flaw.*", "break.*", "story.*", "verdict.*"});
     // Frames around other texts, and the progress of a search.
     registry.labels({"break.card_of_*", "break.title_of_*", "break.searching", "break.shortening", "story.sentence",
-                     "story.sentence_with_reason", "story.instead", "story.omitted"});
+                     "story.sentence_with_reason", "story.instead", "story.omitted", "story.although", "story.because",
+                     "story.rule", "story.in_figure_2"});
     add_steps(registry);
     add_endings(registry);
     add_verdicts(registry);

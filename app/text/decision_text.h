@@ -1,0 +1,27 @@
+// Says what a node did and what decided it, for challenges and counterexamples.
+#pragma once
+
+#include <string>
+
+#include "raft/history/decision.h"
+#include "render/catalog.h"
+
+namespace app {
+
+// "C grants its vote to B, although it already voted for A in term 1." `what` is the part before the reason, and
+// `event` is the decision's event in its history.
+std::string decision_sentence(std::string_view what, const history::Decision& decision,
+                              const history::RecordedEvent& event, int nodes, const render::Catalog& catalog);
+
+// The rule that decided or was broken, with its place in Figure 2. If `mistake` is not empty, that title replaces
+// the name of the rule, which the mistake may get wrong in quite another way.
+std::string decision_rule(const history::Decision& decision, std::string_view mistake, const render::Catalog& catalog);
+
+// Returns whether the decision's judgement says why the node should not have acted as it did.
+bool contradicts_judgement(const history::Decision& decision);
+
+// Returns whether the event is a vote that only the comparison of the logs explains: the candidate's log ends in
+// another term than the voter's, or before a committed entry.
+bool is_surprising_vote(const history::History& history, const history::RecordedEvent& vote);
+
+} // namespace app
