@@ -366,10 +366,14 @@ class TranslationReader {
         add(fields["title"], task.title);
         add(fields["hint"], task.hint);
         add(fields["why"], task.why);
-        auto* challenge = std::get_if<Challenge>(&task.what);
-        read_list(fields["goals"], "no more texts than the task has goals",
-                  challenge == nullptr ? 0 : challenge->goals.size(),
-                  [&](std::size_t i, const Field& text) { add(text, challenge->goals[i].text); });
+        std::vector<Texts*> goals;
+        if (auto* challenge = std::get_if<Challenge>(&task.what)) {
+            for (Challenge::Goal& goal : challenge->goals.empty() ? challenge->milestones : challenge->goals)
+                goals.push_back(&goal.text);
+            if (!challenge->violation.empty()) goals.push_back(&challenge->violation);
+        }
+        read_list(fields["goals"], "no more texts than the task has goals", goals.size(),
+                  [&](std::size_t i, const Field& text) { add(text, *goals[i]); });
     }
 
     // Reads the translations of those choices that are texts, in order.

@@ -37,6 +37,35 @@ struct Challenge {
     // If not empty, the world's mistake is hidden, and the student must also name it among these.
     std::vector<raft::Mistake> suspects;
 
+    // If `goals` is empty: the milestones, and a text for what is to break. Neither affects a mark.
+    std::vector<Goal> milestones = {};
+    Texts violation = {};
+
+    // A node in the picture of the goal.
+    struct GoalNode {
+        raft::NodeId node = raft::kNobody; // kNobody: any node
+        raft::Role role = raft::Role::Follower;
+        std::optional<raft::Term> term = {};
+        std::vector<raft::Term> log = {};
+        std::optional<raft::Term> lacks = {}; // the term of an entry after `log` that the node has lost or never had
+        friend bool operator==(const GoalNode&, const GoalNode&) = default;
+    };
+    std::vector<GoalNode> picture = {};
+
+    // Before such a message is delivered, the student predicts what its receiver will do.
+    struct Crux {
+        MessagePattern message;
+        std::optional<Condition> when = {}; // in the world before the delivery
+        friend bool operator==(const Crux&, const Crux&) = default;
+    };
+    std::vector<Crux> cruxes = {};
+
+    // If not empty, the student first marks the line of this pseudocode that has the world's mistake.
+    std::vector<std::string> code = {};
+    std::size_t wrong_line = 0; // from 1
+
+    const std::vector<Goal>& conditions() const { return goals.empty() ? milestones : goals; }
+
     friend bool operator==(const Challenge&, const Challenge&) = default;
 };
 
@@ -57,10 +86,11 @@ struct Decisions {
 };
 
 // A question that is generated from a seed, so that each student gets another.
-enum class QuestionKind : std::uint8_t { Possible, Electable, Safe, Repair, Reply };
+enum class QuestionKind : std::uint8_t { Possible, Electable, Safe, Repair, Reply, Lead };
 
 // In the order of QuestionKind. Files and translations use them.
-inline constexpr std::array<std::string_view, 5> kQuestionKinds{"possible", "electable", "safe", "repair", "reply"};
+inline constexpr std::array<std::string_view, 6> kQuestionKinds{"possible", "electable", "safe",
+                                                                "repair",   "reply",     "lead"};
 
 // One of the challenges that come with the program.
 struct ShippedTask {
@@ -74,6 +104,8 @@ struct Task {
     Texts hint = {};          // names the idea
     Texts why = {};           // shown when the task is solved
     std::string section = {}; // of the paper, such as "§5.2"
+    // For a QuestionKind: the ids of the cases to ask, in order. If it is empty, the seed also chooses the case.
+    std::vector<std::string> cases = {};
 
     friend bool operator==(const Task&, const Task&) = default;
 };
@@ -85,8 +117,12 @@ void for_each_text_of(const Task& task, const Visitor& visit) {
     if (!task.hint.empty()) visit("task.hint", task.hint);
     if (!task.why.empty()) visit("task.why", task.why);
     const auto* challenge = std::get_if<Challenge>(&task.what);
-    for (std::size_t i = 0; challenge != nullptr && i < challenge->goals.size(); ++i)
-        visit("task.goals[" + std::to_string(i) + "].text", challenge->goals[i].text);
+    if (challenge == nullptr) return;
+    std::size_t index = 0;
+    const auto visit_goal = [&](const Texts& text) { visit("task.goals[" + std::to_string(index++) + "].text", text); };
+    for (const Challenge::Goal& goal : challenge->conditions())
+        visit_goal(goal.text);
+    if (!challenge->violation.empty()) visit_goal(challenge->violation);
 }
 
 } // namespace lesson

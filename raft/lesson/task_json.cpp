@@ -14,14 +14,62 @@ using file::Fields;
 constexpr std::int64_t kMaxPar = 100;
 constexpr std::int64_t kMaxNumberInMessage = 99;
 
-Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std::string>& languages) {
-    fields.allow_only({"title", "hint", "why", "section", "goals", "moves", "par", "suspects"});
-    Challenge challenge;
-    for_each_element(fields["goals"], "a list of goals", [&](const Field& element) {
+void read_goals(const Field& list, int nodes, const std::vector<std::string>& languages, Challenge& challenge) {
+    for_each_element(list, "a list of goals", [&](const Field& element) {
         const Fields goal(element);
         goal.allow_only({"when", "text"});
-        challenge.goals.push_back({read_condition(goal["when"], nodes), read_texts(goal["text"], languages)});
+        const bool is_last = challenge.goals.size() + 1 == list.list("a list of goals").size();
+        if (is_last && !goal["when"].present()) {
+            challenge.violation = read_texts(goal["text"], languages);
+            challenge.milestones.swap(challenge.goals);
+        } else {
+            challenge.goals.push_back({read_condition(goal["when"], nodes), read_texts(goal["text"], languages)});
+        }
     });
+}
+
+Challenge::GoalNode read_goal_node(const Fields& fields, int nodes) {
+    constexpr std::array<Keyword<raft::Role>, 3> kRoles{
+        {{"follower", raft::Role::Follower}, {"candidate", raft::Role::Candidate}, {"leader", raft::Role::Leader}}};
+    const auto term = [](const Field& value) { return value.unsigned_integer(1, kMaxNumberInMessage); };
+    fields.allow_only({"node", "role", "term", "log", "lacks"});
+    Challenge::GoalNode wanted;
+    if (fields["node"].present()) wanted.node = fields["node"].node(nodes);
+    if (fields["role"].present()) wanted.role = read_keyword(fields["role"], kRoles);
+    if (fields["term"].present()) wanted.term = term(fields["term"]);
+    for_each_element(fields["log"], "a list of terms", [&](const Field& entry) { wanted.log.push_back(term(entry)); });
+    if (fields["lacks"].present()) wanted.lacks = term(fields["lacks"]);
+    return wanted;
+}
+
+Challenge::Crux read_crux(const Fields& fields, int nodes) {
+    fields.allow_only({"message", "when"});
+    Challenge::Crux crux{read_message_pattern(fields["message"], nodes)};
+    if (fields["when"].present()) crux.when = read_condition(fields["when"], nodes);
+    return crux;
+}
+
+void read_code(const Fields& fields, Challenge& challenge) {
+    constexpr std::size_t kMaxLines = 40;
+    for_each_element(fields["code"], "a list of lines",
+                     [&](const Field& line) { challenge.code.push_back(line.text("a line of pseudocode")); });
+    if (challenge.code.size() < 2 || challenge.code.size() > kMaxLines)
+        return fields["code"].reject("a list of 2 to " + std::to_string(kMaxLines) + " lines");
+    challenge.wrong_line = static_cast<std::size_t>(fields["wrong_line"].unsigned_integer(1, challenge.code.size()));
+    if (fields["suspects"].present()) fields["suspects"].reject("no suspects in a challenge with code");
+}
+
+Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std::string>& languages) {
+    fields.allow_only({"title", "hint", "why", "section", "goals", "picture", "predict", "moves", "par", "suspects",
+                       "code", "wrong_line"});
+    Challenge challenge;
+    read_goals(fields["goals"], nodes, languages, challenge);
+    for_each_element(fields["picture"], "a list of nodes", [&](const Field& element) {
+        challenge.picture.push_back(read_goal_node(Fields(element), nodes));
+    });
+    for_each_element(fields["predict"], "a list of messages",
+                     [&](const Field& element) { challenge.cruxes.push_back(read_crux(Fields(element), nodes)); });
+    if (fields["code"].present() || fields["wrong_line"].present()) read_code(fields, challenge);
     std::array<std::string_view, kMoveKeys.size()> keys;
     std::ranges::transform(kMoveKeys, keys.begin(), [](const auto& key) { return key.first; });
     for_each_element(fields["moves"], "a list of moves", [&](const Field& element) {
@@ -80,6 +128,18 @@ Decisions read_decisions(const Fields& fields, int nodes) {
     return decisions;
 }
 
+// practice::assignment_of checks the ids of the cases.
+void read_generated_question(const Fields& fields, Task& task) {
+    constexpr std::size_t kMaxCases = 20;
+    fields.allow_only({"question", "cases", "title", "why", "section"});
+    const auto kind = raft::value_named<QuestionKind>(kQuestionKinds, read_name(fields["question"], kQuestionKinds));
+    task.what = kind.value_or(QuestionKind::Possible);
+    for_each_element(fields["cases"], "a list of cases",
+                     [&](const Field& element) { task.cases.push_back(element.name("the id of a case")); });
+    if ((fields["cases"].present() && task.cases.empty()) || task.cases.size() > kMaxCases)
+        fields["cases"].reject("a list of 1 to " + std::to_string(kMaxCases) + " cases");
+}
+
 } // namespace
 
 Task read_task(const Field& field, int nodes, const std::vector<std::string>& languages) {
@@ -88,14 +148,11 @@ Task read_task(const Field& field, int nodes, const std::vector<std::string>& la
         fields.allow_only({"challenge"});
         return {ShippedTask{fields["challenge"].name("the id of a challenge that comes with the program")}};
     }
+    Task task;
+    if (fields["title"].present() || !fields["question"].present()) task.title = read_texts(fields["title"], languages);
     if (fields["question"].present()) {
-        fields.allow_only({"question"});
-        const auto kind =
-            raft::value_named<QuestionKind>(kQuestionKinds, read_name(fields["question"], kQuestionKinds));
-        return {kind.value_or(QuestionKind::Possible)};
-    }
-    Task task{.title = read_texts(fields["title"], languages)};
-    if (fields["node"].present()) {
+        read_generated_question(fields, task);
+    } else if (fields["node"].present()) {
         task.what = read_decisions(fields, nodes);
     } else {
         task.what = read_challenge(fields, nodes, languages);

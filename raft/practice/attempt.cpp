@@ -39,8 +39,8 @@ file::Scenario opening_of(const lesson::WorldSetup& setup) {
 
 std::string write_move(const PlayerMove& player_move) {
     // In the order of Move::Kind.
-    constexpr std::array<std::string_view, 10> kNames{"deliver", "drop",    "timeout", "write", "read",
-                                                      "members", "written", "crash",   "kill",  "restart"};
+    constexpr std::array<std::string_view, 11> kNames{"deliver", "drop",  "timeout", "write",   "read", "members",
+                                                      "written", "crash", "kill",    "restart", "retry"};
     const explore::Move& move = player_move.move;
     std::string text =
         std::string(player_move.keeps_message ? "copy" : kNames[static_cast<std::size_t>(move.kind)]) + ' ';
@@ -56,7 +56,7 @@ Attempt::Attempt(lesson::Challenge challenge, const lesson::WorldSetup& setup)
       opening_(opening_of(setup)),
       judge_(sim::make_world(opening_.config)),
       player_(sim::World()),
-      reached_(challenge_.goals.size()) {
+      reached_(challenge_.conditions().size()) {
     const auto listener = [this](const sim::World& world, const sim::TraceEvent& event) { observe(world, event); };
     sim::Cursor cursor(opening_.config);
     cursor.play(sim::InputSequence(opening_.inputs), *opening_.until, listener);
@@ -64,8 +64,11 @@ Attempt::Attempt(lesson::Challenge challenge, const lesson::WorldSetup& setup)
     explore::take_control(preparer, true, listener);
     opening_ = explore::continued(std::move(opening_), preparer);
     player_ = explore::MovePlayer(preparer.world());
-    for (const lesson::Challenge::Goal& goal : challenge_.goals)
+    for (const lesson::Challenge::Goal& goal : challenge_.conditions())
         events_.listen_for(goal.condition);
+    for (const lesson::Challenge::Crux& crux : challenge_.cruxes) {
+        if (crux.when) events_.listen_for(*crux.when);
+    }
     check_goals();
 }
 
@@ -76,8 +79,8 @@ void Attempt::observe(const sim::World& world, const sim::TraceEvent& event) {
 
 void Attempt::check_goals() {
     for (std::size_t i = 0; i < reached_.size(); ++i)
-        reached_[i] = reached_[i] || lesson::holds(challenge_.goals[i].condition, {world(), events_});
-    is_solved_ = reached_.empty() ? judge_.verdict(*opening_.until + 1).is_broken() : reached_.back();
+        reached_[i] = reached_[i] || holds(challenge_.conditions()[i].condition);
+    is_solved_ = challenge_.goals.empty() ? judge_.verdict(*opening_.until + 1).is_broken() : reached_.back();
     if (is_solved_) reached_.assign(reached_.size(), true);
 }
 
@@ -152,6 +155,7 @@ std::optional<Solution> solution_of(Attempt attempt, const explore::Finding& fin
         if (same == possible.end()) return std::nullopt;
         solution.moves.push_back(write_move(*same));
         attempt.play(solution.moves.back());
+        searcher.wait(explore::kTimeBetweenMoves); // the node that a retrying client picks depends on the time
         searcher.play(found.move, {}, found.keeps_message);
     }
     solution.move_count = attempt.move_count() - moves_before;

@@ -27,6 +27,8 @@ class Attempt {
 
     const lesson::Challenge& challenge() const { return challenge_; }
     const sim::World& world() const { return player_.world(); }
+    // Messages are numbered from 0 as they are sent; see explore::Move.
+    std::uint32_t message_count() const { return player_.message_count(); }
     // For a move that delivers or drops.
     const sim::InFlight* message_of(const PlayerMove& move) const { return player_.find_message(move.move.message); }
 
@@ -38,9 +40,12 @@ class Attempt {
 
     // Losing a message does not count.
     std::size_t move_count() const { return move_count_; }
-    // For each goal, whether it has held at some time.
+    // For each of Challenge::conditions(), whether it has held at some time.
     const std::vector<bool>& reached() const { return reached_; }
     bool is_solved() const { return is_solved_; }
+
+    // Counts only the events that the challenge's own conditions name.
+    bool holds(const lesson::Condition& condition) const { return lesson::holds(condition, {world(), events_}); }
 
     // The run so far, from time 0.
     file::Scenario scenario() const;
