@@ -5,9 +5,22 @@
 #include "raft/explore/tables.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/attempt.h"
+#include "raft/practice/question_cases.h"
 
 namespace practice {
 namespace {
+
+std::optional<file::Problem> unknown_case(const lesson::Task& task, const std::string& location) {
+    for (std::size_t i = 0; i < task.cases.size(); ++i) {
+        const std::vector<std::string_view> known = cases_of(std::get<lesson::QuestionKind>(task.what));
+        if (std::ranges::count(known, task.cases[i]) > 0) continue;
+        std::string message = "is \"" + file::printable(task.cases[i]) + "\", expected one of ";
+        for (const std::string_view id : known)
+            message.append(id == known.front() ? "" : ", ").append(id);
+        return file::Problem{location + ".cases[" + std::to_string(i) + ']', message};
+    }
+    return std::nullopt;
+}
 
 std::optional<std::string> defect_of(const Exercise& exercise, const lesson::Challenge& challenge) {
     const auto is_made = [&](raft::Mistake mistake) {
@@ -31,7 +44,8 @@ Mark mark_challenge(const Exercise& exercise, const lesson::Challenge& challenge
     // Older hand-ins may go on after a stale read, which did not solve a challenge that starts with logs.
     const bool may_go_on = challenge.goals.empty() && !exercise.setup.config.disks.empty() &&
                            exercise.setup.config.options.mistakes.contains(raft::Mistake::LeaderReadsLocally);
-    for (const std::string& move : answer) {
+    const std::optional<std::size_t> line = read_line(challenge, answer.front());
+    for (const std::string& move : std::span(answer).subspan(line ? 1 : 0)) {
         const auto suspect = std::ranges::find(challenge.suspects, move, write_suspect);
         if (attempt.is_solved() && suspect != challenge.suspects.end() && &move == &answer.back()) {
             is_named = exercise.setup.config.options.mistakes.contains(*suspect);
@@ -39,7 +53,11 @@ Mark mark_challenge(const Exercise& exercise, const lesson::Challenge& challenge
             return {.has_illegal_move = true};
         }
     }
-    // Provoking a hidden mistake and naming it are worth half each.
+    // Provoking a hidden mistake and naming it, or its line, are worth half each.
+    if (!challenge.code.empty()) {
+        return {.score = (line == challenge.wrong_line ? 0.5 : 0) + (attempt.is_solved() ? 0.5 : 0),
+                .move_count = attempt.move_count()};
+    }
     return {.score = !attempt.is_solved() ? 0 : is_named ? 1 : 0.5, .move_count = attempt.move_count()};
 }
 
@@ -66,6 +84,7 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
             const lesson::Step& step = chapter.steps[s];
             const std::string location = lesson::name_of_step(lesson, c, s) + ": task";
             if (!step.task) return file::Problem{location, "is missing, expected one in every step or in none"};
+            if (auto problem = unknown_case(*step.task, location)) return std::move(*problem);
             const auto episode = std::ranges::upper_bound(chapter.episodes, s, {}, &lesson::Episode::first_step);
             Exercise exercise{step.id, *step.task, step.text, std::prev(episode)->setup, {}};
             if (const auto* reference = std::get_if<lesson::ShippedTask>(&step.task->what)) {
@@ -80,6 +99,8 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
             exercise.id = step.id;
             exercise.chapter_title = chapter.title;
             hash = hash_of_text(hash, step.id);
+            for (const std::string& id : step.task->cases)
+                hash = hash_of_text(hash, id);
             assignment.exercises.push_back(std::move(exercise));
         }
     }
@@ -104,6 +125,17 @@ std::string write_suspect(raft::Mistake mistake) {
     return "name " + std::string(raft::info(mistake).id);
 }
 
+std::string write_line(std::size_t line) {
+    return "line " + std::to_string(line);
+}
+
+std::optional<std::size_t> read_line(const lesson::Challenge& challenge, std::string_view text) {
+    for (std::size_t line = 1; line <= challenge.code.size(); ++line) {
+        if (text == write_line(line)) return line;
+    }
+    return std::nullopt;
+}
+
 std::string normalized_student(std::string_view name) {
     std::string normalized = file::normalize_name(name);
     std::erase_if(normalized, [](char c) { return static_cast<unsigned char>(c) <= ' '; });
@@ -111,12 +143,20 @@ std::string normalized_student(std::string_view name) {
 }
 
 std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student) {
+    return quizzes_of(assignment, exercise, student, 0);
+}
+
+std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
+                             std::uint32_t restarts) {
     if (const auto* decisions = std::get_if<lesson::Decisions>(&exercise.task.what))
         return quizzes_of(*decisions, Attempt({}, exercise.setup).world().servers[decisions->node].node);
     const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
     if (kind == nullptr) return {};
-    const std::uint64_t seed = hash_of_text(hash_of_text(0, assignment.fingerprint), exercise.id);
-    return generate_quizzes(*kind, hash_of_text(seed, normalized_student(student)));
+    const std::vector<std::string>& cases = exercise.task.cases;
+    // The fingerprint of the shipped challenges changes when one is added, and a stored try must outlast that.
+    std::uint64_t seed = cases.empty() || assignment.is_homework ? hash_of_text(0, assignment.fingerprint) : restarts;
+    seed = hash_of_text(hash_of_text(seed, exercise.id), normalized_student(student));
+    return cases.empty() ? generate_quizzes(*kind, seed) : quizzes_of_cases(cases, seed);
 }
 
 Mark mark(const Assignment& assignment, const Exercise& exercise, std::string_view student, const Answer& answer) {

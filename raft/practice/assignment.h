@@ -26,7 +26,7 @@ struct Assignment {
     lesson::Texts title;
     bool is_homework = false; // each student gets a variant without feedback, and hands in the answers
     std::vector<Exercise> exercises;
-    std::string fingerprint; // a hash of the title and the exercises' ids, which each hand-in repeats
+    std::string fingerprint; // a hash of the title and the exercises' ids and cases, which each hand-in repeats
 };
 
 // Variants and hand-ins depend on this hash, so it must never change.
@@ -40,17 +40,24 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
 // Finds challenges that are solved from the start, or that the explorer cannot solve at their par.
 std::vector<lesson::Defect> defects_of(const Assignment& assignment);
 
-// For a challenge, its moves (write_move), and then "name ID" if it has suspects. Otherwise one choice for each quiz.
+// For a challenge: "line N" if it has code, its moves (write_move), and "name ID" if it has suspects. Otherwise one
+// choice for each quiz.
 using Answer = std::vector<std::string>;
 using Answers = std::map<std::string, Answer, std::less<>>; // by exercise
 
 std::string write_suspect(raft::Mistake mistake);
+// Lines count from 1. read_line returns nullopt unless the text names a line of the challenge's code.
+std::string write_line(std::size_t line);
+std::optional<std::size_t> read_line(const lesson::Challenge& challenge, std::string_view text);
 
 // Returns the form in which names are compared: letter case and spacing do not matter.
 std::string normalized_student(std::string_view name);
 
 // Returns the student's variant of an exercise; empty for a challenge.
 std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student);
+// The same after the student has started again this many times. Only a task with cases changes, and never in homework.
+std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
+                             std::uint32_t restarts);
 
 struct Mark {
     double score = 0;              // from 0 to 1

@@ -2,67 +2,92 @@
 
 #include <algorithm>
 
-#include "raft/explore/tables.h"
+#include "raft/history/decision.h"
+#include "raft/practice/question_cases.h"
+#include "raft/practice/question_generators.h"
 
 namespace practice {
 namespace {
 
+using detail::has_conflict;
+using detail::longest;
+using detail::numbers_up_to;
 using Kind = Quiz::Kind;
 
 constexpr int kNodes = 5;
 constexpr int kMaxTries = 300;
 constexpr std::size_t kEffort = 3000;
 
-std::vector<std::string> numbers_up_to(Index last) {
-    std::vector<std::string> numbers;
-    for (Index number = 0; number <= last; ++number)
-        numbers.push_back(std::to_string(number));
-    return numbers;
-}
-
 // --- What a node does with a message ---
 
-void add_quizzes(raft::Node& node, const raft::Message& message, std::vector<Quiz>& quizzes) {
-    const raft::Node before = node;
-    raft::Effects effects(raft::TraceLevel::Judgements);
-    raft::step(node, raft::Received{message}, effects);
-    const auto add = [&](Kind kind, std::vector<std::string> choices, std::string correct, raft::Rule rule) {
-        const auto judged = std::ranges::find(effects.judgements, rule, &raft::Judgement::rule);
-        const raft::Judgement reason =
-            effects.refusal.value_or(judged == effects.judgements.end() ? effects.judgements.back() : *judged);
-        quizzes.push_back({.kind = kind,
-                           .choices = std::move(choices),
-                           .correct = std::move(correct),
-                           .node = before,
-                           .message = message,
-                           .reason = reason});
-    };
-    const char* const agrees = effects.refusal ? "no" : "yes";
-    const auto* request = std::get_if<raft::AppendEntries>(&message.body);
-    if (request == nullptr) return add(Kind::Vote, {"yes", "no"}, agrees, raft::Rule::VoteOnlyIfUpToDate);
-    add(Kind::Accept, {"yes", "no"}, agrees, raft::Rule::AppendOnlyIfPreviousMatches);
-    // Whether the next questions are asked must not depend on the answer to the first, or it would reveal that.
-    if (before.log.last_index() > request->prev_log_index) {
-        const auto removal =
-            std::ranges::find(effects.events, raft::NodeEventKind::RemovesConflict, &raft::NodeEvent::kind);
-        add(Kind::Truncate, numbers_up_to(before.log.last_index()),
-            std::to_string(removal == effects.events.end() ? 0 : removal->index), raft::Rule::RemoveConflicts);
-    }
-    if (request->leader_commit != before.commit_index) {
-        add(Kind::Commit,
-            numbers_up_to(std::max({request->leader_commit, before.commit_index, before.log.last_index()})),
-            std::to_string(node.commit_index), raft::Rule::CommitWhatLeaderCommitted);
+// A step may decide several things. Returns the rule for the one that is asked, unless that is the main one.
+std::optional<raft::Rule> subject_of(Kind kind) {
+    switch (kind) {
+        case Kind::Accept: return raft::Rule::AppendOnlyIfPreviousMatches;
+        case Kind::Truncate:
+        case Kind::Length: return raft::Rule::RemoveConflicts;
+        case Kind::Commit: return raft::Rule::CommitWhatLeaderCommitted;
+        case Kind::Read: return raft::Rule::ReadIndex;
+        default: return std::nullopt;
     }
 }
 
-// --- Generated questions ---
+raft::Judgement reason_in(const raft::Effects& effects, std::optional<raft::Rule> subject) {
+    if (effects.refusal) return *effects.refusal;
+    for (const raft::Judgement& judgement : effects.judgements) {
+        if (judgement.rule == subject) return judgement;
+    }
+    const std::optional<history::Decision> decision = history::decision_of(effects.events, effects.judgements);
+    return decision ? decision->judgement : effects.judgements.back();
+}
 
-class Generator {
+void set_answer(Quiz& quiz, const raft::Effects& effects) {
+    const auto yes_if = [&](bool holds) {
+        quiz.choices = {"yes", "no"};
+        quiz.correct = holds ? "yes" : "no";
+    };
+    const auto number = [&](Index value, Index max) {
+        quiz.choices = numbers_up_to(std::max(value, max));
+        quiz.correct = std::to_string(value);
+    };
+    const Index last = quiz.node.log.last_index();
+    const auto* request = std::get_if<raft::AppendEntries>(&quiz.message.body);
+    const auto removal =
+        std::ranges::find(effects.events, raft::NodeEventKind::RemovesConflict, &raft::NodeEvent::kind);
+    const raft::AppendEntries retry = quiz.retry.value_or(raft::AppendEntries());
+    switch (quiz.kind) {
+        case Kind::Truncate: return number(removal == effects.events.end() ? 0 : removal->index, last);
+        case Kind::Commit:
+            return number(quiz.after.commit_index, std::max(last, request == nullptr ? 0 : request->leader_commit));
+        case Kind::Length: return number(quiz.after.log.last_index(), std::max<Index>(last, 6));
+        case Kind::Retry: return yes_if(quiz.retry.has_value());
+        case Kind::RetryIndex: return number(retry.prev_log_index, last);
+        case Kind::RetryTerm: return number(retry.prev_log_term, quiz.node.current_term);
+        case Kind::RetryEntries: return number(retry.entries.size(), last);
+        case Kind::Read:
+            return yes_if(std::ranges::count(effects.events, raft::NodeEventKind::AnswersRead, &raft::NodeEvent::kind) >
+                          0);
+        case Kind::Quorum: return yes_if(quiz.after.commit_index >= quiz.node.configuration_index);
+        default: return yes_if(!effects.refusal);
+    }
+}
+
+void add_quizzes(raft::Node& node, const raft::Message& message, std::vector<Quiz>& quizzes) {
+    const auto add = [&](Kind kind) { quizzes.push_back(detail::quiz_about(kind, node, message)); };
+    const auto* request = std::get_if<raft::AppendEntries>(&message.body);
+    add(request == nullptr ? Kind::Vote : Kind::Accept);
+    // Whether the next questions are asked must not depend on the answer to the first, or it would reveal that.
+    if (request != nullptr && node.log.last_index() > request->prev_log_index) add(Kind::Truncate);
+    if (request != nullptr && request->leader_commit != node.commit_index) add(Kind::Commit);
+    node = quizzes.back().after;
+}
+
+// --- The questions of a task without cases. Stored hand-ins depend on every draw. ---
+
+class Generator : public detail::Draws {
   public:
-    explicit Generator(std::uint64_t seed) : seed_(seed) {}
+    using Draws::Draws;
 
-    // From 0 to count - 1.
-    std::size_t below(std::size_t count) { return static_cast<std::size_t>(explore::hash_of(seed_, ++draws_) % count); }
     NodeId any_node() { return static_cast<NodeId>(below(kNodes)); }
 
     // Logs that a few leaders leave behind, each of which reaches only some of its followers.
@@ -85,22 +110,7 @@ class Generator {
         }
         return logs;
     }
-
-  private:
-    std::uint64_t seed_;
-    std::uint64_t draws_ = 0;
 };
-
-Index longest(const Logs& logs) {
-    Index length = 0;
-    for (const LogRow& row : logs)
-        length = std::max<Index>(length, row.terms.size());
-    return length;
-}
-
-bool has_conflict(const Terms& a, const Terms& b) {
-    return common_prefix_length(a, b) < std::min(a.size(), b.size());
-}
 
 // A generated question. The generator tries again until one is hard.
 struct Candidate {
@@ -200,6 +210,36 @@ Candidate reply_question(Generator& generator, bool asks_for_vote) {
 
 } // namespace
 
+std::vector<std::string> detail::numbers_up_to(Index last) {
+    std::vector<std::string> numbers;
+    for (Index number = 0; number <= last; ++number)
+        numbers.push_back(std::to_string(number));
+    return numbers;
+}
+
+Index detail::longest(const Logs& logs) {
+    Index length = 0;
+    for (const LogRow& row : logs)
+        length = std::max<Index>(length, row.terms.size());
+    return length;
+}
+
+bool detail::has_conflict(const Terms& a, const Terms& b) {
+    return common_prefix_length(a, b) < std::min(a.size(), b.size());
+}
+
+Quiz detail::quiz_about(Kind kind, const raft::Node& node, const raft::Message& message,
+                        std::optional<raft::Rule> subject) {
+    Quiz quiz{.kind = kind, .node = node, .message = message, .after = node};
+    raft::Effects effects(raft::TraceLevel::Judgements);
+    raft::step(quiz.after, raft::Received{message}, effects);
+    quiz.reason = reason_in(effects, subject ? subject : subject_of(kind));
+    if (quiz.is_about_rejection() && !effects.messages.empty())
+        quiz.retry = std::get<raft::AppendEntries>(effects.messages.front().body);
+    set_answer(quiz, effects);
+    return quiz;
+}
+
 std::vector<Quiz> quizzes_of(const lesson::Decisions& decisions, raft::Node node) {
     std::vector<Quiz> quizzes;
     for (const raft::Message& message : decisions.messages)
@@ -218,9 +258,44 @@ std::vector<Quiz> generate_quizzes(lesson::QuestionKind kind, std::uint64_t seed
             case lesson::QuestionKind::Safe: candidate = safe_question(generator, coin); break;
             case lesson::QuestionKind::Repair: candidate = repair_question(generator); break;
             case lesson::QuestionKind::Reply: candidate = reply_question(generator, coin); break;
+            case lesson::QuestionKind::Lead: return {quiz_of_case("commit-old-term", seed)};
         }
     }
     return std::move(candidate.quizzes);
+}
+
+std::optional<NodeId> holder_of_next_entry(const Logs& logs, const Terms& safe) {
+    const auto copies = [&](const LogRow& row) {
+        return std::ranges::count_if(logs, [&](const LogRow& other) {
+            return common_prefix_length(row.terms, safe) == safe.size() &&
+                   common_prefix_length(row.terms, other.terms) > safe.size();
+        });
+    };
+    const auto holder = std::ranges::max_element(logs, {}, copies);
+    return copies(*holder) == 0 ? std::nullopt : std::optional(static_cast<NodeId>(holder - logs.begin()));
+}
+
+std::optional<PlayedRun> run_of(const Quiz& quiz) {
+    const Logs& logs = quiz.logs;
+    if (quiz.kind == Kind::Safe) {
+        const Terms safe = safe_entries(logs);
+        const std::optional<NodeId> holder = holder_of_next_entry(logs, safe);
+        return holder ? run_that_loses(logs, *holder, safe.size() + 1) : std::nullopt;
+    }
+    if (quiz.kind == Kind::Repair) {
+        std::optional<Repair> repair = repair_of(logs, quiz.leader, quiz.follower);
+        return repair ? std::optional(std::move(repair->run)) : std::nullopt;
+    }
+    if (quiz.kind != Kind::Electable) return quiz.possibility.run;
+    // No leader appends an entry, so each election is about the same logs.
+    std::vector<Leadership> elections;
+    for (NodeId node = 0; node < logs.size(); ++node) {
+        const raft::NodeSet voters = voters_of(logs, node);
+        if (!is_majority(logs, voters)) continue;
+        elections.push_back({highest_term(logs) + elections.size() + 1, node, voters.without({node}), logs[node].terms,
+                             std::vector<Index>(logs.size())});
+    }
+    return play_leaderships(cluster_with(logs), std::move(elections));
 }
 
 } // namespace practice

@@ -22,6 +22,14 @@ struct Quiz {
         Accept,   // "yes" or "no"
         Truncate, // the first index that it removes, or "0"
         Commit,   // its commit index afterwards
+        Length,   // of its log afterwards
+        // The same, where `node` leads and `message` is an AppendEntriesReply. Commit may be about one too.
+        Retry,        // whether it sends another AppendEntries: "yes" or "no"
+        RetryIndex,   // the prevLogIndex of that
+        RetryTerm,    // its prevLogTerm
+        RetryEntries, // its number of entries
+        Read,         // whether it answers the waiting read: "yes" or "no"
+        Quorum,       // whether it commits its newest configuration: "yes" or "no"
     };
 
     Kind kind = Kind::Possible;
@@ -36,15 +44,29 @@ struct Quiz {
     raft::Node node = {}; // before the message
     raft::Message message = {};
     raft::Judgement reason = {};
+    raft::Node after = {};
+    std::optional<raft::AppendEntries> retry = {}; // what a leader sends after a rejection
+    std::optional<file::Scenario> scenario = {};   // a run that delivers only the message after its `now`
+
+    std::string_view case_id = {}; // see question_cases.h; empty if the question has no case
 
     bool is_about_message() const { return kind >= Kind::Vote; }
+    bool is_about_reply() const { return std::holds_alternative<raft::AppendEntriesReply>(message.body); }
+    bool is_about_rejection() const { return kind >= Kind::Retry && kind <= Kind::RetryEntries; }
 };
 
 // Returns the questions about each message in turn. The node takes each real step, whatever the student answers.
 std::vector<Quiz> quizzes_of(const lesson::Decisions& decisions, raft::Node node);
 
-// Returns one question that needs thought or, for Reply, those about one message. Marking derives them again from the
-// seed, so the same seed must give the same questions in every version.
+// For a task without cases. Returns one question that needs thought or, for Reply, those about one message. Marking
+// derives them again from the seed, so the same seed must give the same questions in every version.
 std::vector<Quiz> generate_quizzes(lesson::QuestionKind kind, std::uint64_t seed);
+
+// Returns a node with the entry that looks safest without being so: of those that follow `safe`, it has the most
+// copies.
+std::optional<NodeId> holder_of_next_entry(const Logs& logs, const Terms& safe);
+
+// For a question about logs, returns the run that shows its answer, if there is one.
+std::optional<PlayedRun> run_of(const Quiz& quiz);
 
 } // namespace practice
