@@ -1,0 +1,145 @@
+#include "raft/practice/dead_end.h"
+
+#include <algorithm>
+
+#include "raft/check/durability.h"
+#include "raft/sim/logs.h"
+
+namespace practice::detail {
+namespace {
+
+using Proof = std::optional<DeadEnd>;
+
+bool can_add_entries(const Attempt& attempt) {
+    const lesson::Challenge::Moves& moves = attempt.challenge().moves;
+    const auto changes_members = [](const sim::Server& server) {
+        return sim::log_of(server).may_have_configuration() || !server.node.target_members.empty();
+    };
+    const raft::Options& options = attempt.world().config.options;
+    const bool offers_retries =
+        options.mistakes.contains(raft::Mistake::AppliesRetryAgain) &&
+        std::ranges::count(attempt.world().clients, sim::Client::State::Waiting, &sim::Client::state) > 0;
+    return moves.writes || moves.changes || offers_retries || !options.extensions.empty() ||
+           std::ranges::any_of(attempt.world().servers, changes_members);
+}
+
+// Returns whether no entry can be added or lost any more.
+bool are_entries_final(const Attempt& attempt) {
+    const sim::World& world = attempt.world();
+    // These flaws affect neither elections nor the replication of entries.
+    raft::Options options = world.config.options;
+    options.disabled_rules =
+        options.disabled_rules.without({raft::Rule::CommitOnlyCurrentTerm, raft::Rule::CommitOnlyOnMajority});
+    options.mistakes.erase(raft::Mistake::AppliesRetryAgain);
+    const auto is_safe = [&](const sim::Server& server) {
+        const raft::Log& log = sim::log_of(server);
+        return log.last_index() == 0 || check::threats_to(world, {log.last_index(), log.last_term()}).empty();
+    };
+    return options.is_correct_raft() && !can_add_entries(attempt) && std::ranges::all_of(world.servers, is_safe);
+}
+
+// Returns whether applying a prefix of the log gives the value, with or without skipping repeated requests.
+bool leads_to_value(const raft::Log& log, std::int64_t value) {
+    raft::StateMachine skipping;
+    raft::StateMachine repeating;
+    bool is_reached = skipping.value == value;
+    for (const raft::Entry& entry : log.entries()) {
+        raft::apply(skipping, entry);
+        raft::apply(repeating, {entry.term, entry.command});
+        is_reached |= skipping.value == value || repeating.value == value;
+    }
+    return is_reached;
+}
+
+// Proves that a condition will never hold again.
+struct NeverHolds {
+    const Attempt& attempt;
+    const sim::World& world = attempt.world();
+
+    Proof operator()(const lesson::NodesAre& nodes) const {
+        const auto gives_value = [&](const sim::Server& server) {
+            return leads_to_value(sim::log_of(server), *nodes.value);
+        };
+        if (nodes.value && std::ranges::none_of(world.servers, gives_value) && are_entries_final(attempt))
+            return DeadEnd{DeadEnd::Kind::EntriesAreFinal};
+        const bool terms_only_grow =
+            !attempt.challenge().moves.crashes || (world.config.options.is_correct_raft() && world.writes.empty());
+        if (!nodes.term || !terms_only_grow) return std::nullopt;
+        for (const sim::Server& server : world.servers) {
+            if (server.up && nodes.group.named.contains(server.node.id) && server.node.current_term > *nodes.term)
+                return DeadEnd{.kind = DeadEnd::Kind::TermHasPassed, .node = server.node.id, .term = *nodes.term};
+        }
+        return std::nullopt;
+    }
+    Proof operator()(const lesson::Not& negation) const {
+        const lesson::Condition& part = negation.part.front();
+        if (!attempt.holds(part)) return std::nullopt;
+        if (const auto* event = std::get_if<lesson::Happened>(&part); event != nullptr && !event->count)
+            return DeadEnd{DeadEnd::Kind::HasHappened};
+        const auto* nodes = std::get_if<lesson::NodesAre>(&part);
+        return nodes == nullptr ? std::nullopt : keeps_entry(*nodes);
+    }
+    Proof operator()(const lesson::AllOf& all) const {
+        for (const lesson::Condition& part : all.parts) {
+            if (const Proof proof = std::visit(*this, part)) return proof;
+        }
+        return std::nullopt;
+    }
+    Proof operator()(const lesson::AnyOf& any) const {
+        Proof proof;
+        for (const lesson::Condition& part : any.parts) {
+            proof = std::visit(*this, part);
+            if (!proof) break;
+        }
+        return proof;
+    }
+    Proof operator()(const auto&) const { return std::nullopt; }
+
+    // Requires that the condition holds.
+    Proof keeps_entry(const lesson::NodesAre& nodes) const {
+        if (!nodes.has_entry || nodes != lesson::NodesAre{.group = nodes.group, .has_entry = nodes.has_entry} ||
+            nodes.group.named.size() != 1 || !world.config.options.is_correct_raft() || !world.writes.empty())
+            return std::nullopt;
+        if (attempt.challenge().moves.changes) return std::nullopt; // "safe" assumes that the members stay
+        const sim::EntryId entry{nodes.has_entry->index, nodes.has_entry->entry.term};
+        const auto holder = std::ranges::find_if(
+            world.servers, [&](const sim::Server& server) { return nodes.group.named.contains(server.node.id); });
+        // Even a safe entry can be overwritten for a while, by a deposed leader of whose successor the node has not
+        // heard.
+        const bool is_behind = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+            return server.node.current_term > holder->node.current_term;
+        });
+        if (is_behind || !check::threats_to(world, entry).empty()) return std::nullopt;
+        return DeadEnd{DeadEnd::Kind::EntryIsSafe, holder->node.id, entry.index, entry.term};
+    }
+};
+
+} // namespace
+
+std::optional<DeadEnd> evident_dead_end(const Attempt& attempt) {
+    const std::vector<lesson::Challenge::Goal>& goals = attempt.challenge().goals;
+    if (attempt.is_solved()) return std::nullopt;
+    if (!goals.empty()) return std::visit(NeverHolds{attempt}, goals.back().condition);
+    // Committing too early breaks nothing unless an entry is lost.
+    return attempt.world().config.options.mistakes.empty() && are_entries_final(attempt)
+               ? Proof(DeadEnd{DeadEnd::Kind::EntriesAreFinal})
+               : std::nullopt;
+}
+
+std::optional<explore::Request> dead_end_request(const Attempt& attempt) {
+    if (attempt.is_solved() || can_add_entries(attempt)) return std::nullopt;
+    explore::Request request = attempt.search_request();
+    // Only a search with duplicates proves, and it includes the runs without them.
+    request.allowed.duplicates = true;
+    request.log = request.terms = 0; // the explorer raises them to those of the start
+    if (!request.allowed.timeouts) return request;
+    // A node in a higher term cannot help: whoever hears from it leaves the term of the goal.
+    const auto* nodes = request.goal ? std::get_if<lesson::NodesAre>(&*request.goal) : nullptr;
+    const sim::Config& config = attempt.world().config;
+    if (nodes == nullptr || !nodes->term || nodes->group.named.empty() || !config.options.is_correct_raft())
+        return std::nullopt;
+    request.terms = nodes->term;
+    return request;
+}
+
+} // namespace practice::detail
