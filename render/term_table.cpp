@@ -17,9 +17,14 @@ std::pair<raft::Index, bool> safety_of(const TermTable& table, const TermTable::
 LogRow plain_row(const TermTable& table, const TermTable::Row& row, const View& view) {
     const Theme& theme = *view.theme;
     LogRow plain{.node = {row.node}, .last = row.terms.size() + (row.terms.size() < table.growable_to ? 1 : 0)};
+    if (row.is_leader) plain.node.role = DisplayedRole::Leader;
     plain.cell_at = [&row, &theme, safety = safety_of(table, row)](raft::Index index) {
         if (index > row.terms.size()) return LogCell{.entry = {}, .is_placeholder = true};
         LogCell cell{.entry = {row.terms[static_cast<std::size_t>(index - 1)]}};
+        cell.has_halo = std::ranges::count(row.highlighted, index) > 0;
+        cell.entry.is_configuration = index == row.configuration_index;
+        if (row.commit_index) cell.entry.border = index <= *row.commit_index ? EntryBorder::Solid : EntryBorder::Dashed;
+        if (row.sent_from != 0 && index >= row.sent_from) cell.underline = theme.text;
         if (index <= safety.first) cell.underline = theme.leader;
         if (index > safety.first && safety.second) {
             cell.underline = theme.trouble;
@@ -28,6 +33,8 @@ LogRow plain_row(const TermTable& table, const TermTable::Row& row, const View& 
         return cell;
     };
     plain.fields = {{row.current_term ? std::to_string(*row.current_term) : "", theme.text}, {}};
+    if (row.match_index) plain.fields[1] = {std::to_string(*row.match_index), theme.text};
+    if (!row.note_key.empty()) plain.fields[1] = {std::string(view.catalog->get(row.note_key)), theme.muted_text};
     if (row.voters) {
         plain.fields[1] = row.voters->empty()
                               ? LogNote{std::string(view.catalog->get("exam.no_majority")), theme.muted_text}
@@ -55,6 +62,8 @@ Scene term_table_scene(const TermTable& table, const View& view, Point space) {
     for (const TermTable::Row& row : table.rows) {
         rows.push_back(plain_row(table, row, view));
         if (row.current_term) options.headers[0] = view.catalog->get("logs.term");
+        if (row.match_index) options.headers[1] = view.catalog->get("logs.name_match");
+        if (!row.note_key.empty()) options.has_markers = true;
         if (row.voters) options.headers[1] = view.catalog->get("exam.elected_by");
         if (safety_of(table, row).second && legend.size() == 1)
             legend.push_back({LogMarker::Conflict, "exam.will_be_lost"});

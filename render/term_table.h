@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "render/view.h"
@@ -11,9 +12,16 @@ namespace render {
 struct TermTable {
     struct Row {
         raft::NodeId node = 0;
-        std::vector<raft::Term> terms;
+        std::vector<raft::Term> terms; // 0: unknown
         std::optional<raft::Term> current_term = {};
         std::optional<raft::NodeSet> voters = {}; // that would elect the node; empty: they are no majority
+        std::optional<raft::Index> match_index = {};
+        std::string_view note_key = {}; // of a word after the row
+        bool is_leader = false;
+        std::optional<raft::Index> commit_index = {};
+        raft::Index configuration_index = 0;
+        raft::Index sent_from = 0; // a message carries the entries from here on; 0: none
+        std::vector<raft::Index> highlighted = {};
     };
 
     std::vector<Row> rows;

@@ -27,13 +27,15 @@ struct OpenTask {
 struct OpenRandomQuestion {
     lesson::QuestionKind kind{};
 };
-struct GiveAnswer { // A move, a suspect or a choice; see practice::Answer.
+struct GiveAnswer { // A word of practice::Answer, or a prediction.
     std::string text;
+    bool with_reply = false; // after delivering a request, deliver its reply too
 };
 struct UndoAnswer {};
 struct RestartTask {};
 struct AskForHint {};
 struct ContinueTask {}; // Goes on to the next question or task.
+struct WatchAnswer {};  // Plays the run that shows the answer to a question.
 struct SetStudent {
     std::string name;
 };
@@ -87,9 +89,9 @@ struct SavePracticeFile { // Answers the file dialog of ExportPractice.
     std::string path;
 };
 
-using PracticeAction =
-    std::variant<ShowPractice, OpenTask, OpenRandomQuestion, GiveAnswer, UndoAnswer, RestartTask, AskForHint,
-                 ContinueTask, SetStudent, EditLogs, SelectLogEntry, SelectRepair, WatchLogsRun, StartClusterFromLogs,
-                 AssignmentDraft, ChallengeDraft, TryDraft, ClearHandIns, ExportPractice, SavePracticeFile>;
+using PracticeAction = std::variant<ShowPractice, OpenTask, OpenRandomQuestion, GiveAnswer, UndoAnswer, RestartTask,
+                                    AskForHint, ContinueTask, SetStudent, EditLogs, SelectLogEntry, SelectRepair,
+                                    WatchLogsRun, StartClusterFromLogs, AssignmentDraft, ChallengeDraft, TryDraft,
+                                    ClearHandIns, ExportPractice, SavePracticeFile, WatchAnswer>;
 
 } // namespace app

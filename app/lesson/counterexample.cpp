@@ -1,9 +1,11 @@
 #include "app/lesson/counterexample.h"
 
 #include <algorithm>
+#include <map>
 
 #include "app/text/flaw_text.h"
 #include "app/text/practice_text.h"
+#include "app/text/quiz_text.h"
 
 namespace app {
 namespace {
@@ -95,9 +97,14 @@ void add_flawed_chapter(LessonBuilder& builder, const file::Scenario& scenario, 
         builder.add_step(builder.texts(verdict), story.begin, kMoveSpeed);
     }
     const bool stalls = std::holds_alternative<explore::Stall>(story.breakage);
+    std::map<const Catalog*, std::vector<std::string>> texts;
+    const auto text_of_step = [&](std::size_t step, const Catalog& catalog) {
+        if (!texts.contains(&catalog)) texts[&catalog] = step_texts(story, catalog);
+        return texts[&catalog][step];
+    };
     for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
         const bool time_runs = stalls && i + 1 == story.step_ends.size();
-        builder.add_step(builder.texts([&](const Catalog& catalog) { return step_texts(story, catalog)[i]; }),
+        builder.add_step(builder.texts([&](const Catalog& catalog) { return text_of_step(i, catalog); }),
                          story.step_ends[i], time_runs ? kStallSpeed : kMoveSpeed);
     }
     builder.add_step(builder.texts([&](const Catalog& catalog) { return breakage_text(story.breakage, catalog); }),
@@ -171,6 +178,27 @@ lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::st
             .log_view = true;
     }
     builder.add_step(builder.texts_of("exam.run_ends"), begin, kMoveSpeed).log_view = true;
+    return std::move(builder.lesson());
+}
+
+lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::optional<practice::PlayedRun>& run,
+                                     const Languages& languages) {
+    // In the order of Quiz::Kind.
+    constexpr std::array kTitleKeys{"exam.origin_title", "quiz.kind_electable", "exam.loss_title", "exam.repair_title"};
+    if (run) return played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(quiz.kind)], languages);
+    const file::Scenario& scenario = *quiz.scenario;
+    LessonBuilder builder(languages);
+    builder.lesson().lesson.title = builder.texts_of(quiz.is_about_reply() ? "quiz.kind_lead" : "quiz.kind_reply");
+    builder.begin_chapter("run", builder.lesson().lesson.title, scenario, *scenario.now);
+    const bool log_view = quiz.kind != practice::Quiz::Kind::Vote && quiz.kind != practice::Quiz::Kind::Read;
+    builder
+        .add_step(builder.texts([&](const Catalog& catalog) { return quiz_facts(quiz, catalog).back(); }),
+                  *scenario.now, kMoveSpeed)
+        .log_view = log_view;
+    builder
+        .add_step(builder.texts([&](const Catalog& catalog) { return quiz_reason(quiz, catalog); }), *scenario.until,
+                  kMoveSpeed)
+        .log_view = log_view;
     return std::move(builder.lesson());
 }
 

@@ -10,6 +10,7 @@
 #include "raft/explore/explorer.h"
 #include "raft/lesson/compile.h"
 #include "raft/practice/leaderships.h"
+#include "raft/practice/quiz.h"
 
 namespace app {
 
@@ -27,6 +28,10 @@ lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, con
 // Tells the run with a step for each leader, in the log view.
 lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
                                          const Languages& languages);
+
+// Plays the answer to a question. Requires its `run` (practice::run_of) or its Quiz::scenario.
+lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::optional<practice::PlayedRun>& run,
+                                     const Languages& languages);
 
 // Compares the session's run with the one that the lesson shows beside it.
 const Comparison& compare_in_lesson(ComparisonCache& cache, const Session& session, const LessonPlayer& lesson,

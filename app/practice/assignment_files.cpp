@@ -14,6 +14,7 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
+#include "raft/practice/question_cases.h"
 #include "raft/sim/logs.h"
 #include "render/format.h"
 
@@ -125,8 +126,14 @@ std::string write_assignment(const AssignmentDraft& draft, const practice::Assig
     }
     for (std::size_t kind = 0; kind < draft.questions.size(); ++kind) {
         const std::string_view name = lesson::kQuestionKinds[kind];
-        for (int number = 1; number <= draft.questions[kind]; ++number)
-            steps.push_back({{"id", fmt::format("{}-{}", name, number)}, {"task", {{"question", name}}}});
+        const std::vector<std::string_view> cases = practice::cases_of(static_cast<lesson::QuestionKind>(kind));
+        const auto count = static_cast<std::size_t>(draft.questions[kind]);
+        for (std::size_t i = 0; i < count; ++i) {
+            // Each question takes the middle of its share of the cases.
+            const Json task{{"question", name},
+                            {"cases", Json::array({cases[(2 * i + 1) * cases.size() / (2 * count)]})}};
+            steps.push_back({{"id", fmt::format("{}-{}", name, i + 1)}, {"task", task}});
+        }
     }
     lesson::Texts title;
     title.add(language.code, draft.title);

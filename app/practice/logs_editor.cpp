@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/practice/task_player.h"
+#include "app/practice/quiz_table.h"
 #include "raft/sim/disk_check.h"
 
 namespace app {

@@ -2,9 +2,10 @@
 
 #include <algorithm>
 
-#include "app/practice/task_player.h"
+#include "app/practice/quiz_table.h"
 #include "app/text/html_text.h"
 #include "app/text/practice_text.h"
+#include "app/text/quiz_text.h"
 #include "render/format.h"
 #include "render/svg.h"
 
@@ -17,7 +18,7 @@ constexpr std::string_view kStyle = R"(<style>
 body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 11pt/1.45 Inter, system-ui, sans-serif; color: #000; }
 section + section { break-before: page; margin-top: 4rem; }
 h1 { font-size: 1.4em; }
-li { break-inside: avoid; margin-bottom: 1.3em; }
+li, .case { break-inside: avoid; margin-bottom: 1.3em; }
 p { margin: .35em 0; }
 table { border-spacing: .18em; margin: .3em 0; }
 th, td { width: 1.9em; height: 1.6em; text-align: center; padding: 0; }
@@ -49,8 +50,11 @@ std::string paragraph(std::string_view text) {
 
 std::string question_html(const practice::Quiz& quiz, bool is_key, const render::Catalog& catalog) {
     std::string html = paragraph(quiz_question(quiz, catalog));
-    if (is_key)
-        return html + paragraph("**" + choice_text(quiz, quiz.correct, catalog) + "** – " + quiz_reason(quiz, catalog));
+    if (is_key) {
+        return html +
+               paragraph("**" + choice_text(quiz, quiz.correct, catalog) + "** – " + quiz_reason(quiz, catalog)) +
+               paragraph(quiz_details(quiz, catalog));
+    }
     html += "<p>";
     for (const std::string& choice : quiz.choices)
         html += "<span class=\"choice\">☐ " + escape_xml(choice_text(quiz, choice, catalog)) + "</span> ";
@@ -58,8 +62,16 @@ std::string question_html(const practice::Quiz& quiz, bool is_key, const render:
 }
 
 // The state before each later message would give away answers, so paper shows only the first.
-std::string exercise_html(const std::vector<practice::Quiz>& quizzes, bool is_key, const render::Catalog& catalog) {
-    std::string html = table_html(table_of(quizzes.front()));
+std::string sequence_html(std::span<const practice::Quiz> quizzes, bool is_key, const render::Catalog& catalog) {
+    const practice::Quiz& first = quizzes.front();
+    std::string html = first.message == quizzes.back().message ? "" : paragraph(catalog.get("sheet.in_order"));
+    render::TermTable table = table_of(first);
+    if (table.rows.back().match_index) {
+        html += paragraph(catalog.get("quiz.legend_leader"));
+    } else if (first.is_about_message()) {
+        table.rows.resize(1);
+    }
+    html += table_html(table);
     for (const practice::Quiz& quiz : quizzes) {
         const bool is_first = &quiz == &quizzes.front();
         const std::vector<std::string> facts = quiz_facts(quiz, catalog);
@@ -67,6 +79,14 @@ std::string exercise_html(const std::vector<practice::Quiz>& quizzes, bool is_ke
         if (!facts.empty() && (is_first || (&quiz - 1)->message != quiz.message)) html += paragraph(facts.back());
         html += question_html(quiz, is_key, catalog);
     }
+    return html;
+}
+
+std::string exercise_html(const std::vector<practice::Quiz>& quizzes, bool is_key, const render::Catalog& catalog) {
+    if (quizzes.front().case_id.empty()) return sequence_html(quizzes, is_key, catalog);
+    std::string html;
+    for (const practice::Quiz& quiz : quizzes)
+        html += "<div class=\"case\">" + sequence_html({&quiz, 1}, is_key, catalog) + "</div>\n";
     return html;
 }
 
@@ -95,10 +115,8 @@ std::string worksheets_html(const practice::Assignment& assignment, int variants
             const std::vector<practice::Quiz> quizzes =
                 practice::quizzes_of(assignment, exercise, "worksheet " + number);
             if (quizzes.empty()) continue;
-            html +=
-                "<li><p><strong>" + escape_xml(exercise_title(exercise, language.code, catalog)) + "</strong></p>\n" +
-                (quizzes.front().message == quizzes.back().message ? "" : paragraph(catalog.get("sheet.in_order"))) +
-                exercise_html(quizzes, is_key, catalog) + "</li>\n";
+            html += "<li><p><strong>" + escape_xml(exercise_title(exercise, language.code, catalog)) +
+                    "</strong></p>\n" + exercise_html(quizzes, is_key, catalog) + "</li>\n";
         }
         html += "</ol>\n</section>\n";
     }

@@ -30,6 +30,12 @@ void Program::handle(const PracticeAction& action) {
                        apply(RestartTask{});
                    },
                    [&](const WatchLogsRun& watch) { watch_logs_run(watch.run); },
+                   [&](WatchAnswer) {
+                       const bool has_task = practice_.page() == PracticePage::Task;
+                       const auto* quiz = has_task ? std::get_if<QuizPlayer>(&practice_.task().player) : nullptr;
+                       if (quiz != nullptr && quiz->can_show_run())
+                           open(answer_lesson(quiz->quiz(), quiz->run(), languages_), "", 0);
+                   },
                    [&](StartClusterFromLogs) {
                        open(file::Scenario{.name = std::string(catalog().get("exam.title")),
                                            .config = practice::cluster_with(practice_.logs().logs())},

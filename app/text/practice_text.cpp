@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "app/text/event_text.h"
 #include "app/text/languages.h"
 #include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
@@ -12,44 +11,12 @@
 namespace app {
 namespace {
 
-using practice::Quiz;
 using render::Catalog;
 using std::to_string;
 
 void append(std::string& text, std::string_view sentence, const Catalog& catalog) {
     if (!text.empty()) text += catalog.get("safety.then");
     text += sentence;
-}
-
-std::string message_text(const raft::Message& message, const Catalog& catalog) {
-    const auto fill = [&](std::string_view key, raft::Index first = 0, raft::Index last = 0) {
-        return catalog.fill(key, {{"from", render::node_name(message.from)},
-                                  {"to", render::node_name(message.to)},
-                                  {"term", to_string(message.term)},
-                                  {"first", to_string(first)},
-                                  {"last", to_string(last)},
-                                  {"type", raft::kBodyNames[message.body.index()]}});
-    };
-    return std::visit(raft::Overloaded{
-                          [&](const raft::RequestVoteReply& reply) {
-                              return fill(reply.vote_granted ? "move.vote" : "move.refusal");
-                          },
-                          [&](const raft::AppendEntries& request) {
-                              const raft::Index count = request.entries.size();
-                              return fill(count == 0   ? "move.heartbeat"
-                                          : count == 1 ? "move.entry"
-                                                       : "move.entries",
-                                          request.prev_log_index + 1, request.prev_log_index + count);
-                          },
-                          [&](const raft::AppendEntriesReply& reply) {
-                              return fill(!reply.success           ? "move.rejection"
-                                          : reply.match_index == 0 ? "move.reply"
-                                                                   : "move.stored",
-                                          0, reply.match_index);
-                          },
-                          [&](const auto&) { return fill("move.message"); },
-                      },
-                      message.body);
 }
 
 std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& catalog) {
@@ -106,60 +73,7 @@ std::string leadership_text(const practice::Leadership& leadership, const Catalo
     return text;
 }
 
-std::string decision_reason(const Quiz& quiz, const Catalog& catalog) {
-    const raft::Rule rule = quiz.reason.rule;
-    std::string text =
-        catalog.fill("quiz.decided_by", {{"facts", judgement_text(quiz.reason, {}, quiz.node.options.nodes, catalog)},
-                                         {"citation", citation_of(rule, catalog)},
-                                         {"rule", std::string(catalog.get(rule_key(rule) + ".says"))}});
-    if (rule != raft::Rule::CommitWhatLeaderCommitted) return text;
-    const auto& request = std::get<raft::AppendEntries>(quiz.message.body);
-    append(text,
-           catalog.fill("quiz.last_new_entry", {{"index", to_string(request.prev_log_index + request.entries.size())}}),
-           catalog);
-    return text;
-}
-
 } // namespace
-
-std::string move_text(const practice::PlayerMove& player_move, const practice::Attempt& attempt,
-                      const Catalog& catalog) {
-    using enum explore::Move::Kind;
-    const explore::Move& move = player_move.move;
-    if (move.kind == Deliver || move.kind == Drop) {
-        const std::string what = message_text(attempt.message_of(player_move)->message, catalog);
-        if (move.kind == Drop) return catalog.fill("move.dropped", {{"what", what}});
-        return player_move.keeps_message ? catalog.fill("move.copied", {{"what", what}}) : what;
-    }
-    const bool leads = attempt.world().servers[move.node].node.role == raft::Role::Leader;
-    const std::string written = practice::write_move(player_move);
-    const std::string kind = move.kind == FireTimer && leads ? "heartbeats" : written.substr(0, written.find(' '));
-    if (move.command) {
-        return catalog.fill("move.write_command",
-                            {{"node", render::node_name(move.node)}, {"command", command_text(*move.command)}});
-    }
-    return catalog.fill("move." + kind,
-                        {{"node", render::node_name(move.node)}, {"members", listed_names(move.members, catalog)}});
-}
-
-std::string move_effect_text(const history::History& history, sim::Time after, bool gives_reason,
-                             const Catalog& catalog) {
-    constexpr std::size_t kMaxSentences = 2;
-    std::vector<Sentence> sentences;
-    for (const auto& [page, record] : history.events(after + 1, history.newest_world().now)) {
-        if (record.kind != history::Record::Kind::NodeEvent || record.is(raft::NodeEventKind::IgnoresRule)) continue;
-        sentences.push_back(sentence_of(page, record, history.newest_world().node_count(), catalog));
-    }
-    std::string text;
-    for (const Sentence& sentence : std::span(sentences).last(std::min(sentences.size(), kMaxSentences))) {
-        const bool has_reason = gives_reason && sentences.size() == 1 && !sentence.detail.empty();
-        append(text,
-               catalog.fill(has_reason ? "story.sentence_with_reason" : "story.sentence",
-                            {{"what", sentence.title}, {"why", sentence.detail}}),
-               catalog);
-    }
-    return text;
-}
 
 std::string logs_problem_text(const practice::LogsProblem& problem, const Catalog& catalog) {
     // In the order of LogsProblem::Kind.
@@ -253,16 +167,9 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
         if (common < std::min(safe.size(), logs[node].terms.size()))
             append(text, fill("exam.doomed", node, common + 1), catalog);
     }
-    // Of the entries that follow the safe ones, the one with the most copies looks safest.
-    const auto copies = [&](const practice::LogRow& row) {
-        return std::ranges::count_if(logs, [&](const practice::LogRow& other) {
-            return practice::common_prefix_length(row.terms, safe) == safe.size() &&
-                   practice::common_prefix_length(row.terms, other.terms) > safe.size();
-        });
-    };
-    const auto holder = std::ranges::max_element(logs, {}, copies);
-    if (copies(*holder) == 0) return text;
-    const auto node = static_cast<raft::NodeId>(holder - logs.begin());
+    const std::optional<raft::NodeId> holder = practice::holder_of_next_entry(logs, safe);
+    if (!holder) return text;
+    const raft::NodeId node = *holder;
     const auto loss = practice::run_that_loses(logs, node, safe.size() + 1);
     if (!loss && safe.empty()) text.clear();
     append(text, fill(loss ? "exam.can_lose" : "exam.loss_undecided", node, safe.size() + 1), catalog);
@@ -309,83 +216,10 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
 
 std::string exercise_title(const practice::Exercise& exercise, std::string_view language, const Catalog& catalog) {
     const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
-    if (kind == nullptr) return lesson::strip_markup(localized_text(exercise.task.title, language));
+    if (kind == nullptr || !exercise.task.title.empty())
+        return lesson::strip_markup(localized_text(exercise.task.title, language));
     return std::string(
         catalog.get("quiz.kind_" + std::string(lesson::kQuestionKinds[static_cast<std::size_t>(*kind)])));
-}
-
-std::vector<std::string> quiz_facts(const Quiz& quiz, const Catalog& catalog) {
-    if (!quiz.is_about_message()) return {};
-    const raft::Node& node = quiz.node;
-    std::vector<std::string> facts{catalog.fill(node.voted_for == raft::kNobody ? "quiz.state" : "quiz.state_with_vote",
-                                                {{"node", render::node_name(node.id)},
-                                                 {"term", to_string(node.current_term)},
-                                                 {"vote", node_name(node.voted_for, catalog)},
-                                                 {"commit", to_string(node.commit_index)}})};
-    const std::string from = render::node_name(quiz.message.from);
-    const std::string term = to_string(quiz.message.term);
-    if (const auto* request = std::get_if<raft::RequestVote>(&quiz.message.body)) {
-        facts.push_back(catalog.fill("quiz.request_vote", {{"from", from},
-                                                           {"term", term},
-                                                           {"index", to_string(request->last_log_index)},
-                                                           {"log_term", to_string(request->last_log_term)}}));
-        return facts;
-    }
-    const auto& request = std::get<raft::AppendEntries>(quiz.message.body);
-    practice::Terms terms;
-    for (const raft::Entry& entry : request.entries.entries())
-        terms.push_back(entry.term);
-    facts.push_back(catalog.fill(terms.empty() ? "quiz.heartbeat" : "quiz.append_entries",
-                                 {{"from", from},
-                                  {"term", term},
-                                  {"index", to_string(request.prev_log_index)},
-                                  {"log_term", to_string(request.prev_log_term)},
-                                  {"entries", practice::write_terms(terms)},
-                                  {"commit", to_string(request.leader_commit)}}));
-    return facts;
-}
-
-std::string quiz_question(const Quiz& quiz, const Catalog& catalog) {
-    // In the order of Quiz::Kind.
-    constexpr std::array kKeys{"quiz.possible", "quiz.electable", "quiz.safe",     "quiz.repair",
-                               "quiz.vote",     "quiz.accept",    "quiz.truncate", "quiz.commit"};
-    std::string text = quiz.is_about_message() ? "" : assumptions_text(quiz.logs, catalog);
-    append(text,
-           catalog.fill(kKeys[static_cast<std::size_t>(quiz.kind)],
-                        {{"leader", render::node_name(quiz.leader)},
-                         {"follower", render::node_name(quiz.follower)},
-                         {"node", render::node_name(quiz.node.id)},
-                         {"term", to_string(practice::highest_term(quiz.logs))}}),
-           catalog);
-    return text;
-}
-
-std::string choice_text(const Quiz& quiz, const std::string& choice, const Catalog& catalog) {
-    if (choice == "yes" || choice == "no") return std::string(catalog.get("quiz." + choice));
-    if (quiz.kind == Quiz::Kind::Electable) {
-        raft::NodeSet nodes;
-        for (const char name : choice)
-            nodes.insert(static_cast<raft::NodeId>(name - raft::name_of(0)));
-        return listed_names(nodes, catalog);
-    }
-    const bool counts_entries =
-        quiz.kind == Quiz::Kind::Safe || quiz.kind == Quiz::Kind::Repair || quiz.kind == Quiz::Kind::Truncate;
-    return choice == "0" && counts_entries ? std::string(catalog.get("quiz.none")) : choice;
-}
-
-std::string quiz_reason(const Quiz& quiz, const Catalog& catalog) {
-    switch (quiz.kind) {
-        case Quiz::Kind::Possible:
-            return possibility_reason(quiz.possibility, practice::caveats_of(quiz.logs, quiz.possibility), quiz.logs,
-                                      catalog);
-        case Quiz::Kind::Electable: return electable_text(quiz.logs, catalog);
-        case Quiz::Kind::Safe: return safe_text(quiz.logs, {}, catalog);
-        case Quiz::Kind::Repair: {
-            const auto repair = practice::repair_of(quiz.logs, quiz.leader, quiz.follower);
-            return repair ? repair_text(*repair, quiz.follower, quiz.logs, catalog) : "";
-        }
-        default: return decision_reason(quiz, catalog);
-    }
 }
 
 } // namespace app

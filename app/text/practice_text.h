@@ -1,24 +1,12 @@
-// The texts of practice: moves, questions, and the reasons for their answers. They may contain **bold** words.
+// The texts of practice: logs, questions, and the reasons for their answers. They may contain **bold** words.
 #pragma once
 
 #include <string>
 
-#include "raft/history/history.h"
 #include "raft/practice/assignment.h"
-#include "raft/practice/attempt.h"
 #include "render/catalog.h"
 
 namespace app {
-
-// --- Challenges ---
-
-// "C gets A’s RequestVote". `attempt` is the state before the move.
-std::string move_text(const practice::PlayerMove& move, const practice::Attempt& attempt,
-                      const render::Catalog& catalog);
-
-// What the nodes did after this time. Without `gives_reason` it does not reveal which rule a node has broken.
-std::string move_effect_text(const history::History& history, sim::Time after, bool gives_reason,
-                             const render::Catalog& catalog);
 
 // --- Logs ---
 
@@ -53,13 +41,5 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
 
 std::string exercise_title(const practice::Exercise& exercise, std::string_view language,
                            const render::Catalog& catalog);
-
-// For a question about a message: the state of the node and the message. Otherwise empty.
-std::vector<std::string> quiz_facts(const practice::Quiz& quiz, const render::Catalog& catalog);
-std::string quiz_question(const practice::Quiz& quiz, const render::Catalog& catalog);
-// `choice` is one of the quiz's, or an answer that joins several.
-std::string choice_text(const practice::Quiz& quiz, const std::string& choice, const render::Catalog& catalog);
-// It may run the engine.
-std::string quiz_reason(const practice::Quiz& quiz, const render::Catalog& catalog);
 
 } // namespace app

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/practice/quiz_table.h"
 #include "app/text/practice_text.h"
 #include "app/ui/practice/practice_screen.h"
 #include "app/ui/shared/widgets.h"

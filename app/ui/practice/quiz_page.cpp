@@ -1,46 +1,70 @@
 // The page of a question: the logs and perhaps a message, and beside them the choices.
+#include <fmt/format.h>
 #include <imgui.h>
+#include <imgui_internal.h>
 
 #include <algorithm>
 #include <cmath>
 
 #include "app/text/practice_text.h"
+#include "app/text/quiz_text.h"
 #include "app/ui/practice/practice_screen.h"
 #include "app/ui/shared/sentence_symbols.h"
 #include "app/ui/shared/widgets.h"
+#include "raft/practice/question_cases.h"
 
 namespace app {
 namespace {
 
 using practice::Quiz;
 
-constexpr float kFactsWidth = 34; // em
+constexpr float kFactsWidth = 40; // em
 
-void draw_picture(const PracticeContext& context, const QuizPlayer& player) {
-    const Style& style = context.style;
-    const std::vector<std::string> facts = quiz_facts(player.quiz(), style.catalog);
-    const bool stacks = is_stacked(style);
+float table_height(const Style& style, std::size_t rows, const Quiz& quiz) {
+    const bool is_crowded = quiz.is_about_message() && rows > 3;
+    const float pitch = is_stacked(style) ? (is_crowded ? 1.8F : 2.5F) : (is_crowded ? 3.2F : 4.0F);
+    return style.em * (1.3F + pitch * static_cast<float>(rows));
+}
+
+// It includes what the answer adds to the table, so that nothing else moves then.
+float reserved_height(const Style& style, const QuizPlayer& player) {
+    const Quiz& quiz = player.quiz();
+    std::size_t rows = player.table().rows.size();
+    if (quiz.is_about_rejection()) rows = 2;
+    if (std::holds_alternative<raft::AppendEntries>(quiz.message.body)) rows = 3;
+    return table_height(style, rows, quiz) + (quiz.kind == Quiz::Kind::Safe ? 1.8F * style.em : 0);
+}
+
+void draw_table(const Style& style, const QuizPlayer& player) {
+    const render::TermTable& table = player.table();
+    const float top = ImGui::GetCursorPosY();
+    const float reserved = reserved_height(style, player);
+    const float height = table.safe ? reserved : table_height(style, table.rows.size(), player.quiz());
+    scene_item(style, render::term_table_scene(table, plain_view(style), {ImGui::GetContentRegionAvail().x, height}));
+    ImGui::SetCursorPosY(top);
+    ImGui::Dummy({1, std::round(reserved)});
+}
+
+void draw_facts(const Style& style, const Quiz& quiz) {
+    const std::vector<std::string> facts = quiz_facts(quiz, style.catalog);
+    if (facts.empty()) return;
+    const float size = is_stacked(style) ? kSmall : kTitle;
+    prose(style, facts.front(), style.theme.text, size);
+    tinted_box(style, style.theme.accent, [&] { prose(style, facts.back(), style.theme.text, size); });
+}
+
+// If the panes are stacked, the panel has the texts, because their height varies.
+void draw_picture(const Style& style, const QuizPlayer& player) {
+    if (is_stacked(style)) return draw_table(style, player);
     const ImVec2 space = ImGui::GetContentRegionAvail();
-    const float table_height = facts.empty() ? space.y - (stacks ? 0 : 4 * style.em) : style.em * (stacks ? 4 : 6);
-    const render::Scene scene = render::term_table_scene(player.table(), plain_view(style), {space.x, table_height});
-    const float facts_height = facts.empty() ? 2 * style.em : 10 * style.em;
-    if (!stacks) {
-        ImGui::SetCursorPosY(
-            std::max(ImGui::GetCursorPosY(), std::round((space.y - scene.area.height - facts_height) * 0.4F)));
-    }
-    scene_item(style, scene);
-    if (stacks && facts.empty()) return;
+    const float height = reserved_height(style, player) + style.em * (player.quiz().is_about_message() ? 13.0F : 2.0F);
+    ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), std::round((space.y - height) * 0.4F)));
+    draw_table(style, player);
     const float width = std::min(space.x, kFactsWidth * style.em);
-    ImGui::SetCursorPos(
-        {ImGui::GetCursorPosX() + std::round((space.x - width) / 2), ImGui::GetCursorPosY() + (stacks ? 0 : style.em)});
+    ImGui::SetCursorPosX(ImGui::GetCursorPosX() + std::round((space.x - width) / 2));
     ImGui::BeginChild("###facts", {width, 0}, ImGuiChildFlags_AutoResizeY);
-    if (facts.empty()) {
-        prose(style, style.text("quiz.legend"), style.theme.muted_text, kSmall);
-    } else {
-        const float size = stacks ? kSmall : kTitle;
-        prose(style, facts.front(), style.theme.text, size);
-        tinted_box(style, style.theme.candidate, [&] { prose(style, facts.back(), style.theme.text, size); });
-    }
+    draw_facts(style, player.quiz());
+    prose(style, quiz_legend(player.quiz(), style.catalog), style.theme.muted_text, kSmall);
     ImGui::EndChild();
 }
 
@@ -51,12 +75,20 @@ void draw_choices(const PracticeContext& context, const QuizPlayer& player) {
     std::string& draft = context.memory.chosen_nodes;
     const std::string chosen = player.given() != nullptr ? *player.given() : is_set ? draft : "";
     const bool is_final = player.given() != nullptr && !is_homework;
+    const char* const padding = quiz.choices.size() <= 2 ? "     " : context.style.touch_size > 0 ? "" : " ";
     for (const std::string& choice : quiz.choices) {
-        const std::string label = "  " + choice_text(quiz, choice, context.style.catalog) + "  ###choice_" + choice;
+        const std::string label =
+            fmt::format("{0}{1}{0}###choice_{2}", padding, choice_text(quiz, choice, context.style.catalog), choice);
         if (&choice != &quiz.choices.front()) continue_row(context.style, label);
         const bool is_chosen = is_set ? chosen.find(choice) != std::string::npos : chosen == choice;
-        ImGui::BeginDisabled(is_final && !is_chosen);
-        const bool is_pressed = segment_button(context.style, label, is_chosen);
+        const bool is_correct = is_set ? quiz.correct.find(choice) != std::string::npos : quiz.correct == choice;
+        const bool is_marked = is_final && (is_chosen || is_correct);
+        const render::Theme& theme = context.style.theme;
+        ImGui::BeginDisabled(is_final && !is_marked);
+        const bool is_pressed = segment_button(context.style, label, is_chosen,
+                                               !is_marked   ? theme.text
+                                               : is_correct ? theme.leader_text
+                                                            : theme.trouble_text);
         ImGui::EndDisabled();
         if (!is_pressed || is_final) continue;
         std::string answer = is_set ? chosen + choice : choice;
@@ -83,13 +115,17 @@ void draw_feedback(const PracticeContext& context, const QuizPlayer& player) {
             style.theme.muted_text, kSmall);
     }
     const bool is_right = *player.given() == quiz.correct;
-    tinted_box(style, is_right ? style.theme.leader : style.theme.trouble, [&] {
-        prose(style,
-              style.catalog.fill(is_right ? "quiz.right" : "quiz.wrong",
-                                 {{"answer", choice_text(quiz, quiz.correct, style.catalog)}}),
-              is_right ? style.theme.leader_text : style.theme.trouble_text);
-    });
-    prose(style, context.text(player.reason()), style.theme.text);
+    const std::string reason = context.text(player.reason());
+    // On a phone, a long reason in large text would not be in view.
+    constexpr float kBytesPerEm = 17; // of height
+    const float height = style.em * static_cast<float>(reason.size()) / kBytesPerEm;
+    const bool is_tight = ImGui::GetCursorPosY() + height > ImGui::GetWindowHeight();
+    prose(style,
+          style.catalog.fill(is_right ? "quiz.right" : "quiz.wrong",
+                             {{"answer", choice_text(quiz, quiz.correct, style.catalog)}}),
+          is_right ? style.theme.leader_text : style.theme.trouble_text);
+    prose(style, reason, style.theme.text, is_tight ? kNormal : kTitle);
+    prose(style, context.text(player.details()), style.theme.muted_text, is_stacked(style) ? kSmall : kNormal);
     if (player.number() < player.count() || task.source == OpenExercise::Source::Random) return;
     section_heading(style, style.catalog.fill("quiz.score", {{"right", std::to_string(player.right_count())},
                                                              {"count", std::to_string(player.count())}}));
@@ -99,48 +135,71 @@ void draw_feedback(const PracticeContext& context, const QuizPlayer& player) {
         prose(style, style.catalog.fill("practice.section", {{"section", section}}), style.theme.muted_text, kSmall);
 }
 
+void draw_progress(const PracticeContext& context, const QuizPlayer& player) {
+    const OpenExercise& task = context.practice.task();
+    const auto fill = [&](std::string_view key, std::string_view name, std::size_t number, std::size_t count) {
+        return context.style.catalog.fill(key, {{name, std::to_string(number)}, {"count", std::to_string(count)}});
+    };
+    if (player.count() > 1)
+        section_heading(context.style, fill("quiz.number", "number", player.number(), player.count()));
+    if (task.source != OpenExercise::Source::Random) return;
+    const auto kind = std::get<lesson::QuestionKind>(task.exercise.task.what);
+    const std::vector<std::string_view> cases = practice::cases_of(kind);
+    const auto level = static_cast<std::size_t>(std::ranges::find(cases, player.quiz().case_id) - cases.begin()) + 1;
+    const KindScore score = context.practice.random_score(kind);
+    section_heading(context.style, fill("quiz.level", "number", level, cases.size()),
+                    score.asked == 0 ? "" : fill("quiz.score", "right", score.right, score.asked));
+}
+
 void draw_panel(const PracticeContext& context, const QuizPlayer& player) {
     const Style& style = context.style;
     const practice::Exercise& exercise = context.practice.task().exercise;
+    // The reason may bring a scrollbar, which must not wrap the text above the choices differently.
+    ImGuiWindow& window = *ImGui::GetCurrentWindow();
+    if (!window.ScrollbarY) window.ContentRegionRect.Max.x -= ImGui::GetStyle().ScrollbarSize;
     if (!is_stacked(style)) title_text(style, exercise_title(exercise, style.language, style.catalog));
-    if (!is_stacked(style) || player.answer().empty()) prose(style, context.text(exercise.text), style.theme.text);
-    if (player.count() > 1) {
-        section_heading(style, style.catalog.fill("quiz.number", {{"number", std::to_string(player.number())},
-                                                                  {"count", std::to_string(player.count())}}));
-    }
+    if (!is_stacked(style)) prose(style, context.text(exercise.text), style.theme.muted_text);
+    draw_progress(context, player);
+    if (is_stacked(style)) draw_facts(style, player.quiz());
     prose(style, quiz_question(player.quiz(), style.catalog), style.theme.text);
     draw_choices(context, player);
     if (player.given() != nullptr) return draw_feedback(context, player);
-    if (is_stacked(style)) prose(style, style.text("quiz.legend"), style.theme.muted_text, kSmall);
+    if (!is_stacked(style)) return;
+    prose(style, context.text(exercise.text), style.theme.muted_text, kSmall);
+    prose(style, quiz_legend(player.quiz(), style.catalog), style.theme.muted_text, kSmall);
 }
 
 void draw_buttons(const PracticeContext& context, const QuizPlayer& player) {
     const OpenExercise& task = context.practice.task();
     const bool is_answered = player.given() != nullptr;
-    if (!is_answered && !task.is_homework && player.quiz().kind == Quiz::Kind::Electable) {
-        const std::string& nodes = context.memory.chosen_nodes;
-        return action_button(
-            context, {.key = "quiz.check", .is_enabled = !nodes.empty(), .is_primary = true, .begins_row = true},
-            GiveAnswer{nodes});
-    }
     const bool can_restart = !task.is_homework && task.source != OpenExercise::Source::Random;
     if (can_restart) {
         action_button(context, {.key = "practice.restart", .is_enabled = !player.answer().empty(), .begins_row = true},
                       RestartTask{});
     }
-    action_button(context,
-                  {.key = "practice.next", .is_enabled = is_answered, .is_primary = true, .begins_row = !can_restart},
-                  ContinueTask{});
+    if (!task.is_homework) {
+        action_button(context, {.key = "quiz.show", .is_enabled = player.can_show_run(), .begins_row = !can_restart},
+                      WatchAnswer{});
+    }
+    if (!is_answered && !task.is_homework && player.quiz().kind == Quiz::Kind::Electable) {
+        const std::string& nodes = context.memory.chosen_nodes;
+        return action_button(context, {.key = "quiz.check", .is_enabled = !nodes.empty(), .is_primary = true},
+                             GiveAnswer{nodes});
+    }
+    action_button(
+        context,
+        {.key = "practice.next", .is_enabled = is_answered, .is_primary = true, .begins_row = task.is_homework},
+        ContinueTask{});
 }
 
 } // namespace
 
 void quiz_page(const PracticeContext& context, const QuizPlayer& player) {
     const SymbolScope symbols(context.style, raft::kMaxNodes);
-    const float picture_height = context.style.em * (player.quiz().is_about_message() ? 12.5F : 15.0F);
+    const float picture_height = reserved_height(context.style, player) + 0.6F * context.style.em;
     draw_panes(
         context.style, context.practice.task().exercise.id + std::to_string(player.number()),
-        {[&] { draw_picture(context, player); },
+        {[&] { draw_picture(context.style, player); },
          [&] {
              draw_panel(context, player);
              next_item_row(context, player.answer().size() == player.count());

@@ -128,9 +128,13 @@ bool flat_button(const Style& style, const char* label) {
 }
 
 bool segment_button(const Style& style, const std::string& label, bool selected) {
-    ImGui::PushStyleColor(ImGuiCol_Button, to_u32(selected ? style.theme.text : style.theme.sunken));
-    ImGui::PushStyleColor(ImGuiCol_ButtonHovered, to_u32(selected ? style.theme.text : style.theme.border));
-    ImGui::PushStyleColor(ImGuiCol_Text, to_u32(selected ? style.theme.surface : style.theme.text));
+    return segment_button(style, label, selected, style.theme.text);
+}
+
+bool segment_button(const Style& style, const std::string& label, bool selected, render::Color ink) {
+    ImGui::PushStyleColor(ImGuiCol_Button, to_u32(selected ? ink : style.theme.sunken));
+    ImGui::PushStyleColor(ImGuiCol_ButtonHovered, to_u32(selected ? ink : style.theme.border));
+    ImGui::PushStyleColor(ImGuiCol_Text, to_u32(selected ? style.theme.surface : ink));
     const bool pressed = ImGui::Button(label.c_str(), {button_width(style, label), 0});
     ImGui::PopStyleColor(3);
     return pressed;

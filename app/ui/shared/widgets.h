@@ -20,6 +20,8 @@ bool flat_button(const Style& style, const char* label);
 
 // A button of a row of choices. It is dark while it is selected.
 bool segment_button(const Style& style, const std::string& label, bool selected);
+// The same with `ink` in place of the color of text.
+bool segment_button(const Style& style, const std::string& label, bool selected, render::Color ink);
 
 // A checkbox with a border that is visible on every background.
 bool checkbox(const Style& style, const char* label, bool* checked);

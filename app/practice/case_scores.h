@@ -1,0 +1,33 @@
+// The score of random questions, and the case that comes next.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "raft/lesson/task.h"
+
+namespace app {
+
+struct CaseScore {
+    std::uint32_t asked = 0;
+    std::uint32_t right = 0;
+    std::uint32_t last_asked = 0; // the number of that question among those of its kind, from 1
+    bool was_wrong = false;       // the last time
+};
+
+using CaseScores = std::map<std::string, CaseScore, std::less<>>; // by the id of the case
+
+struct KindScore {
+    std::uint32_t asked = 0;
+    std::uint32_t right = 0;
+};
+
+KindScore score_of(const CaseScores& scores, lesson::QuestionKind kind);
+
+void count_answer(CaseScores& scores, lesson::QuestionKind kind, std::string_view id, bool is_right);
+
+// The cases take turns, from easy to hard. One that was answered wrongly returns after one other question.
+std::string_view next_case(const CaseScores& scores, lesson::QuestionKind kind);
+
+} // namespace app

@@ -1,0 +1,68 @@
+#include "app/practice/quiz_player.h"
+
+#include <algorithm>
+
+#include "app/practice/quiz_table.h"
+#include "app/text/quiz_text.h"
+
+namespace app {
+
+QuizPlayer::QuizPlayer(std::vector<practice::Quiz> quizzes, practice::Answer answer, bool is_homework,
+                       const Languages& languages)
+    : languages_(&languages), is_homework_(is_homework), quizzes_(std::move(quizzes)), answer_(std::move(answer)) {
+    answer_.resize(std::min(answer_.size(), quizzes_.size()));
+    current_ = std::min(answer_.size(), quizzes_.size() - 1);
+    // Questions from cases are independent, so a student who returns to finished homework can change every answer.
+    if (is_homework_ && !quiz().case_id.empty() && answer_.size() == count()) current_ = 0;
+    // The node's state before a message gives away the answers about the earlier messages, so those are final.
+    while (is_homework_ && current_ > 0 && quizzes_[current_ - 1].message == quiz().message)
+        --current_;
+    update();
+}
+
+std::size_t QuizPlayer::right_count() const {
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < answer_.size(); ++i)
+        count += answer_[i] == quizzes_[i].correct ? 1U : 0U;
+    return count;
+}
+
+void QuizPlayer::give(const std::string& choice) {
+    if (given() == nullptr) {
+        answer_.push_back(choice);
+    } else if (is_homework_) {
+        answer_[current_] = choice;
+    }
+    update();
+}
+
+bool QuizPlayer::show_next() {
+    if (given() == nullptr || number() == count()) return false;
+    ++current_;
+    update();
+    return true;
+}
+
+void QuizPlayer::return_to(const QuizPlayer& earlier) {
+    if (earlier.answer_ != answer_ || earlier.count() != count()) return;
+    current_ = earlier.current_;
+    update();
+}
+
+void QuizPlayer::update() {
+    table_ = table_of(quiz());
+    reason_ = details_ = {};
+    run_.reset();
+    if (given() == nullptr || is_homework_) return;
+    reason_ = in_all_languages(*languages_,
+                               [&](const render::Catalog& catalog) { return quiz_reason(quiz(), catalog, *given()); });
+    details_ =
+        in_all_languages(*languages_, [&](const render::Catalog& catalog) { return quiz_details(quiz(), catalog); });
+    run_ = practice::run_of(quiz());
+    // The result of the step would answer the next question about the same message.
+    const bool has_sequel =
+        quiz().case_id.empty() && number() < count() && quizzes_[current_ + 1].message == quiz().message;
+    if (!has_sequel) table_ = answered_table_of(quiz());
+}
+
+} // namespace app

@@ -1,0 +1,53 @@
+// The questions that a student works on: the answers so far, and what the screen says about them.
+#pragma once
+
+#include <vector>
+
+#include "app/text/languages.h"
+#include "raft/practice/assignment.h"
+#include "render/term_table.h"
+
+namespace app {
+
+class QuizPlayer {
+  public:
+    // In homework the student sees no explanations, and may change answers.
+    QuizPlayer(std::vector<practice::Quiz> quizzes, practice::Answer answer, bool is_homework,
+               const Languages& languages);
+
+    const practice::Quiz& quiz() const { return quizzes_[current_]; }
+    std::size_t number() const { return current_ + 1; }
+    std::size_t count() const { return quizzes_.size(); }
+    const practice::Answer& answer() const { return answer_; }
+    // Returns the answer to the current question, or nullptr.
+    const std::string* given() const { return current_ < answer_.size() ? &answer_[current_] : nullptr; }
+    std::size_t right_count() const;
+    // Empty until the question is answered.
+    const lesson::Texts& reason() const { return reason_; }
+    const lesson::Texts& details() const { return details_; }
+    // The run that shows the answer about logs. That of a question about a message is Quiz::scenario.
+    const std::optional<practice::PlayedRun>& run() const { return run_; }
+    bool can_show_run() const { return !reason_.empty() && (run_ || quiz().scenario); }
+    const render::TermTable& table() const { return table_; }
+
+    void give(const std::string& choice);
+    // Returns false after the last question.
+    bool show_next();
+    // Returns to the question that `earlier` shows, if it has the same answers.
+    void return_to(const QuizPlayer& earlier);
+
+  private:
+    void update();
+
+    const Languages* languages_;
+    bool is_homework_;
+    std::vector<practice::Quiz> quizzes_;
+    practice::Answer answer_;
+    std::size_t current_ = 0;
+    lesson::Texts reason_;
+    lesson::Texts details_;
+    std::optional<practice::PlayedRun> run_;
+    render::TermTable table_;
+};
+
+} // namespace app

@@ -1,0 +1,17 @@
+// The table of logs that a question shows, before and after its answer.
+#pragma once
+
+#include "raft/practice/quiz.h"
+#include "render/term_table.h"
+
+namespace app {
+
+render::TermTable table_of(const practice::Logs& logs);
+void add_voters(render::TermTable& table, const practice::Logs& logs);
+
+// The logs that a question is about, without anything that answers it.
+render::TermTable table_of(const practice::Quiz& quiz);
+// The same with what decides the answer, or with the result of the node's step.
+render::TermTable answered_table_of(const practice::Quiz& quiz);
+
+} // namespace app
