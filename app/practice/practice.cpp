@@ -7,12 +7,16 @@
 #include "app/lesson/lesson_library.h"
 #include "app/practice/worksheet.h"
 #include "app/text/practice_text.h"
+#include "app/text/quiz_text.h"
 #include "raft/file/text/typed_text.h"
+#include "raft/practice/question_cases.h"
 
 namespace app {
 namespace {
 
 using Source = OpenExercise::Source;
+
+constexpr const char* kRandomWork = "questions"; // the key of its progress
 
 // Keeps letters of any script, and leaves out what a file system may forbid.
 std::string file_stem(std::string_view text) {
@@ -62,8 +66,10 @@ std::optional<FileProblem> Practice::apply(const PracticeAction& action, const L
                    },
                    [&](const OpenRandomQuestion& question) { open_random_question(question.kind); },
                    [&](const GiveAnswer& answer) {
-                       change_answer(has_task, [&] {
-                           std::visit([&](auto& player) { player.give(answer.text); }, task_->player);
+                       auto* const quiz = has_task ? std::get_if<QuizPlayer>(&task_->player) : nullptr;
+                       const bool is_final = quiz != nullptr && quiz->given() != nullptr && !task_->is_homework;
+                       change_answer(has_task && !is_final, [&] {
+                           quiz != nullptr ? quiz->give(answer.text) : challenge->give(answer.text, answer.with_reply);
                        });
                    },
                    [&](UndoAnswer) { change_answer(challenge != nullptr, [&] { challenge->undo(); }); },
@@ -71,9 +77,7 @@ std::optional<FileProblem> Practice::apply(const PracticeAction& action, const L
                        change_answer(has_task && task_->source != Source::Random,
                                      [&] { open_task(assignment_of_task(), task_->index, true); });
                    },
-                   [&](AskForHint) {
-                       if (challenge != nullptr) challenge->ask_for_hint();
-                   },
+                   [&](AskForHint) { change_answer(challenge != nullptr, [&] { challenge->ask_for_hint(); }); },
                    [&](const SetStudent& student) {
                        progress_.student = student.name;
                        changes_progress = true;
@@ -114,19 +118,49 @@ void Practice::open_task(const practice::Assignment& assignment, std::size_t ind
     const practice::Answer answer = restarts || stored == answers.end() ? practice::Answer() : stored->second;
     const Source source = &assignment == &shipped_ ? Source::Shipped : Source::Assignment;
     if (std::holds_alternative<lesson::Challenge>(exercise.task.what)) {
-        task_ = {source, index, exercise, is_homework, ChallengePlayer(exercise, answer, is_homework, *languages_)};
+        // A hint counts until the challenge is solved. Only then does starting again begin a try without hints.
+        const bool was_helped = work_on(assignment).helped.contains(exercise.id) &&
+                                !(restarts && std::get<ChallengePlayer>(task_->player).is_finished());
+        task_ = {source, index, exercise, is_homework,
+                 ChallengePlayer(exercise, answer, is_homework, *languages_, was_helped)};
     } else {
-        auto quizzes = practice::quizzes_of(assignment, exercise, is_homework ? student() : "");
+        auto quizzes = quizzes_of_try(assignment, exercise, restarts);
         task_ = {source, index, exercise, is_homework,
                  QuizPlayer(std::move(quizzes), answer, is_homework, *languages_)};
     }
     page_ = PracticePage::Task;
 }
 
+// After a restart, the answers that the student has just seen are of no use.
+std::vector<practice::Quiz> Practice::quizzes_of_try(const practice::Assignment& assignment,
+                                                     const practice::Exercise& exercise, bool restarts) {
+    if (assignment.is_homework) return practice::quizzes_of(assignment, exercise, student());
+    const auto& counts = work_on(assignment).restarts;
+    std::uint32_t count = counts.contains(exercise.id) ? counts.at(exercise.id) : 0;
+    std::vector<practice::Quiz> quizzes = practice::quizzes_of(assignment, exercise, "", count);
+    if (!restarts || exercise.task.cases.empty()) return quizzes;
+    const std::vector<practice::Quiz> seen = quizzes;
+    while (std::ranges::equal(quizzes, seen, {}, &practice::Quiz::correct, &practice::Quiz::correct))
+        quizzes = practice::quizzes_of(assignment, exercise, "", ++count);
+    progress_.edit(key_of(assignment)).restarts[exercise.id] = count;
+    return quizzes;
+}
+
+void Practice::resume(const QuizPlayer& earlier) {
+    auto* const quiz = page_ == PracticePage::Task ? std::get_if<QuizPlayer>(&task_->player) : nullptr;
+    if (quiz == nullptr || task_->is_homework) return;
+    task_->source == Source::Random ? void(*quiz = earlier) : quiz->return_to(earlier);
+}
+
+KindScore Practice::random_score(lesson::QuestionKind kind) const {
+    return score_of(progress_.find(kRandomWork).scores, kind);
+}
+
 void Practice::open_random_question(lesson::QuestionKind kind) {
     const practice::Exercise exercise{.task = {kind}};
+    const std::string_view id = next_case(progress_.find(kRandomWork).scores, kind);
     task_ = {Source::Random, 0, exercise, false,
-             QuizPlayer(practice::generate_quizzes(kind, std::random_device()()), {}, false, *languages_)};
+             QuizPlayer({practice::quiz_of_case(id, std::random_device()())}, {}, false, *languages_)};
     page_ = PracticePage::Task;
 }
 
@@ -143,14 +177,21 @@ bool Practice::continue_task() {
 }
 
 void Practice::record_answer() {
-    if (task_->source == Source::Random) return;
+    if (task_->source == Source::Random) {
+        const auto& player = std::get<QuizPlayer>(task_->player);
+        return count_answer(progress_.edit(kRandomWork).scores,
+                            std::get<lesson::QuestionKind>(task_->exercise.task.what), player.quiz().case_id,
+                            player.right_count() > 0);
+    }
     Work& work = progress_.edit(key_of(assignment_of_task()));
     const std::string& id = task_->exercise.id;
     work.answers[id] = std::visit([](const auto& player) { return practice::Answer(player.answer()); }, task_->player);
     // For homework only the current answer counts, because that is what the student hands in.
     if (task_->is_homework) work.finished.erase(id);
     if (const auto* challenge = std::get_if<ChallengePlayer>(&task_->player)) {
+        challenge->was_helped() ? void(work.helped.insert(id)) : void(work.helped.erase(id));
         if (!challenge->is_finished()) return;
+        work.ratings.insert_or_assign(id, std::max(work.rating_of(task_->exercise), challenge->rating()));
         const std::size_t moves = challenge->attempt().move_count();
         std::size_t& min_moves = work.finished.emplace(id, moves).first->second;
         min_moves = std::min(min_moves, moves);
@@ -210,7 +251,7 @@ bool Practice::is_busy() const {
         case PracticePage::Marks: return are_marks_outdated_ && assignment_;
         case PracticePage::Task: {
             const auto* challenge = std::get_if<ChallengePlayer>(&task_->player);
-            return challenge != nullptr && challenge->hint() == ChallengePlayer::Hint::Searching;
+            return challenge != nullptr && challenge->is_searching();
         }
         default: return false;
     }
@@ -247,17 +288,26 @@ std::string spoken_text(const Practice& practice, const Language& language) {
     std::string text;
     const auto add = [&](std::string_view sentence) { text.append(sentence).append(" "); };
     if (const auto* challenge = std::get_if<ChallengePlayer>(&practice.task().player)) {
-        add((challenge->can_undo() ? challenge->effect() : exercise.text).in(language.code));
-        if (challenge->is_finished()) add(exercise.task.why.in(language.code));
+        const Headline headline = headline_of(*challenge, exercise, language);
+        for (const std::string& part :
+             {headline.text, headline.note, headline.dead_end, localized_text(challenge->breakage(), language.code)}) {
+            if (!part.empty()) add(part);
+        }
+        if (challenge->is_finished() && !(practice.task().is_homework && challenge->hides_mistake()))
+            add(exercise.task.why.in(language.code));
     } else if (const auto& quiz = std::get<QuizPlayer>(practice.task().player); quiz.reason().empty()) {
-        for (const render::TermTable::Row& row : quiz.table().rows)
-            add(raft::name_of(row.node) + (": " + practice::write_terms(row.terms)) + '.');
+        for (const render::TermTable::Row& row : quiz.table().rows) {
+            // The facts describe the message.
+            if (row.note_key != "quiz.row_message")
+                add(raft::name_of(row.node) + (": " + practice::write_terms(row.terms)) + '.');
+        }
         std::ranges::for_each(quiz_facts(quiz.quiz(), catalog), add);
         add(quiz_question(quiz.quiz(), catalog));
     } else {
         add(catalog.fill(*quiz.given() == quiz.quiz().correct ? "quiz.right" : "quiz.wrong",
                          {{"answer", choice_text(quiz.quiz(), quiz.quiz().correct, catalog)}}));
         add(quiz.reason().in(language.code));
+        add(quiz.details().in(language.code));
     }
     return lesson::strip_markup(text);
 }

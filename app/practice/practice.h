@@ -8,9 +8,10 @@
 #include <vector>
 
 #include "app/practice/challenge_maker.h"
+#include "app/practice/challenge_player.h"
 #include "app/practice/logs_editor.h"
 #include "app/practice/practice_progress.h"
-#include "app/practice/task_player.h"
+#include "app/practice/quiz_player.h"
 
 namespace app {
 
@@ -38,6 +39,7 @@ class Practice {
     const practice::Assignment* assignment() const { return assignment_ ? &*assignment_ : nullptr; }
     const Work& work_on(const practice::Assignment& assignment) const { return progress_.find(key_of(assignment)); }
     const std::string& student() const { return progress_.student; }
+    KindScore random_score(lesson::QuestionKind kind) const;
     // Homework needs a name first, because that chooses the variant.
     bool needs_student() const;
 
@@ -55,7 +57,8 @@ class Practice {
     std::optional<FileProblem> apply(const PracticeAction& action, const Language& language);
     // Goes to the next question, or to the next task of the assignment. Returns false if there is none.
     bool continue_task();
-    void resume(QuizPlayer quiz) { task_->player = std::move(quiz); } // in place of the open one
+    // Returns to the question that was shown when the user left the open task.
+    void resume(const QuizPlayer& earlier);
     void open(practice::Assignment assignment);
     void make_challenge(file::Scenario start, sim::World world);
     void add_submissions(std::vector<practice::Submission> submissions);
@@ -71,6 +74,8 @@ class Practice {
     const practice::Assignment& assignment_of_task() const;
     void show(PracticePage page);
     void open_task(const practice::Assignment& assignment, std::size_t index, bool restarts = false);
+    std::vector<practice::Quiz> quizzes_of_try(const practice::Assignment& assignment,
+                                               const practice::Exercise& exercise, bool restarts);
     void open_random_question(lesson::QuestionKind kind);
     void record_answer();
     std::string adopt_draft(const Language& language);

@@ -21,8 +21,34 @@ json read_json(const std::filesystem::path& file) {
                                                       : json();
 }
 
+std::uint32_t count_in(const json& value) {
+    return value.is_number_unsigned() ? value.get<std::uint32_t>() : 0;
+}
+
+void read_questions(const json& object, Work& work) {
+    const json restarts = member_of(object, "restarts");
+    for (const auto& [id, count] : restarts.items())
+        work.restarts[id] = count_in(count);
+    const json scores = member_of(object, "scores");
+    for (const auto& [id, score] : scores.items()) {
+        work.scores[id] = {count_in(member_of(score, "asked")), count_in(member_of(score, "right")),
+                           count_in(member_of(score, "last_asked")), member_of(score, "was_wrong") == json(true)};
+    }
+}
+
+void write_questions(const Work& work, json& object) {
+    if (!work.restarts.empty()) object["restarts"] = work.restarts;
+    for (const auto& [id, score] : work.scores) {
+        object["scores"][id] = {{"asked", score.asked},
+                                {"right", score.right},
+                                {"last_asked", score.last_asked},
+                                {"was_wrong", score.was_wrong}};
+    }
+}
+
 Work read_work(const json& object) {
     Work work;
+    read_questions(object, work);
     const json answers = member_of(object, "answers");
     for (const auto& [id, words] : answers.items()) {
         for (const json& word : words) {
@@ -33,10 +59,25 @@ Work read_work(const json& object) {
     for (const auto& [id, moves] : finished.items()) {
         if (moves.is_number_unsigned()) work.finished[id] = moves.get<std::size_t>();
     }
+    const json ratings = member_of(object, "ratings");
+    for (const auto& [id, rating] : ratings.items()) {
+        if (rating.is_number_unsigned() && rating <= json(Rating::AtPar)) work.ratings[id] = rating.get<Rating>();
+    }
+    for (const json& id : member_of(object, "helped")) {
+        if (id.is_string()) work.helped.insert(id.get<std::string>());
+    }
     return work;
 }
 
 } // namespace
+
+Rating Work::rating_of(const practice::Exercise& exercise) const {
+    const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
+    if (challenge == nullptr || !finished.contains(exercise.id)) return Rating::None;
+    if (ratings.contains(exercise.id)) return ratings.at(exercise.id);
+    // Older files have only the number of moves.
+    return finished.at(exercise.id) <= challenge->par ? Rating::AtPar : Rating::Solved;
+}
 
 PracticeProgress::PracticeProgress(std::filesystem::path file) : file_(std::move(file)) {
     const json root = read_json(file_);
@@ -61,8 +102,10 @@ std::optional<FileProblem> PracticeProgress::save() {
     json all = member_of(read_json(file_), "work");
     if (!all.is_object()) all = json::object();
     for (const auto& [key, work] : work_) {
-        if (key == edited_key_ || !all.contains(key))
-            all[key] = {{"answers", work.answers}, {"finished", work.finished}};
+        if (key != edited_key_ && all.contains(key)) continue;
+        all[key] = {
+            {"answers", work.answers}, {"finished", work.finished}, {"ratings", work.ratings}, {"helped", work.helped}};
+        write_questions(work, all[key]);
     }
     edited_key_.clear();
     const json root{{"student", student}, {"work", all}};

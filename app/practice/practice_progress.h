@@ -4,18 +4,30 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "app/io/file_system.h"
+#include "app/practice/case_scores.h"
 #include "raft/practice/assignment.h"
 
 namespace app {
 
+// The marks that a challenge earns. Each includes those before it, and its value is their number.
+enum class Rating : std::uint8_t { None, Solved, WithoutHints, AtPar };
+
 // The work of one student on one assignment.
 struct Work {
     practice::Answers answers;
+    std::map<std::string, std::uint32_t, std::less<>> restarts; // by task; the number chooses the questions
+    CaseScores scores;                                          // of random questions
     // Maps the id of each task that was ever finished to its lowest number of moves.
     std::map<std::string, std::size_t, std::less<>> finished;
+    std::map<std::string, Rating, std::less<>> ratings; // the best of each challenge
+    std::set<std::string> helped; // the challenges in whose current try the student has had a hint
+
+    // None for anything but a solved challenge.
+    Rating rating_of(const practice::Exercise& exercise) const;
 };
 
 class PracticeProgress {

@@ -1,0 +1,356 @@
+#include "app/practice/challenge_player.h"
+
+#include <algorithm>
+
+#include "app/text/challenge_text.h"
+#include "app/text/flaw_text.h"
+#include "raft/explore/story.h"
+#include "render/format.h"
+
+namespace app {
+namespace {
+
+using practice::PlayerMove;
+using render::Catalog;
+
+// Returns the catalog key of the question about a message's effect, or nullptr if there is nothing to predict.
+const char* question_key(const raft::Message& message, const raft::Node& receiver) {
+    if (std::holds_alternative<raft::RequestVote>(message.body)) return "practice.will_vote";
+    if (std::holds_alternative<raft::AppendEntries>(message.body)) return "practice.will_accept";
+    if (std::holds_alternative<raft::AppendEntriesReply>(message.body)) return "practice.will_commit";
+    const bool may_elect =
+        std::holds_alternative<raft::RequestVoteReply>(message.body) && receiver.role != raft::Role::Leader;
+    return may_elect ? "practice.will_lead" : nullptr;
+}
+
+// Answers that question with a real step of the receiver.
+bool has_asked_effect(const raft::Message& message, const practice::Attempt& after) {
+    using enum raft::NodeEventKind;
+    const file::Scenario scenario = after.scenario();
+    history::Run run(scenario.config, scenario.inputs);
+    const sim::Time now = after.world().now;
+    const auto steps = history::judged_steps(run, now - 1, now);
+    const auto does = [&](raft::NodeEventKind kind) {
+        return !steps.empty() && std::ranges::count(steps.front().events, kind, &raft::NodeEvent::kind) > 0;
+    };
+    if (!std::holds_alternative<raft::AppendEntries>(message.body))
+        return does(GrantsVote) || does(BecomesLeader) || does(Commits);
+    return !steps.empty() && !does(RejectsEntries) && after.world().servers[message.to].node.role != raft::Role::Leader;
+}
+
+bool is_about_commit(const history::JudgedStep& step) {
+    return std::ranges::count(step.judgements, raft::Rule::CommitOnlyOnMajority, &raft::Judgement::rule) > 0;
+}
+
+} // namespace
+
+ChallengePlayer::ChallengePlayer(const practice::Exercise& exercise, const practice::Answer& answer, bool is_homework,
+                                 const Languages& languages, bool was_helped)
+    : languages_(&languages),
+      is_homework_(is_homework),
+      was_helped_(was_helped),
+      has_idea_(!exercise.task.hint.empty()) {
+    const practice::Attempt start(std::get<lesson::Challenge>(exercise.task.what), exercise.setup);
+    turns_.push_back({start, move_menu(start)});
+    for (const std::string& word : answer) {
+        if (const std::optional<PlayerMove> move = find_move(word)) {
+            play(*move);
+        } else if (!guess(word)) {
+            break;
+        }
+    }
+    update();
+}
+
+practice::Answer ChallengePlayer::answer() const {
+    practice::Answer answer;
+    if (line_) answer.push_back(practice::write_line(*line_));
+    for (const Turn& turn : std::span(turns_).subspan(1))
+        answer.push_back(turn.move);
+    if (suspect_) answer.push_back(practice::write_suspect(*suspect_));
+    return answer;
+}
+
+bool ChallengePlayer::is_reading_code() const {
+    const lesson::Challenge& challenge = attempt().challenge();
+    return !challenge.code.empty() && (is_homework_ ? !line_ : line_ != challenge.wrong_line);
+}
+
+bool ChallengePlayer::hides_mistake() const {
+    return !attempt().challenge().suspects.empty() || (is_homework_ && !attempt().challenge().code.empty());
+}
+
+bool ChallengePlayer::is_finished() const {
+    const bool is_named = suspect_ && (is_homework_ || attempt().world().config.options.mistakes.contains(*suspect_));
+    return attempt().is_solved() && (attempt().challenge().suspects.empty() || is_named);
+}
+
+Rating ChallengePlayer::rating() const {
+    if (!is_finished()) return Rating::None;
+    if (was_helped_) return Rating::Solved;
+    return attempt().move_count() <= attempt().challenge().par ? Rating::AtPar : Rating::WithoutHints;
+}
+
+// --- Moves and guesses ---
+
+std::optional<PlayerMove> ChallengePlayer::find_move(const std::string& word) const {
+    const std::vector<PlayerMove> moves = attempt().possible_moves();
+    const auto move = std::ranges::find(moves, word, practice::write_move);
+    return is_reading_code() || move == moves.end() ? std::nullopt : std::optional(*move);
+}
+
+// Returns the first crux that matches the move, or a later one if the student has already predicted that.
+std::optional<std::size_t> ChallengePlayer::crux_of(const PlayerMove& move) const {
+    if (move.move.kind != explore::Move::Kind::Deliver) return std::nullopt;
+    const raft::Message& message = attempt().message_of(move)->message;
+    const std::vector<lesson::Challenge::Crux>& cruxes = attempt().challenge().cruxes;
+    std::optional<std::size_t> found;
+    for (std::size_t i = 0; i < cruxes.size() && (!found || predicted_cruxes_.contains(*found)); ++i) {
+        if (matches(cruxes[i].message, message, attempt().world()) &&
+            (!cruxes[i].when || attempt().holds(*cruxes[i].when)))
+            found = i;
+    }
+    return found;
+}
+
+// Returns false if the word is not a line or suspect that the student may choose now.
+bool ChallengePlayer::guess(const std::string& word) {
+    const lesson::Challenge& challenge = attempt().challenge();
+    if (const auto line = practice::read_line(challenge, word); line && is_reading_code()) {
+        line_ = line;
+        was_helped_ |= is_reading_code();
+        return true;
+    }
+    const auto suspect = std::ranges::find(challenge.suspects, word, practice::write_suspect);
+    if (!attempt().is_solved() || suspect == challenge.suspects.end()) return false;
+    suspect_ = *suspect;
+    was_helped_ |= !is_finished();
+    return true;
+}
+
+void ChallengePlayer::play(const PlayerMove& move) {
+    Turn turn{.attempt = attempt(),
+              .menu = {},
+              .move = practice::write_move(move),
+              .text = in_all_languages(*languages_,
+                                       [&](const Catalog& catalog) { return move_text(move, attempt(), catalog); }),
+              .is_crux = crux_of(move).has_value(),
+              .dead_end = turns_.back().dead_end};
+    turn.attempt.play(turn.move);
+    turn.menu = move_menu(turn.attempt, turns_.back().menu);
+    if (!turn.dead_end && !is_homework_) turn.dead_end = practice::detail::evident_dead_end(turn.attempt);
+    turns_.push_back(std::move(turn));
+}
+
+void ChallengePlayer::ask_or_play(Prediction click, std::optional<bool> predicted) {
+    if (click.move.move.kind != explore::Move::Kind::Deliver) return play(click.move);
+    const raft::Message message = attempt().message_of(click.move)->message;
+    const std::optional<std::size_t> crux = crux_of(click.move);
+    const char* key = question_key(message, attempt().world().servers[message.to].node);
+    if (crux && key != nullptr && !predicted && !predicted_cruxes_.contains(*crux)) {
+        click.question = in_all_languages(*languages_, [&](const Catalog& catalog) {
+            return catalog.fill(key,
+                                {{"from", render::node_name(message.from)}, {"to", render::node_name(message.to)}});
+        });
+        prediction_ = std::move(click);
+        return;
+    }
+    // A node sends its reply before anything else.
+    const PlayerMove reply{
+        {.kind = explore::Move::Kind::Deliver, .node = message.from, .message = attempt().message_count()}};
+    play(click.move);
+    turns_.back().is_reply = click.is_reply;
+    if (predicted) turns_.back().was_predicted_right = *predicted == has_asked_effect(message, attempt());
+    if (turns_.back().was_predicted_right == true) predicted_cruxes_.insert(*crux);
+    if (click.with_reply && expects_reply(message) && find_move(practice::write_move(reply)) == reply)
+        ask_or_play({.move = reply, .question = {}, .is_reply = true}, std::nullopt);
+}
+
+void ChallengePlayer::give(const std::string& word, bool with_reply) {
+    if (prediction_) {
+        if (word != "yes" && word != "no") return;
+        ask_or_play(*std::exchange(prediction_, std::nullopt), word == "yes");
+    } else if (const std::optional<PlayerMove> move = find_move(word)) {
+        ask_or_play({*move, {}, with_reply}, std::nullopt);
+    } else if (!guess(word)) {
+        return;
+    }
+    update();
+}
+
+void ChallengePlayer::undo() {
+    if (!can_undo()) return;
+    suspect_.reset();
+    if (prediction_) {
+        if (std::exchange(prediction_, std::nullopt)->is_reply) turns_.pop_back();
+    } else if (turns_.size() > 1) {
+        if (turns_.back().is_reply) turns_.pop_back();
+        turns_.pop_back();
+    } else {
+        line_.reset();
+    }
+    update();
+}
+
+// --- Reasons ---
+
+void ChallengePlayer::explain_new_turns() {
+    const auto first =
+        std::find_if(turns_.begin() + 1, turns_.end(), [](const Turn& turn) { return turn.reason.what.empty(); });
+    if (first == turns_.end()) return;
+    const auto all_steps = history::judged_steps(*run_, std::prev(first)->attempt.world().now, attempt().world().now);
+    for (Turn& turn : std::span(first, turns_.end())) {
+        const sim::Time at = turn.attempt.world().now;
+        const std::span steps(std::ranges::lower_bound(all_steps, at, {}, &history::JudgedStep::at),
+                              std::ranges::upper_bound(all_steps, at, {}, &history::JudgedStep::at));
+        turn.reason.is_about_commit = std::ranges::any_of(steps, is_about_commit);
+        for (const Language& language : languages_->all()) {
+            MoveReason reason = move_reason(history(), at, steps, language.catalog);
+            // The student is to find a hidden mistake, so the screen does not name it.
+            if (hides_mistake() && is_homework_) {
+                reason = {reason.what, reason.what};
+            } else if (hides_mistake() && reason.is_flawed) {
+                reason.rule = language.catalog.get("practice.mistake_acts");
+            } else if (!reason.mistake.empty()) {
+                reason.sentence.append(language.catalog.get("safety.then")).append(reason.mistake);
+            }
+            turn.reason.what.add(language.code, reason.what);
+            turn.reason.sentence.add(language.code, reason.sentence);
+            turn.reason.rule.add(language.code, reason.rule);
+            turn.reason.is_flawed = reason.is_flawed;
+        }
+    }
+}
+
+// Of a request and its reply, only the more instructive one gets its reason.
+void ChallengePlayer::explain_last_click() {
+    const auto click = std::span(turns_).last(turns_.back().is_reply ? 2 : 1);
+    const Turn& main = *std::ranges::max_element(click, {}, [](const Turn& turn) {
+        return std::tuple(turn.was_predicted_right.has_value(), turn.was_predicted_right == false,
+                          turn.reason.is_flawed, turn.reason.is_about_commit);
+    });
+    reason_ = {.what = {}, .sentence = {}, .rule = main.reason.rule, .is_flawed = main.reason.is_flawed};
+    for (const Language& language : languages_->all()) {
+        std::string text;
+        if (main.was_predicted_right)
+            text = language.catalog.get(*main.was_predicted_right ? "practice.predicted" : "practice.mispredicted");
+        for (const Turn& turn : click) {
+            if (!text.empty()) text += language.catalog.get("safety.then");
+            const bool needs_reason = &turn == &main || turn.reason.is_flawed || turn.was_predicted_right;
+            text += (needs_reason ? turn.reason.sentence : turn.reason.what).in(language.code);
+            reason_.is_flawed |= turn.reason.is_flawed;
+        }
+        reason_.sentence.add(language.code, text);
+    }
+}
+
+void ChallengePlayer::update() {
+    hint_ = Hint::None;
+    hinted_move_.reset();
+    search_.reset();
+    const file::Scenario scenario = attempt().scenario();
+    run_.emplace(scenario.config, scenario.inputs);
+    run_->at(attempt().world().now);
+    breakage_ = {};
+    if (turns_.size() == 1) return;
+    explain_new_turns();
+    explain_last_click();
+    if (attempt().is_solved() && attempt().challenge().goals.empty()) {
+        const explore::Breakage breakage = explore::story_of(scenario).breakage;
+        breakage_ =
+            in_all_languages(*languages_, [&](const Catalog& catalog) { return breakage_text(breakage, catalog); });
+    }
+    if (is_homework_ || turns_.back().dead_end) return;
+    if (auto request = practice::detail::dead_end_request(attempt()))
+        search_.emplace(std::move(*request), LiveSearch::kFramesForHint);
+}
+
+// --- Hints and dead ends ---
+
+bool ChallengePlayer::has_more_hints() const {
+    if (attempt().is_solved() || is_reading_code() || prediction_ || turns_.back().dead_end) return false;
+    // The idea of a challenge with code gives its line away.
+    if (is_homework_) return has_idea_ && hint_ == Hint::None && !line_;
+    return hint_ == Hint::None || hint_ == Hint::Idea;
+}
+
+void ChallengePlayer::ask_for_hint() {
+    if (!has_more_hints()) return;
+    was_helped_ = true;
+    if (is_homework_ || (has_idea_ && !std::exchange(has_seen_idea_, true))) {
+        hint_ = Hint::Idea;
+        return;
+    }
+    // A new search might find another solution of the same length, and lead the student back and forth.
+    const practice::Answer moves = answer();
+    const auto [own, next] = std::ranges::mismatch(moves, solution_);
+    if (own == moves.end() && next != solution_.end()) {
+        hinted_move_ = find_move(*next);
+        hint_ = Hint::Move;
+        return;
+    }
+    search_.emplace(attempt().search_request(), LiveSearch::kFramesForHint);
+    hint_ = Hint::Searching;
+}
+
+void ChallengePlayer::continue_search() {
+    search_->advance();
+    const std::optional<explore::Finding>& finding = search_->explorer().finding();
+    if (hint_ != Hint::Searching) {
+        if (search_->explorer().status() == explore::Explorer::Status::Proved)
+            turns_.back().dead_end = practice::detail::DeadEnd{};
+        if (finding || search_->explorer().proof_gap() || !search_->is_running()) search_.reset();
+        return;
+    }
+    if (search_->is_running()) return;
+    const auto solution = finding ? practice::solution_of(attempt(), *finding) : std::nullopt;
+    search_.reset();
+    hint_ = solution ? Hint::Move : Hint::NoWay;
+    if (!solution) return;
+    solution_ = answer();
+    solution_.insert(solution_.end(), solution->moves.begin(), solution->moves.end());
+    hinted_move_ = find_move(solution->moves.front());
+}
+
+Headline headline_of(const ChallengePlayer::Reason& reason, std::string_view language) {
+    return {localized_text(reason.sentence, language), localized_text(reason.rule, language),
+            reason.is_flawed ? Headline::Tone::Trouble : Headline::Tone::Plain};
+}
+
+Headline headline_of(const ChallengePlayer& player, const practice::Exercise& exercise, const Language& language) {
+    using Hint = ChallengePlayer::Hint;
+    const Catalog& catalog = language.catalog;
+    const practice::Attempt& attempt = player.attempt();
+    const auto prompt = [](std::string_view text, std::string note = {}) {
+        return Headline{std::string(text), std::move(note), Headline::Tone::Prompt};
+    };
+    if (const auto& prediction = player.prediction()) {
+        return prompt(prediction->question.in(language.code),
+                      message_fields_text(attempt.message_of(prediction->move)->message, catalog));
+    }
+    switch (player.hint()) {
+        case Hint::Idea: return prompt(localized_text(exercise.task.hint, language.code));
+        case Hint::Searching: return prompt(catalog.get("practice.searching"));
+        case Hint::NoWay: return prompt(catalog.get("practice.no_way"));
+        case Hint::Move:
+            return prompt(
+                catalog.fill("practice.try_move", {{"move", move_text(*player.hinted_move(), attempt, catalog)}}));
+        case Hint::None: break;
+    }
+    if (player.is_reading_code()) {
+        if (!player.line())
+            return {localized_text(exercise.text, language.code), std::string(catalog.get("practice.mark_line"))};
+        return {catalog.fill("practice.line_is_right", {{"line", std::to_string(*player.line())}}),
+                localized_text(exercise.text, language.code), Headline::Tone::Trouble};
+    }
+    if (player.turns().size() == 1) {
+        if (!player.line()) return {localized_text(exercise.text, language.code)};
+        return {catalog.fill(player.hides_mistake() ? "practice.line_recorded" : "practice.line_found",
+                             {{"line", std::to_string(*player.line())}})};
+    }
+    Headline headline = headline_of(player.reason(), language.code);
+    if (const auto& dead_end = player.turns().back().dead_end) headline.dead_end = dead_end_text(*dead_end, catalog);
+    return headline;
+}
+
+} // namespace app

@@ -1,0 +1,67 @@
+#include "app/practice/move_menu.h"
+
+#include <algorithm>
+
+namespace app {
+namespace {
+
+using practice::PlayerMove;
+using Kind = explore::Move::Kind;
+
+// The longer a move stays possible, the earlier it is listed: any node can crash, and the last member cannot leave.
+int rank_in_menu(const PlayerMove& local) {
+    if (local.move.kind == Kind::Crash || local.move.kind == Kind::Kill) return 0;
+    return local.move.kind == Kind::ChangeMembers && !local.move.members.contains(local.move.node) ? 2 : 1;
+}
+
+} // namespace
+
+std::size_t NodeMoves::message_count() const {
+    const auto count = std::ranges::count_if(exchanges, [](const auto& move) { return move.has_value(); });
+    return static_cast<std::size_t>(count) + other_messages.size();
+}
+
+bool is_about_message(const PlayerMove& move) {
+    return move.move.kind == Kind::Deliver || move.move.kind == Kind::Drop;
+}
+
+bool expects_reply(const raft::Message& message) {
+    return !is_reply(message.body) && !std::holds_alternative<raft::TimeoutNow>(message.body);
+}
+
+raft::NodeId owner_of(const PlayerMove& move, const practice::Attempt& attempt) {
+    if (!is_about_message(move)) return move.move.node;
+    const raft::Message& message = attempt.message_of(move)->message;
+    return is_reply(message.body) ? message.to : message.from;
+}
+
+MoveMenu move_menu(const practice::Attempt& attempt, const MoveMenu& previous) {
+    MoveMenu menu{std::vector<NodeMoves>(attempt.world().servers.size()), attempt.message_count()};
+    for (const PlayerMove& move : attempt.possible_moves()) {
+        const Kind kind = move.move.kind;
+        const raft::NodeId owner = owner_of(move, attempt);
+        NodeMoves& moves = menu.nodes[owner];
+        if (kind == Kind::FireTimer || kind == Kind::Restart) {
+            moves.timer = move;
+        } else if (!is_about_message(move)) {
+            moves.local_moves.push_back(move);
+        } else if (kind == Kind::Deliver && !move.keeps_message) {
+            const raft::Message& message = attempt.message_of(move)->message;
+            const raft::NodeId peer = message.from == owner ? message.to : message.from;
+            const bool is_new = move.move.message >= previous.messages_sent;
+            if (is_new ? !is_reply(message.body) || !moves.exchanges[peer]
+                       : previous.nodes[owner].exchanges[peer] == move)
+                moves.exchanges[peer] = move;
+            moves.other_messages.push_back(move);
+        }
+    }
+    for (NodeMoves& moves : menu.nodes) {
+        std::ranges::stable_sort(moves.local_moves, {}, rank_in_menu);
+        std::erase_if(moves.other_messages, [&](const PlayerMove& move) {
+            return std::ranges::count(moves.exchanges, std::optional(move)) > 0;
+        });
+    }
+    return menu;
+}
+
+} // namespace app

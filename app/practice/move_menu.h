@@ -1,0 +1,36 @@
+// Arranges the possible moves of a challenge by node, so that each keeps its position from one move to the next.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <vector>
+
+#include "raft/practice/attempt.h"
+
+namespace app {
+
+// A request and its reply both belong to the node that sent the request. Messages are listed by their deliveries.
+struct NodeMoves {
+    std::optional<practice::PlayerMove> timer; // or the restart of a stopped node
+    // By peer: the newest request, and then its reply.
+    std::array<std::optional<practice::PlayerMove>, raft::kMaxNodes> exchanges;
+    std::vector<practice::PlayerMove> local_moves;
+    std::vector<practice::PlayerMove> other_messages; // the oldest first
+
+    std::size_t message_count() const;
+};
+
+struct MoveMenu {
+    std::vector<NodeMoves> nodes;
+    std::uint32_t messages_sent = 0;
+};
+
+// `previous` is the menu before the attempt's last move.
+MoveMenu move_menu(const practice::Attempt& attempt, const MoveMenu& previous = {});
+
+bool is_about_message(const practice::PlayerMove& move);
+bool expects_reply(const raft::Message& message);
+// Returns the node under which the menu lists a possible move.
+raft::NodeId owner_of(const practice::PlayerMove& move, const practice::Attempt& attempt);
+
+} // namespace app
