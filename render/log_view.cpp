@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "raft/sim/capabilities.h"
+#include "render/format.h"
 #include "render/stage/annotations.h"
 #include "render/stage/node_picture.h"
 #include "render/stage/tally_picture.h"
@@ -135,6 +136,31 @@ void draw_stage_log_table(const StageCanvas& canvas) {
     std::ranges::copy(table.hits, std::back_inserter(canvas.scene.hits));
     std::ranges::copy(table.halos, std::back_inserter(canvas.scene.halos));
     std::ranges::copy(table.struck, std::back_inserter(canvas.scene.struck));
+}
+
+LogTable challenge_log_table(const sim::World& world, const View& view, Rect area) {
+    // Logs that a challenge begins with are given by their terms, so their commands mean nothing.
+    const bool has_commands = world.config.disks.empty();
+    std::vector<LogRow> rows;
+    rows.reserve(world.servers.size());
+    for (const sim::Server& server : world.servers) {
+        const raft::Node& node = server.node;
+        const Color color = view.theme->text;
+        LogRow& row = rows.emplace_back(log_row_of(world, view, node.id));
+        row.fields = {{std::to_string(node.current_term), color},
+                      {node.voted_for == raft::kNobody ? "–" : node_name(node.voted_for), color},
+                      {std::to_string(node.commit_index), color}};
+        if (has_commands) row.fields.push_back({std::to_string(node.machine.value), color});
+    }
+    LogTableOptions options{.area = area,
+                            .large = true,
+                            .centered = true,
+                            .has_markers = false,
+                            .commands = has_commands ? Commands::AllOrPreferred : Commands::None};
+    for (const char* key : {"logs.term", "logs.vote", "logs.commit"})
+        options.headers.emplace_back(view.catalog->get(key));
+    if (has_commands) options.headers.emplace_back(view.catalog->get("logs.value"));
+    return log_table(rows, view, stage_themes(view, world), options);
 }
 
 LogTable log_view(const sim::World& world, const View& view, Rect area) {

@@ -16,6 +16,9 @@ LogTable panel_log_table(const sim::World& world, const View& view, Rect area, r
 // Draws into StageLayout::log_table.
 void draw_stage_log_table(const StageCanvas& canvas);
 
+// For a challenge: each node with its term, its vote, its commit index and its value.
+LogTable challenge_log_table(const sim::World& world, const View& view, Rect area);
+
 // The lower right corner stays free for the window's buttons.
 LogTable log_view(const sim::World& world, const View& view, Rect area);
 

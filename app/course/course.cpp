@@ -143,16 +143,10 @@ void Course::add_derived_topics() {
                       [&](auto* item) { return item->kind != ItemKind::Scenario || topic_of(item) != &listed; });
         if (!section.items.empty()) scenarios.sections.push_back(std::move(section));
     }
-    Topic challenges{"challenges", "practice"};
-    for (const practice::Exercise& task : practice_.shipped().exercises) {
-        if (challenges.sections.empty() || challenges.sections.back().title != task.chapter_title)
-            challenges.sections.push_back({task.chapter_title, {}});
-        challenges.sections.back().items.push_back(add_item({ItemKind::Challenge, task.id}));
-    }
-    challenges.sections.push_back({texts_of("practice.random"), {}});
-    for (const std::string_view kind : lesson::kQuestionKinds)
-        challenges.sections.back().items.push_back(add_item({ItemKind::Question, std::string(kind)}));
-    topics_.insert(topics_.end(), {scenarios, challenges});
+    topics_.push_back(std::move(scenarios));
+    // A challenge that has a successor is in no topic, but its links still open it.
+    for (const practice::Exercise& task : practice_.shipped().exercises)
+        add_item({ItemKind::Challenge, task.id});
 }
 
 void Course::add_own_lesson(const std::string& name) {
@@ -228,11 +222,8 @@ bool Course::is_done(const CourseItem& item) const {
                                          : lessons_.progress().done_items.contains(item.key());
 }
 
-bool Course::is_at_par(const CourseItem& item) const {
-    const auto* challenge =
-        exercise(item) == nullptr ? nullptr : std::get_if<lesson::Challenge>(&exercise(item)->task.what);
-    return challenge != nullptr && is_done(item) &&
-           practice_.work_on(practice_.shipped()).finished.at(item.id) <= challenge->par;
+Rating Course::rating(const CourseItem& item) const {
+    return exercise(item) == nullptr ? Rating::None : practice_.work_on(practice_.shipped()).rating_of(*exercise(item));
 }
 
 std::string Course::title(const CourseItem& item, const Language& language) const {

@@ -53,7 +53,7 @@ class Course {
 
     // What is wrong with the course file, if anything.
     const std::optional<file::Problem>& problem() const { return problem_; }
-    // Those of the file, and then "own", "scenarios" and "challenges".
+    // Those of the file, and then "own" and "scenarios".
     const std::vector<Topic>& topics() const { return topics_; }
     // These return nullptr if there is none. An item's own topic is the first one that lists it.
     const Topic* topic(std::string_view id) const;
@@ -61,12 +61,13 @@ class Course {
     const CourseItem* find(std::string_view key) const;
     const CourseItem* item_at(const std::string& path) const;
 
-    // Returns the item, or the lesson, after this one in `list`, or else in the topics of Learn; nullptr at their end.
+    // Returns the next item in `list` or, if that lacks `item`, in the topics of Learn; nullptr at their end. With
+    // `is_lesson`, it skips everything but lessons.
     const CourseItem* after(const CourseItem* item, const Topic* list = nullptr, bool is_lesson = false) const;
     // Returns the item that the user opened last or, if that is done, the next one that is not.
     const CourseItem* item_to_continue() const;
     bool is_done(const CourseItem& item) const;
-    bool is_at_par(const CourseItem& item) const; // false for anything but a solved challenge
+    Rating rating(const CourseItem& item) const;
     std::string title(const CourseItem& item, const Language& language) const;
     std::string about(const CourseItem& item, const Language& language) const;
     Action action_to_open(const CourseItem& item, std::optional<std::size_t> chapter = {}) const; // see OpenLesson

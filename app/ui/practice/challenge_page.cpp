@@ -1,4 +1,4 @@
-// The page of a challenge: the stage, and beside it the goal and the possible moves.
+// The page of a challenge: the cluster with what decided the last move, and beside it the goal and the possible moves.
 #include <imgui.h>
 
 #include <algorithm>
@@ -7,119 +7,233 @@
 #include "app/text/flaw_text.h"
 #include "app/text/input_group_text.h"
 #include "app/text/practice_text.h"
+#include "app/text/text_analysis.h"
 #include "app/text/violation_marks.h"
-#include "app/ui/practice/practice_screen.h"
+#include "app/ui/practice/goal_view.h"
+#include "app/ui/practice/move_list.h"
 #include "app/ui/shared/rich_text.h"
-#include "app/ui/shared/sentence_symbols.h"
 #include "app/ui/shared/widgets.h"
 #include "raft/sim/logs.h"
+#include "render/log_view.h"
+#include "render/sentence.h"
 
 namespace app {
 namespace {
 
-using Hint = ChallengePlayer::Hint;
-using Kind = explore::Move::Kind;
 using practice::PlayerMove;
+using Turn = ChallengePlayer::Turn;
 
-constexpr float kStackedStageFraction = 0.42F; // of the window's height
+constexpr float kMediumText = (kNormal + kTitle) / 2;
+constexpr float kCodeWidth = 36; // em
+
+// The timing of the replay after a win.
+constexpr double kSecondsBeforeReplay = 3;
+constexpr double kSecondsPerMove = 0.9;
+constexpr double kSecondsPerCrux = 3.5;
+
+bool is_about_logs(const practice::Attempt& attempt) {
+    const auto has_entries = [](const sim::Server& server) { return sim::log_of(server).last_index() > 0; };
+    const auto shows_entries = [](const lesson::Challenge::GoalNode& wanted) {
+        return !wanted.log.empty() || wanted.lacks;
+    };
+    return std::ranges::any_of(attempt.world().servers, has_entries) ||
+           std::ranges::any_of(attempt.challenge().picture, shows_entries);
+}
 
 class ChallengePage {
   public:
     ChallengePage(const PracticeContext& context, const ChallengePlayer& player)
         : context_(context),
           style_(context.style),
+          memory_(context.memory.challenge),
           task_(context.practice.task()),
           player_(player),
           attempt_(player.attempt()),
-          hovered_(std::exchange(context.memory.hovered, std::nullopt)) {}
+          is_compact_(is_stacked(style_) ||
+                      ImGui::GetContentRegionAvail().y < move_list_height(style_, attempt_) + style_.em * 19),
+          hovered_(std::exchange(memory_.hovered, std::nullopt)) {}
 
     void draw() {
-        // A hint appears at the top, so the panel scrolls there.
-        const std::string id = task_.exercise.id + (attempt_.is_solved()           ? "_solved"
-                                                    : player_.hint() != Hint::None ? "_hint"
-                                                                                   : "");
-        draw_panes(style_, id,
-                   {[this] { draw_picture(); },
-                    [this] {
-                        draw_panel();
-                        next_item_row(context_, player_.is_finished());
-                    },
-                    [this] { draw_buttons(); }, ImGui::GetIO().DisplaySize.y * kStackedStageFraction});
+        const SymbolScope symbols(style_, attempt_.world().node_count());
+        if (player_.is_reading_code()) {
+            memory_ = {};
+            return draw_column(style_, "###code", kCodeWidth, [this] { draw_code_question(); });
+        }
+        choose_turn();
+        const float height = ImGui::GetContentRegionAvail().y;
+        const float moves_height = move_list_height(style_, attempt_) + ImGui::GetFrameHeight() + style_.em * 1.6F;
+        draw_panes(style_, task_.exercise.id + (attempt_.is_solved() ? "_solved" : ""),
+                   {[this] { draw_picture(); }, [this] { draw_panel(); }, [this] { draw_buttons(); },
+                    std::clamp(height - moves_height, height * 0.5F, height * 0.6F)});
     }
 
   private:
-    render::Target target_of(const PlayerMove& move) const {
-        if (move.move.kind != Kind::Deliver && move.move.kind != Kind::Drop) return render::NodeTarget{move.move.node};
-        return render::MessageTarget{attempt_.message_of(move)->id};
+    // The picture shows the last turn, except while a win is replayed.
+    void choose_turn() {
+        const std::vector<Turn>& turns = player_.turns();
+        std::optional<double>& seconds = memory_.replay_seconds;
+        if (std::exchange(memory_.was_finished, player_.is_finished()) != player_.is_finished()) {
+            seconds =
+                player_.is_finished() && !style_.reduced_motion ? std::optional(-kSecondsBeforeReplay) : std::nullopt;
+        }
+        std::size_t turn = turns.size() - 1;
+        // The first frame after a pause may be long.
+        if (seconds) *seconds += std::min(0.1, static_cast<double>(ImGui::GetIO().DeltaTime));
+        if (seconds >= 0.0) {
+            double end = 0;
+            for (turn = 0; turn + 1 < turns.size(); ++turn) {
+                end += turns[turn].is_crux || turns[turn].reason.is_flawed ? kSecondsPerCrux : kSecondsPerMove;
+                if (*seconds < end) break;
+            }
+            if (turn + 1 == turns.size()) seconds.reset();
+        }
+        if (std::exchange(memory_.turn, turn) > turn || style_.reduced_motion) memory_.messages = {};
     }
 
-    bool is_hinted(const PlayerMove& move) const {
-        return player_.hint() == Hint::Move && practice::write_move(move) == player_.hinted_move();
-    }
-
-    // Call after the item that stands for the move.
-    void handle(const PlayerMove& move, bool is_pressed) {
-        if (ImGui::IsItemHovered() && style_.touch_size <= 0) context_.memory.hovered = target_of(move);
-        if (is_pressed) context_.actions.emplace_back(GiveAnswer{practice::write_move(move)});
-    }
-
-    std::string count_text() const {
-        return style_.catalog.fill("practice.count", {{"moves", std::to_string(attempt_.move_count())},
-                                                      {"par", std::to_string(attempt_.challenge().par)}});
-    }
+    bool shows_past() const { return memory_.turn + 1 < player_.turns().size(); }
 
     // --- The picture ---
 
     void draw_picture() {
-        const sim::World& world = attempt_.world();
+        const Turn& turn = player_.turns()[memory_.turn];
+        if (is_compact_) goal_strip(context_, attempt_);
+        const ImVec2 space = ImGui::GetContentRegionAvail();
+        const float headline_height =
+            std::round(std::min(style_.em * (space.x < style_.em * 40 ? 8.2F : 8.6F), space.y * 0.48F));
+        const float strip_height = is_compact_ ? 0 : ImGui::GetTextLineHeightWithSpacing();
+        draw_cluster(turn.attempt,
+                     {0, 0, space.x, space.y - headline_height - strip_height - ImGui::GetStyle().ItemSpacing.y});
+        draw_headline(current_headline(), headline_height);
+        if (!is_compact_) draw_last_moves();
+    }
+
+    Headline current_headline() const {
+        if (!shows_past()) {
+            Headline headline = headline_of(player_, task_.exercise, style_.languages.get(style_.language));
+            if (is_compact_ && memory_.turn == 0 && headline.tone == Headline::Tone::Plain)
+                headline.note = style_.text("practice.next_move");
+            return headline;
+        }
+        if (memory_.turn == 0) return {std::string(style_.text("practice.replaying")), "", Headline::Tone::Prompt};
+        const Turn& turn = player_.turns()[memory_.turn];
+        Headline headline = headline_of(turn.reason, style_.language);
+        headline.note = style_.catalog.fill(
+            "practice.replay_move",
+            {{"number", std::to_string(turn.attempt.move_count())}, {"count", std::to_string(attempt_.move_count())}});
+        if (!turn.reason.is_flawed) headline.tone = Headline::Tone::Prompt;
+        return headline;
+    }
+
+    render::View view_of(const sim::World& world) {
         render::View view = plain_view(style_);
-        const bool has_entries = std::ranges::any_of(
-            world.servers, [](const sim::Server& server) { return sim::log_of(server).last_index() > 0; });
         view.visible = {.values = false,
                         .rings = false,
-                        .logs = has_entries || attempt_.challenge().moves.writes,
+                        .logs = false,
                         .clients = false,
-                        .client_column = false};
-        view.visible.log_space = view.visible.logs;
+                        .client_column = false,
+                        .log_space = false};
         view.hovered = hovered_;
         view.paused = true;
-        PracticeMemory& memory = context_.memory;
-        if (std::exchange(memory.challenge, task_.exercise.id) != task_.exercise.id || !player_.can_undo() ||
-            style_.reduced_motion)
-            memory.messages = {};
         if (!style_.reduced_motion)
-            view.gliding = memory.messages.advance(world, true, static_cast<double>(ImGui::GetIO().DeltaTime));
-        for (const PlayerMove& move : player_.possible_moves()) {
-            if (is_hinted(move)) view.selected = target_of(move);
-        }
-        if (attempt_.is_solved() && !is_stacked(style_))
-            view.violation = violation_marks(player_.history(), world, style_.catalog);
+            view.gliding = memory_.messages.advance(world, true, static_cast<double>(ImGui::GetIO().DeltaTime));
+        if (!attempt_.is_solved()) view.selected = render::NodeTarget{memory_.node};
+        if (player_.hinted_move()) view.selected = target_of(*player_.hinted_move(), attempt_);
+        if (player_.prediction()) view.selected = render::NodeTarget{player_.prediction()->move.move.node};
+        return view;
+    }
 
-        const bool has_strip = !is_stacked(style_) && ImGui::GetContentRegionAvail().y > style_.em * 26;
-        const ImVec2 space = ImGui::GetContentRegionAvail();
-        const float strip_height = has_strip ? ImGui::GetFrameHeightWithSpacing() : 0;
-        const render::Scene scene =
-            render::stage_scene(world, view, {0, 0, space.x, space.y - strip_height}, context_.memory.node_positions);
-        // A click delivers a message, or fires a node's timer. These come first among the moves of their target.
-        if (const std::optional<render::Target> clicked = scene_item(style_, scene)) {
-            const auto move = std::ranges::find_if(player_.possible_moves(), [&](const PlayerMove& candidate) {
-                const Kind kind = candidate.move.kind;
-                return (kind == Kind::Deliver || kind == Kind::FireTimer || kind == Kind::Restart) &&
-                       target_of(candidate) == clicked;
-            });
-            if (move != player_.possible_moves().end())
-                context_.actions.emplace_back(GiveAnswer{practice::write_move(*move)});
+    // A narrow picture has space either for the ring of nodes or for the table of their logs.
+    void draw_cluster(const practice::Attempt& attempt, render::Rect area) {
+        const sim::World& world = attempt.world();
+        render::View view = view_of(world);
+        const bool has_table = is_about_logs(attempt_);
+        if (attempt.is_solved() && !is_compact_ && !has_table)
+            view.violation = violation_marks(player_.history(), world, style_.catalog);
+        const float ring_width = !has_table                    ? area.width
+                                 : area.width < style_.em * 44 ? 0
+                                                               : std::round(area.width * 0.54F);
+        render::Scene scene;
+        if (ring_width > 0)
+            scene = render::stage_scene(world, view, {0, 0, ring_width, area.height}, context_.memory.node_positions);
+        if (has_table) {
+            view.visible = {};
+            const render::Scene table =
+                render::challenge_log_table(
+                    world, view, {ring_width + style_.em / 2, 0, area.width - ring_width - style_.em, area.height})
+                    .scene;
+            scene.shapes.insert(scene.shapes.end(), table.shapes.begin(), table.shapes.end());
+            scene.hits.insert(scene.hits.end(), table.hits.begin(), table.hits.end());
         }
-        if (has_strip) draw_last_moves();
+        scene.area = area;
+        const std::optional<render::Target> clicked = scene_item(style_, scene);
+        if (clicked && !attempt_.is_solved()) handle_click(*clicked);
+    }
+
+    // A click delivers a message. On a node it only shows that node's state and moves.
+    void handle_click(const render::Target& clicked) {
+        for (const PlayerMove& move : attempt_.possible_moves()) {
+            if (move.move.kind != explore::Move::Kind::Deliver || target_of(move, attempt_) != clicked) continue;
+            memory_.node = owner_of(move, attempt_);
+            return context_.actions.push_back(GiveAnswer{practice::write_move(move)});
+        }
+        if (const auto* node = std::get_if<render::NodeTarget>(&clicked)) memory_.node = node->node;
+        if (const auto* entry = std::get_if<render::EntryTarget>(&clicked)) memory_.node = entry->node;
+    }
+
+    // The card has a constant height, so that nothing around it moves. Its text is as large as fits.
+    void draw_headline(const Headline& headline, float height) const {
+        const render::Theme& theme = style_.theme;
+        const bool is_trouble = headline.tone == Headline::Tone::Trouble;
+        const render::Color tint = is_trouble                                ? theme.trouble
+                                   : headline.tone == Headline::Tone::Prompt ? theme.accent
+                                                                             : theme.surface;
+        const float padding = std::round(style_.em * (is_compact_ ? 0.3F : 0.7F));
+        ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(render::mixed(tint, theme.surface, 0.1F)));
+        ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {2 * padding, padding});
+        ImGui::PushStyleVar(ImGuiStyleVar_ChildRounding, style_.em * 0.5F);
+        ImGui::PushStyleVar(ImGuiStyleVar_ChildBorderSize, 1);
+        const float width = ImGui::GetContentRegionAvail().x - 4 * padding;
+        ImGui::BeginChild("###headline", {0, height}, ImGuiChildFlags_Borders | ImGuiChildFlags_NavFlattened);
+        ImGui::PopStyleVar(3);
+        ImGui::PopStyleColor();
+        const float gap = std::round(padding / 2);
+        ImGui::PushStyleVarY(ImGuiStyleVar_ItemSpacing, gap);
+        const auto height_of = [&](const std::string& text, float size) {
+            return text.empty() ? 0
+                                : gap + std::ceil(render::layout_sentence(text_runs(text), SymbolScope::node_count(),
+                                                                          style_.em * size, width)
+                                                      .height());
+        };
+        const bool is_dead_end = !headline.dead_end.empty();
+        const float note_size = is_compact_ && !style_.presenting ? kSmall : kNormal;
+        const float free_height = height - 2 * padding + gap -
+                                  height_of(is_dead_end ? headline.dead_end : headline.note, note_size) -
+                                  (player_.prediction() ? ImGui::GetFrameHeightWithSpacing() : 0);
+        float size = kNormal;
+        for (const float larger : {kMediumText, kTitle, is_compact_ ? kTitle : render::kHugeText}) {
+            if (height_of(headline.text, larger) <= free_height) size = larger;
+        }
+        prose(style_, headline.dead_end, theme.trouble_text, note_size);
+        prose(style_, headline.text, is_trouble ? theme.trouble_text : theme.text, size);
+        if (!is_dead_end) prose(style_, headline.note, is_trouble ? theme.trouble_text : theme.muted_text, note_size);
+        if (player_.prediction()) draw_prediction_buttons();
+        ImGui::PopStyleVar();
+        ImGui::EndChild();
+    }
+
+    void draw_prediction_buttons() const {
+        ImGui::PushStyleVarX(ImGuiStyleVar_FramePadding, style_.em * 2.5F);
+        action_button(context_, {.key = "quiz.yes", .is_primary = true, .begins_row = true}, GiveAnswer{"yes"});
+        action_button(context_, {.key = "quiz.no", .is_primary = true}, GiveAnswer{"no"});
+        ImGui::PopStyleVar();
     }
 
     void draw_last_moves() const {
         const TextStyle text_style(style_, kSmall);
-        const std::vector<const lesson::Texts*> moves = player_.move_texts();
         const float width = ImGui::GetContentRegionAvail().x - 2 * style_.em;
         std::string line;
-        for (std::size_t number = moves.size(); number > 0; --number) {
-            std::string longer = context_.text(*moves[number - 1]);
+        for (std::size_t number = memory_.turn; number > 0; --number) {
+            std::string longer = context_.text(player_.turns()[number].text);
             if (!line.empty()) longer.append("   →   ").append(line);
             if (text_width("… " + longer) > width) {
                 line.insert(0, "… ");
@@ -131,35 +245,80 @@ class ChallengePage {
         text_colored(line, style_.theme.muted_text);
     }
 
+    // --- Code ---
+
+    void draw_code_question() const {
+        if (!is_compact_) title_text(style_, exercise_title(task_.exercise, style_.language, style_.catalog));
+        draw_headline(headline_of(player_, task_.exercise, style_.languages.get(style_.language)),
+                      std::round(style_.em * (is_compact_ ? 7.5F : 9)));
+        draw_code(true);
+    }
+
+    void draw_code(bool is_clickable) const {
+        const std::vector<std::string>& code = attempt_.challenge().code;
+        const SymbolScope plain(style_, 0);
+        const TextStyle text_style(style_, is_clickable && !is_compact_ ? kTitle : kNormal);
+        const float em = ImGui::GetFontSize();
+        const float width = ImGui::GetContentRegionAvail().x;
+        ImGui::PushStyleVarY(ImGuiStyleVar_ItemSpacing, 0);
+        for (std::size_t line = 1; line <= code.size(); ++line) {
+            const std::size_t spaces = std::min(code[line - 1].find_first_not_of(' '), code[line - 1].size());
+            const std::string text = code[line - 1].substr(spaces);
+            const float indent = std::round(std::min(width / 2, em * (2 + 0.45F * static_cast<float>(spaces))));
+            const float text_height = wrapped_height(text, width - indent);
+            const ImVec2 size{
+                width, std::round(is_clickable ? std::max(style_.touch_size, text_height + em / 2) : text_height + 2)};
+            const std::string answer = practice::write_line(line);
+            if (!is_clickable) {
+                ImGui::Dummy(size);
+            } else if (ImGui::InvisibleButton(std::string(text).append("###").append(answer).c_str(), size,
+                                              ImGuiButtonFlags_EnableNav)) {
+                context_.actions.emplace_back(GiveAnswer{answer});
+            }
+            const bool is_marked = player_.line() == line;
+            const render::Color fill = is_marked && !is_clickable
+                                           ? render::mixed(style_.theme.trouble, style_.theme.surface, 0.16F)
+                                       : is_marked || (is_clickable && ImGui::IsItemHovered()) ? style_.theme.border
+                                                                                               : style_.theme.sunken;
+            const ImVec2 corner = ImGui::GetItemRectMin();
+            ImGui::GetWindowDrawList()->AddRectFilled(
+                corner, {corner.x + size.x, corner.y + size.y - (is_clickable ? 1.0F : 0.0F)}, to_u32(fill));
+            const float y = std::round(corner.y + (size.y - text_height) / 2);
+            const std::string number = std::to_string(line);
+            draw_wrapped({std::round(corner.x + em * 1.4F - text_width(number)), y}, width, number,
+                         style_.theme.muted_text);
+            draw_wrapped({corner.x + indent, y}, width - indent, text, style_.theme.text);
+        }
+        ImGui::PopStyleVar();
+        ImGui::Spacing();
+    }
+
     // --- The panel ---
 
-    void draw_panel() {
-        const SymbolScope symbols(style_, attempt_.world());
-        // A phone has space either for the story or for the moves.
-        const bool is_brief = (is_stacked(style_) || ImGui::GetWindowHeight() < style_.em * 24) &&
-                              (player_.can_undo() || player_.hint() != Hint::None);
-        if (!is_stacked(style_) && !is_brief)
-            title_text(style_, exercise_title(task_.exercise, style_.language, style_.catalog));
+    // Nothing above the moves changes its height, so they stay in their place.
+    void draw_panel() const {
+        if (!is_compact_) title_text(style_, exercise_title(task_.exercise, style_.language, style_.catalog));
         if (attempt_.is_solved()) return draw_result();
-        if (!is_brief) {
-            prose(style_, context_.text(task_.exercise.text), style_.theme.text);
+        if (!is_compact_) {
             draw_flaws();
+            goal_list(context_, attempt_);
+            section_heading(style_, style_.text("practice.next_move"));
         }
-        draw_goals(is_brief);
-        draw_hint();
-        // Space for two lines keeps the moves from jumping up and down.
-        const float below_effect =
-            ImGui::GetCursorPosY() + (player_.can_undo() || !is_stacked(style_) ? std::round(3.1F * style_.em) : 0);
-        prose(style_, context_.text(player_.effect()), style_.theme.muted_text, kSmall);
-        ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), below_effect));
-        section_heading(style_, style_.text(is_stacked(style_) ? "practice.next_move_short" : "practice.next_move"),
-                        count_text());
-        draw_deliveries();
-        draw_other_moves();
+        move_list(context_, player_);
+        if (player_.has_seen_idea() && player_.hint() != ChallengePlayer::Hint::Idea) {
+            section_heading(style_, style_.text("practice.hint"));
+            prose(style_, context_.text(task_.exercise.task.hint), style_.theme.text);
+        }
+        if (is_compact_ || player_.can_undo() || player_.line() || player_.hint() != ChallengePlayer::Hint::None) {
+            section_heading(style_, style_.text("practice.task"));
+            prose(style_, context_.text(task_.exercise.text), style_.theme.muted_text);
+        }
+        if (is_compact_) draw_flaws();
+        if (player_.line()) draw_code(false);
     }
 
     void draw_flaws() const {
-        if (!attempt_.challenge().suspects.empty()) return;
+        if (player_.hides_mistake()) return;
         for (const explore::Flaw& flaw : explore::flaws_of(attempt_.world().config)) {
             const FlawCard card = card_of(flaw, style_.catalog);
             tinted_box(style_, style_.theme.trouble, [&] {
@@ -171,95 +330,44 @@ class ChallengePage {
         }
     }
 
-    void draw_goals(bool is_brief) const {
-        const std::vector<lesson::Challenge::Goal>& goals = attempt_.challenge().goals;
-        if (!is_stacked(style_) && !is_brief) section_heading(style_, style_.text("practice.goal"));
-        if (goals.empty()) {
-            check_mark(style_, CheckMark::Open);
-            prose(style_, style_.text("practice.break_property"), style_.theme.text);
-        }
-        for (std::size_t i = 0; i < goals.size(); ++i) {
-            const bool is_reached = attempt_.reached()[i];
-            if (is_brief && is_reached) continue;
-            check_mark(style_, is_reached ? CheckMark::Done : CheckMark::Open);
-            prose(style_, context_.text(goals[i].text), style_.theme.text);
-            if (is_brief) return;
-        }
+    std::string with_counts(std::string_view key) const {
+        return style_.catalog.fill(
+            key, {{"moves", std::to_string(attempt_.move_count())}, {"par", std::to_string(attempt_.challenge().par)}});
     }
 
-    void draw_hint() const {
-        if (player_.hint() == Hint::None) return;
-        std::string text(style_.text(player_.hint() == Hint::Searching ? "practice.searching" : "practice.no_way"));
-        if (player_.hint() == Hint::Idea) text = context_.text(task_.exercise.task.hint);
-        for (const PlayerMove& move : player_.possible_moves()) {
-            if (is_hinted(move))
-                text = style_.catalog.fill("practice.try_move", {{"move", move_text(move, attempt_, style_.catalog)}});
-        }
-        tinted_box(style_, style_.theme.accent, [&] { prose(style_, text, style_.theme.text, kSmall); });
-    }
-
-    // The newest message comes first.
-    void draw_deliveries() {
-        const std::vector<PlayerMove>& moves = player_.possible_moves();
-        const std::string lose(style_.text("practice.lose"));
-        const std::string copy(style_.text("practice.copy"));
-        const bool can_copy = attempt_.challenge().moves.duplicates;
-        const float gap = std::round(style_.em * 0.15F);
-        const float reserved_width =
-            button_width(style_, lose) + gap + (can_copy ? button_width(style_, copy) + gap : 0);
-        for (auto move = moves.rbegin(); move != moves.rend(); ++move) {
-            if (move->move.kind != Kind::Deliver || move->keeps_message) continue;
-            handle(*move, list_row(style_, {.id = practice::write_move(*move),
-                                            .text = move_text(*move, attempt_, style_.catalog),
-                                            .is_highlighted = is_hinted(*move),
-                                            .reserved_width = reserved_width}));
-            const auto side_button = [&](const std::string& text, const PlayerMove& other, std::string_view help_key) {
-                const std::string label = text + "###" + practice::write_move(other);
-                ImGui::SameLine(0, gap);
-                handle(other,
-                       is_hinted(other) ? segment_button(style_, label, true) : flat_button(style_, label.c_str()));
-                item_tooltip(style_, style_.text(help_key));
-            };
-            if (can_copy) side_button(copy, {move->move, true}, "practice.copy_about");
-            side_button(lose, {{.kind = Kind::Drop, .node = move->move.node, .message = move->move.message}},
-                        "practice.lose_about");
-        }
-    }
-
-    void draw_other_moves() {
-        std::vector<PlayerMove> moves = player_.possible_moves();
-        std::erase_if(moves, [](const PlayerMove& move) {
-            return move.move.kind == Kind::Deliver || move.move.kind == Kind::Drop;
-        });
-        std::ranges::stable_sort(moves, {}, [](const PlayerMove& move) { return move.move.kind; });
-        for (const PlayerMove& move : moves) {
-            const std::string label = move_text(move, attempt_, style_.catalog) + "###" + practice::write_move(move);
-            if (&move != &moves.front()) continue_row(style_, label);
-            handle(move, segment_button(style_, label, is_hinted(move)));
+    void draw_rating() const {
+        constexpr std::array kKeys{"practice.solved", "practice.without_hints", "practice.at_par"};
+        const auto earned = static_cast<std::size_t>(player_.rating());
+        const TextStyle text_style(style_, is_compact_ ? kNormal : kTitle, render::Weight::SemiBold);
+        for (std::size_t mark = 0; mark < (task_.is_homework ? 1 : kKeys.size()); ++mark) {
+            const std::string text = (mark < earned ? "★ " : "☆ ") + std::string(style_.text(kKeys[mark]));
+            if (mark > 0) ImGui::SameLine(0, style_.em);
+            if (mark > 0 && ImGui::GetContentRegionAvail().x < text_width(text)) ImGui::NewLine();
+            text_colored(text, mark < earned ? style_.theme.leader_text : style_.theme.muted_text);
         }
     }
 
     void draw_result() const {
         const lesson::Task& task = task_.exercise.task;
-        const std::vector<raft::Mistake>& suspects = attempt_.challenge().suspects;
-        const bool is_finished = player_.is_finished();
-        const char* key = !is_finished                                        ? "practice.provoked"
-                          : task_.is_homework && !suspects.empty()            ? "practice.recorded"
-                          : attempt_.move_count() <= attempt_.challenge().par ? "practice.solved_at_par"
-                                                                              : "practice.solved";
+        const bool keeps_secret = !player_.is_finished() || (task_.is_homework && player_.hides_mistake());
         tinted_box(style_, style_.theme.leader, [&] {
-            prose(style_,
-                  style_.catalog.fill(key, {{"moves", std::to_string(attempt_.move_count())},
-                                            {"par", std::to_string(attempt_.challenge().par)}}),
+            if (!keeps_secret) return draw_rating();
+            prose(style_, style_.text(player_.is_finished() ? "practice.recorded" : "practice.provoked"),
                   style_.theme.leader_text);
         });
-        prose(style_, context_.text(player_.effect()), style_.theme.muted_text, kSmall);
-        if (!suspects.empty() && (!is_finished || task_.is_homework)) return draw_suspects();
-        prose(style_, context_.text(task.why), style_.theme.text);
+        prose(style_, context_.text(player_.breakage()), style_.theme.text);
+        if (keeps_secret) return attempt_.challenge().suspects.empty() ? void() : draw_suspects();
+        prose(style_, context_.text(task.why), style_.theme.text, is_compact_ ? kNormal : kMediumText);
+        if (player_.line()) draw_code(false);
         if (!task.section.empty()) {
             prose(style_, style_.catalog.fill("practice.section", {{"section", task.section}}), style_.theme.muted_text,
                   kSmall);
         }
+        if (!task_.is_homework) {
+            prose(style_, with_counts(player_.was_helped() ? "practice.was_helped" : "practice.par_result"),
+                  style_.theme.muted_text, kSmall);
+        }
+        next_item_row(context_, true);
     }
 
     void draw_suspects() const {
@@ -283,21 +391,41 @@ class ChallengePage {
         action_button(context_, {.key = "menu.undo", .is_enabled = player_.can_undo(), .begins_row = true},
                       UndoAnswer{});
         action_button(context_, {"practice.restart", player_.can_undo()}, RestartTask{});
-        if (player_.is_finished())
+        if (player_.is_finished()) {
+            std::optional<double>& seconds = memory_.replay_seconds;
+            ImGui::SameLine();
+            const float width = std::max(button_width(style_, style_.text("practice.replay")),
+                                         button_width(style_, style_.text("practice.skip")));
+            const char* key = shows_past() ? "practice.skip" : "practice.replay";
+            if (ImGui::Button(style_.imgui_label(key, key).c_str(), {width, 0}))
+                seconds = shows_past() ? std::nullopt : std::optional(0.0);
             return action_button(context_, {.key = "practice.next", .is_primary = true}, ContinueTask{});
-        action_button(
-            context_,
-            {.key = player_.hint() == Hint::Idea && !task_.is_homework ? "practice.more_hint" : "practice.hint",
-             .is_enabled = player_.has_more_hints(),
-             .is_primary = true},
-            AskForHint{});
+        }
+        action_button(context_, {"practice.hint", player_.has_more_hints()}, AskForHint{});
+        draw_count();
+    }
+
+    void draw_count() const {
+        ImGui::SameLine();
+        const float available_width = ImGui::GetContentRegionAvail().x;
+        std::string label = with_counts("practice.count");
+        if (button_width(style_, label) > available_width) label = with_counts("practice.count_short");
+        ImGui::SetCursorPosX(ImGui::GetCursorPosX() + std::max(0.0F, available_width - button_width(style_, label)));
+        if (flat_button(style_, (label + "###par").c_str())) ImGui::OpenPopup("###about_par");
+        item_tooltip(style_, with_counts("practice.par_about"));
+        if (!begin_menu_at_item(style_, "###about_par")) return;
+        text_wrapped(with_counts("practice.par_about"), style_.theme.text, style_.em * 19);
+        ImGui::EndPopup();
+        pop_popup_style();
     }
 
     const PracticeContext& context_;
     const Style& style_;
+    ChallengeMemory& memory_;
     const OpenExercise& task_;
     const ChallengePlayer& player_;
     const practice::Attempt& attempt_;
+    bool is_compact_;                       // the panel has space only for the moves
     std::optional<render::Target> hovered_; // in the last frame
 };
 

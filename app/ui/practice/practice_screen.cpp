@@ -26,8 +26,8 @@ void task_row(const PracticeContext& context, const practice::Assignment& assign
     ListRow row{.id = "task_" + exercise.id,
                 .text = exercise_title(exercise, style.language, style.catalog),
                 .mark = is_finished ? CheckMark::Done : CheckMark::Open};
-    if (is_finished && challenge != nullptr && finished->second <= challenge->par)
-        row.remark = style.text("practice.at_par");
+    if (is_finished && challenge != nullptr && !assignment.is_homework)
+        row.remark = stars_text(work.rating_of(exercise));
     if (is_finished && challenge == nullptr && assignment.is_homework) row.remark = style.text("practice.answered");
     if (list_row(style, row)) context.actions.emplace_back(OpenTask{index, false});
 }
@@ -43,29 +43,32 @@ std::string progress_text(const PracticeContext& context, const practice::Assign
 void home_page(const PracticeContext& context) {
     const Style& style = context.style;
     page_heading(style, "place.practice");
-    const practice::Assignment& shipped = context.practice.shipped();
-    const Work& work = context.practice.work_on(shipped);
-    const auto next = std::ranges::find_if(
-        shipped.exercises, [&](const practice::Exercise& exercise) { return !work.finished.contains(exercise.id); });
-    const auto index = static_cast<std::size_t>(next - shipped.exercises.begin());
+    const Course& course = context.window.course;
+    const Topic* topic = course.topic("challenges");
+    std::vector<const CourseItem*> tasks = topic == nullptr ? std::vector<const CourseItem*>() : topic->items();
+    std::erase_if(tasks, [](const CourseItem* item) { return item->kind != ItemKind::Challenge; });
+    const auto is_done = [&](const CourseItem* item) { return course.is_done(*item); };
+    const auto done = std::ranges::count_if(tasks, is_done);
+    const auto next = std::ranges::find_if_not(tasks, is_done);
     action_button(context,
-                  {.key = index == 0 ? "practice.first" : "practice.next_open",
-                   .is_enabled = next != shipped.exercises.end(),
+                  {.key = next == tasks.begin() ? "practice.first" : "practice.next_open",
+                   .is_enabled = next != tasks.end(),
                    .is_primary = true,
                    .begins_row = true},
-                  OpenTask{index});
+                  next == tasks.end() ? Action(OpenTask{}) : course.action_to_open(**next));
     action_button(context, {"exam.title"}, ShowPractice{PracticePage::Logs});
     action_button(context, {"break.title"}, ShowDialog{Dialog::BreakIt});
     if (context.practice.assignment() != nullptr)
         action_button(context, {"practice.open_assignment"}, ShowPractice{PracticePage::Assignment});
     ImGui::SameLine();
-    if (const std::string progress = progress_text(context, shipped);
+    if (const std::string progress = style.catalog.fill(
+            "practice.done", {{"done", std::to_string(done)}, {"count", std::to_string(tasks.size())}});
         text_width(progress) < ImGui::GetContentRegionAvail().x) {
         text_colored(progress, style.theme.muted_text);
     } else {
         ImGui::NewLine();
     }
-    topic_sections(style, context.window.course, context.window.course.topic("challenges"), context.actions);
+    topic_sections(style, course, topic, context.actions);
 }
 
 void assignment_page(const PracticeContext& context) {
@@ -94,18 +97,22 @@ void assignment_page(const PracticeContext& context) {
 
 } // namespace
 
-void chapter_columns(const PracticeContext& context, const practice::Assignment& assignment,
-                     const std::function<void(std::size_t)>& row) {
+void challenge_columns(const PracticeContext& context, const std::function<void(std::size_t)>& row) {
+    const Course& course = context.window.course;
+    const Topic* topic = course.topic("challenges");
     const auto fitting = static_cast<int>(ImGui::GetContentRegionAvail().x / (kMinColumnWidth * context.style.em));
     const int columns = fitting >= 4 ? 4 : std::clamp(fitting, 1, 2);
-    if (!ImGui::BeginTable("###chapters", columns, ImGuiTableFlags_SizingStretchSame)) return;
-    for (std::size_t index = 0; index < assignment.exercises.size(); ++index) {
-        const lesson::Texts& chapter = assignment.exercises[index].chapter_title;
-        if (index == 0 || chapter != assignment.exercises[index - 1].chapter_title) {
-            ImGui::TableNextColumn();
-            section_heading(context.style, context.text(chapter));
+    if (topic == nullptr || !ImGui::BeginTable("###chapters", columns, ImGuiTableFlags_SizingStretchSame)) return;
+    for (const Topic::Section& section : topic->sections) {
+        bool has_heading = false;
+        for (const CourseItem* item : section.items) {
+            if (course.exercise(*item) == nullptr) continue;
+            if (!std::exchange(has_heading, true)) {
+                ImGui::TableNextColumn();
+                section_heading(context.style, context.text(section.title));
+            }
+            row(static_cast<std::size_t>(course.exercise(*item) - context.practice.shipped().exercises.data()));
         }
-        row(index);
     }
     ImGui::EndTable();
 }
@@ -131,13 +138,14 @@ void next_item_row(const PracticeContext& context, bool is_over) {
 void PracticeScreen::enter() {
     if (assignment_) practice_.open(*assignment_);
     practice_.apply(opening_, workspace().language());
-    if (random_question_) practice_.resume(*random_question_);
+    if (question_) practice_.resume(*question_);
     if (practice_.page() == PracticePage::Assignment || (task() != nullptr && item() == nullptr))
         assignment_ = *practice_.assignment();
 }
 
 std::optional<FileProblem> PracticeScreen::leave() {
-    if (std::holds_alternative<OpenRandomQuestion>(opening_)) random_question_ = std::get<QuizPlayer>(task()->player);
+    const auto* quiz = task() == nullptr ? nullptr : std::get_if<QuizPlayer>(&task()->player);
+    if (quiz != nullptr) question_ = *quiz;
     return std::nullopt;
 }
 
@@ -184,6 +192,7 @@ const Topic* PracticeScreen::topic() const {
 bool PracticeScreen::apply(const Action& action, Actions& consequences) {
     if (action.get_if<ContinueTask>() == nullptr || task() == nullptr) return false;
     if (!practice_.continue_task()) consequences.push_back(item() != nullptr ? Action(OpenNextItem{}) : GoBack{});
+    memory_.challenge = {};
     if (auto* open = std::get_if<OpenTask>(&opening_)) open->index = practice_.task().index;
     return true;
 }

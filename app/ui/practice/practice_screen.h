@@ -7,14 +7,22 @@
 
 namespace app {
 
+struct ChallengeMemory {
+    raft::NodeId node = 0;                           // whose moves are listed
+    std::optional<render::Target> hovered;           // what the move under the mouse concerns
+    std::optional<practice::PlayerMove> hinted_move; // to which the list has already turned
+    MessageMotion messages;
+    std::size_t turn = 0;                 // in the picture
+    bool was_finished = true;             // in the last frame; reopening a solved challenge does not replay it
+    std::optional<double> replay_seconds; // since the replay began; negative while it is about to
+};
+
 // The state that the pages keep between frames.
 struct PracticeMemory {
     render::LayoutCache node_positions;
-    std::optional<render::Target> hovered; // what the move under the mouse concerns
-    std::string chosen_nodes;              // of a question whose answer is a set
-    bool hides_answers = false;            // about typed logs
-    MessageMotion messages;                // of a challenge
-    std::string challenge;                 // the id of that challenge
+    std::string chosen_nodes;   // of a question whose answer is a set
+    bool hides_answers = false; // about typed logs
+    ChallengeMemory challenge;
 };
 
 struct PracticeContext {
@@ -40,7 +48,7 @@ class PracticeScreen final : public Screen {
     std::string title() const override;
     std::string spoken_text() const override { return app::spoken_text(practice_, workspace().language()); }
     ShareLink link() const override;
-    // Homework that a link has opened must still be there after a reload.
+    // An empty address leaves the link of an assignment in the address bar, so that a reload opens it again.
     std::string address() const override { return assignment_ ? "" : Screen::address(); }
     const CourseItem* item() const override;
     bool is_finished() const override;
@@ -49,7 +57,8 @@ class PracticeScreen final : public Screen {
     std::optional<FileProblem> leave() override;
     void tick(const Style& /*style*/, double seconds) override { practice_.tick(seconds); }
     double seconds_until_change() const override {
-        return practice_.is_busy() || memory_.messages.is_moving() ? 0 : Screen::seconds_until_change();
+        const bool is_moving = memory_.challenge.messages.is_moving() || memory_.challenge.replay_seconds;
+        return practice_.is_busy() || is_moving ? 0 : Screen::seconds_until_change();
     }
     ScreenLayout draw(const Style& style, const PanelContext& window, Actions& actions) override;
     bool apply(const Action& action, Actions& consequences) override;
@@ -60,7 +69,7 @@ class PracticeScreen final : public Screen {
     Practice& practice_;
     PracticeAction opening_;                         // leads to this page again when the user comes back
     std::optional<practice::Assignment> assignment_; // that the page belongs to; another may be opened meanwhile
-    std::optional<QuizPlayer> random_question_;      // unlike other answers, it is not in the progress
+    std::optional<QuizPlayer> question_;             // that was shown when the user left
     PracticeMemory memory_;
 };
 
@@ -84,8 +93,7 @@ void new_assignment_page(const PracticeContext& context);
 void new_challenge_page(const PracticeContext& context);
 void marks_page(const PracticeContext& context);
 
-// Calls `row` for each task, in a column for each chapter as far as they fit.
-void chapter_columns(const PracticeContext& context, const practice::Assignment& assignment,
-                     const std::function<void(std::size_t)>& row);
+// Calls `row` with the index of each shipped task that the course lists, in a column for each group as far as they fit.
+void challenge_columns(const PracticeContext& context, const std::function<void(std::size_t)>& row);
 
 } // namespace app

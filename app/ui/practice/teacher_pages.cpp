@@ -158,10 +158,10 @@ void new_assignment_page(const PracticeContext& context) {
         ImGui::EndTable();
     }
     bool has_paper_task = questions > 0;
-    chapter_columns(context, shipped, [&](std::size_t index) {
+    challenge_columns(context, [&](std::size_t index) {
         const practice::Exercise& exercise = shipped.exercises[index];
         const bool is_chosen = draft.challenges.contains(index);
-        has_paper_task |= is_chosen && std::holds_alternative<lesson::Decisions>(exercise.task.what);
+        has_paper_task |= is_chosen && !std::holds_alternative<lesson::Challenge>(exercise.task.what);
         const ListRow row{.id = "choose_" + exercise.id,
                           .text = exercise_title(exercise, style.language, style.catalog),
                           .mark = is_chosen ? CheckMark::Done : CheckMark::Open};

@@ -92,11 +92,18 @@ void draw_grid_card(const Style& style, const Course& course, const Card& card, 
 
 } // namespace
 
+std::string stars_text(Rating rating) {
+    std::string text;
+    for (const Rating mark : {Rating::Solved, Rating::WithoutHints, Rating::AtPar})
+        text += rating >= mark ? "★" : "☆";
+    return text;
+}
+
 Card card_of(const Style& style, const Course& course, const CourseItem& item) {
     std::string caption(style.text("kind." + kind_name(item)));
     if (item.minutes > 0)
         caption += " · " + style.catalog.fill("course.minutes", {{"minutes", std::to_string(item.minutes)}});
-    if (course.is_at_par(item)) caption.append(" · ").append(style.text("practice.at_par"));
+    if (course.rating(item) != Rating::None) caption += " · " + stars_text(course.rating(item));
     return {item.key(), course.title(item, style.languages.get(style.language)),
             caption,    {course.action_to_open(item)},
             item.key(), &item};

@@ -31,4 +31,7 @@ void card_grid(const Style& style, const Course& course, std::string_view headin
 // Draws a grid for each section. The topic may be null.
 void topic_sections(const Style& style, const Course& course, const Topic* topic, Actions& actions);
 
+// "★★☆".
+std::string stars_text(Rating rating);
+
 } // namespace app

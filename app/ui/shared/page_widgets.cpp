@@ -53,7 +53,7 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
         picture.height = std::round(panes.picture_height);
         panel = {0, picture.bottom(), panel.width, panel.height - picture.height};
     } else {
-        picture.width -= std::round(std::clamp(picture.width * 0.36F, std::min(em * 20, picture.width / 2), em * 30));
+        picture.width -= std::round(std::clamp(picture.width * 0.36F, std::min(em * 27, picture.width / 2), em * 30));
         panel = {picture.width, panel.y, panel.width - picture.width, panel.height};
     }
     const ImVec2 padding = stacks || panel.height < em * 26 ? ImVec2{em * 0.8F, em * 0.4F} : ImVec2{em * 1.4F, em};
