@@ -48,7 +48,28 @@ TEST(Course, everything_shipped_is_two_clicks_from_the_home_page) {
         }
         ui.click("back");
     }
-    EXPECT_THAT(missing, testing::IsEmpty());
+    // These have successors whose numbers come from a seed. They stay for stored links and assignments.
+    ASSERT_THAT(missing,
+                testing::ElementsAre("challenge=does-it-match", "challenge=how-far-to-commit", "challenge=one-vote",
+                                     "challenge=what-to-remove", "challenge=whose-log-is-newer"));
+    for (const std::string& key : missing) {
+        ui.apply(app::OpenLink{"#" + key});
+        EXPECT_EQ(open_item(ui), key);
+    }
+}
+
+TEST(Course, each_topic_has_three_challenges_and_practice_lists_them_all) {
+    Interface ui({.page = "place=practice"});
+    const app::Course& course = ui.program().course();
+    for (const std::string_view topic : lesson::kTopics) {
+        const std::vector<const app::CourseItem*> items = course.topic(topic)->items();
+        EXPECT_GE(std::ranges::count(items, app::ItemKind::Challenge, &app::CourseItem::kind), 3) << topic;
+        for (const app::CourseItem* item : items) {
+            EXPECT_EQ(course.topic("challenges")->section_of(item) != nullptr,
+                      item->kind == app::ItemKind::Challenge || item->kind == app::ItemKind::Question)
+                << item->key();
+        }
+    }
 }
 
 TEST(Course, every_list_has_its_texts_and_a_lecture_plan_fits_its_time) {
