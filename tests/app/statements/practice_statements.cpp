@@ -1,8 +1,9 @@
-// What the program says about typed logs, generated questions and the moves of a challenge. A claim that something can
+// What the program says about typed logs and generated questions. A claim that something can
 // happen is checked on the run that the program offers for it.
 #include <algorithm>
 
 #include "app/text/practice_text.h"
+#include "app/text/quiz_text.h"
 #include "app/text/short_text.h"
 #include "tests/app/statements/statement.h"
 
@@ -142,31 +143,6 @@ void check_quizzes(Moment& moment) {
         facts.empty() ? moment.check_example(app::quiz_question(quiz, catalog), {.detail = quiz.logs})
                       : moment.check_example(facts[0] + facts[1] + app::quiz_reason(quiz, catalog), {.detail = quiz});
     }
-}
-
-void check_moves(Moment& moment) {
-    if (moment.seed() % 4 != 0) return;
-    sim::Random random(moment.seed());
-    lesson::Challenge challenge{.moves = {true, true, true, true, true, true}};
-    if (random.chance(50)) // a goal that is never reached, and names a command and stopped nodes
-        challenge.goals = {{lesson::NodesAre{.group = {.named = {0}}, .up = false, .value = 7}, {}}};
-    lesson::WorldSetup setup;
-    setup.config.options = {
-        .nodes = 3, .replicate = raft::Replicate::AtOnce, .mistakes = {raft::Mistake::LeaderReadsLocally}};
-    setup.config.timing.disk = random.chance(20) ? sim::kMillisecond : 0;
-    practice::Attempt attempt(challenge, setup);
-    std::vector<std::pair<std::string, sim::Time>> texts;
-    while (texts.size() < 40 && !attempt.is_solved()) {
-        const std::vector<practice::PlayerMove> moves = attempt.possible_moves();
-        const practice::PlayerMove move = moves[random.chance(60) ? 0 : random.next() % moves.size()];
-        const std::string text = app::move_text(move, attempt, Moment::catalog());
-        attempt.play(practice::write_move(move));
-        texts.emplace_back(text, attempt.world().now);
-    }
-    const file::Scenario scenario = attempt.scenario();
-    const Recording run = record(scenario.config, scenario.inputs, *scenario.until);
-    for (const auto& [text, at] : texts)
-        moment.check_example(text, {.run = &run, .period = {at, at}});
 }
 
 // --- Logs ---
@@ -365,71 +341,6 @@ void add_quizzes(Registry& registry) {
     });
 }
 
-// --- Moves ---
-
-// The move's first input names a message like this.
-template <class Body>
-void add_delivery(Registry& registry, Keys keys, bool (*matches)(const Phrase&, const Body&)) {
-    registry.statements(keys, [matches](const Phrase& said, const Context& context) {
-        const raft::Message& message =
-            std::get<Applied>(context.detail<Example>().events().front().payload).message.value();
-        return said.node("from") == message.from && said.node("to") == message.to &&
-               (!said.has("term") || said.number("term") == message.term) &&
-               matches(said, std::get<Body>(message.body));
-    });
-}
-
-// The move has an input of this type at {node}, for which `matches` holds.
-template <class Input>
-void add_input(Registry& registry, Keys keys, bool (*matches)(const Phrase&, const Input&, const Event&) = nullptr) {
-    registry.statements(keys, [matches](const Phrase& said, const Context& context) {
-        return std::ranges::any_of(context.detail<Example>().events(), [&](const Event& event) {
-            const auto* input =
-                event.as<Applied>() == nullptr ? nullptr : std::get_if<Input>(&event.as<Applied>()->input);
-            return input != nullptr && (event.node == raft::kNobody || event.node == said.node("node")) &&
-                   (matches == nullptr || matches(said, *input, event));
-        });
-    });
-}
-
-void add_moves(Registry& registry) {
-    using P = const Phrase&;
-    add_delivery<raft::RequestVote>(registry, {"move.message"},
-                                    [](P said, const auto&) { return said.text("type") == "RequestVote"; });
-    add_delivery<raft::RequestVoteReply>(registry, {"move.vote", "move.refusal"}, [](P said, const auto& reply) {
-        return reply.vote_granted == (said.key == "move.vote");
-    });
-    add_delivery<raft::AppendEntries>(
-        registry, {"move.heartbeat", "move.entry", "move.entries"}, [](P said, const auto& request) {
-            if (!said.has("first")) return request.entries.empty();
-            return said.number("first") == request.prev_log_index + 1 &&
-                   said.number(said.has("last") ? "last" : "first") == request.prev_log_index + request.entries.size();
-        });
-    add_delivery<raft::AppendEntriesReply>(registry, {"move.reply", "move.stored", "move.rejection"},
-                                           [](P said, const auto& reply) {
-                                               return reply.success == (said.key != "move.rejection") &&
-                                                      (!said.has("last") || said.number("last") == reply.match_index);
-                                           });
-    add_input<sim::Copy>(registry, {"move.copied"});
-    add_input<sim::Drop>(registry, {"move.dropped"});
-    add_input<sim::Kill>(registry, {"move.kill"});
-    add_input<sim::Restart>(registry, {"move.restart", "move.crash"});
-    add_input<sim::EndWrite>(registry, {"move.written"});
-    add_input<sim::FireTimer>(
-        registry, {"move.timeout", "move.heartbeats"}, [](P said, const auto&, const Event& event) {
-            return (event.as<Applied>()->node_before.role == raft::Role::Leader) == (said.key == "move.heartbeats");
-        });
-    add_input<sim::Request>(
-        registry, {"move.read", "move.write", "move.write_command"}, [](P said, const auto& request, const Event&) {
-            return request.to == said.node("node") &&
-                   (request.command.op == raft::Op::Get) == (said.key == "move.read") &&
-                   (!said.has("command") || said.text("command") == app::command_text(request.command));
-        });
-    add_input<sim::ChangeMembers>(registry, {"move.members"}, [](P said, const auto& change, const Event& event) {
-        return change.members == said.nodes("members") && sim::current_leader(*event.world) == said.node("node");
-    });
-}
-
 const Registration kPractice([](Registry& registry) {
     registry.texts_without_placeholders(
         {"practice.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "sheet.*", "hands.*"});
@@ -439,14 +350,12 @@ const Registration kPractice([](Registry& registry) {
                      "practice.rule_says", "practice.section", "practice.wrong_suspect", "quiz.number", "sheet.key",
                      "sheet.variant", "marks.assignment", "marks.total_of"});
     // About the user's input and score.
-    registry.general_texts({"exam.not_a_term", "exam.too_many_entries", "practice.count", "practice.done",
-                            "practice.solved", "practice.solved_at_par", "quiz.score", "quiz.wrong", "marks.files",
-                            "teacher.ready"});
-    for (const auto add : {add_obstacles, add_origins, add_futures, add_repairs, add_quizzes, add_moves})
+    registry.general_texts({"exam.not_a_term", "exam.too_many_entries", "practice.count", "practice.done", "quiz.score",
+                            "quiz.wrong", "marks.files", "teacher.ready"});
+    for (const auto add : {add_obstacles, add_origins, add_futures, add_repairs, add_quizzes})
         add(registry);
     registry.source("Typed logs", check_typed_logs);
     registry.source("Questions", check_quizzes);
-    registry.source("Moves", check_moves);
 });
 
 } // namespace

@@ -25,7 +25,8 @@ void add_labels(Registry& registry) {
                      "futures.new_name", "futures.title*"});
     registry.labels(
         {"hand.does*", "hand.drops*", "hand.ends*", "hand.next", "hand.others*", "hand.plays*", "hand.waits"});
-    registry.labels({"logs.commit", "logs.knows", "logs.match", "logs.newest", "logs.next", "logs.shown", "logs.term"});
+    registry.labels({"logs.commit", "logs.knows", "logs.match", "logs.newest", "logs.next", "logs.shown", "logs.term",
+                     "logs.value", "logs.vote"});
     registry.labels({"logs.index", "logs.earlier", "logs.enlarge", "logs.later", "logs.name_*", "logs.show_logs",
                      "logs.show_nodes", "logs.switch"});
     registry.labels({"node.answer", "node.being_written", "node.client", "node.covered", "node.follower",
