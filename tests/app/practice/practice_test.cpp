@@ -8,6 +8,7 @@
 
 #include "app/practice/worksheet.h"
 #include "app/text/practice_text.h"
+#include "app/text/quiz_text.h"
 #include "raft/lesson/compile.h"
 #include "tests/app/interface.h"
 
@@ -69,6 +70,7 @@ TEST(ShippedChallenges, are_each_solved_at_par_and_not_by_doing_nothing) {
             ASSERT_TRUE(solution);
             EXPECT_EQ(solution->move_count, challenge->par);
             answer = solution->moves;
+            if (!challenge->code.empty()) answer.insert(answer.begin(), practice::write_line(challenge->wrong_line));
             for (const raft::Mistake suspect : challenge->suspects) {
                 if (exercise.setup.config.options.mistakes.contains(suspect))
                     answer.push_back(practice::write_suspect(suspect));
@@ -95,7 +97,7 @@ TEST(Practice, a_finger_solves_the_first_challenge_and_the_progress_is_kept) {
         Interface ui(phone(folder.path()));
         ui.apply(app::ShowPractice{});
         ui.click("practice.first");
-        for (const char* control : {"timeout A", "timeout B", "menu.undo", "deliver 1"}) {
+        for (const char* control : {"timeout A", "node B", "timeout B", "menu.undo", "node A", "deliver 1"}) {
             EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
             ui.click(control);
         }
@@ -106,37 +108,7 @@ TEST(Practice, a_finger_solves_the_first_challenge_and_the_progress_is_kept) {
     Interface ui(phone(folder.path()));
     ui.apply(app::ShowPractice{});
     ui.click("practice.next_open");
-    EXPECT_EQ(practice_of(ui).task().exercise.id, "split-the-vote");
-}
-
-TEST(Practice, hints_name_the_idea_and_then_lead_to_the_goal) {
-    using Hint = app::ChallengePlayer::Hint;
-    Interface ui;
-    ui.apply(app::OpenLink{"#challenge=split-the-vote"});
-    ui.click("practice.hint");
-    EXPECT_EQ(challenge_of(ui).hint(), Hint::Idea);
-    ui.click("timeout B");
-    for (int move = 1; move < 6; ++move) {
-        ui.apply(app::AskForHint{});
-        wait_until_idle(ui);
-        ASSERT_EQ(challenge_of(ui).hint(), Hint::Move);
-        ui.click(std::string(challenge_of(ui).hinted_move()));
-    }
-    EXPECT_TRUE(challenge_of(ui).is_finished());
-}
-
-TEST(Practice, a_hidden_mistake_must_be_provoked_and_then_named) {
-    Interface ui;
-    ui.apply(app::OpenLink{"#challenge=mistake-1"});
-    const practice::Solution solution = *practice::solve(challenge_of(ui).attempt());
-    for (const std::string& move : solution.moves) {
-        ui.click(move);
-        EXPECT_THAT(ui.program().screen_reader_text(), Not(testing::AnyOf(HasSubstr("persist"), HasSubstr("rule"))));
-    }
-    ui.click("name half_is_majority");
-    EXPECT_FALSE(challenge_of(ui).is_finished());
-    ui.click("name vote_not_persisted");
-    EXPECT_TRUE(challenge_of(ui).is_finished());
+    EXPECT_EQ(practice_of(ui).task().exercise.id, "commit-a-write");
 }
 
 TEST(Practice, a_wrong_decision_names_the_line_of_figure_2) {
@@ -168,7 +140,8 @@ TEST(Practice, every_random_question_has_a_reason_in_every_language) {
                  practice::generate_quizzes(static_cast<lesson::QuestionKind>(kind), seed)) {
                 for (const app::Language& language : languages().all()) {
                     const std::string reason = app::quiz_reason(quiz, language.catalog);
-                    EXPECT_TRUE(!reason.empty() && reason.find_first_of("{_") == std::string::npos)
+                    const std::string details = app::quiz_details(quiz, language.catalog);
+                    EXPECT_TRUE(!reason.empty() && (reason + details).find_first_of("{_") == std::string::npos)
                         << kind << ' ' << seed << reason;
                 }
             }
@@ -246,8 +219,8 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
         student.click("student");
         student.type(names[effort]);
         student.click("task_elect-a-leader");
-        for (const char* move : {"timeout A", "deliver 0", effort > 0 ? "deliver 2" : "drop 2"})
-            student.click(move);
+        student.choose({"timeout A", "deliver 0"});
+        effort > 0 ? student.click("deliver 2") : student.choose({"more 2", "drop 2"});
         student.click("back");
         student.click("task_safe-1");
         const std::string right = quiz_of(student).quiz().correct;

@@ -62,7 +62,7 @@ TEST(MessageMotion, messages_of_a_challenge_glide_and_come_to_rest) {
     Interface ui;
     ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
     const auto& player = std::get<app::ChallengePlayer>(ui.program().practice()->task().player);
-    ui.apply(app::GiveAnswer{practice::write_move(player.possible_moves().front())});
+    ui.apply(app::GiveAnswer{practice::write_move(player.attempt().possible_moves().front())});
     EXPECT_EQ(ui.program().screen().seconds_until_change(), 0);
     ui.run_frames(30);
     EXPECT_GT(ui.program().screen().seconds_until_change(), 0);

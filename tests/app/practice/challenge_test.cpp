@@ -1,0 +1,369 @@
+// Challenges need thought, and say why.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <fstream>
+#include <sstream>
+
+#include "app/files/open_document.h"
+#include "app/text/challenge_text.h"
+#include "app/text/flaw_text.h"
+#include "raft/sim/random.h"
+#include "tests/app/interface.h"
+#include "tests/source_folder.h"
+
+namespace app_tests {
+namespace {
+
+using app::ChallengePlayer;
+using app::Rating;
+using practice::Attempt;
+using practice::PlayerMove;
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+const std::vector<practice::Exercise>& challenges() {
+    static const auto kAll = [] {
+        auto all = std::get<practice::Assignment>(app::load_challenges(assets())).exercises;
+        std::erase_if(
+            all, [](const auto& exercise) { return !std::holds_alternative<lesson::Challenge>(exercise.task.what); });
+        return all;
+    }();
+    return kAll;
+}
+
+const practice::Exercise& challenge_named(std::string_view id) {
+    return *std::ranges::find(challenges(), id, &practice::Exercise::id);
+}
+
+Attempt start_of(const practice::Exercise& exercise) {
+    return {std::get<lesson::Challenge>(exercise.task.what), exercise.setup};
+}
+
+// Translates the notation of hints.txt.
+practice::Answer answer_of(const practice::Exercise& exercise, const std::string& script) {
+    Attempt attempt = start_of(exercise);
+    practice::Answer answer;
+    if (!attempt.challenge().code.empty()) answer.push_back(practice::write_line(attempt.challenge().wrong_line));
+    const auto play = [&](const std::string& move) {
+        EXPECT_TRUE(attempt.play(move)) << exercise.id << ": " << move;
+        answer.push_back(move);
+    };
+    std::istringstream words(script);
+    for (std::string word; std::getline(words >> std::ws, word, ',');) {
+        std::string number;
+        for (const PlayerMove& move : attempt.possible_moves()) {
+            if (!app::is_about_message(move) || (word.ends_with("oldest") && !number.empty())) continue;
+            const raft::Message& message = attempt.message_of(move)->message;
+            if (word.starts_with(std::string{raft::name_of(message.from), '>', raft::name_of(message.to)}))
+                number = std::to_string(move.move.message);
+        }
+        if (word.ends_with("twice")) play("copy " + number);
+        play(number.empty() ? word : "deliver " + number);
+    }
+    return answer;
+}
+
+practice::Answer hinted_answer(const practice::Exercise& exercise) {
+    std::ifstream file(tests::source_folder() / "tests/app/practice/hints.txt");
+    for (std::string line; std::getline(file, line);) {
+        if (line.starts_with(exercise.id + ':')) return answer_of(exercise, line.substr(exercise.id.size() + 1));
+    }
+    return {};
+}
+
+app::Headline headline_after(std::string_view id, const std::string& script, bool is_homework = false) {
+    const practice::Exercise& exercise = challenge_named(id);
+    ChallengePlayer player(exercise, answer_of(exercise, script), is_homework, languages());
+    while (player.is_searching())
+        player.continue_search();
+    return headline_of(player, exercise, languages().get("en"));
+}
+
+const ChallengePlayer& player_of(Interface& ui) {
+    return std::get<ChallengePlayer>(ui.program().practice()->task().player);
+}
+
+void click_move(Interface& ui, const std::string& word) {
+    const std::vector<PlayerMove> moves = player_of(ui).attempt().possible_moves();
+    if (const auto move = std::ranges::find(moves, word, practice::write_move); move != moves.end())
+        ui.choose({std::string("node ") + raft::name_of(app::owner_of(*move, player_of(ui).attempt()))});
+    ui.choose({word});
+    if (player_of(ui).prediction()) ui.click("quiz.yes");
+}
+
+// --- Thought ---
+
+struct Click {
+    PlayerMove move;
+    bool with_reply = false;
+};
+
+// The buttons of all nodes, in the order of the screen.
+std::vector<Click> clicks_on_offer(const Attempt& attempt, const app::MoveMenu& menu) {
+    std::vector<Click> clicks;
+    const auto add = [&](const std::optional<PlayerMove>& move) {
+        if (move) clicks.push_back({*move});
+        if (move && app::is_about_message(*move) && app::expects_reply(attempt.message_of(*move)->message))
+            clicks.push_back({*move, true});
+    };
+    for (const app::NodeMoves& moves : menu.nodes) {
+        add(moves.timer);
+        std::ranges::for_each(moves.exchanges, add);
+        std::ranges::for_each(moves.local_moves, add);
+        std::ranges::for_each(moves.other_messages, add);
+    }
+    return clicks;
+}
+
+bool wins_within(std::size_t moves, Attempt attempt, const std::function<Click(const std::vector<Click>&)>& choose) {
+    app::MoveMenu menu;
+    while (!attempt.is_solved() && attempt.move_count() < moves) {
+        menu = app::move_menu(attempt, menu);
+        const std::vector<Click> clicks = clicks_on_offer(attempt, menu);
+        if (clicks.empty()) break;
+        const Click click = choose(clicks);
+        attempt.play(practice::write_move(click.move));
+        if (click.with_reply) attempt.play("deliver " + std::to_string(menu.messages_sent));
+    }
+    return attempt.is_solved() && attempt.move_count() <= moves;
+}
+
+TEST(Challenges, after_the_first_three_are_not_won_without_thought) {
+    Interface ui({.page = "place=practice"});
+    const app::Course& course = ui.program().course();
+    const std::vector<const app::CourseItem*> items = course.topic("challenges")->items();
+    for (const practice::Exercise& exercise : challenges()) {
+        if (std::ranges::count(std::span(items).first(3), exercise.id, &app::CourseItem::id) > 0) continue;
+        SCOPED_TRACE(exercise.id);
+        const Attempt start = start_of(exercise);
+        EXPECT_FALSE(wins_within(40, start, [](const std::vector<Click>& clicks) { return clicks.front(); }));
+        // The first button is often a timer, so this player prefers the first message.
+        EXPECT_FALSE(wins_within(40, start, [](const std::vector<Click>& clicks) {
+            const auto message = std::ranges::find_if(clicks, app::is_about_message, &Click::move);
+            return message == clicks.end() ? clicks.front() : *message;
+        }));
+        sim::Random random(1);
+        int at_par = 0;
+        for (int game = 0; game < 100; ++game)
+            at_par +=
+                wins_within(start.challenge().par, start,
+                            [&](const std::vector<Click>& clicks) { return clicks[random.next() % clicks.size()]; })
+                    ? 1
+                    : 0;
+        EXPECT_LE(at_par, 5);
+        RecordProperty(exercise.id, at_par);
+    }
+}
+
+TEST(Challenges, are_solved_by_following_their_hint_which_passes_every_milestone_and_a_crux) {
+    for (const practice::Exercise& exercise : challenges()) {
+        SCOPED_TRACE(exercise.id);
+        ChallengePlayer player(exercise, {}, false, languages());
+        for (const std::string& word : hinted_answer(exercise)) {
+            player.give(word);
+            if (player.prediction()) player.give("yes");
+            while (player.is_searching())
+                player.continue_search();
+        }
+        const lesson::Challenge& challenge = player.attempt().challenge();
+        const std::vector<ChallengePlayer::Turn>& turns = player.turns();
+        ASSERT_TRUE(player.attempt().is_solved());
+        EXPECT_TRUE(!challenge.goals.empty() || !challenge.violation.empty());
+        EXPECT_EQ(std::ranges::count(turns[turns.size() - 2].attempt.reached(), false),
+                  challenge.goals.empty() ? 0 : 1);
+        EXPECT_EQ(std::ranges::count(turns.front().attempt.reached(), true), 0);
+        EXPECT_EQ(std::ranges::any_of(turns, &ChallengePlayer::Turn::is_crux), exercise.id != "elect-a-leader");
+        EXPECT_NE(std::ranges::any_of(turns, [](const auto& turn) { return turn.reason.is_flawed; }),
+                  exercise.setup.config.options.is_correct_raft());
+        for (const ChallengePlayer::Turn& turn : std::span(turns).subspan(1)) {
+            EXPECT_FALSE(turn.dead_end) << turn.move;
+            EXPECT_NE(turn.reason.rule.in("en"), "") << turn.move;
+        }
+    }
+}
+
+TEST(Challenges, give_each_move_its_own_label_and_one_place) {
+    for (const practice::Exercise& exercise : challenges()) {
+        sim::Random random(1);
+        Attempt attempt = start_of(exercise);
+        app::MoveMenu menu;
+        for (int count = 0; count < 12 && !attempt.possible_moves().empty(); ++count) {
+            menu = app::move_menu(attempt, menu);
+            std::vector<Click> clicks = clicks_on_offer(attempt, menu);
+            std::erase_if(clicks, [](const Click& click) { return click.with_reply; });
+            std::set<std::string> labels;
+            for (const PlayerMove& move : attempt.possible_moves()) {
+                for (const app::Language& language : languages().all())
+                    EXPECT_TRUE(labels.insert(app::move_text(move, attempt, language.catalog)).second) << exercise.id;
+                const bool is_in_popup = move.keeps_message || move.move.kind == explore::Move::Kind::Drop;
+                EXPECT_EQ(std::ranges::count(clicks, move, &Click::move), is_in_popup ? 0 : 1) << exercise.id;
+            }
+            attempt.play(practice::write_move(clicks[random.next() % clicks.size()].move));
+        }
+    }
+}
+
+// --- Reasons ---
+
+TEST(Challenges, say_what_decided_and_in_red_what_a_missing_rule_allowed) {
+    using Tone = app::Headline::Tone;
+    const app::Headline first = headline_after("vote-twice", "timeout A, timeout B, A>C");
+    EXPECT_THAT(first.text, AllOf(HasSubstr("C grants its vote to A"), HasSubstr("has not voted")));
+    EXPECT_EQ(first.tone, Tone::Plain);
+    const app::Headline second = headline_after("vote-twice", "timeout A, timeout B, A>C, B>C");
+    EXPECT_THAT(second.text, HasSubstr("although it already voted for A"));
+    EXPECT_THAT(second.note, AllOf(HasSubstr("Figure 2"), HasSubstr("one vote per term")));
+    EXPECT_EQ(second.tone, Tone::Trouble);
+    EXPECT_THAT(headline_after("mistake-2", "timeout A, A>C twice").text, HasSubstr("already voted for A"));
+    EXPECT_EQ(headline_after("mistake-1", "timeout A, crash A", true).tone, Tone::Plain)
+        << "homework gives nothing away";
+}
+
+TEST(Challenges, announce_a_dead_end_with_the_move_that_leads_into_it) {
+    for (const auto& [id, script] : {std::pair<const char*, std::string>{"split-the-vote", "timeout A, timeout A"},
+                                     {"split-the-vote", "timeout A, timeout B, A>C, A>D"},
+                                     {"add-it-twice", "A>B, B>A"},
+                                     {"no-leader", "timeout A, A>B, B>A"},
+                                     {"overwrite-an-entry", "timeout A, A>B, B>A, A>B, B>A, A>B"},
+                                     {"figure-8", "timeout A, A>B, B>A, A>C, C>A, A>E, E>A, A>E"},
+                                     {"commit-an-old-entry", "timeout A, A>B, B>A, A>C, C>A, A>C"}}) {
+        SCOPED_TRACE(script);
+        EXPECT_EQ(headline_after(id, script.substr(0, script.rfind(','))).dead_end, "");
+        EXPECT_THAT(headline_after(id, script).dead_end, HasSubstr("Dead end"));
+        EXPECT_EQ(headline_after(id, script, true).dead_end, "");
+    }
+}
+
+TEST(Challenges, a_safe_entry_is_no_dead_end_if_the_members_may_change) {
+    practice::Exercise exercise = challenge_named("overwrite-an-entry");
+    exercise.setup.config = practice::cluster_with({{{1}}, {{1}}, {}});
+    EXPECT_TRUE(practice::detail::evident_dead_end(start_of(exercise)));
+    std::get<lesson::Challenge>(exercise.task.what).moves.changes = true;
+    EXPECT_FALSE(practice::detail::evident_dead_end(start_of(exercise)));
+}
+
+TEST(Challenges, a_counterexample_says_why_a_node_wins_after_a_commit) {
+    const auto scenario = std::get<file::Scenario>(
+        app::load_scenario((assets() / "counterexamples/commit_only_current_term.json").string()));
+    EXPECT_THAT(app::step_texts(explore::story_of(scenario), languages().get("en").catalog).back(),
+                AllOf(HasSubstr("ends in term 2 and the voter’s in term 1"), HasSubstr("B wins")));
+}
+
+// --- The page ---
+
+TEST(Challenges, a_finger_solves_figure_8_and_the_screen_says_why_e_won) {
+    Interface ui({.size = {393, 660}, .pointing_device = app::PointingDevice::Touch, .page = "challenge=figure-8"});
+    ui.click("node E");
+    EXPECT_EQ(player_of(ui).attempt().move_count(), 0U) << "choosing a node fires no timer";
+    ui.click("timeout E");
+    const render::Rect row_of_a = ui.rect_of("deliver 0").value();
+    const render::Rect with_reply = ui.rect_of("exchange 0").value();
+    ui.click("exchange 2");
+    EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("will C vote for E?"));
+    EXPECT_EQ(player_of(ui).attempt().move_count(), 1U);
+    EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
+    ui.click("quiz.no");
+    EXPECT_THAT(ui.program().screen_reader_text(),
+                AllOf(HasSubstr("Not quite"), HasSubstr("ends in term 3 and the voter’s in term 2"),
+                      HasSubstr("Figure 2, RequestVote 2")));
+    EXPECT_EQ(player_of(ui).answer(), (practice::Answer{"timeout E", "deliver 2", "deliver 4"}));
+    ui.click("menu.undo");
+    EXPECT_EQ(player_of(ui).answer(), practice::Answer{"timeout E"});
+    const float pitch = ui.rect_of("deliver 1")->y - row_of_a.y;
+    ui.choose({"exchange 2", "quiz.yes", "exchange 1"});
+    // Each exchange with a node stays in that node's row.
+    for (const float row : {0.0F, 1.0F, 2.0F}) {
+        ui.click_at(with_reply.center() + render::Point{0, row * pitch});
+        ui.click_at(row_of_a.center() + render::Point{0, row * pitch});
+    }
+    EXPECT_EQ(player_of(ui).rating(), Rating::AtPar);
+    EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("E could win because"));
+}
+
+TEST(Challenges, a_win_is_replayed_once) {
+    Interface ui({.size = {800, 500}, .page = "challenge=elect-a-leader"});
+    ui.choose({"timeout A", "exchange 0"});
+    ui.run_frames(200);
+    EXPECT_TRUE(ui.exists("practice.skip"));
+    ui.run_frames(200);
+    EXPECT_FALSE(ui.exists("practice.skip"));
+    EXPECT_GT(ui.program().screen().seconds_until_change(), 0);
+}
+
+TEST(Challenges, hints_lead_to_the_goal_and_cost_two_stars_until_it_is_solved_without_them) {
+    const TempFolder folder;
+    const app_tests::Setup setup{.folder = folder.path(), .page = "challenge=split-the-vote"};
+    const auto rating = [](Interface& ui) { return ui.program().course().rating(*ui.program().screen().item()); };
+    {
+        Interface ui(setup);
+        ui.click("practice.hint");
+        EXPECT_EQ(player_of(ui).hint(), ChallengePlayer::Hint::Idea);
+        click_move(ui, "timeout B");
+        for (int move = 1; move < 6; ++move) {
+            ui.click("practice.hint");
+            while (player_of(ui).is_searching())
+                ui.run_frames();
+            ui.click(practice::write_move(player_of(ui).hinted_move().value()));
+            if (player_of(ui).prediction()) ui.click("quiz.no");
+        }
+        EXPECT_EQ(rating(ui), Rating::Solved);
+        ui.choose({"menu.undo", "practice.restart"});
+    }
+    Interface ui(setup);
+    const std::string ending = "A>C, C>A, B>D, D>B";
+    for (const auto& [detour, expected] :
+         {std::pair{"", Rating::Solved}, {"A>B, ", Rating::WithoutHints}, {"", Rating::AtPar}}) {
+        for (const std::string& move :
+             answer_of(challenge_named("split-the-vote"), std::string("timeout A, timeout B, ") + detour + ending))
+            click_move(ui, move);
+        EXPECT_EQ(rating(ui), expected);
+        ui.click("practice.restart");
+    }
+}
+
+TEST(Challenges, keep_the_par_of_an_older_progress_file) {
+    const TempFolder folder;
+    std::ofstream(folder.path() / "old.json")
+        << R"({"work": {"challenges": {"finished": {"figure-8": 14, "no-leader": 9}}}})";
+    const app::PracticeProgress progress(folder.path() / "old.json");
+    EXPECT_EQ(progress.find("challenges").rating_of(challenge_named("figure-8")), Rating::AtPar);
+    EXPECT_EQ(progress.find("challenges").rating_of(challenge_named("no-leader")), Rating::Solved);
+}
+
+TEST(Challenges, a_hidden_mistake_must_be_provoked_and_then_named) {
+    Interface ui({.page = "challenge=mistake-1"});
+    for (const std::string& move : hinted_answer(challenge_named("mistake-1"))) {
+        click_move(ui, move);
+        EXPECT_THAT(ui.program().screen_reader_text(), Not(testing::AnyOf(HasSubstr("persist"), HasSubstr("rule"))));
+    }
+    ui.click("name half_is_majority");
+    EXPECT_FALSE(player_of(ui).is_finished());
+    ui.click("name vote_not_persisted");
+    EXPECT_EQ(player_of(ui).rating(), Rating::Solved);
+}
+
+TEST(Challenges, with_code_take_the_wrong_line_first_and_give_half_a_point_for_it) {
+    const auto exercise = std::ranges::find_if(challenges(), [](const practice::Exercise& candidate) {
+        return !std::get<lesson::Challenge>(candidate.task.what).code.empty();
+    });
+    ASSERT_NE(exercise, challenges().end());
+    practice::Answer answer = hinted_answer(*exercise);
+    Interface ui({.page = "challenge=" + exercise->id});
+    ui.click("line 1");
+    EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("not in line 1"));
+    EXPECT_FALSE(ui.exists("node A"));
+    for (const std::string& word : answer)
+        click_move(ui, word);
+    EXPECT_EQ(player_of(ui).rating(), Rating::Solved);
+    EXPECT_EQ(practice::mark({}, *exercise, "", player_of(ui).answer()).score, 1);
+    EXPECT_EQ(practice::mark({}, *exercise, "", {answer.front()}).score, 0.5);
+    answer.front() = "line 1";
+    EXPECT_EQ(practice::mark({}, *exercise, "", answer).score, 0.5);
+    EXPECT_TRUE(ChallengePlayer(*exercise, answer, true, languages()).is_finished()) << "homework takes any line";
+}
+
+} // namespace
+} // namespace app_tests

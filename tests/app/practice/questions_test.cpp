@@ -1,0 +1,162 @@
+// Generated questions, as students and teachers use them.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "app/practice/quiz_table.h"
+#include "raft/practice/question_cases.h"
+#include "tests/app/interface.h"
+
+namespace app_tests {
+namespace {
+
+using practice::Quiz;
+
+const app::QuizPlayer& question_in(Interface& ui) {
+    return std::get<app::QuizPlayer>(ui.program().practice()->task().player);
+}
+
+// Returns the case of the question.
+std::string_view answer_question(Interface& ui, bool rightly) {
+    const Quiz quiz = question_in(ui).quiz();
+    ui.apply(app::GiveAnswer{rightly ? quiz.correct : quiz.choices[quiz.choices[0] == quiz.correct ? 1 : 0]});
+    return quiz.case_id;
+}
+
+TEST(ShippedQuestions, are_never_solved_by_the_first_choice_and_rarely_by_chance) {
+    const auto shipped = std::get<practice::Assignment>(app::load_challenges(assets()));
+    int tasks = 0;
+    for (const practice::Exercise& exercise : shipped.exercises) {
+        if (exercise.task.cases.empty()) continue;
+        ++tasks;
+        for (std::uint32_t restarts = 0; restarts < 10; ++restarts) {
+            bool first_choice_fails = false;
+            double chance = 1;
+            for (const Quiz& quiz : practice::quizzes_of(shipped, exercise, "", restarts)) {
+                first_choice_fails |= quiz.choices.front() != quiz.correct;
+                chance /= static_cast<double>(quiz.choices.size());
+            }
+            EXPECT_TRUE(first_choice_fails) << exercise.id;
+            EXPECT_LE(chance, 0.05) << exercise.id;
+        }
+    }
+    EXPECT_GE(tasks, 10);
+    // By chance alone, three answers would be the same for every fourth seed.
+    for (std::uint64_t seed = 0; seed < 40; ++seed) {
+        const auto quizzes = practice::quizzes_of_cases(std::vector<std::string>(3, "vote-once"), seed);
+        EXPECT_THAT(std::ranges::count(quizzes, std::string("yes"), &Quiz::correct), testing::AnyOf(1, 2));
+    }
+}
+
+TEST(Questions, a_second_try_has_other_answers_and_a_reload_resumes_it) {
+    const TempFolder folder;
+    const auto solve = [](Interface& ui) {
+        for (answer_question(ui, true); question_in(ui).number() < question_in(ui).count(); answer_question(ui, true))
+            ui.click("practice.next");
+        return question_in(ui).answer();
+    };
+    {
+        Interface ui({.folder = folder.path(), .page = "challenge=grant-a-vote"});
+        const practice::Answer first = solve(ui);
+        ui.click("practice.restart");
+        EXPECT_NE(solve(ui), first);
+    }
+    Interface ui({.folder = folder.path(), .page = "challenge=grant-a-vote"});
+    EXPECT_EQ(question_in(ui).right_count(), question_in(ui).count());
+}
+
+TEST(Questions, practice_goes_from_easy_to_hard_keeps_its_score_and_returns_to_a_wrong_case) {
+    const TempFolder folder;
+    std::vector<std::string_view> cases;
+    {
+        Interface ui({.folder = folder.path(), .page = "question=repair"});
+        cases.push_back(answer_question(ui, false));
+        answer_question(ui, true);
+    }
+    Interface ui({.folder = folder.path(), .page = "question=repair"});
+    for (int i = 0; i < 3; ++i) {
+        cases.push_back(answer_question(ui, true));
+        ui.click("practice.next");
+    }
+    EXPECT_THAT(cases, testing::ElementsAre("short-log", "long-log", "short-log", "several-terms"));
+    const app::KindScore score = ui.program().practice()->random_score(lesson::QuestionKind::Repair);
+    EXPECT_EQ(score.asked, 4U);
+    EXPECT_EQ(score.right, 3U);
+}
+
+TEST(Questions, show_me_plays_the_answer_and_back_returns_to_the_question) {
+    Interface ui;
+    for (const char* link :
+         {"#question=electable", "#question=safe", "#question=repair", "#challenge=count-the-copies"}) {
+        SCOPED_TRACE(link);
+        ui.apply(app::OpenLink{link});
+        EXPECT_FALSE(ui.enabled("quiz.show"));
+        answer_question(ui, false);
+        const Quiz quiz = question_in(ui).quiz();
+        ui.click("quiz.show");
+        ASSERT_NE(ui.program().lesson(), nullptr);
+        ui.click("back");
+        EXPECT_TRUE(question_in(ui).quiz().logs == quiz.logs && question_in(ui).quiz().node == quiz.node);
+        EXPECT_NE(question_in(ui).given(), nullptr);
+    }
+}
+
+TEST(Questions, an_answer_moves_no_button_on_a_phone) {
+    Interface ui({.scenario = quiet_scenario(), .size = {393, 660}, .pointing_device = app::PointingDevice::Touch});
+    for (const std::string id :
+         {"one-vote", "remove-entries", "after-a-rejection", "count-the-copies", "answer-a-read", "whose-majority"}) {
+        ui.apply(app::OpenLink{"#challenge=" + id});
+        const std::string choice = "choice_" + question_in(ui).quiz().choices.back();
+        const auto positions = [&] {
+            std::vector<std::pair<float, float>> corners;
+            for (const char* control : {choice.c_str(), "practice.next"})
+                corners.emplace_back(ui.rect_of(control).value().x, ui.rect_of(control).value().y);
+            return corners;
+        };
+        const auto before = positions();
+        EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty()) << id;
+        ui.click(choice);
+        EXPECT_EQ(positions(), before) << id;
+    }
+}
+
+TEST(Questions, a_repeated_vote_is_explained_by_the_earlier_vote) {
+    Interface ui({.page = "challenge=one-vote"});
+    ui.choose({"choice_yes", "practice.next", "choice_no", "practice.next", "choice_yes"});
+    EXPECT_THAT(ui.program().screen_reader_text(), testing::HasSubstr("C grants its vote: it already voted for A"));
+}
+
+TEST(Questions, the_answer_highlights_the_entries_that_violate_log_matching) {
+    Quiz quiz{.logs = {{{1, 1, 3}}, {{1}}, {{1, 2, 3}}}};
+    quiz.possibility = practice::possibility_of(quiz.logs);
+    EXPECT_THAT(app::table_of(quiz).rows[2].highlighted, testing::IsEmpty());
+    EXPECT_THAT(app::answered_table_of(quiz).rows[1].highlighted, testing::IsEmpty());
+    EXPECT_THAT(app::answered_table_of(quiz).rows[2].highlighted, testing::ElementsAre(2U, 3U));
+}
+
+TEST(Questions, the_answer_shows_the_copies_even_if_the_leader_has_removed_itself) {
+    Quiz quiz = practice::quiz_of_case("single-change", 0);
+    for (std::uint64_t seed = 1; quiz.after.role == raft::Role::Leader; ++seed)
+        quiz = practice::quiz_of_case("single-change", seed);
+    const auto stores_it = [&](const render::TermTable::Row& row) {
+        return row.match_index == quiz.node.configuration_index;
+    };
+    EXPECT_EQ(std::ranges::count_if(app::answered_table_of(quiz).rows, stores_it), 2);
+}
+
+TEST(Questions, the_editor_spreads_them_from_easy_to_hard) {
+    Interface ui;
+    ui.apply(app::ShowPractice{app::PracticePage::NewAssignment});
+    ui.type("Week 1");
+    ui.apply(app::AssignmentDraft{.title = "Week 1", .questions = {2, 0, 3}});
+    ui.click("teacher.try");
+    ASSERT_NE(ui.program().practice()->assignment(), nullptr);
+    std::vector<std::string> cases;
+    for (const practice::Exercise& exercise : ui.program().practice()->assignment()->exercises)
+        cases.push_back(exercise.task.cases.at(0));
+    EXPECT_THAT(cases, testing::ElementsAre("log-matching", "election", "on-majority", "with-conflicts", "figure-8"));
+}
+
+} // namespace
+} // namespace app_tests
