@@ -18,6 +18,8 @@ assignment=$stored/assignment.json
 expect 0 lesson check "$assignment"
 expect 0 mark "$assignment" "$stored/hand-ins" --json
 [ "$(grep -c '"status": "marked".*"total": 8.0' .out)" = 12 ] || fail "not all stored hand-ins have full marks: $(cat .out)"
+expect 0 mark "$stored/../code-challenge/assignment.json" "$stored/../code-challenge/hand-ins" --json
+has .out '"total": 1.5'
 
 # Moodle makes a folder for each student, and Canvas puts a prefix before each name.
 mkdir -p "moodle/Student 1_101_assignsubmission_onlinetext" "moodle/Student 2_102_assignsubmission_file" canvas
