@@ -208,8 +208,12 @@ picture_causes() {
 
 picture_challenge() {
     open_window '' '#challenge=vote-twice'
-    click 295 222
-    dismiss 558 222
+    click 1140 324 # A times out
+    click 1000 440 # C gets its RequestVote
+    click 948 324  # B
+    click 1140 324
+    click 1000 440
+    dismiss 70 660 # the prediction
     save
 }
 
