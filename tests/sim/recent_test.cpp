@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "raft/sim/logs.h"
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
 
