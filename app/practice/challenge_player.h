@@ -59,7 +59,7 @@ class ChallengePlayer {
     const lesson::Texts& breakage() const { return breakage_; }
     const std::optional<Prediction>& prediction() const { return prediction_; }
 
-    // The line of the code that the student has marked. Moves are possible once it is right or, in homework, any line.
+    // The line of the code that the student has marked. Moves wait for the faulty line; homework accepts any line.
     const std::optional<std::size_t>& line() const { return line_; }
     bool is_reading_code() const;
     // The mistake that the student has named, after provoking it.

@@ -75,7 +75,7 @@ Rating Work::rating_of(const practice::Exercise& exercise) const {
     const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
     if (challenge == nullptr || !finished.contains(exercise.id)) return Rating::None;
     if (ratings.contains(exercise.id)) return ratings.at(exercise.id);
-    // Older files have only the number of moves.
+    // Older progress files store no rating, so it follows from the number of moves.
     return finished.at(exercise.id) <= challenge->par ? Rating::AtPar : Rating::Solved;
 }
 

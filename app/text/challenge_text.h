@@ -27,7 +27,7 @@ struct MoveReason {
     std::string mistake = {}; // what its code does, if the sentence does not show that
 };
 
-// Explains the move at the time `at`. `steps` are those that it made nodes take.
+// Explains the move at the time `at`. `steps` are the steps that nodes took because of that move.
 MoveReason move_reason(const history::History& history, sim::Time at, std::span<const history::JudgedStep> steps,
                        const render::Catalog& catalog);
 

@@ -133,7 +133,7 @@ std::optional<explore::Request> dead_end_request(const Attempt& attempt) {
     request.allowed.duplicates = true;
     request.log = request.terms = 0; // the explorer raises them to those of the start
     if (!request.allowed.timeouts) return request;
-    // A node in a higher term cannot help: whoever hears from it leaves the term of the goal.
+    // A node in a higher term cannot help: any node that hears from it leaves the term of the goal.
     const auto* nodes = request.goal ? std::get_if<lesson::NodesAre>(&*request.goal) : nullptr;
     const sim::Config& config = attempt.world().config;
     if (nodes == nullptr || !nodes->term || nodes->group.named.empty() || !config.options.is_correct_raft())

@@ -39,13 +39,13 @@ class Script {
             move({.kind = kind, .node = id});
     }
 
-    // Fires the sender's timer, and returns its last RequestVote or AppendEntries.
+    // Fires the sender's timer, and returns the number of its newest RequestVote or AppendEntries for `to`.
     MessageNumber send(NodeId from, NodeId to, Index times = 1) {
         play(MoveKind::FireTimer, from, times);
         return newest_for(to);
     }
 
-    // For a request, it returns the reply.
+    // If the message is a request, the result is the number of its reply.
     MessageNumber deliver(MessageNumber number, bool keeps_copy = false) {
         move({.kind = MoveKind::Deliver, .node = message(number).to, .message = number}, keeps_copy);
         return player_.message_count() - 1;
