@@ -199,7 +199,7 @@ void randomize_seed(ClusterForm& form) {
     form.text(ClusterField::Seed) = std::to_string(next);
 }
 
-void apply_preset(ClusterForm& form, const ClusterPreset& preset) {
+void apply_preset(ClusterForm& form, const sim::ClusterPreset& preset) {
     // Go through a Cluster, so that the numbers are formatted as in every other form.
     Cluster cluster;
     cluster.config.timing.election = preset.election;
@@ -215,7 +215,7 @@ void apply_preset(ClusterForm& form, const ClusterPreset& preset) {
     form.extensions = preset.extensions;
 }
 
-bool matches_preset(const ClusterForm& form, const ClusterPreset& preset) {
+bool matches_preset(const ClusterForm& form, const sim::ClusterPreset& preset) {
     ClusterForm other = form;
     apply_preset(other, preset);
     return other == form;

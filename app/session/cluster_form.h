@@ -11,6 +11,7 @@
 #include "app/actions/action.h"
 #include "raft/core/node.h"
 #include "raft/sim/config.h"
+#include "raft/sim/presets.h"
 #include "raft/sim/time.h"
 
 namespace app {
@@ -74,44 +75,10 @@ void step_field(ClusterForm& form, ClusterField field, int direction);
 // Derives a new seed from the current one, short enough to read out in class.
 void randomize_seed(ClusterForm& form);
 
-// Presets that configure a cluster like the paper or like real systems. docs/raft.md names the source of each value.
-// A preset sets only these fields and leaves the rest of the form unchanged.
-struct ClusterPreset {
-    std::string_view id; // its catalog keys are setup.like_ID for the name and setup.like_ID.source for the source
-    sim::Range election;
-    sim::Time heartbeat = 0;
-    raft::Replicate replicate = raft::Replicate::AtOnce;
-    raft::BackUp back_up = raft::BackUp::ByOne;
-    std::uint32_t snapshot_every = 0; // 0: no automatic snapshots
-    raft::RuleSet extensions;
-};
-
-inline constexpr std::array<ClusterPreset, 4> kClusterPresets{{
-    {.id = "paper",
-     .election = {150 * sim::kMillisecond, 300 * sim::kMillisecond},
-     .heartbeat = 75 * sim::kMillisecond},
-    {.id = "etcd",
-     .election = {1000 * sim::kMillisecond, 1900 * sim::kMillisecond},
-     .heartbeat = 100 * sim::kMillisecond,
-     .back_up = raft::BackUp::ByTerm,
-     .snapshot_every = 10'000,
-     .extensions = {raft::Rule::BeginTermWithNoOp, raft::Rule::DisregardCandidates, raft::Rule::CheckQuorum,
-                    raft::Rule::PreVote, raft::Rule::ReadIndex, raft::Rule::SendWhileWriting}},
-    {.id = "hashicorp",
-     .election = {1000 * sim::kMillisecond, 2000 * sim::kMillisecond},
-     .heartbeat = 150 * sim::kMillisecond,
-     .snapshot_every = 8192,
-     .extensions = {raft::Rule::BeginTermWithNoOp, raft::Rule::DisregardCandidates, raft::Rule::CheckQuorum,
-                    raft::Rule::PreVote}},
-    {.id = "lab",
-     .election = {300 * sim::kMillisecond, 600 * sim::kMillisecond},
-     .heartbeat = 100 * sim::kMillisecond,
-     .back_up = raft::BackUp::ByTerm},
-}};
-
-void apply_preset(ClusterForm& form, const ClusterPreset& preset);
+// Sets only the fields of the preset, and leaves the rest of the form unchanged.
+void apply_preset(ClusterForm& form, const sim::ClusterPreset& preset);
 
 // Returns whether the form has all the values of the preset.
-bool matches_preset(const ClusterForm& form, const ClusterPreset& preset);
+bool matches_preset(const ClusterForm& form, const sim::ClusterPreset& preset);
 
 } // namespace app

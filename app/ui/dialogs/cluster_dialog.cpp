@@ -148,7 +148,7 @@ class SegmentGroup {
 
 void preset_row(const Style& style, ClusterForm& form) {
     SegmentGroup presets(style, "setup.like");
-    for (const ClusterPreset& preset : kClusterPresets) {
+    for (const sim::ClusterPreset& preset : sim::kClusterPresets) {
         const std::string key = "setup.like_" + std::string(preset.id);
         if (presets.add(style.imgui_label(key, "like_" + std::string(preset.id)), matches_preset(form, preset))) {
             apply_preset(form, preset);

@@ -66,10 +66,10 @@ TEST(ClusterPreset, sets_only_its_own_fields) {
     form.nodes = 3;
     form.text(ClusterField::LatencyMax) = "40";
     form.text(ClusterField::Disk) = "7";
-    for (const app::ClusterPreset& preset : app::kClusterPresets) {
+    for (const sim::ClusterPreset& preset : sim::kClusterPresets) {
         EXPECT_FALSE(matches_preset(form, preset)) << preset.id;
         apply_preset(form, preset);
-        for (const app::ClusterPreset& other : app::kClusterPresets)
+        for (const sim::ClusterPreset& other : sim::kClusterPresets)
             EXPECT_EQ(matches_preset(form, other), &other == &preset) << preset.id << " and " << other.id;
         const auto cluster = std::get<app::Cluster>(app::read_cluster_form(form, {}));
         EXPECT_EQ(cluster.config.timing.election, preset.election) << preset.id;
@@ -82,7 +82,7 @@ TEST(ClusterPreset, sets_only_its_own_fields) {
 
 // The only acceptable warning: with the paper's heartbeat interval, one lost heartbeat may trigger an election.
 TEST(ClusterPreset, elects_leaders_on_the_default_network) {
-    for (const app::ClusterPreset& preset : app::kClusterPresets) {
+    for (const sim::ClusterPreset& preset : sim::kClusterPresets) {
         app::ClusterForm form = default_form();
         apply_preset(form, preset);
         const auto cluster = std::get<app::Cluster>(app::read_cluster_form(form, {}));
