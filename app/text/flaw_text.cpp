@@ -6,6 +6,7 @@
 #include "app/text/decision_text.h"
 #include "app/text/event_text.h"
 #include "app/text/input_group_text.h"
+#include "app/text/languages.h"
 #include "app/text/rule_reason_text.h"
 #include "app/text/safety_text.h"
 #include "app/text/short_text.h"
@@ -19,12 +20,6 @@ using render::Catalog;
 
 std::string key_of(const explore::Flaw& flaw) {
     return "flaw." + std::string(explore::id_of(flaw));
-}
-
-void append_sentence(std::string& text, std::string_view sentence, const Catalog& catalog) {
-    if (sentence.empty()) return;
-    if (!text.empty()) text += catalog.get("safety.then");
-    text += sentence;
 }
 
 std::string with_reason(std::string_view what, std::string_view why, const Catalog& catalog) {

@@ -135,6 +135,12 @@ std::string with_chinese_punctuation(std::string_view text, std::string_view lan
     return result;
 }
 
+void append_sentence(std::string& text, std::string_view sentence, const render::Catalog& catalog) {
+    if (sentence.empty()) return;
+    if (!text.empty()) text += catalog.get("safety.then");
+    text += sentence;
+}
+
 std::string localized_text(const lesson::Texts& texts, std::string_view language) {
     const bool has_language = texts.has(language);
     if (!has_language && texts.empty()) return {};

@@ -55,6 +55,9 @@ class Languages {
 // separate code points, so that authors can type the ordinary characters.
 std::string with_chinese_punctuation(std::string_view text, std::string_view language);
 
+// Appends a sentence, which may be empty, after the space that the language puts between two.
+void append_sentence(std::string& text, std::string_view sentence, const render::Catalog& catalog);
+
 // The text of a lesson in this language, with the right punctuation.
 std::string localized_text(const lesson::Texts& texts, std::string_view language);
 

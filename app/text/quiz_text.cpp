@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/text/languages.h"
 #include "app/text/practice_text.h"
 #include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
@@ -15,10 +16,6 @@ namespace {
 using practice::Quiz;
 using render::Catalog;
 using std::to_string;
-
-void add_sentence(std::string& text, std::string_view sentence, const Catalog& catalog) {
-    text.append(text.empty() ? "" : catalog.get("safety.then")).append(sentence);
-}
 
 std::vector<std::string> leader_facts(const Quiz& quiz, const Catalog& catalog) {
     const raft::Node& node = quiz.node;
@@ -38,17 +35,17 @@ std::vector<std::string> leader_facts(const Quiz& quiz, const Catalog& catalog) 
     std::string state = fill("quiz.leader_state", node.commit_index);
     std::string message = fill("quiz.acknowledgment", reply.match_index);
     if (quiz.kind == Quiz::Kind::Quorum) {
-        add_sentence(state,
-                     fill(node.configuration.is_joint() ? "quiz.joint_entry" : "quiz.change_entry",
-                          node.configuration_index, node.configuration.members, raft::initial_members(node.options)),
-                     catalog);
+        append_sentence(state,
+                        fill(node.configuration.is_joint() ? "quiz.joint_entry" : "quiz.change_entry",
+                             node.configuration_index, node.configuration.members, raft::initial_members(node.options)),
+                        catalog);
     }
     if (quiz.kind == Quiz::Kind::Read) {
         const raft::Round round = node.reads.waiting.front().round;
         const raft::NodeSet confirmed = raft::nodes_that_confirmed(node, round).without({node.id});
-        add_sentence(state, fill(confirmed.empty() ? "quiz.read_unconfirmed" : "quiz.read_confirmed", 0, confirmed),
-                     catalog);
-        add_sentence(message, fill(quiz.message.round < round ? "quiz.sent_before" : "quiz.sent_after"), catalog);
+        append_sentence(state, fill(confirmed.empty() ? "quiz.read_unconfirmed" : "quiz.read_confirmed", 0, confirmed),
+                        catalog);
+        append_sentence(message, fill(quiz.message.round < round ? "quiz.sent_before" : "quiz.sent_after"), catalog);
     }
     return {state, message};
 }
@@ -93,12 +90,13 @@ std::string step_reason(const Quiz& quiz, const Catalog& catalog) {
     const std::string why = quiz.retry
                                 ? std::string(catalog.get("quiz.backs_up"))
                                 : judgement_text(quiz.reason, quiz.reason.counted, quiz.node.options.nodes, catalog);
-    add_sentence(text, catalog.fill("quiz.decided_by", {{"what", step_outcome(quiz, catalog)}, {"why", why}}), catalog);
+    append_sentence(text, catalog.fill("quiz.decided_by", {{"what", step_outcome(quiz, catalog)}, {"why", why}}),
+                    catalog);
     if (quiz.reason.rule == raft::Rule::AppendOnlyFromCurrentTerm && quiz.correct == "yes")
-        add_sentence(text, catalog.get("quiz.matches_too"), catalog);
+        append_sentence(text, catalog.get("quiz.matches_too"), catalog);
     if (quiz.reason.rule != raft::Rule::CommitWhatLeaderCommitted) return text;
     const raft::Index last_new = raft::entries_sent_by(quiz.message.body)->last_index();
-    add_sentence(text, catalog.fill("quiz.last_new_entry", {{"index", to_string(last_new)}}), catalog);
+    append_sentence(text, catalog.fill("quiz.last_new_entry", {{"index", to_string(last_new)}}), catalog);
     return text;
 }
 
@@ -186,14 +184,14 @@ std::string quiz_question(const Quiz& quiz, const Catalog& catalog) {
                                "quiz.length",        "quiz.retry",     "quiz.retry_index", "quiz.retry_term",
                                "quiz.retry_entries", "quiz.read",      "quiz.quorum"};
     std::string text = quiz.is_about_message() ? "" : assumptions_text(quiz.logs, catalog);
-    add_sentence(text,
-                 catalog.fill(kKeys[static_cast<std::size_t>(quiz.kind)],
-                              {{"leader", render::node_name(quiz.leader)},
-                               {"follower", render::node_name(quiz.follower)},
-                               {"node", render::node_name(quiz.node.id)},
-                               {"index", to_string(quiz.node.configuration_index)},
-                               {"term", to_string(practice::highest_term(quiz.logs))}}),
-                 catalog);
+    append_sentence(text,
+                    catalog.fill(kKeys[static_cast<std::size_t>(quiz.kind)],
+                                 {{"leader", render::node_name(quiz.leader)},
+                                  {"follower", render::node_name(quiz.follower)},
+                                  {"node", render::node_name(quiz.node.id)},
+                                  {"index", to_string(quiz.node.configuration_index)},
+                                  {"term", to_string(practice::highest_term(quiz.logs))}}),
+                    catalog);
     return text;
 }
 
