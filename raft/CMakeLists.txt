@@ -1,5 +1,5 @@
 # The engine, from the lowest folder to the highest: each library may link only those listed before it.
-foreach(folder core step_check sim check history why file lesson explore practice)
+foreach(folder core step_check sim check history why file lesson lab explore practice)
   file(GLOB_RECURSE ${folder} CONFIGURE_DEPENDS ${folder}/*.cpp)
 endforeach()
 
@@ -11,6 +11,7 @@ raftarium_library(raft_history SOURCES ${history} LINKS raft_check)
 raftarium_library(raft_why SOURCES ${why} LINKS raft_history)
 raftarium_library(raft_file SOURCES ${file} LINKS raft_sim nlohmann_json::nlohmann_json)
 raftarium_library(raft_lesson SOURCES ${lesson} LINKS raft_file raft_why)
+raftarium_library(raft_lab SOURCES ${lab} LINKS raft_lesson)
 raftarium_library(raft_explore SOURCES ${explore} LINKS raft_lesson)
 raftarium_library(raft_practice SOURCES ${practice} LINKS raft_explore)
 
@@ -22,4 +23,4 @@ if(RAFTARIUM_LTO)
     set_target_properties(${library} PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE ON)
   endforeach()
 endif()
-raftarium_keep_small(raft_file raft_lesson)
+raftarium_keep_small(raft_file raft_lesson raft_lab)

@@ -21,6 +21,7 @@ MAY_INCLUDE = {
     "raft/history": ["raft/core", "raft/sim", "raft/check"],
     **{folder: ["raft/core", "raft/sim", "raft/check", "raft/history", *WHY[:position]] for position, folder in enumerate(WHY)},
     "raft/lesson": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/why", "raft/file"],
+    "raft/lab": ["raft/core", "raft/sim", "raft/file", "raft/lesson"],
     "raft/explore": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/why", "raft/file", "raft/lesson"],
     "raft/practice": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/file", "raft/lesson", "raft/explore"],
     "render": ["raft/core", "raft/sim", "raft/history", "third_party/fonts"],
@@ -28,7 +29,7 @@ MAY_INCLUDE = {
 }
 # The folders of app/ from the lowest to the highest. Each may include those before it, raft/ and render/.
 MODEL = ["app/os", "app/actions", "app/io", "app/text", "app/session", "app/panel_data", "app/lesson",
-         "app/practice", "app/commands", "app/files", "app/course"]
+         "app/practice", "app/lab", "app/commands", "app/files", "app/course"]
 PANELS = ["app/ui/shared", "app/ui/side_panel", "app/ui/stage", "app/ui/timeline", "app/ui/dialogs",
           "app/ui/lesson", "app/ui"]
 for order in (MODEL + PANELS + ["app/program", "app/os/desktop", "app/platform"], MODEL + ["app/cli"]):

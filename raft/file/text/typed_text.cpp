@@ -67,6 +67,13 @@ std::string normalize_name(std::string_view typed) {
     return name;
 }
 
+std::vector<std::string_view> split_at(std::string_view text, char separator) {
+    std::vector<std::string_view> parts;
+    for (std::size_t begin = 0; begin <= text.size(); begin += parts.back().size() + 1)
+        parts.push_back(text.substr(begin, text.find(separator, begin) - begin));
+    return parts;
+}
+
 bool is_same_name(std::string_view a, std::string_view b) {
     return a == b || normalize_name(a) == normalize_name(b);
 }

@@ -6,6 +6,7 @@
 #include <ranges>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace file {
 
@@ -20,6 +21,9 @@ std::string normalize_spaces(std::string_view text);
 
 // Normalizes the text and converts it to lower case: " Leader " becomes "leader".
 std::string normalize_name(std::string_view typed);
+
+// Returns the parts between the separators, also empty ones, so there is at least one. They refer to `text`.
+std::vector<std::string_view> split_at(std::string_view text, char separator);
 
 // Returns whether the names are equal after normalization.
 bool is_same_name(std::string_view a, std::string_view b);
