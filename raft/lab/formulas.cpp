@@ -1,0 +1,89 @@
+#include "raft/lab/formulas.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+#include "raft/lab/topology.h"
+
+namespace lab {
+namespace {
+
+Amount chance_of_at_least(std::int64_t successes, std::int64_t attempts, double p) {
+    const std::vector<double> terms = binomial_distribution(static_cast<std::size_t>(attempts), p);
+    const auto first =
+        terms.begin() + static_cast<std::ptrdiff_t>(std::clamp<std::int64_t>(successes, 0, attempts + 1));
+    return std::llround(std::accumulate(first, terms.end(), 0.0) * kHundredPercent);
+}
+
+bool has_faults(const Settings& settings) {
+    using enum Setting;
+    return settings[Loss] > 0 || settings[BadLoss] > 0 || settings[Uptime] > 0 || !settings.is(Logs, "equal");
+}
+
+// With a fixed latency, the first candidate gets the votes of all nodes that do not time out before its request
+// arrives.
+std::optional<Amount> split_vote_rate(const Settings& settings) {
+    using enum Setting;
+    const Value latency = settings.get(Latency);
+    const Value timeout = settings.get(Election);
+    const bool has_fixed_latency = latency.min == latency.max && latency.min > 0 && settings[Slow] == 0 &&
+                                   settings[Regions] == 1 && settings[Disk] == 0;
+    if (!has_fixed_latency || has_faults(settings) || settings[PreVote] != 0 || !settings.is(Start, "followers") ||
+        2 * latency.max >= timeout.min) {
+        return std::nullopt;
+    }
+    if (settings[Nodes] == 1) return 0;
+    const std::int64_t running = settings[Nodes] - settings[Down];
+    const double fraction =
+        static_cast<double>(latency.min) / static_cast<double>(std::max(latency.min, timeout.max - timeout.min));
+    return chance_of_at_least(running - settings[Nodes] / 2, running, fraction);
+}
+
+Amount majority_uptime(const Settings& settings) {
+    using enum Setting;
+    const auto uptime = static_cast<double>(settings[Uptime]);
+    const double up = settings[Uptime] == 0 ? 1 : uptime / (uptime + static_cast<double>(settings[Downtime]));
+    return chance_of_at_least(settings[Nodes] / 2 + 1, settings[Nodes] - settings[Down], up);
+}
+
+std::optional<Amount> request_time(const Settings& settings, bool uses_log) {
+    using enum Setting;
+    const detail::Topology topology(settings);
+    const auto followers_needed = static_cast<std::size_t>(settings[Nodes] / 2);
+    if (has_faults(settings) || !settings.is(Replicate, "at-once") || !settings.is(Start, "leader") ||
+        topology.running().size() <= followers_needed) {
+        return std::nullopt;
+    }
+    const sim::Time local_trip = settings.get(Latency).min + settings.get(Latency).max;
+    std::vector<sim::Time> trips;
+    for (const raft::NodeId node : topology.running())
+        trips.push_back(node == topology.leader() ? 0
+                                                  : local_trip + 2 * topology.extra_latency(topology.leader(), node));
+    std::ranges::sort(trips);
+    const sim::Time majority_trip = trips[followers_needed];
+    if (majority_trip + 2 * settings[Disk] + settings[Heartbeat] >= settings.get(Election).min)
+        return std::nullopt; // the leader is not stable
+    if (!uses_log) return local_trip + (settings.is(Reads, "lease") ? 0 : majority_trip);
+    const int disk_writes = settings[SendWhileWriting] != 0 || followers_needed == 0 ? 1 : 2;
+    return local_trip + majority_trip + disk_writes * settings[Disk];
+}
+
+} // namespace
+
+Unit unit_of(Formula formula) {
+    if (formula == Formula::SplitVote) return Unit::YesOrNo;
+    return formula == Formula::Majority ? Unit::Percent : Unit::Milliseconds;
+}
+
+std::optional<Amount> evaluate(Formula formula, const Settings& settings) {
+    switch (formula) {
+        case Formula::SplitVote: return split_vote_rate(settings);
+        case Formula::Majority: return majority_uptime(settings);
+        case Formula::Write: return request_time(settings, true);
+        case Formula::Read: return request_time(settings, settings.is(Setting::Reads, "log"));
+    }
+    return std::nullopt;
+}
+
+} // namespace lab

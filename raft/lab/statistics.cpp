@@ -1,0 +1,107 @@
+#include "raft/lab/statistics.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+namespace lab {
+namespace {
+
+constexpr double kTailProbability = 0.025; // on each side of a 95 % interval
+constexpr double kNormalQuantile = 1.96;   // the same in standard deviations
+
+// Returns how many of these probabilities fit into a tail.
+template <class Iterator>
+std::size_t tail_length(Iterator probability) {
+    std::size_t length = 0;
+    double sum = *probability;
+    while (sum <= kTailProbability) {
+        sum += *++probability;
+        ++length;
+    }
+    return length;
+}
+
+// Wilson's score interval, which keeps a width when all trials agree.
+Estimate estimate_of_share(double share, double trials) {
+    const double extra = kNormalQuantile * kNormalQuantile;
+    const double center = (share * trials + extra / 2) / (trials + extra);
+    const double radius = kNormalQuantile * std::sqrt(share * (1 - share) * trials + extra / 4) / (trials + extra);
+    const auto percent = [](double value) { return std::llround(value * kHundredPercent); };
+    return {percent(share), percent(center - radius), percent(center + radius)};
+}
+
+} // namespace
+
+// The terms are computed outwards from the largest, so that none overflows.
+std::vector<double> binomial_distribution(std::size_t n, double p) {
+    std::vector<double> terms(n + 1);
+    const std::size_t mode = std::min(n, static_cast<std::size_t>(static_cast<double>(n + 1) * p));
+    constexpr double kNegligible = 1e-30;
+    terms[mode] = 1;
+    for (std::size_t k = mode; k < n && terms[k] > kNegligible; ++k)
+        terms[k + 1] = terms[k] * static_cast<double>(n - k) / static_cast<double>(k + 1) * p / (1 - p);
+    for (std::size_t k = mode; k > 0 && terms[k] > kNegligible; --k)
+        terms[k - 1] = terms[k] * static_cast<double>(k) / static_cast<double>(n - k + 1) * (1 - p) / p;
+    const double sum = std::accumulate(terms.begin(), terms.end(), 0.0);
+    for (double& term : terms)
+        term /= sum;
+    return terms;
+}
+
+Summary::Summary(const Sample& sample, Unit unit)
+    : unit_(unit),
+      sorted_(sample.outcomes),
+      unfinished_(static_cast<std::size_t>(std::ranges::count(sorted_, kUnfinished, &Outcome::value))) {
+    std::ranges::stable_sort(sorted_, {}, &Outcome::value);
+}
+
+// Of equal trials it takes the first, which stays the same while more are played.
+const Outcome& Summary::extreme() const {
+    if (unit_ == Unit::Percent && unfinished_ == 0) return sorted_.front();
+    return *std::ranges::lower_bound(sorted_, sorted_.back().value, {}, &Outcome::value);
+}
+
+std::optional<Estimate> Summary::estimate(Statistic statistic) const {
+    if (statistic == Statistic::Mean) return mean();
+    if (unit_ == Unit::YesOrNo || (unfinished_ > 0 && unit_ != Unit::Milliseconds)) return std::nullopt;
+    return percentile(info(statistic).per_mille);
+}
+
+// The number of trials below the true percentile is binomial, whatever their distribution. So two of the sorted trials
+// enclose the percentile with a known probability.
+std::optional<Estimate> Summary::percentile(int per_mille) const {
+    const std::size_t n = sorted_.size();
+    const std::vector<double> below = binomial_distribution(n, per_mille / 1000.0);
+    const std::size_t from_bottom = tail_length(below.begin());
+    const std::size_t from_top = tail_length(below.rbegin());
+    if (from_bottom == 0 || from_top == 0) return std::nullopt;
+    const Amount value = sorted_[(std::uint64_t{n} * static_cast<unsigned>(per_mille) - 1) / 1000].value;
+    if (value == kUnfinished) return std::nullopt;
+    return Estimate{value, sorted_[from_bottom - 1].value, sorted_[n - from_top].value};
+}
+
+std::optional<Estimate> Summary::mean() const {
+    constexpr std::size_t kMinTrials = 30; // for the normal approximation
+    if (unfinished_ > 0 || sorted_.size() < kMinTrials) return std::nullopt;
+    const auto n = static_cast<double>(sorted_.size());
+    double sum = 0;
+    for (const Outcome& outcome : sorted_)
+        sum += static_cast<double>(outcome.value);
+    const double average = sum / n;
+    double squares = 0;
+    for (const Outcome& outcome : sorted_)
+        squares += (static_cast<double>(outcome.value) - average) * (static_cast<double>(outcome.value) - average);
+    // If nearly all trials have the same percentage, their variance says little about the rare others. No percentage
+    // varies more than one that is 0 or 100, so the interval of a share is then the safe one.
+    constexpr std::ptrdiff_t kMinOthers = 10;
+    const auto others = std::ssize(sorted_) - std::ranges::count(sorted_, median().value, &Outcome::value);
+    if (unit_ == Unit::YesOrNo || (unit_ == Unit::Percent && others < kMinOthers))
+        return estimate_of_share(average / kHundredPercent, n);
+    const double radius = kNormalQuantile * std::sqrt(squares / (n - 1) / n);
+    const Amount max = unit_ == Unit::Percent ? kHundredPercent : kUnfinished;
+    return Estimate{std::llround(average), std::max<Amount>(0, std::llround(average - radius)),
+                    std::min<Amount>(max, std::llround(average + radius))};
+}
+
+} // namespace lab
