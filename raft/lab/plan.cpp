@@ -1,0 +1,202 @@
+#include "raft/lab/plan.h"
+
+#include <algorithm>
+
+#include "raft/file/scenario/format.h"
+#include "raft/file/scenario/input_json.h"
+#include "raft/file/text/command_text.h"
+#include "raft/file/text/numbers.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/lab/topology.h"
+#include "raft/lesson/condition_json.h"
+
+namespace lab {
+namespace {
+
+using detail::Topology;
+using file::Field;
+using file::Fields;
+
+// --- What the file says ---
+
+Measure read_measure(const Field& field, int nodes) {
+    using enum Measure::Kind;
+    const Fields fields(field);
+    fields.allow_only({"time_until", "whether", "until", "time_while", "count", "requests"});
+    const auto condition = [&](std::string_view key) { return lesson::read_condition(fields[key], nodes); };
+    if (fields["whether"].present()) {
+        fields.allow_only({"whether", "until"});
+        Measure measure{Whether, condition("whether")};
+        if (fields["until"].present()) measure.until = condition("until");
+        return measure;
+    }
+    const auto has_only = [&](std::string_view key) {
+        if (fields[key].present()) fields.allow_only({key});
+        return fields[key].present();
+    };
+    if (has_only("time_until")) return {.kind = TimeUntil, .until = condition("time_until")};
+    if (has_only("time_while")) return {TimeWhile, condition("time_while")};
+    if (has_only("count")) {
+        Measure measure{Count, condition("count")};
+        if (!std::holds_alternative<lesson::Happened>(measure.condition))
+            fields["count"].reject("a condition with \"event\"");
+        return measure;
+    }
+    if (has_only("requests")) {
+        const auto command = file::parse_typed_command(fields["requests"].text("a command"));
+        if (!command) fields["requests"].reject("\"SET n\", \"ADD n\" or \"GET\"");
+        return {.kind = Requests, .command = command.value_or(raft::Command{})};
+    }
+    field.reject("one of the keys time_until, whether, time_while, count and requests");
+    return {};
+}
+
+// Reads the world as if it had the number of nodes that the settings give.
+void read_world(const Field& field, Plan& plan) {
+    file::JsonValue world = field.present() ? *field.value() : file::JsonValue{file::JsonValue::Object{}};
+    if (auto* members = std::get_if<file::JsonValue::Object>(&world.value)) {
+        std::erase_if(*members, [](const file::JsonMember& member) { return file::is_same_name(member.key, "nodes"); });
+        members->push_back({"nodes", {file::JsonNumber{std::to_string(plan.settings[Setting::Nodes])}}});
+    }
+    const Fields fields(Field(&world, field.path(), field.problem()));
+    fields.allow_only({"nodes", "timing", "replicate", "snapshot_every", "snapshot_parts", "rules_off", "mistakes",
+                       "additions", "members", "spare_servers", "disks", "inputs"});
+    plan.config = file::read_config(fields);
+    plan.settings.apply_to(plan.config);
+    sim::Timing timing = plan.config.timing;
+    if (fields["inputs"].present())
+        plan.preparation = file::read_inputs(fields["inputs"], plan.config.options.nodes, timing, file::kLessonFormat);
+}
+
+void read_scenario_parts(const Fields& root, Plan& plan) {
+    read_world(root["world"], plan);
+    const int nodes = plan.config.options.nodes;
+    sim::Timing timing = plan.config.timing;
+    for (const sim::TimedInput& input : plan.preparation)
+        file::update_timing(input.input, timing);
+    if (root["begin"].present()) plan.begin = lesson::read_condition(root["begin"], nodes);
+    if (root["inputs"].present()) plan.inputs = file::read_relative_inputs(root["inputs"], nodes, timing);
+    plan.measure = read_measure(root["measure"], nodes);
+}
+
+raft::ClientId unused_client(const Plan& plan) {
+    std::vector<bool> is_used(sim::kMaxClientId + 1);
+    for (const auto* inputs : {&plan.preparation, &plan.inputs}) {
+        for (const sim::TimedInput& timed : *inputs) {
+            if (const auto* request = std::get_if<sim::Request>(&timed.input)) is_used[request->client] = true;
+            if (const auto* load = std::get_if<sim::Load>(&timed.input)) is_used[load->client] = true;
+        }
+    }
+    return static_cast<raft::ClientId>(std::find(is_used.begin() + 1, is_used.end() - 1, false) - is_used.begin());
+}
+
+// --- What the settings add ---
+
+// The first leader has the longest log, as in the experiment of §9.3.
+void give_different_logs(sim::Config& config, const Topology& topology) {
+    std::size_t length = config.options.nodes;
+    config.disks.assign(length, {.current_term = 1});
+    for (const raft::NodeId node : topology.running()) {
+        while (config.disks[node].log.last_index() < length)
+            config.disks[node].log.append(raft::entry_of_term(1));
+        --length;
+    }
+    sim::complete_votes(config, {});
+}
+
+std::vector<sim::TimedInput> inputs_at_start(const Plan& plan, const Topology& topology) {
+    std::vector<sim::TimedInput> inputs;
+    for (const raft::NodeId node : topology.down())
+        inputs.push_back({0, sim::Kill{node}});
+    const sim::Range latency = plan.config.timing.latency;
+    for (const raft::NodeId from : topology.running()) {
+        for (const raft::NodeId to : topology.running()) {
+            const sim::Time extra = from == to ? 0 : topology.extra_latency(from, to);
+            if (extra > 0) inputs.push_back({0, sim::Latency{{latency.min + extra, latency.max + extra}, from, to}});
+        }
+    }
+    if (plan.elects_leader) inputs.push_back({0, sim::FireTimer{topology.leader()}});
+    return inputs;
+}
+
+// Each input names a node, so that the messages of clients are not lost.
+std::vector<sim::TimedInput> loss_inputs(const Settings& settings, const Topology& topology) {
+    std::vector<sim::TimedInput> inputs;
+    const auto loss = static_cast<int>(settings[Setting::Loss]);
+    for (const raft::NodeId from : topology.running()) {
+        if (loss > 0) inputs.push_back({0, sim::Loss{loss, from, {}}});
+    }
+    const auto bad_loss = static_cast<int>(settings[Setting::BadLoss]);
+    if (bad_loss <= loss) return inputs;
+    const raft::NodeId node = settings.is(Setting::BadNode, "leader") ? topology.leader() : topology.running().back();
+    if (!settings.is(Setting::BadLinks, "incoming")) inputs.push_back({0, sim::Loss{bad_loss, node, {}}});
+    if (!settings.is(Setting::BadLinks, "outgoing")) inputs.push_back({0, sim::Loss{bad_loss, {}, node}});
+    return inputs;
+}
+
+// --- Limits ---
+
+file::Problem too_large(const Settings& settings, Setting setting, std::int64_t max, std::string_view reason) {
+    return {std::string(info(setting).name), "is " + write_value(setting, settings.get(setting)) +
+                                                 ", expected at most " + write_value(setting, {max, max}) +
+                                                 std::string(reason)};
+}
+
+std::optional<file::Problem> find_excess(const Plan& plan) {
+    using enum Setting;
+    const Settings& settings = plan.settings;
+    const sim::Time period = std::min(settings[Heartbeat], settings.get(Election).min);
+    // Timers that fire faster than messages arrive fill the network, and so the memory.
+    constexpr std::int64_t kMaxPeriodsInFlight = 200;
+    for (const Setting delay : {Latency, Disk, SlowBy, Distance}) {
+        if (settings.get(delay).max > kMaxPeriodsInFlight * period)
+            return too_large(settings, delay, kMaxPeriodsInFlight * period, " ms with timers this short");
+    }
+    constexpr std::int64_t kEventsPerHeartbeat = 6; // for each node
+    const sim::Time max_duration =
+        period * (static_cast<std::int64_t>(kMaxTrialEvents) / (kEventsPerHeartbeat * settings[Nodes]));
+    if (!plan.measure.until && settings[Duration] > max_duration)
+        return too_large(settings, Duration, max_duration, " ms with timers this short");
+    return std::nullopt;
+}
+
+} // namespace
+
+Unit Measure::unit() const {
+    switch (kind) {
+        case Kind::TimeUntil: return Unit::Milliseconds;
+        case Kind::Whether: return Unit::YesOrNo;
+        case Kind::Count: return Unit::Count;
+        case Kind::TimeWhile:
+        case Kind::Requests: break;
+    }
+    return Unit::Percent;
+}
+
+std::variant<Plan, file::Problem> make_plan(const Experiment& experiment, const Settings& settings) {
+    for (const Setting setting : kSettings) {
+        if (setting == Setting::Preset || settings.get(setting).max <= settings.max_of(setting)) continue;
+        return too_large(settings, setting, settings.max_of(setting),
+                         info(setting).is_time() ? " ms" : " in this cluster");
+    }
+    Plan plan{.settings = settings,
+              .elects_leader = settings.is(Setting::Start, "leader"),
+              .has_different_logs = settings.is(Setting::Logs, "different")};
+    file::FirstProblem problem;
+    read_scenario_parts(Fields(Field(&experiment.json, "", problem)), plan);
+    if (problem.found()) return *problem.get();
+    if (auto excess = find_excess(plan)) return std::move(*excess);
+
+    const Topology topology(settings);
+    for (const raft::NodeId node : topology.running())
+        plan.running.insert(node);
+    plan.client = unused_client(plan);
+    if (plan.has_different_logs) give_different_logs(plan.config, topology);
+    const std::vector<sim::TimedInput> first = inputs_at_start(plan, topology);
+    plan.preparation.insert(plan.preparation.begin(), first.begin(), first.end());
+    const std::vector<sim::TimedInput> losses = loss_inputs(settings, topology);
+    plan.inputs.insert(plan.inputs.begin(), losses.begin(), losses.end());
+    return plan;
+}
+
+} // namespace lab

@@ -1,0 +1,46 @@
+// A plan is an experiment with fixed settings: everything that its trials have in common.
+#pragma once
+
+#include "raft/lab/experiment.h"
+#include "raft/lesson/condition.h"
+
+namespace lab {
+
+struct Measure {
+    enum class Kind : std::uint8_t {
+        TimeUntil, // `until` holds
+        Whether,   // `condition` holds when `until` does
+        TimeWhile, // the share of the duration in which `condition` holds
+        Count,     // of the events that `condition` describes, within the duration
+        Requests,  // the share of the duration in which a client's `command` is answered within the deadline
+    };
+    Kind kind = Kind::TimeUntil;
+    lesson::Condition condition;
+    std::optional<lesson::Condition> until; // without it, the measurement takes the duration
+    raft::Command command;
+
+    Unit unit() const;
+};
+
+// A trial with more events counts as unfinished. Any shorter one fits into a history::Run, also in a browser.
+inline constexpr std::uint64_t kMaxTrialEvents = 1'500'000;
+
+// A plan and its trials must stay on one thread, because their logs share storage.
+struct Plan {
+    Settings settings;
+    sim::Config config;
+    bool elects_leader = false;               // before the measurement
+    bool has_different_logs = false;          // which that leader must not repair before the measurement
+    raft::NodeSet running;                    // the nodes that are not down all the time
+    std::vector<sim::TimedInput> preparation; // sorted by time
+    std::optional<lesson::Condition> begin;   // the measurement waits for it
+    std::vector<sim::TimedInput> inputs;      // sorted by time, which counts from the start of the measurement
+    Measure measure;
+    raft::ClientId client = 1; // of Kind::Requests; no input uses it
+};
+
+// Refuses settings that contradict each other or the experiment, or that would make a trial too large. If a setting is
+// at fault, the problem's location is its name.
+std::variant<Plan, file::Problem> make_plan(const Experiment& experiment, const Settings& settings);
+
+} // namespace lab
