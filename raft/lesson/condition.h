@@ -127,6 +127,7 @@ class EventCounter {
   public:
     // Starts to count the events that this condition refers to.
     void listen_for(const Condition& condition);
+    bool is_listening() const { return !counters_.empty(); }
     void operator()(const sim::World& world, const sim::TraceEvent& event);
 
     // Sets all counts to 0.

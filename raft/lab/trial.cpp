@@ -1,0 +1,282 @@
+#include "raft/lab/trial.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "raft/file/scenario/input_groups.h"
+
+namespace lab {
+namespace {
+
+sim::Config with_seed(sim::Config config, TrialNumber seed) {
+    config.seed = seed;
+    return config;
+}
+
+// Returns a uniformly distributed number in (0, 1].
+double random_fraction(sim::Random& random) {
+    return static_cast<double>((random.next() >> 11U) + 1) * 0x1p-53;
+}
+
+bool is_majority_up(const sim::World& world) {
+    raft::NodeSet up;
+    for (const sim::Server& server : world.servers) {
+        if (server.up) up.insert(server.node.id);
+    }
+    return sim::configuration_of(world).quorum(up).is_reached();
+}
+
+} // namespace
+
+void Trial::Observer::operator()(const sim::World& world, const sim::TraceEvent& event) {
+    counter(world, event);
+    if (!records) return;
+    if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
+        if (acted->event.kind == raft::NodeEventKind::StartsElection) {
+            ++elections[acted->event.term].candidates;
+            elections[acted->event.term].lacks_majority = !is_majority_up(world);
+        }
+        if (acted->event.kind == raft::NodeEventKind::BecomesLeader) elections[acted->event.term].is_won = true;
+    }
+    const auto* applied = std::get_if<sim::InputApplied>(&event.payload);
+    if (applied != nullptr && std::holds_alternative<sim::Kill>(applied->input)) ++crashes;
+}
+
+Trial::Trial(const Plan& plan, TrialNumber number, bool records)
+    : plan_(&plan),
+      outcome_{number},
+      world_(sim::make_world(with_seed(plan.config, number))),
+      random_(sim::mix_bits(number)),
+      observer_{.records = records} {
+    // A cluster that cannot elect a leader is measured without one, unless `begin` forbids that.
+    constexpr int kTimeoutsToWait = 10;
+    enter(Phase::Electing, kTimeoutsToWait * plan.config.timing.election.max);
+    if (plan.begin) observer_.counter.listen_for(*plan.begin);
+    apply_due_inputs();
+    if (!plan.elects_leader) start_measuring();
+}
+
+bool Trial::play(std::uint64_t max_events) {
+    const std::uint64_t first_event = world_.events;
+    while (phase_ != Phase::Over) {
+        if (world_.now >= phase_end_ || has_reached_goal()) {
+            end_phase();
+        } else if (world_.events >= kMaxTrialEvents) {
+            phase_ = Phase::Over;
+        } else if (world_.events - first_event >= max_events) {
+            return false;
+        } else {
+            advance();
+        }
+    }
+    return true;
+}
+
+// --- Phases ---
+
+bool Trial::holds(const lesson::Condition& condition) const {
+    return lesson::holds(condition, {world_, observer_.counter});
+}
+
+bool Trial::has_reached_goal() const {
+    switch (phase_) {
+        case Phase::Electing: return sim::current_leader(world_).has_value();
+        case Phase::Preparing: return !plan_->begin || holds(*plan_->begin);
+        case Phase::Measuring: return plan_->measure.until && holds(*plan_->measure.until);
+        default: return false;
+    }
+}
+
+void Trial::enter(Phase phase, sim::Time max_length) {
+    phase_ = phase;
+    phase_end_ = world_.now + max_length;
+}
+
+void Trial::end_phase() {
+    switch (phase_) {
+        case Phase::Electing: return enter(Phase::Preparing, plan_->settings[Setting::Limit]);
+        case Phase::Preparing:
+            if (!has_reached_goal()) return enter(Phase::Over, 0);
+            if (plan_->has_different_logs) cut_replies();
+            // A crash or a request is equally likely at every point between two heartbeats (§9.3).
+            return enter(Phase::Offset, random_.between(1, plan_->config.timing.heartbeat));
+        case Phase::Offset: return start_measuring();
+        default:
+            if (!plan_->measure.until || has_reached_goal()) outcome_.value = measured_value();
+            phase_ = Phase::Over;
+    }
+}
+
+// A leader that hears no replies cannot repair the logs.
+void Trial::cut_replies() {
+    const auto leader = sim::current_leader(world_);
+    for (const sim::Server& server : world_.servers) {
+        const raft::NodeId node = server.node.id;
+        if (leader && node != *leader && !world_.network.link(node, *leader).cut)
+            apply(cuts_.emplace_back(sim::Cut{node, *leader, false}));
+    }
+}
+
+void Trial::start_measuring() {
+    for (const sim::Cut& cut : cuts_)
+        apply(sim::RestoreLink{cut.from, cut.to, cut.both});
+    const Settings& settings = plan_->settings;
+    const Measure& measure = plan_->measure;
+    const sim::Time last_answer = measure.kind == Measure::Kind::Requests ? settings[Setting::Deadline] : 0;
+    enter(Phase::Measuring, measure.until ? settings[Setting::Limit] : settings[Setting::Duration] + last_answer);
+    begin_ = world_.now;
+    observer_ = {.records = observer_.records};
+    observer_.counter.listen_for(measure.condition);
+    if (measure.until) observer_.counter.listen_for(*measure.until);
+
+    const auto uptime = static_cast<double>(settings[Setting::Uptime]);
+    for (const sim::Server& server : world_.servers) {
+        if (uptime == 0 || !plan_->running.contains(server.node.id)) continue;
+        Machine machine{server.node.id, sim::Random(random_.next()), true, world_.now};
+        // A machine is as likely to be down at the start as later, so that a short trial is not biased.
+        if (random_fraction(machine.random) * (uptime + static_cast<double>(settings[Setting::Downtime])) <= uptime)
+            schedule_change(machine);
+        machines_.push_back(machine);
+    }
+    apply_due_inputs();
+}
+
+Amount Trial::measured_value() {
+    const Measure& measure = plan_->measure;
+    switch (measure.kind) {
+        case Measure::Kind::TimeUntil: return world_.now - *begin_;
+        case Measure::Kind::Whether: return holds(measure.condition) ? kHundredPercent : 0;
+        case Measure::Kind::TimeWhile: return kHundredPercent * time_held_ / plan_->settings[Setting::Duration];
+        case Measure::Kind::Count: return kOne * observer_.counter.count(std::get<lesson::Happened>(measure.condition));
+        case Measure::Kind::Requests: break;
+    }
+    settle_probes();
+    return kHundredPercent * good_probes_ / kProbes;
+}
+
+// --- Time and inputs ---
+
+sim::Listener Trial::listener() {
+    const bool needs_events = observer_.records || observer_.counter.is_listening();
+    return (needs_events ? sim::Listener(observer_, raft::TraceLevel::Events) : sim::Listener()).with(&step_checks_);
+}
+
+sim::Time Trial::next_input_time() const {
+    sim::Time next = next_probe_time();
+    if (next_preparation_ < plan_->preparation.size()) next = std::min(next, plan_->preparation[next_preparation_].at);
+    if (begin_ && next_input_ < plan_->inputs.size()) next = std::min(next, *begin_ + plan_->inputs[next_input_].at);
+    for (const Machine& machine : machines_)
+        next = std::min(next, machine.changes_at);
+    return next;
+}
+
+// Goes to the next event if a condition has to be evaluated there, and otherwise takes a longer stride.
+void Trial::advance() {
+    constexpr sim::Time kStride = 50 * sim::kMillisecond;
+    const bool adds_time = begin_ && plan_->measure.kind == Measure::Kind::TimeWhile;
+    const bool has_condition = !begin_ || adds_time || plan_->measure.until;
+    const sim::Time input_time = next_input_time();
+    const sim::Time next =
+        std::min({phase_end_, input_time, std::max(sim::next_due(world_), world_.now + (has_condition ? 0 : kStride))});
+    if (adds_time && holds(plan_->measure.condition)) time_held_ += next - world_.now;
+    sim::advance(world_, next, listener());
+    if (next == input_time) apply_due_inputs();
+}
+
+// Like sim::Cursor, it runs what an input makes due at once before it applies the next one.
+void Trial::apply(const sim::Input& input) {
+    if (observer_.records) recorded_.push_back({world_.now, input});
+    sim::apply(world_, input, listener());
+    sim::advance(world_, world_.now, listener());
+}
+
+void Trial::apply_due_inputs() {
+    const auto apply_from = [this](const std::vector<sim::TimedInput>& inputs, std::size_t& next, sim::Time origin) {
+        while (next < inputs.size() && origin + inputs[next].at <= world_.now)
+            apply(inputs[next++].input);
+    };
+    apply_from(plan_->preparation, next_preparation_, 0);
+    if (begin_) apply_from(plan_->inputs, next_input_, *begin_);
+    for (Machine& machine : machines_) {
+        if (machine.changes_at > world_.now) continue;
+        apply(machine.is_up ? sim::Input(sim::Kill{machine.node}) : sim::Restart{machine.node});
+        machine.is_up = !machine.is_up;
+        schedule_change(machine);
+    }
+    if (next_probe_time() <= world_.now) probe();
+}
+
+// The times are exponential. Whole milliseconds hide the last bit of the logarithm, in which C libraries may differ.
+void Trial::schedule_change(Machine& machine) const {
+    const auto mean = static_cast<double>(plan_->settings[machine.is_up ? Setting::Uptime : Setting::Downtime]);
+    const auto length = static_cast<sim::Time>(-std::log(random_fraction(machine.random)) * mean / sim::kMillisecond);
+    machine.changes_at = world_.now + (length + 1) * sim::kMillisecond;
+}
+
+// --- The client of Measure::Kind::Requests ---
+
+sim::Time Trial::next_probe_time() const {
+    if (!begin_ || plan_->measure.kind != Measure::Kind::Requests || probes_ == kProbes) return sim::kNever;
+    return *begin_ + plan_->settings[Setting::Duration] * (2 * probes_ + 1) / (sim::Time{2} * kProbes);
+}
+
+void Trial::probe() {
+    const sim::Client* client = sim::find_client(world_, plan_->client);
+    if (client == nullptr || client->state != sim::Client::State::Waiting) {
+        settle_probes();
+        apply(sim::Request{plan_->client, {}, plan_->measure.command});
+    }
+    ++probes_;
+    ++open_probes_;
+}
+
+void Trial::settle_probes() {
+    const int probes = std::exchange(open_probes_, 0);
+    if (probes == 0) return;
+    const sim::Client& client = *sim::find_client(world_, plan_->client);
+    const sim::Time wait = (client.state == sim::Client::State::Waiting ? world_.now : client.ended) - client.since;
+    if (client.state == sim::Client::State::Done && wait <= plan_->settings[Setting::Deadline]) {
+        good_probes_ += probes;
+    } else if (wait > longest_wait_.max - longest_wait_.min) {
+        longest_wait_ = {client.since, client.since + wait};
+    }
+}
+
+// --- Results ---
+
+Recording Trial::recording() const {
+    const sim::Range measurement{begin_.value_or(0), world_.now};
+    Recording result{
+        .scenario = {.config = with_seed(plan_->config, outcome_.trial), .inputs = recorded_, .until = world_.now},
+        .outcome = outcome_,
+        .has_begun = begin_.has_value(),
+        .measurement = measurement,
+        .highlight = longest_wait_.max > 0 ? longest_wait_ : measurement,
+        .crashes = observer_.crashes,
+        .lacks_majority = !is_majority_up(world_)};
+    file::guess_input_groups(result.scenario.inputs);
+    for (const auto& [term, election] : observer_.elections) {
+        if (election.is_won) {
+            ++result.leaders;
+        } else if (term < observer_.elections.rbegin()->first) {
+            ++(election.lacks_majority   ? result.hopeless
+               : election.candidates > 1 ? result.split_votes
+                                         : result.lone_failures);
+        }
+    }
+    return result;
+}
+
+Outcome play_trial(const Plan& plan, TrialNumber number) {
+    Trial trial(plan, number);
+    trial.play();
+    return trial.outcome();
+}
+
+Recording record_trial(const Plan& plan, TrialNumber number) {
+    Trial trial(plan, number, true);
+    trial.play();
+    return trial.recording();
+}
+
+} // namespace lab

@@ -1,0 +1,110 @@
+// Plays one trial of a plan. A trial acts on its world only through inputs, so it is also an ordinary scenario.
+#pragma once
+
+#include <map>
+
+#include "raft/file/scenario/scenario.h"
+#include "raft/lab/plan.h"
+
+namespace lab {
+
+// Measure::Kind::Requests looks at this many evenly spaced moments, so the logs do not grow with the duration.
+inline constexpr int kProbes = 100;
+
+struct Recording {
+    file::Scenario scenario; // plays the trial
+    Outcome outcome;
+    bool has_begun = false; // false: the measurement waited in vain for its start, and the rest describes that wait
+    sim::Range measurement; // its start and its end
+    sim::Range highlight;   // the longest request that missed its deadline, or else the measurement
+
+    // These count within the measurement. An election has failed if its term had no leader, and a later term began.
+    int split_votes = 0;   // failed elections with several candidates
+    int lone_failures = 0; // failed elections with one candidate
+    int hopeless = 0;      // failed elections, not counted above, whose last candidate found no majority up
+    int leaders = 0;       // elections that were won
+    int crashes = 0;
+    bool lacks_majority = false; // at the end, no majority of the members is up
+};
+
+class Trial {
+  public:
+    // The plan must outlive the trial. Unless the trial `records`, it keeps nothing of its past.
+    Trial(const Plan& plan, TrialNumber number, bool records = false);
+
+    // Plays about this many events. Returns whether the trial is over. The outcome does not depend on the slices.
+    bool play(std::uint64_t max_events = kMaxTrialEvents);
+
+    // Both require that the trial is over, and the second that it records.
+    Outcome outcome() const { return outcome_; }
+    Recording recording() const;
+
+  private:
+    enum class Phase : std::uint8_t { Electing, Preparing, Offset, Measuring, Over };
+    // A node that crashes and restarts at random.
+    struct Machine {
+        raft::NodeId node = 0;
+        sim::Random random;
+        bool is_up = true;
+        sim::Time changes_at = 0;
+    };
+    struct Election {
+        int candidates = 0;
+        bool is_won = false;
+        bool lacks_majority = false;
+    };
+    struct Observer {
+        void operator()(const sim::World& world, const sim::TraceEvent& event);
+
+        lesson::EventCounter counter;
+        bool records = false;
+        std::map<raft::Term, Election> elections;
+        int crashes = 0;
+    };
+
+    bool holds(const lesson::Condition& condition) const;
+    bool has_reached_goal() const;
+    void enter(Phase phase, sim::Time max_length);
+    void end_phase();
+    void cut_replies();
+    void start_measuring();
+    Amount measured_value();
+
+    sim::Listener listener();
+    sim::Time next_input_time() const;
+    void advance();
+    void apply(const sim::Input& input);
+    void apply_due_inputs();
+    void schedule_change(Machine& machine) const;
+    sim::Time next_probe_time() const;
+    void probe();
+    void settle_probes();
+
+    const Plan* plan_;
+    Outcome outcome_;
+    sim::World world_;
+    sim::Random random_;
+    Observer observer_;
+    sim::StepChecks step_checks_{.enabled = false}; // a build with assertions would be too slow for a thousand runs
+    std::vector<sim::TimedInput> recorded_;
+
+    Phase phase_ = Phase::Electing;
+    sim::Time phase_end_ = 0;          // at the latest
+    std::optional<sim::Time> begin_;   // of the measurement
+    std::size_t next_preparation_ = 0; // indexes into the plan's inputs
+    std::size_t next_input_ = 0;
+    std::vector<sim::Cut> cuts_; // until the measurement begins
+    std::vector<Machine> machines_;
+
+    sim::Time time_held_ = 0;
+    int probes_ = 0;
+    int open_probes_ = 0; // those that share the fate of the client's current request
+    int good_probes_ = 0;
+    sim::Range longest_wait_;
+};
+
+// These play a whole trial.
+Outcome play_trial(const Plan& plan, TrialNumber number);
+Recording record_trial(const Plan& plan, TrialNumber number);
+
+} // namespace lab
