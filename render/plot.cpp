@@ -1,0 +1,266 @@
+#include "render/plot.h"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+
+#include "render/draw.h"
+#include "render/theme.h"
+
+namespace render {
+namespace {
+
+class PlotPainter {
+  public:
+    PlotPainter(const Plot& plot, const View& view, Rect area)
+        : plot_(plot),
+          theme_(*view.theme),
+          em_(view.font_size),
+          size_(crisp_size(em_ * (view.presenting ? kNormalText : kSmallText))),
+          line_(std::round(1.45F * size_)),
+          scene_{.area = area} {}
+
+    PlotScene paint() && {
+        lay_out(draw_legend());
+        draw_axes();
+        std::vector<Point> dots = draw_dots();
+        std::for_each(plot_.curves.rbegin(), plot_.curves.rend(),
+                      [this](const Plot::Curve& curve) { draw_curve(curve); });
+        draw_references();
+        for (std::size_t i = 0; i < dots.size(); ++i) {
+            if (!plot_.dots[i].is_selected) continue;
+            scene_.shapes.emplace_back(Circle{dots[i], 0.55F * em_, theme_.surface, {theme_.text, 0.11F * em_}});
+            draw_dot(dots[i], plot_.dots[i].is_unfinished, 0.3F * em_, 1);
+        }
+        draw_value_labels();
+        return {std::move(scene_), std::move(dots)};
+    }
+
+  private:
+    static Point point_in(const Rect& rect, Point at) {
+        return {rect.x + at.x * rect.width, rect.bottom() - at.y * rect.height};
+    }
+    float width_of(const std::string& text) const { return text_width(text, size_, Weight::Regular); }
+
+    // Strong colours have meanings of their own, so the other curves differ in their grey and their dashes.
+    Stroke stroke_of(const Plot::Curve& curve) const {
+        if (curve.is_tail) return {theme_.accent, 0.09F * em_, 0.3F * em_, 0.25F * em_};
+        if (curve.style == 0) return {theme_.accent, 0.2F * em_};
+        constexpr std::array kDashes{0.0F, 0.5F, 0.14F, 1.0F};
+        const std::size_t index = curve.style - 1;
+        const bool is_dark = (index + index / kDashes.size()) % 2 == 1;
+        return {is_dark ? theme_.text : mixed(theme_.muted_text, theme_.background, 0.75F), 0.12F * em_,
+                kDashes[index % kDashes.size()] * em_, 0.22F * em_};
+    }
+
+    void draw_dot(Point at, bool is_unfinished, float radius, float opacity) {
+        if (is_unfinished) return draw_cross(scene_, at, radius, {theme_.trouble, 0.09F * em_});
+        scene_.shapes.emplace_back(Circle{at, radius, faded(theme_.accent, opacity), {}});
+    }
+
+    // The marks are hollow, so that a curve which meets them stays visible.
+    void draw_reference_mark(Point at, bool is_theory, bool stands_out = true) {
+        const Stroke stroke = stands_out ? Stroke{theme_.text, 0.12F * em_} : Stroke{theme_.muted_text, 0.07F * em_};
+        const float r = (stands_out ? 0.55F : 0.36F) * em_;
+        if (is_theory) {
+            scene_.shapes.emplace_back(
+                Polygon{{{at.x, at.y - r}, {at.x + r, at.y}, {at.x, at.y + r}, {at.x - r, at.y}}, kNone, stroke});
+        } else {
+            scene_.shapes.emplace_back(Circle{at, 0.66F * r, kNone, stroke});
+        }
+    }
+
+    // The name of the dots stands beside the title of the x axis if there is space, and otherwise in the legend.
+    bool names_dots_below() const {
+        return 2 * width_of(plot_.dot_name) + width_of(plot_.x_title) + 8 * em_ < scene_.area.width;
+    }
+
+    // Draws the title of the y axis and the legend as flowing text, and returns their lower edge.
+    float draw_legend() {
+        const Rect& area = scene_.area;
+        Point at{area.x, area.y};
+        float bottom = at.y;
+        const auto add = [&](const std::string& name, float icon_width, const std::function<void(Point)>& draw_icon) {
+            if (name.empty()) return;
+            const float indent = draw_icon ? icon_width + 0.35F * em_ : 0;
+            const float width = indent + text_width(name, size_, draw_icon ? Weight::Regular : Weight::Bold);
+            if (at.x + width > area.right()) at = {area.x, bottom};
+            const Paragraph text = layout_paragraph({{name, !draw_icon}}, size_, std::max(em_, area.width - indent));
+            if (draw_icon) draw_icon({at.x + icon_width / 2, at.y + text.pitch / 2});
+            write(scene_, text, {at.x + indent, at.y}, theme_.muted_text);
+            bottom = at.y + text.height();
+            at.x += width + 1.1F * em_;
+        };
+        add(plot_.y_title, 0, {});
+        for (const Plot::Curve& curve : plot_.curves) {
+            const Point half{0.85F * em_, 0};
+            add(curve.name, 2 * half.x, [&](Point center) {
+                scene_.shapes.emplace_back(Line{center - half, center + half, stroke_of(curve)});
+            });
+        }
+        for (const Plot::Reference& reference : plot_.references)
+            add(reference.name, 1.1F * em_, [&](Point center) { draw_reference_mark(center, reference.is_theory); });
+        add(names_dots_below() ? "" : plot_.dot_name, 0.5F * em_,
+            [&](Point center) { draw_dot(center, false, 0.2F * em_, 0.7F); });
+        add(plot_.unfinished_name, 0.6F * em_, [&](Point center) { draw_dot(center, true, 0.22F * em_, 1); });
+        return bottom;
+    }
+
+    void lay_out(float legend_bottom) {
+        Rect& area = scene_.area;
+        float left = 0;
+        for (const Plot::Tick& tick : plot_.y_ticks)
+            left = std::max(left, width_of(tick.label));
+        frame_ = {area.x + left + 0.6F * em_, legend_bottom + 0.8F * em_, std::max(em_, area.width - left - 1.3F * em_),
+                  0};
+        // Each column needs its label, so wide ones alternate between two rows.
+        const float column = frame_.width / static_cast<float>(std::max<std::size_t>(1, plot_.x_ticks.size()));
+        const auto is_wide = [&](const Plot::Tick& tick) { return width_of(tick.label) + 0.4F * em_ > column; };
+        tick_rows_ = plot_.has_columns && std::ranges::any_of(plot_.x_ticks, is_wide) ? 2 : 1;
+        title_ = layout_paragraph({{plot_.x_title, true}}, size_, frame_.width);
+        const float strip = plot_.has_columns ? 0 : std::clamp(0.14F * area.height, 2 * em_, 4 * em_);
+        const float below = strip + 0.4F * em_ + static_cast<float>(tick_rows_) * line_ + title_.height();
+        area.height = std::max(area.height, frame_.y - area.y + 5 * em_ + below);
+        frame_.height = area.bottom() - below - frame_.y;
+        dot_area_ =
+            plot_.has_columns ? frame_ : Rect{frame_.x, frame_.bottom() + 0.5F * em_, frame_.width, strip - 0.7F * em_};
+    }
+
+    // Returns the label's rectangle, or nullopt if it is left out because it would touch an earlier one.
+    std::optional<Rect> reserve_label(Point center, float width) {
+        const Rect& area = scene_.area;
+        center.x = std::max(area.x + width / 2, std::min(center.x, area.right() - width / 2));
+        const Rect rect = rect_around(center, width + 0.3F * em_, 1.25F * size_);
+        if (std::ranges::any_of(labels_, [&](const Rect& other) { return overlap(rect, other); })) return std::nullopt;
+        return labels_.emplace_back(rect);
+    }
+
+    void draw_axes() {
+        const Stroke grid{theme_.border, std::max(1.0F, 0.06F * em_)};
+        const auto label = [&](Point center, const std::string& text) {
+            if (const auto rect = reserve_label(center, width_of(text)))
+                write_centered(scene_, rect->center(), text,
+                               {size_, Weight::Regular, Align::Center, theme_.muted_text});
+        };
+        const float title_top = scene_.area.bottom() - title_.height();
+        for (std::size_t i = 0; i < plot_.x_ticks.size(); ++i) {
+            const float x = std::round(point_in(frame_, {plot_.x_ticks[i].at, 0}).x);
+            if (!plot_.has_columns)
+                scene_.shapes.emplace_back(Line{{x, frame_.y}, {x, dot_area_.bottom() + 0.4F * em_}, grid});
+            label({x, title_top - (static_cast<float>(tick_rows_ - i % tick_rows_) - 0.5F) * line_},
+                  plot_.x_ticks[i].label);
+        }
+        for (const Plot::Tick& tick : plot_.y_ticks) {
+            const float y = std::round(point_in(frame_, {0, tick.at}).y);
+            scene_.shapes.emplace_back(Line{{frame_.x, y}, {frame_.right(), y}, grid});
+            label({frame_.x - 0.6F * em_ - width_of(tick.label) / 2, y}, tick.label);
+        }
+        const float indent = std::max(0.0F, frame_.width - text_width(plot_.x_title, size_, Weight::Bold)) / 2;
+        write(scene_, title_, {frame_.x + indent, title_top}, theme_.muted_text);
+        if (!names_dots_below()) return;
+        write_centered(scene_, {frame_.right(), title_top + title_.pitch / 2}, plot_.dot_name,
+                       {size_, Weight::Regular, Align::Right, theme_.muted_text});
+    }
+
+    std::vector<Point> draw_dots() {
+        std::vector<Point> centers;
+        for (const Plot::Dot& dot : plot_.dots) {
+            centers.push_back(point_in(dot_area_, dot.at));
+            draw_dot(centers.back(), dot.is_unfinished, 0.15F * em_, plot_.has_columns ? 0.25F : 0.45F);
+        }
+        return centers;
+    }
+
+    void draw_curve(const Plot::Curve& curve) {
+        const Stroke stroke = stroke_of(curve);
+        std::vector<Point> path;
+        const auto end_path = [&] {
+            if (path.size() > 1) scene_.shapes.emplace_back(Polyline{path, stroke});
+            path.clear();
+        };
+        for (const Plot::Vertex& vertex : curve.vertices) {
+            if (vertex.follows_gap) end_path();
+            const Point at = point_in(frame_, vertex.at);
+            // Segments that are shorter than the line is wide would make it ragged.
+            if (path.empty() || distance(path.back(), at) > stroke.width) path.push_back(at);
+            if (!plot_.has_columns) continue;
+            scene_.shapes.emplace_back(Line{point_in(frame_, {vertex.at.x, vertex.low}),
+                                            point_in(frame_, {vertex.at.x, vertex.high}),
+                                            {stroke.color, 0.1F * em_}});
+            scene_.shapes.emplace_back(Circle{at, 0.1F * em_ + 0.8F * stroke.width, stroke.color, {}});
+        }
+        end_path();
+    }
+
+    void draw_references() {
+        for (const Plot::Reference& reference : plot_.references) {
+            for (const Plot::Mark& mark : reference.marks) {
+                const Point at = point_in(frame_, mark.at);
+                if (mark.has_rule && mark.stands_out)
+                    scene_.shapes.emplace_back(Line{at, {at.x, frame_.y}, {theme_.muted_text, 0.06F * em_}});
+                draw_reference_mark(at, reference.is_theory, mark.stands_out);
+            }
+        }
+    }
+
+    void draw_value_labels() {
+        for (const Plot::Curve& curve : plot_.curves) {
+            for (const Plot::Vertex& vertex : curve.vertices) {
+                if (vertex.label.empty()) continue;
+                Point center = point_in(frame_, vertex.at);
+                center.y += (center.y + 1.8F * em_ < frame_.bottom() ? 1.25F : -1.25F) * em_;
+                const auto rect = reserve_label(center, text_width(vertex.label, size_, Weight::SemiBold));
+                if (!rect) continue;
+                scene_.shapes.emplace_back(Box{*rect, 0.25F * em_, faded(theme_.background, 0.8F), {}});
+                write_centered(scene_, rect->center(), vertex.label,
+                               {size_, Weight::SemiBold, Align::Center, theme_.text});
+            }
+        }
+    }
+
+    const Plot& plot_;
+    const Theme& theme_;
+    float em_;
+    float size_; // of all text
+    float line_; // the height of a row of labels
+    Scene scene_;
+    Rect frame_; // of the curves
+    Rect dot_area_;
+    std::size_t tick_rows_ = 1;
+    Paragraph title_; // of the x axis
+    std::vector<Rect> labels_;
+};
+
+} // namespace
+
+PlotScene plot_scene(const Plot& plot, const View& view, Rect area) {
+    return PlotPainter(plot, view, area).paint();
+}
+
+Scene plot_picture(const Plot& plot, const std::vector<TextRun>& heading, const std::vector<std::string>& notes,
+                   View view, Rect area) {
+    const float em = view.font_size;
+    const Rect inner = grown(area, -1.5F * em);
+    const Paragraph title = layout_paragraph(heading, kLargeText * em, inner.width);
+    std::vector<Paragraph> paragraphs;
+    float y = inner.bottom();
+    for (const std::string& note : notes)
+        y -= paragraphs
+                 .emplace_back(
+                     layout_paragraph({{note}}, (view.presenting ? kNormalText : kSmallText) * em, inner.width))
+                 .height();
+    const float top = inner.y + title.height() + 0.6F * em;
+    Scene scene = plot_scene(plot, view, {inner.x, top, inner.width, y - top - em}).scene;
+    constexpr float kMinFontSize = 5;
+    if (scene.area.bottom() > y && em > kMinFontSize) {
+        view.font_size *= 0.9F;
+        return plot_picture(plot, heading, notes, std::move(view), area);
+    }
+    scene.area = area;
+    write(scene, title, {inner.x, inner.y}, view.theme->text);
+    for (const Paragraph& paragraph : paragraphs)
+        write(scene, paragraph, {inner.x, std::exchange(y, y + paragraph.height())}, view.theme->muted_text);
+    return scene;
+}
+
+} // namespace render

@@ -1,0 +1,78 @@
+// Draws a plot of measurements: axes, curves, reference values, a dot for each trial, and a legend.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "render/scene.h"
+#include "render/text_layout.h"
+#include "render/view.h"
+
+namespace render {
+
+// The number of curves that look different.
+inline constexpr std::size_t kCurveStyles = 9;
+
+// All coordinates run from 0 to 1, to the right and upwards.
+struct Plot {
+    struct Tick {
+        float at = 0;
+        std::string label;
+    };
+    struct Vertex {
+        Point at;
+        float low = 0; // the ends of a vertical error bar
+        float high = 0;
+        std::string label = {};
+        bool follows_gap = false; // no line leads to it
+    };
+    struct Curve {
+        std::string name;      // for the legend; may be empty
+        std::size_t style = 0; // 0 stands out
+        bool is_tail = false;  // a thin companion of the curve with that style
+        std::vector<Vertex> vertices = {};
+    };
+    struct Mark {
+        Point at;
+        bool has_rule = false;  // a vertical line, for a value without a height
+        bool stands_out = true; // it belongs to the curve that does
+    };
+    // Values from another source than the trials.
+    struct Reference {
+        std::string name;
+        bool is_theory = false;
+        std::vector<Mark> marks = {};
+    };
+    struct Dot {
+        Point at;
+        bool is_unfinished = false;
+        bool is_selected = false;
+    };
+
+    // True: the curves have few vertices, which are marked, and the dots lie behind them. False: the dots lie in a
+    // strip below the x axis, to which their y refers.
+    bool has_columns = false;
+    std::string x_title;
+    std::string y_title;
+    std::vector<Tick> x_ticks;
+    std::vector<Tick> y_ticks;
+    std::vector<Curve> curves;
+    std::vector<Reference> references;
+    std::vector<Dot> dots;
+    std::string dot_name; // for the legend, like the next one; may be empty
+    std::string unfinished_name;
+};
+
+struct PlotScene {
+    Scene scene;
+    std::vector<Point> dots; // in pixels, in the order of Plot::dots
+};
+
+// The scene is higher than `area` if the legend would leave too little for the curves.
+PlotScene plot_scene(const Plot& plot, const View& view, Rect area);
+
+// A plot for slides and handouts, between a heading and notes in small text. It fills the area.
+Scene plot_picture(const Plot& plot, const std::vector<TextRun>& heading, const std::vector<std::string>& notes,
+                   View view, Rect area);
+
+} // namespace render
