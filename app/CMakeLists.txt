@@ -3,7 +3,7 @@
 #   app_cli       the command line; it links no panel
 #   app_ui        the panels, and the program that owns all parts
 file(GLOB_RECURSE model CONFIGURE_DEPENDS actions/*.cpp io/*.cpp text/*.cpp session/*.cpp panel_data/*.cpp
-  lesson/*.cpp practice/*.cpp commands/*.cpp files/*.cpp course/*.cpp)
+  lesson/*.cpp practice/*.cpp lab/*.cpp commands/*.cpp files/*.cpp course/*.cpp)
 file(GLOB_RECURSE ui CONFIGURE_DEPENDS ui/*.cpp program/*.cpp)
 file(GLOB platform CONFIGURE_DEPENDS platform/*.cpp)
 # The sources in os/ begin with the name of their system.
@@ -33,7 +33,7 @@ if(WIN32)
   target_link_options(app_os INTERFACE -Wl,--wrap=mbrtowc,--undefined=__wrap_mbrtowc) # os/windows_paths.cpp
 endif()
 raftarium_library(app_model SOURCES ${model}
-  LINKS app_os render_scene raft_practice nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
+  LINKS app_os render_scene raft_practice raft_lab nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint
   PRECOMPILE <app/ui/shared/style.h> <app/ui/shared/panel_context.h>)
 raftarium_keep_small(app_model app_ui)
@@ -51,7 +51,7 @@ if(NOT WIN32)
     COMPILE_DEFINITIONS RAFTARIUM_ASSETS_DIR="${PROJECT_SOURCE_DIR}/assets")
 endif()
 
-find_package(Threads REQUIRED) # for the progress line
+find_package(Threads REQUIRED) # for the progress line and for trials
 file(GLOB cli CONFIGURE_DEPENDS cli/*.cpp)
 raftarium_library(app_cli SOURCES ${cli} LINKS app_model render_paint CLI11::CLI11 Threads::Threads)
 set(version ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)

@@ -1,0 +1,338 @@
+#include "app/lab/lab_plot.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/lab/lab_text.h"
+#include "app/text/text_analysis.h"
+#include "raft/lab/trials_csv.h"
+#include "raft/sim/random.h"
+
+namespace app {
+namespace {
+
+using lab::Amount;
+using render::Plot;
+
+constexpr std::size_t kMaxDots = 1000; // more would only cover each other
+
+// Returns these two-digit numbers times each power of ten.
+std::vector<Amount> round_amounts(std::initializer_list<Amount> digits) {
+    std::vector<Amount> amounts;
+    for (Amount power = 1; power <= sim::kLatest; power *= 10) {
+        for (const Amount factor : digits)
+            amounts.push_back(factor * power);
+    }
+    return amounts;
+}
+
+// The axis of the measured amounts. It is logarithmic for times, whose tails are long.
+class AmountAxis {
+  public:
+    // `length` is the part of the plot that it takes; unfinished trials lie beyond it.
+    AmountAxis(sim::Range extent, lab::Unit unit, float length)
+        : is_logarithmic_(unit == lab::Unit::Milliseconds), length_(length) {
+        if (is_logarithmic_) {
+            const std::vector<Amount> ends = round_amounts({10, 15, 20, 30, 50, 70});
+            const auto first = std::upper_bound(ends.begin() + 1, ends.end(), extent.min * 19 / 20) - 1;
+            const auto last = std::lower_bound(first + 1, ends.end() - 1, extent.max * 21 / 20);
+            range_ = {*first, *last};
+            ticks_ = *last < 10 * *first ? ends : round_amounts({10, 20, 50});
+            std::erase_if(ticks_, [this](Amount tick) { return tick < range_.min || tick > range_.max; });
+            return;
+        }
+        constexpr Amount kSteps = 4;
+        const std::vector<Amount> steps = round_amounts({10, 20, 50});
+        const Amount step = unit != lab::Unit::Count
+                                ? lab::kHundredPercent / kSteps
+                                : *std::ranges::lower_bound(steps, std::max(lab::kOne, extent.max / kSteps));
+        range_ = {0, kSteps * step};
+        for (Amount i = 0; i <= kSteps; ++i)
+            ticks_.push_back(i * step);
+    }
+
+    const std::vector<Amount>& ticks() const { return ticks_; }
+
+    float operator()(Amount amount) const {
+        if (amount == lab::kUnfinished) return 1;
+        const double from = scaled(range_.min);
+        return length_ * static_cast<float>((scaled(std::clamp(amount, range_.min, range_.max)) - from) /
+                                            (scaled(range_.max) - from));
+    }
+
+  private:
+    double scaled(Amount amount) const {
+        return is_logarithmic_ ? std::log(static_cast<double>(amount)) : static_cast<double>(amount);
+    }
+
+    bool is_logarithmic_;
+    float length_;
+    sim::Range range_;
+    std::vector<Amount> ticks_;
+};
+
+std::optional<sim::Range> extent_of(const lab::Experiment& experiment, const PlotRequest& request) {
+    std::optional<sim::Range> extent = request.min_extent;
+    const auto include = [&](Amount amount) {
+        extent = extent ? sim::Range{std::min(extent->min, amount), std::max(extent->max, amount)}
+                        : sim::Range{amount, amount};
+    };
+    for (const LabResult* result : request.results) {
+        const std::vector<lab::Outcome>& sorted = result->summary.sorted();
+        if (const std::size_t finished = sorted.size() - result->summary.unfinished(); finished > 0) {
+            include(sorted.front().value);
+            include(sorted[finished - 1].value);
+        }
+        for (const lab::PublishedValue* published : lab::published_for(experiment, result->sample.settings))
+            include(published->value);
+        if (const auto theory = lab::theory_for(experiment, result->sample.settings)) include(*theory);
+    }
+    return extent;
+}
+
+std::size_t count_unfinished(const PlotRequest& request) {
+    std::size_t count = 0;
+    for (const LabResult* result : request.results)
+        count += result->summary.unfinished();
+    return count;
+}
+
+// Returns a number from -0.5 to 0.5 that is fixed for a trial, so that its dot keeps its place among the others.
+float jitter_of(lab::TrialNumber trial) {
+    sim::Random random(trial);
+    return static_cast<float>(random.between(-500, 500) + random.between(-500, 500)) / 2000;
+}
+
+class PlotBuilder {
+  public:
+    PlotBuilder(const lab::Experiment& experiment, const PlotRequest& request, const Language& language)
+        : experiment_(experiment),
+          request_(request),
+          language_(language),
+          catalog_(language.catalog),
+          out_{.extent = extent_of(experiment, request)},
+          axis_(out_.extent.value_or(sim::Range{100 * lab::kOne, 1000 * lab::kOne}), experiment.unit,
+                count_unfinished(request) > 0 ? 0.93F : 1) {
+        for (std::size_t i = 0; i < request.results.size(); ++i) {
+            const lab::Settings key = curve_key(settings_of(i), request.sweep);
+            const auto curve = static_cast<std::size_t>(std::ranges::find(keys_, key) - keys_.begin());
+            if (curve == keys_.size()) keys_.push_back(key);
+            curves_.resize(keys_.size());
+            curves_[curve][column_of(i)] = i;
+            columns_[column_of(i)] = 0;
+        }
+        float index = 0;
+        for (auto& [column, x] : columns_)
+            x = (index++ + 0.5F) / static_cast<float>(columns_.size());
+    }
+
+    LabPlot build() && {
+        add_axes();
+        for (std::size_t curve = 0; curve < curves_.size(); ++curve)
+            request_.sweep ? add_sweep(curve) : add_distribution(curve);
+        for (std::size_t i = 0; i < request_.results.size(); ++i)
+            add_references(i);
+        add_dots();
+        return std::move(out_);
+    }
+
+  private:
+    using Column = std::pair<std::int64_t, std::int64_t>; // a value of the swept setting, which can be sorted
+
+    const lab::Settings& settings_of(std::size_t result) const { return request_.results[result]->sample.settings; }
+    const lab::Summary& summary_of(std::size_t result) const { return request_.results[result]->summary; }
+    Column column_of(std::size_t result) const {
+        const lab::Value value = request_.sweep ? settings_of(result).get(*request_.sweep) : lab::Value{};
+        const bool is_never = request_.sweep == lab::Setting::Uptime && value.min == 0;
+        return {is_never ? sim::kNever : value.min, value.max};
+    }
+    bool is_on_first_curve(std::size_t result) const {
+        return curve_key(settings_of(result), request_.sweep) == keys_.front();
+    }
+    float x_of(std::size_t result) const { return columns_.at(column_of(result)); }
+
+    void add_axes() {
+        Plot& plot = out_.plot;
+        plot.has_columns = request_.sweep.has_value();
+        for (const Amount tick : axis_.ticks())
+            plot.x_ticks.push_back({axis_(tick), amount_text(tick, experiment_.unit)});
+        plot.x_title = localized_text(experiment_.quantity, language_.code);
+        if (!request_.sweep) {
+            plot.y_title = catalog_.get("lab.plot.share");
+            plot.y_ticks = {{0, "0 %"}, {0.5F, "50 %"}, {1, "100 %"}};
+            return;
+        }
+        plot.y_ticks = std::exchange(plot.x_ticks, {});
+        plot.y_title = std::exchange(plot.x_title, setting_name(*request_.sweep, catalog_));
+        for (const auto& [column, x] : columns_)
+            plot.x_ticks.push_back({x, setting_value_text(*request_.sweep, {column.first, column.second}, catalog_)});
+    }
+
+    // Names the settings in which the curves differ, if possible only those that this one changes. A preset stands for
+    // all that it sets, and the name of a single range is not repeated.
+    std::string name_of_curve(std::size_t curve) const {
+        using lab::Setting;
+        const auto varies = [&](Setting setting, std::optional<Setting> ignored) {
+            return std::ranges::any_of(keys_, [&](const lab::Settings& key) {
+                return curve_key(key, ignored).get(setting) != curve_key(keys_.front(), ignored).get(setting);
+            });
+        };
+        const bool names_preset = keys_[curve].get(Setting::Preset) != lab::Value{} && varies(Setting::Heartbeat, {});
+        std::vector<Setting> listed;
+        for (const Setting setting : lab::kSettings) {
+            if (setting == Setting::Preset
+                    ? names_preset
+                    : varies(setting, names_preset ? std::optional(Setting::Preset) : std::nullopt)) {
+                listed.push_back(setting);
+            }
+        }
+        const auto is_default = [&](Setting setting) {
+            return setting != Setting::Preset && keys_[curve].get(setting) == experiment_.settings.get(setting);
+        };
+        const bool is_one_range = listed.size() == 1 && lab::info(listed.front()).kind == lab::SettingInfo::Kind::Range;
+        if (!std::ranges::all_of(listed, is_default)) std::erase_if(listed, is_default);
+        if (curve > 0 && is_one_range)
+            return setting_value_text(listed.front(), keys_[curve].get(listed.front()), catalog_);
+        return settings_text(keys_[curve], listed, catalog_);
+    }
+
+    // The curve ends below 100 % by the share of the unfinished trials.
+    void add_distribution(std::size_t curve) {
+        constexpr std::size_t kMaxSteps = 1000;
+        const lab::Summary& summary = summary_of(curves_[curve].begin()->second);
+        const std::size_t finished = summary.sorted().size() - summary.unfinished();
+        const std::size_t steps = std::min(finished, kMaxSteps);
+        Plot::Curve line{name_of_curve(curve), curve};
+        float height = 0;
+        for (std::size_t step = 1; step <= steps; ++step) {
+            const auto rank = static_cast<std::size_t>(std::uint64_t{finished} * step / steps);
+            const float x = axis_(summary.sorted()[rank - 1].value);
+            line.vertices.push_back({{x, height}});
+            height = static_cast<float>(rank) / static_cast<float>(summary.sorted().size());
+            line.vertices.push_back({{x, height}});
+        }
+        if (summary.unfinished() > 0) line.vertices.push_back({{1, height}});
+        out_.plot.curves.push_back(std::move(line));
+    }
+
+    void add_sweep(std::size_t curve) {
+        const lab::Statistic main = lab::main_statistic(experiment_.unit);
+        std::string name = name_of_curve(curve);
+        if (curve == 0) name = statistic_name(main, catalog_) + (name.empty() ? "" : " · ") + name;
+        add_line({name, curve}, main);
+        if (curve > 0 || main != lab::Statistic::P50) return;
+        const auto supports_p99 = [&](const auto& entry) {
+            return summary_of(entry.second).estimate(lab::Statistic::P99).has_value();
+        };
+        tail_ = std::ranges::any_of(curves_.front(), supports_p99) ? lab::Statistic::P99 : lab::Statistic::P90;
+        add_line({statistic_name(*tail_, catalog_), curve, true}, *tail_);
+    }
+
+    void add_line(Plot::Curve line, lab::Statistic statistic) {
+        bool follows_gap = false;
+        for (const auto& [column, result] : curves_[line.style]) {
+            const auto estimate = summary_of(result).estimate(statistic);
+            if (estimate) {
+                line.vertices.push_back(
+                    {{x_of(result), axis_(estimate->value)},
+                     axis_(estimate->low),
+                     axis_(estimate->high),
+                     line.style == 0 && !line.is_tail ? amount_text(estimate->value, experiment_.unit) : "",
+                     follows_gap});
+            }
+            follows_gap = !estimate;
+        }
+        out_.plot.curves.push_back(std::move(line));
+    }
+
+    // `per_mille` is 0 for a value that is no percentile.
+    void add_reference(const std::string& name, bool is_theory, std::size_t result, Amount amount, int per_mille) {
+        std::vector<Plot::Reference>& all = out_.plot.references;
+        auto reference = std::ranges::find(all, name, &Plot::Reference::name);
+        if (reference == all.end()) reference = all.insert(reference, {name, is_theory});
+        const render::Point at = request_.sweep ? render::Point{x_of(result), axis_(amount)}
+                                                : render::Point{axis_(amount), static_cast<float>(per_mille) / 1000};
+        reference->marks.push_back({at, !request_.sweep && per_mille == 0, is_on_first_curve(result)});
+    }
+
+    void add_references(std::size_t result) {
+        for (const lab::PublishedValue* published : lab::published_for(experiment_, settings_of(result))) {
+            const bool is_plotted = published->statistic == lab::main_statistic(experiment_.unit) ||
+                                    (is_on_first_curve(result) && published->statistic == tail_);
+            if (request_.sweep && !is_plotted) continue;
+            add_reference(localized_text(published->source, language_.code), false, result, published->value,
+                          lab::info(published->statistic).per_mille);
+        }
+        if (const auto theory = lab::theory_for(experiment_, settings_of(result))) {
+            add_reference(formula_name(*experiment_.formula, catalog_), true, result, *theory, 0);
+        }
+    }
+
+    // If there are too many trials, it takes the first ones, the extreme one and the selected one.
+    void add_dots() {
+        Plot& plot = out_.plot;
+        const float spread = std::min(0.12F, 0.7F / static_cast<float>(columns_.size()));
+        std::size_t trials = 0;
+        for (const auto& [column, result] : curves_.front()) {
+            const std::vector<lab::Outcome>& outcomes = request_.results[result]->sample.outcomes;
+            if (outcomes.empty()) continue;
+            trials += outcomes.size();
+            const bool has_selection = request_.selected && request_.selected->settings == settings_of(result);
+            const lab::TrialNumber extreme = summary_of(result).extreme().trial;
+            const float x = x_of(result);
+            for (std::size_t i = 0; i < outcomes.size(); ++i) {
+                const auto [trial, value] = outcomes[i];
+                const bool is_selected = has_selection && trial == request_.selected->number;
+                if (i >= kMaxDots / curves_.front().size() && trial != extreme && !is_selected) continue;
+                const float jitter = jitter_of(trial);
+                plot.dots.push_back({request_.sweep ? render::Point{x + spread * jitter, axis_(value)}
+                                                    : render::Point{axis_(value), 0.5F + jitter},
+                                     value == lab::kUnfinished, is_selected});
+                out_.dots.emplace_back(result, trial);
+            }
+        }
+        plot.dot_name = catalog_.get(plot.dots.size() == trials ? "lab.plot.dots" : "lab.plot.some_dots");
+        if (const std::size_t count = count_unfinished(request_); count > 0)
+            plot.unfinished_name = catalog_.fill(
+                "lab.pair", {{"name", catalog_.get("lab.value.unfinished")}, {"value", count_text(count)}});
+    }
+
+    const lab::Experiment& experiment_;
+    const PlotRequest& request_;
+    const Language& language_;
+    const render::Catalog& catalog_;
+    LabPlot out_;
+    AmountAxis axis_;
+    std::vector<lab::Settings> keys_;                   // of the curves
+    std::vector<std::map<Column, std::size_t>> curves_; // with indexes into the results
+    std::map<Column, float> columns_;                   // with their x
+    std::optional<lab::Statistic> tail_;
+};
+
+} // namespace
+
+// Any fixed value will do; 1 is one that a preset also has.
+lab::Settings curve_key(const lab::Settings& settings, std::optional<lab::Setting> sweep) {
+    return sweep ? settings.with(*sweep, {1, 1}) : settings;
+}
+
+LabPlot plot_of(const lab::Experiment& experiment, const PlotRequest& request, const Language& language) {
+    return PlotBuilder(experiment, request, language).build();
+}
+
+render::Scene plot_picture_of(const lab::Experiment& experiment, const PlotRequest& request, const Language& language,
+                              render::View view, render::Rect area) {
+    const render::Catalog& catalog = language.catalog;
+    const LabResult& first = *request.results.front();
+    std::string heading = "**" + localized_text(experiment.title, language.code) + "**";
+    if (request.results.size() == 1) heading += ' ' + result_sentence(experiment, first.summary, false, language);
+    std::vector<lab::Setting> listed = lab::reported_settings(experiment, {&first.sample, 1});
+    const std::string settings = settings_text(first.sample.settings, listed, catalog);
+    view.font_size = std::min(area.height / (view.presenting ? 34.0F : 42.0F), area.width / 36);
+    return render::plot_picture(
+        plot_of(experiment, request, language).plot, text_runs(heading),
+        {settings, confidence_text(first.summary, experiment.unit, catalog), std::string(catalog.get("lab.left_out"))},
+        std::move(view), area);
+}
+
+} // namespace app

@@ -1,0 +1,195 @@
+#include "app/lab/lab_text.h"
+
+#include <algorithm>
+
+#include "raft/file/text/numbers.h"
+
+namespace app {
+namespace {
+
+using lab::Setting;
+
+// The dialog for a new cluster has names for these.
+constexpr std::array<std::pair<Setting, std::string_view>, 11> kSetupKeys{{
+    {Setting::Preset, "setup.like"},
+    {Setting::Nodes, "setup.nodes"},
+    {Setting::Election, "setup.election"},
+    {Setting::Heartbeat, "setup.heartbeat"},
+    {Setting::Latency, "setup.latency"},
+    {Setting::Loss, "setup.loss"},
+    {Setting::Disk, "setup.disk"},
+    {Setting::PreVote, "setup.stand_only_with_pre_votes"},
+    {Setting::CheckQuorum, "setup.step_down_unheard"},
+    {Setting::Replicate, "setup.replicate"},
+    {Setting::BackUp, "setup.back_up"},
+}};
+
+std::string interval_text(const lab::Estimate& estimate, lab::Unit unit) {
+    std::string low = amount_text(estimate.low, unit);
+    if (estimate.high == lab::kUnfinished) return "≥ " + low;
+    std::string high = amount_text(estimate.high, unit);
+    if (low == high) return high;
+    const std::size_t space = low.find(' ');
+    if (space != std::string::npos && high.ends_with(low.substr(space))) low.resize(space);
+    return low + "–" + high;
+}
+
+// Returns an empty text if the sentence needs a statistic that the trials do not support.
+std::string with_statistics(std::string sentence, const lab::Summary& summary, lab::Unit unit, bool is_running) {
+    for (const lab::StatisticInfo& statistic : lab::kStatistics) {
+        const std::string placeholder = '{' + std::string(statistic.name) + '}';
+        for (std::size_t at = sentence.find(placeholder); at != std::string::npos; at = sentence.find(placeholder)) {
+            const auto estimate = summary.estimate(statistic.statistic);
+            if (!estimate && !is_running) return {};
+            sentence.replace(at, placeholder.size(), estimate ? "**" + amount_text(estimate->value, unit) + "**" : "…");
+        }
+    }
+    return sentence;
+}
+
+} // namespace
+
+std::string amount_text(lab::Amount amount, lab::Unit unit) {
+    lab::Amount step = 1;
+    while (amount / step >= 1000)
+        step *= 10;
+    const lab::Amount rounded = (amount + step / 2) / step * step;
+    if (unit == lab::Unit::Count) return file::write_milliseconds(amount % lab::kOne == 0 ? amount : rounded);
+    if (unit != lab::Unit::Milliseconds)
+        return file::write_milliseconds(rounded == lab::kHundredPercent ? amount : rounded) + " %";
+    return rounded < sim::kSecond ? file::write_milliseconds(rounded) + " ms"
+                                  : file::write_milliseconds(rounded / 1000) + " s";
+}
+
+std::string count_text(std::uint64_t count) {
+    std::string digits = std::to_string(count);
+    for (std::size_t end = digits.size(); end > 3; end -= 3)
+        digits.insert(end - 3, ",");
+    return digits;
+}
+
+std::string setting_name(Setting setting, const render::Catalog& catalog) {
+    for (const auto& [listed, key] : kSetupKeys) {
+        if (listed == setting) return std::string(catalog.get(key));
+    }
+    return std::string(catalog.get("lab.setting." + std::string(lab::info(setting).name)));
+}
+
+std::string setting_value_text(Setting setting, lab::Value value, const render::Catalog& catalog) {
+    const lab::SettingInfo& info = lab::info(setting);
+    const std::string plain = lab::write_value(setting, value);
+    if (setting == Setting::Preset && plain != "none") return std::string(catalog.get("setup.like_" + plain));
+    if (info.has_names() || plain == info.name_of_zero) return std::string(catalog.get("lab.value." + plain));
+    if (!info.is_time()) return plain + (info.kind == lab::SettingInfo::Kind::Percent ? " %" : "");
+    const bool in_seconds =
+        value.min >= sim::kSecond && value.min % sim::kMillisecond == 0 && value.max % sim::kMillisecond == 0;
+    const auto number = [&](sim::Time time) { return file::write_milliseconds(in_seconds ? time / 1000 : time); };
+    return (value.min == value.max ? "" : number(value.min) + "–") + number(value.max) + (in_seconds ? " s" : " ms");
+}
+
+std::string settings_text(const lab::Settings& settings, std::span<const Setting> listed,
+                          const render::Catalog& catalog) {
+    std::string text;
+    for (const Setting setting : listed) {
+        text += text.empty() ? "" : " · ";
+        text += catalog.fill("lab.pair", {{"name", setting_name(setting, catalog)},
+                                          {"value", setting_value_text(setting, settings.get(setting), catalog)}});
+    }
+    return text;
+}
+
+std::string statistic_name(lab::Statistic statistic, const render::Catalog& catalog) {
+    if (statistic == lab::Statistic::Mean) return std::string(catalog.get("lab.mean"));
+    if (statistic == lab::Statistic::P50) return std::string(catalog.get("lab.median"));
+    return catalog.fill("lab.percentile",
+                        {{"percent", file::write_milliseconds(lab::Amount{100} * lab::info(statistic).per_mille)}});
+}
+
+std::string formula_name(lab::Formula formula, const render::Catalog& catalog) {
+    return std::string(
+        catalog.get("lab.formula." + std::string(lab::kFormulaNames[static_cast<std::size_t>(formula)])));
+}
+
+std::string result_sentence(const lab::Experiment& experiment, const lab::Summary& summary, bool is_running,
+                            const Language& language) {
+    const render::Catalog& catalog = language.catalog;
+    std::string sentence =
+        with_statistics(localized_text(experiment.result, language.code), summary, experiment.unit, is_running);
+    const lab::Statistic main = lab::main_statistic(experiment.unit);
+    if (const auto estimate = summary.estimate(main); estimate && sentence.empty()) {
+        sentence = catalog.fill("lab.result", {{"quantity", localized_text(experiment.quantity, language.code)},
+                                               {"statistic", statistic_name(main, catalog)},
+                                               {"value", amount_text(estimate->value, experiment.unit)}});
+    }
+    if (summary.unfinished() > 0) {
+        append_sentence(sentence,
+                        catalog.fill("lab.unfinished", {{"count", count_text(summary.unfinished())},
+                                                        {"trials", count_text(summary.sorted().size())}}),
+                        catalog);
+    }
+    return sentence.empty() ? std::string(catalog.get("lab.too_few")) : sentence;
+}
+
+std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const render::Catalog& catalog) {
+    std::string text = catalog.fill(
+        "lab.counts", {{"trials", count_text(summary.sorted().size())}, {"count", count_text(summary.unfinished())}});
+    std::string intervals;
+    for (const lab::Statistic statistic : {lab::Statistic::P50, lab::Statistic::P99, lab::Statistic::Mean}) {
+        const auto estimate = summary.estimate(statistic);
+        if (!estimate || (unit == lab::Unit::Percent && statistic != lab::Statistic::Mean)) continue;
+        intervals += (intervals.empty() ? "" : " · ") + statistic_name(statistic, catalog) + ' ' +
+                     interval_text(*estimate, unit);
+    }
+    if (!intervals.empty()) append_sentence(text, catalog.fill("lab.confidence", {{"intervals", intervals}}), catalog);
+    return text;
+}
+
+std::string trial_title(const lab::Experiment& experiment, const lab::Outcome& outcome, const Language& language) {
+    const render::Catalog& catalog = language.catalog;
+    std::string value;
+    if (outcome.value == lab::kUnfinished) {
+        value = catalog.get("lab.value.unfinished");
+    } else if (experiment.unit == lab::Unit::YesOrNo) {
+        value = localized_text(outcome.value > 0 ? experiment.yes : experiment.no, language.code);
+        if (value.empty()) value = catalog.get(outcome.value > 0 ? "lab.value.yes" : "lab.value.no");
+    } else {
+        value = amount_text(outcome.value, experiment.unit);
+    }
+    return catalog.fill("lab.trial", {{"number", std::to_string(outcome.trial)}, {"value", value}});
+}
+
+std::string trial_story(const lab::Recording& recording, const render::Catalog& catalog) {
+    std::string story;
+    const auto add = [&](const std::string& key, std::string_view value = {}) {
+        append_sentence(story, catalog.fill(key, {{"value", value}}), catalog);
+    };
+    const auto add_count = [&](const std::string& key, int count) {
+        if (count > 0) add(count == 1 ? key + "_one" : key, std::to_string(count));
+    };
+    if (!recording.has_begun) add("lab.story.not_begun");
+    if (recording.outcome.value == lab::kUnfinished && recording.lacks_majority) {
+        add("lab.story.no_majority");
+        return story;
+    }
+    add_count("lab.story.crashes", recording.crashes);
+    add_count("lab.story.hopeless", recording.hopeless);
+    add_count("lab.story.splits", recording.split_votes);
+    add_count("lab.story.lone", recording.lone_failures);
+    add_count("lab.story.leaders", recording.leaders);
+    if (recording.highlight != recording.measurement)
+        add("lab.story.wait", amount_text(recording.highlight.max - recording.highlight.min, lab::Unit::Milliseconds));
+    return story;
+}
+
+file::Scenario trial_scenario(const lab::Experiment& experiment, const lab::Recording& recording,
+                              const Language& language) {
+    file::Scenario scenario = recording.scenario;
+    scenario.name = trial_title(experiment, recording.outcome, language);
+    if (!recording.has_begun) return scenario;
+    const auto [begin, end] = recording.measurement;
+    scenario.bookmarks.push_back({begin, std::string(language.catalog.get("lab.mark_begin"))});
+    if (end > begin) scenario.bookmarks.push_back({end, std::string(language.catalog.get("lab.mark_end"))});
+    return scenario;
+}
+
+} // namespace app

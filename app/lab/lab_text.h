@@ -1,0 +1,39 @@
+// What the laboratory says about settings, results and single trials. Bold words are marked with **.
+#pragma once
+
+#include <span>
+
+#include "app/text/languages.h"
+#include "raft/lab/trial.h"
+
+namespace app {
+
+// "142 ms", "1.21 s", "97.3 %". It has three significant digits, and a percentage below 100 never reads as 100.
+std::string amount_text(lab::Amount amount, lab::Unit unit);
+// "1,000".
+std::string count_text(std::uint64_t count);
+
+std::string setting_name(lab::Setting setting, const render::Catalog& catalog);
+// Numbers are exact, and lab::parse_value() reads them.
+std::string setting_value_text(lab::Setting setting, lab::Value value, const render::Catalog& catalog);
+// "Nodes: 5 · Pre-Vote: on".
+std::string settings_text(const lab::Settings& settings, std::span<const lab::Setting> listed,
+                          const render::Catalog& catalog);
+std::string statistic_name(lab::Statistic statistic, const render::Catalog& catalog);
+std::string formula_name(lab::Formula formula, const render::Catalog& catalog);
+
+// The result as one sentence. While trials are still running, an ellipsis stands for what they cannot support yet.
+std::string result_sentence(const lab::Experiment& experiment, const lab::Summary& summary, bool is_running,
+                            const Language& language);
+// The number of trials, the unfinished ones, and the confidence intervals.
+std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const render::Catalog& catalog);
+
+// "Trial 417: 626 ms".
+std::string trial_title(const lab::Experiment& experiment, const lab::Outcome& outcome, const Language& language);
+// Says what happened during the measurement.
+std::string trial_story(const lab::Recording& recording, const render::Catalog& catalog);
+// The trial as a run with a name, and with bookmarks at both ends of the measurement.
+file::Scenario trial_scenario(const lab::Experiment& experiment, const lab::Recording& recording,
+                              const Language& language);
+
+} // namespace app
