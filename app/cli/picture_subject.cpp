@@ -13,6 +13,7 @@
 #include "app/text/languages.h"
 #include "app/text/short_text.h"
 #include "app/text/text_analysis.h"
+#include "render/svg.h"
 #include "render/text_layout.h"
 #include "render/theme.h"
 
@@ -48,6 +49,23 @@ PictureSize as_picture_size(const Argument& argument) {
 }
 
 } // namespace
+
+std::string as_picture_name(const Argument& argument) {
+    const std::string_view name = argument.text;
+    if (name != "-" && !has_extension(name, ".png") && !has_extension(name, ".svg")) {
+        argument.reject("a name that ends in .png or .svg");
+    }
+    return std::string(name);
+}
+
+std::variant<PictureBytes, std::string> encode_picture(const std::string& name, PictureSize size,
+                                                       std::span<const render::Scene> scenes, render::Color background,
+                                                       const PngPainter& paint_png) {
+    const auto [width, height] = size;
+    if (has_extension(name, ".png")) return paint_png(scenes, width, height, background);
+    const render::Rect area{0, 0, static_cast<float>(width), static_cast<float>(height)};
+    return PictureBytes{render::to_svg(scenes, area, background)};
+}
 
 void add_style_options(Subcommand& command, PictureStyle& style) {
     const std::string size = std::to_string(style.size.width) + 'x' + std::to_string(style.size.height);

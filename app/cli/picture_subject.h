@@ -1,4 +1,4 @@
-// The style and the content of a picture, shared by `shot` and `film`.
+// The style and the content of a picture, shared by `shot`, `film` and `lab`.
 #pragma once
 
 #include <cstdint>
@@ -30,6 +30,13 @@ struct PictureStyle {
     std::string language = "en"; // language code
     bool presenting = false;
 };
+
+// Accepts X.png, X.svg and "-".
+std::string as_picture_name(const Argument& argument);
+// Returns PNG if the name says so and otherwise SVG, or an error message.
+std::variant<PictureBytes, std::string> encode_picture(const std::string& name, PictureSize size,
+                                                       std::span<const render::Scene> scenes, render::Color background,
+                                                       const PngPainter& paint_png);
 
 // Declares --size, --theme, --lang and --present. The help gives the current size of `style` as the default.
 void add_style_options(Subcommand& command, PictureStyle& style);

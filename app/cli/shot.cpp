@@ -5,7 +5,6 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/os/atomic_file.h"
-#include "render/svg.h"
 #include "render/theme.h"
 #include "render/view.h"
 
@@ -20,22 +19,6 @@ struct ShotOptions {
     PictureStyle style;
     std::uint64_t max_events = kMaxHistoryEvents;
 };
-
-std::string as_picture_name(const Argument& argument) {
-    const std::string_view name = argument.text;
-    if (name != "-" && !has_extension(name, ".png") && !has_extension(name, ".svg")) {
-        argument.reject("a name that ends in .png or .svg");
-    }
-    return std::string(name);
-}
-
-std::variant<PictureBytes, std::string> encode(const ShotOptions& options, std::span<const render::Scene> scenes,
-                                               render::Color background, const PngPainter& paint_png) {
-    const auto [width, height] = options.style.size;
-    if (has_extension(options.out, ".png")) return paint_png(scenes, width, height, background);
-    const render::Rect area{0, 0, static_cast<float>(width), static_cast<float>(height)};
-    return PictureBytes{render::to_svg(scenes, area, background)};
-}
 
 int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
     const auto languages = load_languages_requiring(options.style.language);
@@ -73,7 +56,7 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
     const auto scenes = picture_of(subject, world, view, options.style);
 
     report_missing_glyphs(options.file, scenes);
-    const auto painted = encode(options, scenes, view.theme->background, paint_png);
+    const auto painted = encode_picture(options.out, options.style.size, scenes, view.theme->background, paint_png);
     if (const auto* error = std::get_if<std::string>(&painted))
         return report_bad_input(options.out, "painting", *error);
     end_progress();

@@ -127,13 +127,14 @@ void add_film(Subcommand& program);
 void add_explain(Subcommand& program);
 void add_check(Subcommand& program);
 void add_explore(Subcommand& program);
+void add_lab(Subcommand& program);
 void add_convert(Subcommand& program);
 void add_lesson(Subcommand& program);
 void add_logs(Subcommand& program);
 void add_mark(Subcommand& program);
 void add_worksheet(Subcommand& program);
 // In the order of --help.
-inline constexpr std::array kSubcommands{add_run,     add_shot,   add_film, add_explain, add_check,    add_explore,
-                                         add_convert, add_lesson, add_logs, add_mark,    add_worksheet};
+inline constexpr std::array kSubcommands{add_run, add_shot,    add_film,   add_explain, add_check, add_explore,
+                                         add_lab, add_convert, add_lesson, add_logs,    add_mark,  add_worksheet};
 
 } // namespace app

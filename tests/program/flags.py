@@ -13,6 +13,8 @@ PROGRAM = str(pathlib.Path(sys.argv[1]).resolve())
 STORY = str(pathlib.Path("assets/scenarios/story.json").resolve())
 LOGS = str(pathlib.Path("tests/file/traces/two-logs.log").resolve())
 HOMEWORK = str(pathlib.Path("tests/compatibility/practice/assignment.json").resolve())
+TRIALS = str(pathlib.Path("tests/compatibility/lab/trials/reads.csv").resolve())
+NO_THREADS = "--threads 0" # ends with 2
 
 FLAGS = {
     "--help": ("--help", "--version"),
@@ -110,7 +112,26 @@ FLAGS = {
     "worksheet --out": ("worksheet HOMEWORK --out a.html", "worksheet HOMEWORK"),
     "worksheet --key": ("worksheet HOMEWORK --key a.html", "worksheet HOMEWORK"),
     "worksheet --lang": ("worksheet HOMEWORK --lang zh", "worksheet HOMEWORK"),
+    "lab --help": ("lab --help", "--help"),
+    "lab --trials": ("lab reads --trials 2", "lab reads --trials 1"),
+    "lab --trial": ("lab reads --trial 2", "lab reads --trial 1"),
+    "lab --print": ("lab reads --print", "lab reads --trials 1"),
+    "lab --from": ("lab reads --from TRIALS", "lab reads --trials 1"),
+    "lab --threads": (f"lab reads {NO_THREADS}", "lab reads --trials 1"), # any valid number must give the same
 }
+# With --trial, a setting changes the answer only if it changes the run.
+for base, options in {
+    "reads --trials 1": ["--first-trial 2", "--sweep reads", "--json", "--csv a.csv", "--out a.svg", "--lang zh"],
+    "reads --trials 1 --out -": ["--size 800x600", "--theme dark", "--present"],
+    "failover --trial 1 --out -": [
+        "--preset etcd", "--nodes 3", "--election 100-200", "--heartbeat 20", "--latency 9", "--loss 5", "--disk 1", "--pre-vote",
+        "--check-quorum", "--disregard-candidates", "--no-op", "--send-while-writing", "--reads lease", "--replicate heartbeat",
+        "--back-up term", "--start followers", "--logs different", "--down 1", "--slow 1", "--regions 2", "--bad-loss 5", "--limit 1"],
+    "writes --trial 1 --out - --slow 1 --regions 2 --bad-loss 5": [
+        "--slow-by 1", "--distance 1", "--leader-region 2", "--bad-node leader", "--bad-links incoming"],
+    "timeouts --trial 1 --out -": ["--uptime 2s", "--downtime 9s", "--duration 1s", "--deadline 1"],
+}.items():
+    FLAGS |= {f"lab {option.split()[0]}": (f"lab {base} {option}", f"lab {base}") for option in options}
 BREAKS = "--off vote_once_per_term" # ends with 1, for a property of Raft was broken
 TOO_FEW = "--max-events 10" # ends with 2, for the run has more
 
@@ -121,9 +142,9 @@ def answer(line, display):
         alone = {name: value for name, value in os.environ.items() if name not in ("WAYLAND_DISPLAY", "DBUS_SESSION_BUS_ADDRESS")}
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
                         "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache"}
-        words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK}.get(word, word) for word in line.split(" ")]
+        words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS}.get(word, word) for word in line.split(" ")]
         done = subprocess.run([PROGRAM, *words], cwd=folder, env=here, capture_output=True, check=False)
-        if done.returncode != (1 if BREAKS in line else 2 if TOO_FEW in line else 0):
+        if done.returncode != (1 if BREAKS in line else 2 if TOO_FEW in line or NO_THREADS in line else 0):
             return f"ended with {done.returncode}: {done.stderr.decode()}"
         return done.stdout, [path.read_bytes() for path in sorted(pathlib.Path(folder).glob("*.*")) if path.is_file()]
 

@@ -87,6 +87,11 @@ def stored_homework_gets_the_same_marks(windows):
     assert {row["total"] for row in json.loads(done.stdout)} == {8}
 
 
+def stored_trials_are_the_same_on_several_threads(windows):
+    done = windows.run("lab", "timeouts", "--nodes", "3,5", "--trials", "5", "--threads", "3", "--csv", "-")
+    assert done.stdout == (STORED / "lab" / "trials" / "timeouts.csv").read_bytes()
+
+
 def the_command_line_reads_and_writes_files(windows):
     assert windows.run("explore", "--off", "vote_once_per_term", "--out", "两位 leaders.json").returncode == 1
     scenario = (windows.documents / "两位 leaders.json").read_bytes()
@@ -151,7 +156,8 @@ def main():
     windows = Windows(folder, sys.argv[1])
     try:
         for test in (the_command_line_reads_and_writes_files, the_window_plays_saves_and_opens,
-                     stored_homework_gets_the_same_marks, every_stored_run_ends_in_the_same_state):
+                     stored_homework_gets_the_same_marks, stored_trials_are_the_same_on_several_threads,
+                     every_stored_run_ends_in_the_same_state):
             test(windows)
             print("passed:", test.__name__.replace("_", " "), flush=True)
     finally:

@@ -1,0 +1,100 @@
+#include "app/cli/lab_report.h"
+
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "app/lab/lab_text.h"
+#include "raft/file/scenario/config_json.h"
+#include "raft/lab/trials_csv.h"
+
+namespace app {
+namespace {
+
+// Like a time, an amount counts thousandths, and is null at its maximum.
+file::Json amount_json(lab::Amount amount) {
+    static_assert(lab::kUnfinished == sim::kNever && lab::kOne == sim::kMillisecond);
+    return file::time_json(amount);
+}
+
+file::Json setting_json(const lab::Settings& settings, lab::Setting setting) {
+    using enum lab::SettingInfo::Kind;
+    switch (lab::info(setting).kind) {
+        case Range: return file::range_json(settings.get(setting));
+        case Time:
+            return file::time_json(setting == lab::Setting::Uptime && settings[setting] == 0 ? sim::kNever
+                                                                                             : settings[setting]);
+        case Switch: return settings[setting] != 0;
+        case Choice: return lab::write_value(setting, settings.get(setting));
+        case Count:
+        case Percent: break;
+    }
+    return settings[setting];
+}
+
+file::Json result_json(const lab::Experiment& experiment, const LabResult& result,
+                       std::span<const lab::Setting> settings) {
+    file::Json json;
+    for (const lab::Setting setting : settings)
+        json[lab::report_key(setting)] = setting_json(result.sample.settings, setting);
+    json["trials"] = result.sample.outcomes.size();
+    json["unfinished"] = result.summary.unfinished();
+    file::Json intervals = file::Json::object();
+    for (const lab::StatisticInfo& statistic : lab::kStatistics) {
+        const auto estimate = result.summary.estimate(statistic.statistic);
+        json[std::string(statistic.name)] = estimate ? amount_json(estimate->value) : file::Json();
+        if (estimate)
+            intervals[std::string(statistic.name)] = {amount_json(estimate->low), amount_json(estimate->high)};
+    }
+    json["unit"] = lab::name_of(experiment.unit);
+    json["confidence_95"] = intervals;
+    json["extreme_trial"] = result.summary.extreme().trial;
+    for (const lab::PublishedValue* published : lab::published_for(experiment, result.sample.settings))
+        json["published"][std::string(lab::info(published->statistic).name)] = amount_json(published->value);
+    if (const auto theory = lab::theory_for(experiment, result.sample.settings)) json["theory"] = amount_json(*theory);
+    return json;
+}
+
+// A line for each source, and one for the formula.
+std::string reference_lines(const lab::Experiment& experiment, const lab::Settings& settings,
+                            const Language& language) {
+    std::map<std::string, std::string> by_source;
+    for (const lab::PublishedValue* published : lab::published_for(experiment, settings)) {
+        std::string& values = by_source[std::string(published->source.in(language.code))];
+        values +=
+            fmt::format("{}{} {}", values.empty() ? "" : " · ", statistic_name(published->statistic, language.catalog),
+                        amount_text(published->value, experiment.unit));
+    }
+    if (const auto theory = lab::theory_for(experiment, settings))
+        by_source[formula_name(*experiment.formula, language.catalog)] = amount_text(*theory, experiment.unit);
+    std::string lines;
+    for (const auto& [source, values] : by_source)
+        lines += "  " + language.catalog.fill("lab.pair", {{"name", source}, {"value", values}}) + '\n';
+    return lines;
+}
+
+} // namespace
+
+std::string lab_text_report(const lab::Experiment& experiment, std::span<const LabResult> results,
+                            std::span<const lab::Setting> settings, const Language& language) {
+    const render::Catalog& catalog = language.catalog;
+    std::string text = fmt::format("{}\n", experiment.title.in(language.code));
+    for (const auto& [sample, summary] : results) {
+        text += fmt::format("\n{}\n  {}\n  {}\n{}  {} · {}\n", settings_text(sample.settings, settings, catalog),
+                            lesson::strip_markup(result_sentence(experiment, summary, false, language)),
+                            confidence_text(summary, experiment.unit, catalog),
+                            reference_lines(experiment, sample.settings, language), catalog.get("lab.extreme"),
+                            trial_title(experiment, summary.extreme(), language));
+    }
+    return fmt::format("{}\n{}\n", text, catalog.get("lab.left_out"));
+}
+
+std::string lab_json_report(const lab::Experiment& experiment, std::span<const LabResult> results,
+                            std::span<const lab::Setting> settings) {
+    std::string text;
+    for (const LabResult& result : results)
+        text += (text.empty() ? "[\n  " : ",\n  ") + file::one_line(result_json(experiment, result, settings));
+    return text + "\n]\n";
+}
+
+} // namespace app
