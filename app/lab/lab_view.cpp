@@ -1,0 +1,148 @@
+#include "app/lab/lab_view.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "raft/file/text/typed_text.h"
+
+namespace app {
+namespace {
+
+using lab::Setting;
+
+// A map, so that a preset is applied before the settings that override it.
+using SettingValues = std::map<Setting, lab::Value>;
+
+std::string assignments(const lab::Settings& settings, const std::vector<Setting>& listed, char equals,
+                        char separator) {
+    std::string text;
+    for (const Setting setting : listed) {
+        if (!text.empty()) text += separator;
+        text += std::string(lab::info(setting).name) + equals + lab::write_value(setting, settings.get(setting));
+    }
+    return text;
+}
+
+bool read_assignment(std::string_view text, char equals, SettingValues& values) {
+    const std::vector<std::string_view> sides = file::split_at(text, equals);
+    const auto setting = sides.size() == 2 ? lab::find_setting(sides.front()) : std::nullopt;
+    const auto value = setting ? lab::parse_value(*setting, sides.back()) : std::nullopt;
+    if (value) values[*setting] = *value;
+    return value.has_value();
+}
+
+lab::Settings overridden(lab::Settings settings, const SettingValues& values) {
+    for (const auto& [setting, value] : values)
+        settings.set(setting, value);
+    return settings;
+}
+
+// Returns 0 unless the text is a number of trials that the window can play.
+std::size_t trial_count_in(std::string_view text) {
+    std::size_t count = 0;
+    const char* const end = text.data() + text.size();
+    return std::from_chars(text.data(), end, count).ptr == end && count <= kMaxWindowTrials ? count : 0;
+}
+
+} // namespace
+
+void LabView::set(Setting setting, lab::Value value) {
+    settings.set(setting, value);
+    for (const Setting other : lab::kSettings) {
+        if (settings.get(other).max > settings.max_of(other)) settings.set(other, settings.max_of(other));
+    }
+    trial.reset();
+}
+
+void LabView::keep(const lab::Settings& curve) {
+    std::erase(kept, curve);
+    kept.push_back(curve);
+    if (kept.size() > kMaxKeptCurves) kept.erase(kept.begin());
+}
+
+LabView first_view(const lab::Experiment& experiment) {
+    return {.settings = experiment.setups.empty() ? experiment.settings : experiment.setups.front().settings,
+            .sweep = experiment.sweep,
+            .trials = std::min(experiment.trials, kMaxWindowTrials)};
+}
+
+LabView answer_view(const lab::Experiment& experiment) {
+    LabView view = first_view(experiment);
+    view.settings = experiment.prediction->choices[experiment.prediction->right].settings;
+    for (const lab::Setup& choice : experiment.prediction->choices) {
+        // A sweep already shows the choices that differ only in its setting.
+        const lab::Settings visible =
+            view.sweep ? view.settings.with(*view.sweep, choice.settings.get(*view.sweep)) : view.settings;
+        if (choice.settings != visible) view.keep(choice.settings);
+    }
+    return view;
+}
+
+bool is_view_parameter(std::string_view name) {
+    return name == "keep" || name == "sweep" || name == "trials" || name == "trial" || lab::find_setting(name);
+}
+
+std::string view_parameters(const lab::Experiment& experiment, const LabView& view) {
+    const auto changes = [](const lab::Settings& settings, const lab::Settings& base) {
+        const std::vector<Setting> different = lab::differences(settings, base);
+        return different.empty() ? std::vector{Setting::Nodes} : different;
+    };
+    std::string text = assignments(view.settings, changes(view.settings, experiment.settings), '=', '&');
+    for (const lab::Settings& curve : view.kept)
+        text += "&keep=" + assignments(curve, changes(curve, view.settings), ':', ',');
+    if (view.sweep != experiment.sweep)
+        text.append("&sweep=").append(view.sweep ? lab::info(*view.sweep).name : "none");
+    if (view.trials != experiment.trials) text += "&trials=" + std::to_string(view.trials);
+    if (view.trial) text += "&trial=" + std::to_string(*view.trial);
+    return text;
+}
+
+LabView read_view(const lab::Experiment& experiment, std::string_view parameters, std::vector<std::string>& ignored) {
+    LabView view = first_view(experiment);
+    SettingValues values;
+    std::vector<SettingValues> kept;
+    for (const std::string_view typed : file::split_at(parameters, '&')) {
+        const std::string parameter = file::normalize_name(typed);
+        const std::string value = parameter.substr(parameter.find('=') + 1);
+        SettingValues curve;
+        const auto is_assignment = [&](std::string_view part) { return read_assignment(part, ':', curve); };
+        if (parameter.starts_with("keep=") && std::ranges::all_of(file::split_at(value, ','), is_assignment)) {
+            kept.push_back(curve);
+        } else if (parameter.starts_with("sweep=") && (value == "none" || lab::find_setting(value))) {
+            view.sweep = lab::find_setting(value);
+        } else if (parameter.starts_with("trials=") && trial_count_in(value) > 0) {
+            view.trials = trial_count_in(value);
+        } else if (parameter.starts_with("trial=") && trial_count_in(value) > 0) {
+            view.trial = trial_count_in(value);
+        } else if (!read_assignment(parameter, '=', values)) {
+            ignored.emplace_back(typed);
+        }
+    }
+    view.settings = overridden(experiment.settings, values);
+    for (const SettingValues& curve : kept)
+        view.keep(overridden(view.settings, curve));
+    return view;
+}
+
+std::string link_to_measure(std::string_view experiment_id, const lab::Settings& cluster) {
+    std::vector<Setting> listed;
+    std::ranges::copy_if(lab::kSettings, std::back_inserter(listed), lab::describes_cluster);
+    return "#lab=" + std::string(experiment_id) + '&' + assignments(cluster, listed, '=', '&');
+}
+
+// The loss is the one that all links have at least.
+lab::Settings cluster_settings(const sim::World& world) {
+    lab::Settings settings(world.config);
+    settings.set(Setting::Nodes, sim::configuration_of(world).members.size());
+    std::optional<int> loss;
+    for (const sim::Server& from : world.servers) {
+        for (const sim::Server& to : world.servers) {
+            if (&from != &to)
+                loss = std::min<int>(loss.value_or(100), world.network.link(from.node.id, to.node.id).loss_percent);
+        }
+    }
+    settings.set(Setting::Loss, loss.value_or(0));
+    return settings;
+}
+
+} // namespace app
