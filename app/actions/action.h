@@ -21,6 +21,7 @@
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
 #include "raft/explore/flaws.h"
+#include "raft/file/scenario/scenario.h"
 #include "raft/history/highlights.h"
 #include "raft/history/run.h"
 #include "raft/lesson/condition.h"
@@ -200,7 +201,7 @@ enum class Dialog {
     Timing,
     RunUntil,
     BreakIt,
-    SavePractice,
+    SaveText,
     ShowOfHands,
     Palette
 };
@@ -400,6 +401,13 @@ struct Save {}; // Saves to the run's own file, or asks for a name if it has non
 struct SaveScenario {
     std::string path;
 };
+struct OfferTextFile { // Asks where to save this text.
+    std::string file_name;
+    std::string text;
+};
+struct SaveTextFile { // Answers that question.
+    std::string path;
+};
 struct OpenLink { // see files/share_link.h
     std::string text;
 };
@@ -427,6 +435,10 @@ struct PlayOn { // Opens a run that has been playing elsewhere, at the time `at`
     std::vector<sim::TimedInput> inputs;
     sim::Time at = 0;
 };
+struct WatchRun { // Opens a run and plays this part of it, at a speed that suits its length.
+    file::Scenario scenario;
+    sim::Range part;
+};
 struct ContinueLastRun {};
 struct ContinueEarlierRun { // Continues an autosaved run chosen from the menu.
     std::string path;
@@ -451,10 +463,10 @@ struct ShowWhatBreaks {
 };
 struct CancelSearch {};
 
-using FileAction =
-    std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun, PasteRun,
-                 ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun, ContinueEarlierRun,
-                 CreateCluster, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch, PlayOn>;
+using FileAction = std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun,
+                                PasteRun, ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun,
+                                ContinueEarlierRun, CreateCluster, ReplayWithRuleToggled, ReplayWithFlaws,
+                                ShowWhatBreaks, CancelSearch, PlayOn, WatchRun, OfferTextFile, SaveTextFile>;
 
 // --- Navigation between screens, handled by Program ---
 

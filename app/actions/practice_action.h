@@ -85,13 +85,10 @@ struct ExportPractice {
     What what{};
     To to = To::File;
 };
-struct SavePracticeFile { // Answers the file dialog of ExportPractice.
-    std::string path;
-};
 
-using PracticeAction = std::variant<ShowPractice, OpenTask, OpenRandomQuestion, GiveAnswer, UndoAnswer, RestartTask,
-                                    AskForHint, ContinueTask, SetStudent, EditLogs, SelectLogEntry, SelectRepair,
-                                    WatchLogsRun, StartClusterFromLogs, AssignmentDraft, ChallengeDraft, TryDraft,
-                                    ClearHandIns, ExportPractice, SavePracticeFile, WatchAnswer>;
+using PracticeAction =
+    std::variant<ShowPractice, OpenTask, OpenRandomQuestion, GiveAnswer, UndoAnswer, RestartTask, AskForHint,
+                 ContinueTask, SetStudent, EditLogs, SelectLogEntry, SelectRepair, WatchLogsRun, StartClusterFromLogs,
+                 AssignmentDraft, ChallengeDraft, TryDraft, ClearHandIns, ExportPractice, WatchAnswer>;
 
 } // namespace app

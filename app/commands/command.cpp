@@ -4,6 +4,8 @@
 
 #include "app/commands/cluster_commands.h"
 #include "app/commands/step_commands.h"
+#include "app/lab/experiment_files.h"
+#include "app/lab/lab_view.h"
 #include "app/panel_data/branch_data.h"
 #include "app/session/branch_tree.h"
 #include "app/text/short_text.h"
@@ -52,6 +54,11 @@ Outcome faster(State s) {
 }
 Outcome heal(State s) {
     return only_if(sim::has_effect(s.world, sim::Heal{}), ApplyInputs{sim::Heal{}}, "keys.why_heal");
+}
+Outcome measure_cluster(State s) {
+    if (auto why_not = read_only_reason(s.world)) return {.actions = {}, .why_not = std::move(why_not)};
+    return {{OpenLink{link_to_measure(kFirstExperiment, cluster_settings(s.world))},
+             ShowNotice{{.key = "lab.from_cluster"}}}};
 }
 Outcome undo(State s) {
     if (s.is_on_page) return {{UndoAnswer{}}};
@@ -370,6 +377,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>, WorksOnPages},
     {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>, WorksOnPages},
     {Command::ShowTimeline, {}, "", "menu.timeline", always<ToggleTimeline>, WorksOnPages},
+    {Command::MeasureCluster, {}, "", "menu.measure", measure_cluster, WorksOnPages},
     {Command::ExportStage, {}, "", "menu.export_stage", open_or_close<Dialog::ExportStage>},
     {Command::Film, {}, "", "menu.film", open_or_close<Dialog::Film>},
     {Command::EveryMessage, {}, "", "panel.every_message", always<ToggleMinorEvents>},
@@ -443,7 +451,8 @@ Outcome outcome_of(Command command, const CommandState& state) {
         if (auto why_not = read_only_reason(state.world)) return {.actions = {}, .why_not = std::move(why_not)};
     }
     Outcome outcome = entry.outcome(state);
-    if (state.is_on_page && !entry.works_on_pages()) outcome.actions.insert(outcome.actions.begin(), ShowRun{});
+    const bool needs_run = !entry.works_on_pages() && !(command == Command::Export && state.has_own_picture);
+    if (state.is_on_page && needs_run) outcome.actions.insert(outcome.actions.begin(), ShowRun{});
     return outcome;
 }
 

@@ -91,6 +91,7 @@ enum class Command : std::uint8_t {
     PressedKeys,
     ReducedMotion,
     ShowTimeline,
+    MeasureCluster,
     ExportStage,
     Film,
     EveryMessage,
@@ -111,6 +112,7 @@ struct CommandState {
     std::size_t digit = 0;               // which of the keys 1 … 9 was pressed
     bool has_lesson = lesson != nullptr; // menus and buttons set this too
     bool is_on_page = false;             // the screen shows no run
+    bool has_own_picture = false;        // but a picture that can be exported
 
     // Returns whether the lesson, rather than the user, decides what comes next.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }

@@ -4,6 +4,7 @@
 #include <deque>
 
 #include "app/files/open_document.h"
+#include "app/lab/experiment_files.h"
 #include "app/lesson/counterexample.h"
 #include "app/text/flaw_text.h"
 #include "app/text/practice_text.h"
@@ -33,7 +34,7 @@ CourseItem read_item(const file::Fields& fields) {
         item.kind = static_cast<ItemKind>(kind);
         item.id = fields[kItemKinds[kind]].text("an id");
     }
-    if (item.id.empty()) fields.as_field().reject("a key lesson, scenario, challenge, question, breaks or trace");
+    if (item.id.empty()) fields.as_field().reject("a key lesson, scenario, challenge, question, breaks, trace or lab");
     return item;
 }
 
@@ -115,6 +116,7 @@ const CourseItem* Course::add_item(CourseItem item) {
     using enum ItemKind;
     if (item.kind == Lesson) item.path = lessons_.path_of(item.id);
     if (item.kind == Scenario) item.path = (assets_ / "scenarios" / (item.id + ".json")).string();
+    if (item.kind == Experiment) item.path = experiment_path(assets_, item.id).string();
     if (item.kind == Trace) item.path = (assets_ / "traces" / (item.id + ".jsonl")).string();
     if (item.kind == Counterexample && explore::find_flaw(item.id))
         item.path = counterexample_path(assets_, item.id).string();
@@ -216,6 +218,15 @@ const practice::Exercise* Course::exercise(const CourseItem& item) const {
     return item.kind != ItemKind::Challenge || found == all.end() ? nullptr : &*found;
 }
 
+// If the file is broken, the result is empty; opening the item reports the problem.
+const lab::Experiment& Course::experiment(const CourseItem& item) const {
+    const auto [entry, is_new] = experiments_.try_emplace(&item);
+    if (!is_new) return entry->second;
+    auto loaded = load_experiment(item.path);
+    if (auto* read = std::get_if<lab::Experiment>(&loaded)) entry->second = std::move(*read);
+    return entry->second;
+}
+
 bool Course::is_done(const CourseItem& item) const {
     if (item.kind == ItemKind::Challenge) return practice_.work_on(practice_.shipped()).finished.contains(item.id);
     return item.kind == ItemKind::Lesson ? lessons_.is_finished(item.id)
@@ -236,6 +247,8 @@ std::string Course::title(const CourseItem& item, const Language& language) cons
         case ItemKind::Question: return std::string(catalog.get("quiz.kind_" + item.id));
         case ItemKind::Counterexample: return flaw_title(*explore::find_flaw(item.id), catalog);
         case ItemKind::Trace: return std::string(catalog.get("trace." + item.id));
+        case ItemKind::Experiment:
+            return experiment(item).title.empty() ? item.id : localized_text(experiment(item).title, language.code);
         case ItemKind::Scenario: break;
     }
     const auto scenario = std::ranges::find(scenarios_.scenarios(), item.id, &LibraryScenario::id);
@@ -249,6 +262,8 @@ std::string Course::about(const CourseItem& item, const Language& language) cons
         return lesson::strip_markup(localized_text(exercise(item)->text, language.code));
     if (item.kind == ItemKind::Counterexample)
         return lesson::strip_markup(card_text(*explore::find_flaw(item.id), language.catalog));
+    if (item.kind == ItemKind::Experiment)
+        return lesson::strip_markup(localized_text(experiment(item).about, language.code));
     const std::string key = "scenario." + item.id + ".look";
     return item.kind == ItemKind::Scenario && language.catalog.contains(key) ? std::string(language.catalog.get(key))
                                                                              : "";

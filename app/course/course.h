@@ -7,13 +7,14 @@
 #include "app/files/scenario_library.h"
 #include "app/lesson/lesson_library.h"
 #include "app/practice/practice.h"
+#include "raft/lab/experiment.h"
 
 namespace app {
 
-enum class ItemKind : std::uint8_t { Lesson, Scenario, Challenge, Question, Counterexample, Trace };
+enum class ItemKind : std::uint8_t { Lesson, Scenario, Challenge, Question, Counterexample, Trace, Experiment };
 // In the order of ItemKind. The course file, links, the progress file and catalog keys ("kind.NAME") use these names.
-inline constexpr std::array<std::string_view, 6> kItemKinds{"lesson",   "scenario", "challenge",
-                                                            "question", "breaks",   "trace"};
+inline constexpr std::array<std::string_view, 7> kItemKinds{"lesson", "scenario", "challenge", "question",
+                                                            "breaks", "trace",    "lab"};
 
 // Returns a key such as "lesson=walkthrough", which is also the link to a shipped item.
 std::string item_key(ItemKind kind, std::string_view id);
@@ -87,6 +88,7 @@ class Course {
     void add_derived_topics();
     const CourseItem* add_item(CourseItem item);
     void add_own(const CourseItem* item, std::string_view topic_id);
+    const lab::Experiment& experiment(const CourseItem& item) const;
     lesson::Texts texts_of(const std::string& key) const;
 
     std::filesystem::path assets_;
@@ -98,6 +100,7 @@ class Course {
     std::map<std::string, CourseItem, std::less<>> items_; // by key
     std::vector<Topic> topics_;
     std::map<const CourseItem*, std::optional<sim::World>> pictures_;
+    mutable std::map<const CourseItem*, lab::Experiment> experiments_; // those that were read
     mutable const CourseItem* missing_picture_ = nullptr;
 };
 

@@ -140,6 +140,8 @@ OpenedFile as_imported(Loaded loaded) {
 OpenedFile open_contents(std::string_view text, const std::string& path) {
     if (lesson::is_lesson(text)) return open_lesson(text, path);
     auto parsed = parse_scenario(text);
+    if (std::holds_alternative<file::Problem>(parsed) && lab::is_experiment(text))
+        return std::visit([](auto result) -> OpenedFile { return result; }, lab::read_experiment(text));
     if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
     auto& scenario = std::get<file::Scenario>(parsed);
     // Saving must not replace a converted log either.

@@ -1,5 +1,5 @@
-// Opens a file or a pasted text: a scenario, a saved run, the events of a run, an imported trace, or a lesson. A
-// folder of trace files opens as one run.
+// Opens a file or a pasted text: a scenario, a saved run, the events of a run, an imported trace, a lesson or an
+// experiment. A folder of trace files opens as one run.
 #pragma once
 
 #include <optional>
@@ -13,6 +13,7 @@
 #include "raft/file/import/trace_files.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/problem.h"
+#include "raft/lab/experiment.h"
 #include "raft/lesson/compile.h"
 
 namespace app {
@@ -34,7 +35,7 @@ struct EventFileRun {
     file::Scenario scenario;
 };
 
-using OpenedFile = std::variant<file::Scenario, EventFileRun, lesson::CompiledLesson, file::Problem>;
+using OpenedFile = std::variant<file::Scenario, EventFileRun, lesson::CompiledLesson, lab::Experiment, file::Problem>;
 
 // Opens a path, or "-" for standard input. A text with chapters is a lesson; errors in a lesson are reported in the
 // CompiledLesson. If the file cannot be read, the problem's `location` is "reading".

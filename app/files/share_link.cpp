@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/io/base64_zlib.h"
+#include "app/lab/lab_view.h"
 #include "app/lesson/counterexample.h"
 #include "app/lesson/lesson_library.h"
 #include "app/practice/assignment_files.h"
@@ -21,7 +22,7 @@ constexpr std::array<std::string_view, 12> kParameters{
     "run=", "lesson=", "scenario=", "breaks=", "challenge=", "beat=",
     "at=",  "lang=",   "theme=",    "tab=",    "why=",       "panels="};
 
-constexpr std::array<std::string_view, 4> kPageParameters{"place=", "topic=", "question=", "trace="};
+constexpr std::array<std::string_view, 5> kPageParameters{"lab=", "place=", "topic=", "question=", "trace="};
 
 bool is_word_char(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
@@ -188,6 +189,8 @@ std::variant<ShareLink, file::Problem> read_link(std::string_view text) {
             if (auto problem = read_content(link, name, value)) return *problem;
         } else if (std::ranges::count(kPageParameters, name + '=') > 0) {
             link.page = to_lower(parameter);
+        } else if (is_view_parameter(name)) {
+            link.lab_parameters.append(link.lab_parameters.empty() ? "" : "&").append(parameter);
         } else if (!read_option(link, name, value)) {
             link.ignored.emplace_back(parameter);
         }
@@ -207,6 +210,7 @@ std::string file_of(const ShareLink& link, const std::filesystem::path& assets) 
 
 std::string link_parameters(const ShareLink& link) {
     std::string parameters = link.page;
+    if (!link.lab_parameters.empty()) parameters += (parameters.empty() ? "" : "&") + link.lab_parameters;
     const auto add = [&](std::string_view name, std::string_view value) {
         if (!value.empty())
             parameters += (parameters.empty() ? "" : "&") + std::string(name) + "=" + std::string(value);

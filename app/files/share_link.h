@@ -7,6 +7,7 @@
 //   …#breaks=vote_once_per_term                a counterexample that comes with the program
 //   …#challenge=split-the-vote                 a challenge that comes with the program, or "all" for their list
 //   …#place=teach, …#topic=safety              a page; likewise question=safe and trace=etcd
+//   …#lab=failover&election=150-155            an experiment that comes with the program, and its settings
 //
 // People shorten links, retype them and paste them into sentences and emails, so parsing is lenient: a link opens with
 // the parts that are understood.
@@ -47,6 +48,7 @@ struct ShareLink {
     std::optional<why::Claim> question; // the question in the Why tab
     std::optional<bool> dark;
     bool no_panels = false;           // hide the panels, for an <iframe> in another page
+    std::string lab_parameters;       // the view of an experiment (lab_view.h)
     std::vector<std::string> ignored; // parameters that were not understood, for a notice
 };
 

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "app/text/languages.h"
+#include "app/ui/lab/experiment_screen.h"
 #include "app/ui/shared/shortcuts.h"
 
 namespace app {
@@ -58,6 +59,8 @@ Program::Program(Startup startup)
         apply(ContinueLastRun{}); // as after a reload of the web page
     } else if (!startup.page.empty()) {
         open_page(startup.page);
+    } else if (startup.experiment) {
+        open(std::move(*startup.experiment), startup.file);
     } else if (startup.lesson) {
         open(std::move(*startup.lesson), startup.file, {});
     } else {
@@ -69,6 +72,7 @@ Program::Program(Startup startup)
         push(screen_of_place("learn"));
     }
     add_recent_file(startup.file);
+    if (!startup.lab_parameters.empty()) apply(ApplyLabParameters{{}, startup.lab_parameters});
     if (startup.step) go_to_step(*startup.step);
     if (startup.at) {
         apply(PlayOrPause{});
@@ -120,7 +124,9 @@ std::string Program::suggested_path(Dialog dialog) const {
     if (dialog == Dialog::None) return {}; // current_path() is slow: call it only for a dialog
     std::error_code error;
     std::filesystem::path path = document().suggested_path(dialog, std::filesystem::current_path(error));
-    if (dialog == Dialog::SavePractice) path.replace_filename(practice_export_.file_name);
+    if (dialog == Dialog::SaveText) path.replace_filename(offered_file_.file_name);
+    if (const std::string name = screen().picture_name(); dialog == Dialog::Export && !name.empty())
+        path.replace_filename(name + ".png");
     return (downloads_files_ ? path.filename() : path).string(); // the browser chooses the folder of a download
 }
 
@@ -170,6 +176,7 @@ PanelContext Program::panel_context(const std::string& suggested_path, double se
             .next_item = next_item(),
             .is_finished = screen().is_finished(),
             .is_on_page = is_on_page(),
+            .has_own_picture = !screen().picture_name().empty(),
             .seconds = seconds,
             .speed = run_->speed()};
 }
@@ -193,7 +200,8 @@ void Program::frame(double seconds) {
                                        .view_state = view_state_,
                                        .lesson = lesson(),
                                        .why = data().why,
-                                       .is_on_page = is_on_page()});
+                                       .is_on_page = is_on_page(),
+                                       .has_own_picture = !top.picture_name().empty()});
     const std::string path = suggested_path(view_state_.dialog);
     window_.draw(style(), panel_context(path, elapsed), top, plan_top_bar(style(), top, can_go_back(), is_embedded_),
                  actions);

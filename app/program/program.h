@@ -113,6 +113,8 @@ class Program {
     bool open(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
               std::string_view error_key);
     void open(const file::Scenario& scenario, const std::string& file, const CourseItem* item = nullptr);
+    void open(lab::Experiment experiment, const std::string& file);
+    void watch(const WatchRun& run);
     bool open_desktop_dialog(Dialog dialog);
     void on_dialog_answer(const FileDialogAnswer& answer);
     void open_dropped(const std::vector<std::string>& paths);
@@ -132,7 +134,7 @@ class Program {
     void make_challenge();
     void watch_logs_run(LogsRun which);
     void export_practice(const ExportPractice& request);
-    void save_practice_file(const std::string& path);
+    void save_offered_file(const std::string& path);
     void continue_run(const file::Scenario& saved);
     void open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
     void save();
@@ -168,7 +170,7 @@ class Program {
     Autosave autosave_;
     RecentFiles recent_files_;
     std::optional<LiveSearch> search_; // for a counterexample, while its dialog is open
-    ExportedText practice_export_;     // waits for its file dialog
+    OfferTextFile offered_file_;       // waits for its file dialog
     ViewState view_state_;
     Practice practice_;
     Course course_{assets_, languages_, lessons_, scenarios_, practice_};

@@ -9,6 +9,7 @@
 #include "app/program/program.h"
 #include "app/text/short_text.h"
 #include "app/ui/dialogs/file_dialog.h"
+#include "app/ui/lab/experiment_screen.h"
 #include "raft/core/reflection.h"
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/scenario/scenario.h"
@@ -24,6 +25,12 @@ void Program::handle(const FileAction& action) {
                    [&](const OpenDropped& files) { open_dropped(files.paths); },
                    [&](const Save&) { save(); },
                    [&](const SaveScenario& file) { save(file.path); },
+                   [&](const OfferTextFile& file) {
+                       offered_file_ = file;
+                       apply(ShowDialog{Dialog::SaveText});
+                   },
+                   [&](const SaveTextFile& file) { save_offered_file(file.path); },
+                   [&](const WatchRun& run) { watch(run); },
                    [&](const OpenLink& link) { open_link(link.text); },
                    [&](ShareRun) {
                        if (share_) share_(link());
@@ -109,6 +116,7 @@ bool Program::open(OpenedFile opened, const std::string& path, std::optional<std
                    [&](const file::Scenario& scenario) { open(scenario, path); },
                    [&](const EventFileRun& run) { open(run.scenario, "", course_.item_at(path)); },
                    [&](lesson::CompiledLesson& lesson) { open(std::move(lesson), path, chapter); },
+                   [&](lab::Experiment& experiment) { open(std::move(experiment), path); },
                    [&](const file::Problem&) {},
                },
                opened);
@@ -121,6 +129,21 @@ void Program::open(const file::Scenario& scenario, const std::string& file, cons
     if (scenario.now) opened.session().show_as_saved(*scenario.now);
     push(std::make_shared<RunScreen>(workspace_, std::move(opened),
                                      item != nullptr ? item : course_.find(item_key(ItemKind::Scenario, id))));
+}
+
+void Program::open(lab::Experiment experiment, const std::string& file) {
+    push(std::make_shared<ExperimentScreen>(workspace_, std::move(experiment), course_.item_at(file)));
+}
+
+void Program::watch(const WatchRun& run) {
+    constexpr double kSecondsToWatch = 40; // at most
+    const auto [from, to] = run.part;
+    open(run.scenario, "");
+    const double speed = next_faster(static_cast<double>(to - from) / sim::kSecond / kSecondsToWatch);
+    document().play_faster(speed / session().speed());
+    session().play_part(run.part);
+    if (!settings().timeline) apply(ToggleTimeline{});
+    apply(ShowTimeRange{from, to + (to - from) / 4});
 }
 
 void Program::open_dropped(const std::vector<std::string>& paths) {
@@ -206,6 +229,13 @@ void Program::save(const std::string& path) {
     add_recent_file(path);
 }
 
+void Program::save_offered_file(const std::string& path) {
+    if (const auto problem = write_whole_file(path, offered_file_.text))
+        return show_error(view_state_, "error.save", path + ": " + problem->message);
+    view_state_.dialog = Dialog::None;
+    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
+}
+
 void Program::copy_run() {
     ImGui::SetClipboardText(file::write_compactly(document().session().scenario()).c_str());
     show_notice(view_state_, {.key = "app.copied", .values = {}});
@@ -241,6 +271,7 @@ void Program::open_link(std::string_view text) {
     const bool is_open = lesson() != nullptr && !is_on_page() && !path.empty() && document().origin().file == path;
     if (!link.page.empty()) open_page(link.page);
     if (!is_open && link.page.empty()) open(std::move(opened), path, {}, "error.link");
+    if (!link.lab_parameters.empty()) apply(ApplyLabParameters{{}, link.lab_parameters});
     if (link.tab) view_state_.tab = *link.tab;
     if (link.step) go_to_step(static_cast<std::size_t>(*link.step - 1));
     if (link.at && !is_on_page() && lesson() == nullptr) {
@@ -262,7 +293,10 @@ void Program::export_picture(const ExportPicture& picture) {
     contents.timeline = picture.timeline;
     const Session& session = document().session();
     const PictureMoment moment{session.history(), session.world(), session.speed(), render::kLongestEffect};
-    const PictureExport picture_export = export_of(style(), view_state_, moment, contents);
+    const PictureExport picture_export =
+        screen().picture_name().empty()
+            ? export_of(style(), view_state_, moment, contents)
+            : PictureExport{{screen().picture(style(), {0, 0, kPictureWidth, kPictureHeight})}, theme().background};
     if (const auto error = write_export(picture_export, picture.path, paint_png_, catalog())) {
         return show_error(view_state_, "error.export", picture.path + ": " + *error);
     }

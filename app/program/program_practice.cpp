@@ -43,7 +43,6 @@ void Program::handle(const PracticeAction& action) {
                        document().session().set_playing(false);
                    },
                    [&](const ExportPractice& request) { export_practice(request); },
-                   [&](const SavePracticeFile& file) { save_practice_file(file.path); },
                    [&](const auto&) {
                        if (const auto problem = practice_.apply(action, languages_.get(settings().language)))
                            show_error(view_state_, "error.settings", problem->message);
@@ -128,21 +127,14 @@ void Program::watch_logs_run(LogsRun which) {
 }
 
 void Program::export_practice(const ExportPractice& request) {
-    practice_export_ = practice_.export_text(request.what, languages_.get(settings().language));
+    const ExportedText exported = practice_.export_text(request.what, languages_.get(settings().language));
     switch (request.to) {
-        case ExportPractice::To::File: return handle(ViewAction(ShowDialog{Dialog::SavePractice}));
-        case ExportPractice::To::Link: return share_({.run = practice_export_.text});
+        case ExportPractice::To::File: return apply(OfferTextFile{exported.file_name, exported.text});
+        case ExportPractice::To::Link: return share_({.run = exported.text});
         case ExportPractice::To::Clipboard:
-            ImGui::SetClipboardText(practice_export_.text.c_str());
+            ImGui::SetClipboardText(exported.text.c_str());
             return show_notice(view_state_, {.key = "practice.copied", .values = {}});
     }
-}
-
-void Program::save_practice_file(const std::string& path) {
-    if (const auto problem = write_whole_file(path, practice_export_.text))
-        return show_error(view_state_, "error.save", path + ": " + problem->message);
-    view_state_.dialog = Dialog::None;
-    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
 }
 
 } // namespace app

@@ -50,6 +50,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     Settings settings = saved_settings;
     std::string path;
     std::string page;
+    std::string lab_parameters;
     OpenedFile opened;
     std::optional<why::Claim> question;
     std::optional<Notice> notice;
@@ -62,6 +63,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
         // Options of the command line take precedence over the link.
         apply_link(link.link, settings);
         page = link.link.page;
+        lab_parameters = link.link.lab_parameters;
         question = link.link.question;
         notice = notice_about(link.link);
         if (!request.step) request.step = link.link.step;
@@ -97,6 +99,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     startup.saved_settings = saved_settings;
     startup.is_embedded = request.is_embedded;
     startup.page = std::move(page);
+    startup.lab_parameters = std::move(lab_parameters);
     startup.question = question;
     startup.notice = std::move(notice);
     if (auto* scenario = std::get_if<file::Scenario>(&opened)) startup.scenario = std::move(*scenario);
@@ -105,6 +108,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
         startup.file.clear();
     }
     if (auto* lesson = std::get_if<lesson::CompiledLesson>(&opened)) startup.lesson = std::move(*lesson);
+    if (auto* experiment = std::get_if<lab::Experiment>(&opened)) startup.experiment = std::move(*experiment);
     if (request.at && !request.picture) {
         if (startup.lesson) return path + ": --at: is for a scenario, expected --beat for a lesson";
         startup.at = request.at;

@@ -53,6 +53,9 @@ struct Startup {
     std::optional<lesson::CompiledLesson> lesson = std::nullopt;
     std::optional<std::size_t> step = std::nullopt;
 
+    std::optional<lab::Experiment> experiment = std::nullopt; // also replaces the scenario
+    std::string lab_parameters = {};                          // see ShareLink
+
     // The saved settings, if some of `settings` apply to this session only.
     std::optional<Settings> saved_settings = std::nullopt;
     std::optional<sim::Time> at = std::nullopt; // where the scenario is paused

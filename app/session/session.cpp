@@ -427,6 +427,12 @@ void Session::show_as_saved(sim::Time now) {
     world_ = current_world();
 }
 
+void Session::play_part(sim::Range part) {
+    show_as_saved(part.min);
+    playing_ = true;
+    pause_at_ = part.max;
+}
+
 BookmarkedRun Session::replace_run(std::string name, BookmarkedRun next, sim::Time at) {
     name_ = std::move(name);
     BookmarkedRun before{std::exchange(run_, std::move(next.run)),

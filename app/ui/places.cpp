@@ -1,5 +1,6 @@
 #include "app/ui/places.h"
 
+#include "app/ui/lab/lab_screen.h"
 #include "app/ui/learn/learn_screen.h"
 #include "app/ui/play/run_screen.h"
 #include "app/ui/practice/practice_screen.h"
@@ -20,7 +21,8 @@ const std::vector<Place>& places() {
     static const std::vector<Place> kPlaces{
         {"learn", make<LearnScreen>}, // the home page
         {"play", make<RunScreen>},    // until the user opens another run
-        {"practice", make<PracticeScreen>}, {"teach", make<TeachScreen>}, {"your-raft", make<YourRaftScreen>},
+        {"practice", make<PracticeScreen>}, {"lab", make<LabScreen>},
+        {"teach", make<TeachScreen>},       {"your-raft", make<YourRaftScreen>},
     };
     return kPlaces;
 }

@@ -102,7 +102,7 @@ bool add_filter(sd_bus_message* message, const FileDialogRequest& request) {
         return add_option(message, "filters", kType, 2, kind, 6, 0U, "*.json", 0U, "*.jsonl", 0U, "*.ndjson", 0U,
                           "*.log", 0U, "*.out", 0U, "*.txt", "*", 1, 0U, "*");
     }
-    if (request.dialog == Dialog::SavePractice) return true;
+    if (request.dialog == Dialog::SaveText) return true;
     if (request.dialog == Dialog::Save) return add_option(message, "filters", kType, 1, kind, 1, 0U, "*.json");
     return add_option(message, "filters", kType, 1, kind, 2, 0U, "*.png", 0U, "*.svg");
 }

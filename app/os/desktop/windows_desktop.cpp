@@ -47,7 +47,7 @@ FileDialogAnswer show_dialog(const FileDialogRequest& request) {
     const std::wstring patterns = opens        ? L"*.json;*.jsonl;*.ndjson;*.log;*.out;*.txt"
                                   : is_picture ? L"*.png;*.svg"
                                                : L'*' + extension;
-    const std::wstring name = request.dialog == Dialog::SavePractice ? patterns : to_wide(request.file_type_name);
+    const std::wstring name = request.dialog == Dialog::SaveText ? patterns : to_wide(request.file_type_name);
     const std::wstring filters = name + L'\0' + patterns + L"\0*.*\0*.*\0"s;
     const std::wstring title = to_wide(request.title);
     const std::wstring folder = suggestion.parent_path().make_preferred().wstring();

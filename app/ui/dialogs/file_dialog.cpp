@@ -20,7 +20,7 @@ constexpr FileDialogLabels kOpenLabels{"file.open_title", "file.open", "file.kin
 constexpr FileDialogLabels kSaveLabels{"file.save_title", "file.save", "file.kind_runs"};
 constexpr FileDialogLabels kExportLabels{"file.export_title", "file.export", "file.kind_pictures"};
 
-constexpr FileDialogLabels kPracticeLabels{"file.practice_title", "file.save", "file.kind_runs"};
+constexpr FileDialogLabels kTextLabels{"file.practice_title", "file.save", "file.kind_runs"};
 
 bool is_export(Dialog dialog) {
     return dialog == Dialog::Export || dialog == Dialog::ExportStage;
@@ -28,7 +28,7 @@ bool is_export(Dialog dialog) {
 
 bool is_listed(const std::filesystem::path& path, Dialog dialog) {
     const std::string extension = file::normalize_name(path.extension().string());
-    if (dialog == Dialog::SavePractice) return true;
+    if (dialog == Dialog::SaveText) return true;
     if (is_export(dialog)) return extension == ".png" || extension == ".svg";
     constexpr std::array<std::string_view, 5> kLogExtensions{".jsonl", ".ndjson", ".log", ".out", ".txt"};
     return extension == ".json" || (dialog == Dialog::Open && std::ranges::count(kLogExtensions, extension) > 0);
@@ -47,7 +47,7 @@ const FileDialogLabels* file_dialog_labels(Dialog dialog) {
     switch (dialog) {
         case Dialog::Open: return &kOpenLabels;
         case Dialog::Save: return &kSaveLabels;
-        case Dialog::SavePractice: return &kPracticeLabels;
+        case Dialog::SaveText: return &kTextLabels;
         case Dialog::Export:
         case Dialog::ExportStage: return &kExportLabels;
         default: return nullptr;
@@ -56,7 +56,7 @@ const FileDialogLabels* file_dialog_labels(Dialog dialog) {
 
 Action action_of(Dialog dialog, const std::string& path) {
     if (dialog == Dialog::Open) return OpenScenario{path};
-    if (dialog == Dialog::SavePractice) return SavePracticeFile{path};
+    if (dialog == Dialog::SaveText) return SaveTextFile{path};
     if (dialog == Dialog::Save) {
         // The native dialog has confirmed overwriting `path`, but not the path with the extension. If that file exists,
         // use `path` unchanged.

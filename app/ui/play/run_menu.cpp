@@ -70,6 +70,7 @@ void run_menu_items(const Style& style, const PanelContext& context, Actions& ac
     } else {
         command_item(style, context, Command::NewCluster, actions);
         command_item(style, context, Command::AddServer, actions);
+        command_item(style, context, Command::MeasureCluster, actions);
         menu_rows(style, {{style.imgui_label("topic.scenarios", "scenarios"), ShowTopic{"scenarios"}}}, actions);
         recent_submenus(style, context, actions);
     }

@@ -13,7 +13,8 @@ CommandState command_state(const PanelContext& context) {
             .world = context.world,
             .view_state = context.view_state,
             .has_lesson = context.lesson != nullptr,
-            .is_on_page = context.is_on_page};
+            .is_on_page = context.is_on_page,
+            .has_own_picture = context.has_own_picture};
 }
 
 void command_item(const Style& style, const PanelContext& context, Command command, Actions& actions,

@@ -52,6 +52,9 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
     if (stacks) {
         picture.height = std::round(panes.picture_height);
         panel = {0, picture.bottom(), panel.width, panel.height - picture.height};
+    } else if (panes.left_panel_width > 0) {
+        panel.width = picture.x = std::round(std::min(em * panes.left_panel_width, picture.width / 2));
+        picture.width -= panel.width;
     } else {
         picture.width -= std::round(std::clamp(picture.width * 0.36F, std::min(em * 27, picture.width / 2), em * 30));
         panel = {picture.width, panel.y, panel.width - picture.width, panel.height};
@@ -59,8 +62,8 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
     const ImVec2 padding = stacks || panel.height < em * 26 ? ImVec2{em * 0.8F, em * 0.4F} : ImVec2{em * 1.4F, em};
     const float buttons_height = ImGui::GetFrameHeight() + 2 * std::round(padding.y);
     panel.height -= buttons_height;
-    draw_pane("###picture", picture, {padding.x / 2, padding.y / 2}, style.theme.background,
-              ImGuiWindowFlags_HorizontalScrollbar, panes.picture);
+    draw_pane("###picture", picture, {panes.left_panel_width > 0 ? padding.x : padding.x / 2, padding.y / 2},
+              style.theme.background, ImGuiWindowFlags_HorizontalScrollbar, panes.picture);
     draw_pane("###panel_" + id, panel, padding, style.theme.surface, 0, panes.panel);
     draw_pane("###buttons", {panel.x, panel.bottom(), panel.width, buttons_height}, padding, style.theme.surface,
               ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse, panes.buttons);
@@ -75,6 +78,15 @@ void draw_column(const Style& style, const char* id, float width, const std::fun
 }
 
 // --- Widgets ---
+
+void card_pane(const Style& style, const char* id, float height, const std::function<void()>& contents) {
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const float width = ImGui::GetContentRegionAvail().x;
+    const render::Box frame{{0, 0, width, height}, 0.6F * style.em, style.theme.surface, {style.theme.border, 1}};
+    render::paint({.shapes = {frame}}, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
+    draw_pane(id, {ImGui::GetCursorPosX(), ImGui::GetCursorPosY(), width, height}, {style.em, 0.6F * style.em},
+              render::kNone, 0, contents);
+}
 
 void prose(const Style& style, std::string_view text, render::Color color, float size) {
     if (text.empty()) return;

@@ -20,6 +20,7 @@ struct Panes {
     std::function<void()> panel;   // scrolls
     std::function<void()> buttons; // one row below the panel
     float picture_height = 0;      // in pixels, if stacked
+    float left_panel_width = 0;    // in em; 0: the panel is on the right
 };
 void draw_panes(const Style& style, const std::string& id, const Panes& panes);
 
@@ -28,6 +29,9 @@ inline constexpr float kPageWidth = 82; // em; of the grid that all places share
 void draw_column(const Style& style, const char* id, float width, const std::function<void()>& contents);
 
 // --- Widgets ---
+
+// A framed box of this height, whose contents scroll.
+void card_pane(const Style& style, const char* id, float height, const std::function<void()>& contents);
 
 // Wrapped text with **bold** words.
 void prose(const Style& style, std::string_view text, render::Color color, float size = kNormal);

@@ -52,8 +52,9 @@ struct PanelContext {
     const CourseItem* next_item = nullptr; // after the one that the screen plays
     bool is_finished = false;              // the user is at the end of what the screen plays
     bool is_on_page = false; // the screen shows no run: `session` is the one that was shown last, and `data` is stale
-    double seconds = 0;      // since the last frame
-    double speed = 0;        // the current playback speed; the session holds the speed that the user selected
+    bool has_own_picture = false; // see Screen::picture_name()
+    double seconds = 0;           // since the last frame
+    double speed = 0;             // the current playback speed; the session holds the speed that the user selected
 
     // Returns whether a lesson controls what is shown. False while the user explores a branch of their own.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }

@@ -47,6 +47,10 @@ class Screen {
     // The parameters for a browser's address. If they are empty, the address stays as it is.
     virtual std::string address() const { return link_parameters(link()); }
 
+    // A page that has a picture to export returns a name for its file, without the extension.
+    virtual std::string picture_name() const { return {}; }
+    virtual render::Scene picture(const Style& /*style*/, render::Rect /*area*/) const { return {}; }
+
     // The item of the course that the screen plays, and whether the user is at its end.
     virtual const CourseItem* item() const { return nullptr; }
     virtual bool is_finished() const { return false; }

@@ -1,0 +1,82 @@
+// The screen of one experiment: a prediction, then the settings beside the plot and one trial, then the conclusion.
+#pragma once
+
+#include "app/lab/laboratory.h"
+#include "app/panel_data/cached.h"
+#include "app/ui/shared/screen.h"
+
+namespace app {
+
+// Shows the view that a link describes (lab_view.h), without asking for a prediction.
+struct ApplyLabParameters : ScreenAction {
+    std::string parameters;
+};
+
+class ExperimentScreen final : public Screen {
+  public:
+    // `item` is what the experiment is in the course; it is null for a teacher's own.
+    ExperimentScreen(const Workspace& workspace, lab::Experiment experiment, const CourseItem* item);
+
+    std::string place() const override { return "lab"; }
+    std::string title() const override { return text_of(lab_.experiment().title); }
+    std::string spoken_text() const override;
+    ShareLink link() const override;
+    std::string address() const override;
+    const CourseItem* item() const override { return item_; }
+    bool is_finished() const override { return part_ == Part::Conclusion; }
+    void tick(const Style& style, double seconds) override;
+    double seconds_until_change() const override;
+    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    void menu_items(const Style& style, const PanelContext& context, Actions& actions) const override;
+    bool apply(const Action& action, Actions& consequences) override;
+    std::string picture_name() const override { return has_plot() ? lab_.experiment().id : ""; }
+    render::Scene picture(const Style& style, render::Rect area) const override;
+
+    const Laboratory& laboratory() const { return lab_; }
+
+  private:
+    // A large window shows the settings together with one of the last two.
+    enum class Part : std::uint8_t { Prediction, Settings, Trial, Conclusion };
+    struct ShowPart : ScreenAction {
+        Part part;
+    };
+    struct ShowView : ScreenAction {
+        LabView view;
+    };
+    struct Predict : ScreenAction {
+        std::size_t choice;
+    };
+    struct SaveTrials : ScreenAction {};
+    struct CopyLink : ScreenAction {};
+
+    std::string text_of(const lesson::Texts& texts) const {
+        return localized_text(texts, workspace().settings.language);
+    }
+    bool has_plot() const { return part_ != Part::Prediction && !lab_.problem(); }
+    std::string result_text() const;
+    std::string verdict_text(const Style& style) const;
+    void select(const TrialId& trial, Actions& actions) const;
+
+    void draw_prediction(const Style& style, Actions& actions) const;
+    void draw_settings(const Style& style, Actions& actions) const;
+    void draw_save_buttons(const Style& style, const PanelContext& context, Actions& actions) const;
+    void draw_notes(const Style& style) const;
+    void draw_heading(const Style& style, bool is_compact) const;
+    void draw_plot(const Style& style, float height, Actions& actions);
+    void draw_trial(const Style& style, bool is_compact, Actions& actions) const;
+    void draw_conclusion(const Style& style, const PanelContext& context, Actions& actions) const;
+    void draw_wide(const Style& style, const PanelContext& context, Actions& actions);
+    void draw_compact(const Style& style, const PanelContext& context, Actions& actions);
+
+    Laboratory lab_;
+    const CourseItem* item_;
+    Part part_;
+    std::optional<std::size_t> prediction_; // the user's choice
+
+    // While a slider is dragged or trials are running, the axis only grows, and the browser's address waits.
+    bool is_settled_ = false;
+    std::string settled_parameters_;
+    Cached<std::tuple<std::uint64_t, std::string, bool>, LabPlot> plot_; // by version, language and is_settled_
+};
+
+} // namespace app
