@@ -31,6 +31,7 @@ class PlotPainter {
             if (!plot_.dots[i].is_selected) continue;
             scene_.shapes.emplace_back(Circle{dots[i], 0.55F * em_, theme_.surface, {theme_.text, 0.11F * em_}});
             draw_dot(dots[i], plot_.dots[i].is_unfinished, 0.3F * em_, 1);
+            labels_.push_back(rect_around(dots[i], 1.2F * em_, 1.2F * em_));
         }
         draw_value_labels();
         return {std::move(scene_), std::move(dots)};
@@ -49,7 +50,7 @@ class PlotPainter {
         constexpr std::array kDashes{0.0F, 0.5F, 0.14F, 1.0F};
         const std::size_t index = curve.style - 1;
         const bool is_dark = (index + index / kDashes.size()) % 2 == 1;
-        return {is_dark ? theme_.text : mixed(theme_.muted_text, theme_.background, 0.75F), 0.12F * em_,
+        return {is_dark ? theme_.text : theme_.muted_text, (is_dark ? 0.13F : 0.09F) * em_,
                 kDashes[index % kDashes.size()] * em_, 0.22F * em_};
     }
 
@@ -184,9 +185,10 @@ class PlotPainter {
             // Segments that are shorter than the line is wide would make it ragged.
             if (path.empty() || distance(path.back(), at) > stroke.width) path.push_back(at);
             if (!plot_.has_columns) continue;
-            scene_.shapes.emplace_back(Line{point_in(frame_, {vertex.at.x, vertex.low}),
-                                            point_in(frame_, {vertex.at.x, vertex.high}),
-                                            {stroke.color, 0.1F * em_}});
+            if (path.size() > 1) segments_.emplace_back(path[path.size() - 2], at);
+            const auto [low, high] = segments_.emplace_back(point_in(frame_, {vertex.at.x, vertex.low}),
+                                                            point_in(frame_, {vertex.at.x, vertex.high}));
+            scene_.shapes.emplace_back(Line{low, high, {stroke.color, 0.1F * em_}});
             scene_.shapes.emplace_back(Circle{at, 0.1F * em_ + 0.8F * stroke.width, stroke.color, {}});
         }
         end_path();
@@ -199,6 +201,28 @@ class PlotPainter {
                 if (mark.has_rule && mark.stands_out)
                     scene_.shapes.emplace_back(Line{at, {at.x, frame_.y}, {theme_.muted_text, 0.06F * em_}});
                 draw_reference_mark(at, reference.is_theory, mark.stands_out);
+                labels_.push_back(rect_around(at, 1.1F * em_, 1.1F * em_));
+            }
+        }
+    }
+
+    bool touches_curve(const Rect& rect) const {
+        const auto touches = [&](const auto& segment) { return line_touches(rect, segment.first, segment.second); };
+        return std::ranges::any_of(segments_, touches);
+    }
+
+    // Takes the first free position around the vertex. If there is none, the axis must do.
+    void draw_value_label(Point vertex, const std::string& text) {
+        const float width = text_width(text, size_, Weight::SemiBold);
+        for (const float side : {0.0F, 1.0F, -1.0F}) {
+            for (const float offset : {1.2F, -1.2F, 2.0F, -2.0F}) {
+                const Point center = vertex + Point{side * (width + em_) / 2, offset * em_};
+                const Rect rect = rect_around(center, width + 0.3F * em_, 1.25F * size_);
+                const bool is_inside =
+                    frame_.contains({rect.x, rect.y}) && frame_.contains({rect.right(), rect.bottom()});
+                if (!is_inside || touches_curve(rect) || !reserve_label(center, width)) continue;
+                scene_.shapes.emplace_back(Box{rect, 0.25F * em_, theme_.background, {}});
+                return write_centered(scene_, center, text, {size_, Weight::SemiBold, Align::Center, theme_.text});
             }
         }
     }
@@ -206,14 +230,7 @@ class PlotPainter {
     void draw_value_labels() {
         for (const Plot::Curve& curve : plot_.curves) {
             for (const Plot::Vertex& vertex : curve.vertices) {
-                if (vertex.label.empty()) continue;
-                Point center = point_in(frame_, vertex.at);
-                center.y += (center.y + 1.8F * em_ < frame_.bottom() ? 1.25F : -1.25F) * em_;
-                const auto rect = reserve_label(center, text_width(vertex.label, size_, Weight::SemiBold));
-                if (!rect) continue;
-                scene_.shapes.emplace_back(Box{*rect, 0.25F * em_, faded(theme_.background, 0.8F), {}});
-                write_centered(scene_, rect->center(), vertex.label,
-                               {size_, Weight::SemiBold, Align::Center, theme_.text});
+                if (!vertex.label.empty()) draw_value_label(point_in(frame_, vertex.at), vertex.label);
             }
         }
     }
@@ -227,8 +244,9 @@ class PlotPainter {
     Rect frame_; // of the curves
     Rect dot_area_;
     std::size_t tick_rows_ = 1;
-    Paragraph title_; // of the x axis
-    std::vector<Rect> labels_;
+    Paragraph title_;                               // of the x axis
+    std::vector<Rect> labels_;                      // and other things that a label must not cover
+    std::vector<std::pair<Point, Point>> segments_; // of curves and error bars
 };
 
 } // namespace

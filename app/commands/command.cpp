@@ -56,7 +56,6 @@ Outcome heal(State s) {
     return only_if(sim::has_effect(s.world, sim::Heal{}), ApplyInputs{sim::Heal{}}, "keys.why_heal");
 }
 Outcome measure_cluster(State s) {
-    if (auto why_not = read_only_reason(s.world)) return {.actions = {}, .why_not = std::move(why_not)};
     return {{OpenLink{link_to_measure(kFirstExperiment, cluster_settings(s.world))},
              ShowNotice{{.key = "lab.from_cluster"}}}};
 }
@@ -377,7 +376,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>, WorksOnPages},
     {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>, WorksOnPages},
     {Command::ShowTimeline, {}, "", "menu.timeline", always<ToggleTimeline>, WorksOnPages},
-    {Command::MeasureCluster, {}, "", "menu.measure", measure_cluster, WorksOnPages},
+    {Command::MeasureCluster, {}, "", "menu.measure", measure_cluster, ChangesCluster | WorksOnPages},
     {Command::ExportStage, {}, "", "menu.export_stage", open_or_close<Dialog::ExportStage>},
     {Command::Film, {}, "", "menu.film", open_or_close<Dialog::Film>},
     {Command::EveryMessage, {}, "", "panel.every_message", always<ToggleMinorEvents>},
