@@ -62,10 +62,10 @@ class ExperimentReader {
     explicit ExperimentReader(Experiment& experiment) : experiment_(experiment) {}
 
     void read(const Fields& root) {
-        root.allow_only({"raftarium", "experiment",   "languages", "title",   "quantity", "about",
-                         "result",    "conclusion",   "yes",       "no",      "world",    "begin",
-                         "inputs",    "measure",      "settings",  "trials",  "sliders",  "more_sliders",
-                         "sweep",     "sweep_values", "setups",    "formula", "predict"});
+        root.allow_only({"raftarium",    "experiment", "languages", "title",  "quantity", "about",        "result",
+                         "conclusion",   "caveat",     "fixed",     "yes",    "no",       "world",        "begin",
+                         "inputs",       "measure",    "settings",  "trials", "sliders",  "more_sliders", "sweep",
+                         "sweep_values", "setups",     "formula",   "predict"});
         root["raftarium"].integer(1, 1);
         read_id(root["experiment"]);
         read_wording(root);
@@ -74,6 +74,8 @@ class ExperimentReader {
             read_settings(root["settings"], world.present() ? Settings(file::read_config(Fields(world))) : Settings());
         if (root["trials"].present())
             experiment_.trials = static_cast<std::size_t>(root["trials"].unsigned_integer(1, kMaxTrials));
+        lesson::for_each_element(root["fixed"], "a list of settings",
+                                 [&](const Field& name) { experiment_.fixed.push_back(read_setting(name)); });
         read_controls(root);
         lesson::for_each_element(root["setups"], "a list of setups",
                                  [&](const Field& setup) { read_setup(Fields(setup)); });
@@ -103,6 +105,17 @@ class ExperimentReader {
         return plain;
     }
 
+    void read_result(const Field& field) {
+        experiment_.result = texts(field);
+        for (const auto& [language, text] : experiment_.result.all()) {
+            for (std::size_t open = text.find('{'); open != std::string::npos; open = text.find('{', open + 1)) {
+                const std::string name = text.substr(open + 1, text.find('}', open) - open - 1);
+                if (std::ranges::count(kStatistics, name, &StatisticInfo::name) == 0)
+                    field.reject("only p10, p50, p90, p99, p999 or mean in braces");
+            }
+        }
+    }
+
     void read_wording(const Fields& root) {
         lesson::for_each_element(root["languages"], "a list of languages",
                                  [&](const Field& code) { languages_.push_back(code.name("a language")); });
@@ -110,9 +123,10 @@ class ExperimentReader {
         experiment_.title = texts(root["title"]);
         experiment_.quantity = texts(root["quantity"]);
         if (root["about"].present()) experiment_.about = texts(root["about"]);
+        if (root["caveat"].present()) experiment_.caveat = texts(root["caveat"]);
         if (root["yes"].present()) experiment_.yes = texts(root["yes"]);
         if (root["no"].present()) experiment_.no = texts(root["no"]);
-        if (root["result"].present()) experiment_.result = texts(root["result"]);
+        if (root["result"].present()) read_result(root["result"]);
         if (root["conclusion"].present()) experiment_.conclusion = texts(root["conclusion"]);
     }
 
@@ -178,9 +192,10 @@ class ExperimentReader {
     }
 
     void read_prediction(const Fields& fields) {
-        fields.allow_only({"question", "choices", "right"});
+        fields.allow_only({"question", "choices", "right", "why"});
         Prediction& prediction = experiment_.prediction.emplace();
         prediction.question = texts(fields["question"]);
+        if (fields["why"].present()) prediction.why = texts(fields["why"]);
         const std::string expected = "a list of 2 to " + std::to_string(kMaxChoices) + " choices";
         const std::size_t count = fields["choices"].list(expected).size();
         if (count < 2 || count > kMaxChoices) return fields["choices"].reject(expected);
@@ -221,7 +236,9 @@ std::variant<Experiment, file::Problem> read_experiment(std::string_view json_te
 std::vector<Value> values_of_sweep(const Experiment& experiment, Setting setting) {
     const auto own = experiment.sweep_values.find(setting);
     if (own != experiment.sweep_values.end()) return own->second;
-    return parse_values(setting, info(setting).values);
+    std::vector<Value> values = parse_values(setting, info(setting).values);
+    if (setting == Setting::Preset) std::erase(values, Value{}); // "none" changes nothing
+    return values;
 }
 
 std::vector<const PublishedValue*> published_for(const Experiment& experiment, const Settings& settings) {

@@ -29,6 +29,7 @@ struct Prediction {
     lesson::Texts question;
     std::vector<Setup> choices;
     std::size_t right = 0; // an index into `choices`
+    lesson::Texts why;     // may be empty
 };
 inline constexpr std::size_t kMaxChoices = 5;
 inline constexpr std::size_t kMaxSweepValues = 20;
@@ -41,11 +42,13 @@ struct Experiment {
     lesson::Texts about;
     lesson::Texts result; // a sentence with statistics in braces: "{p50}"
     lesson::Texts conclusion;
-    lesson::Texts yes; // the names of the outcomes of Unit::YesOrNo
+    lesson::Texts caveat; // stands with every result
+    lesson::Texts yes;    // the names of the outcomes of Unit::YesOrNo
     lesson::Texts no;
 
     Unit unit = Unit::Milliseconds;
     Settings settings;
+    std::vector<Setting> fixed; // with other values of these, the measure would mean something else
     std::size_t trials = 1000;
     std::vector<Setting> sliders; // never empty
     std::vector<Setting> more_sliders;

@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "raft/lab/topology.h"
+#include "raft/sim/lease.h"
 
 namespace lab {
 namespace {
@@ -64,6 +65,10 @@ std::optional<Amount> request_time(const Settings& settings, bool uses_log) {
     const sim::Time majority_trip = trips[followers_needed];
     if (majority_trip + 2 * settings[Disk] + settings[Heartbeat] >= settings.get(Election).min)
         return std::nullopt; // the leader is not stable
+    // A leader has one renewal in flight at a time.
+    const bool may_lose_lease =
+        2 * majority_trip + settings[Heartbeat] >= sim::lease_duration({.election = settings.get(Election)});
+    if (!uses_log && settings.is(Reads, "lease") && may_lose_lease) return std::nullopt;
     if (!uses_log) return local_trip + (settings.is(Reads, "lease") ? 0 : majority_trip);
     const int disk_writes = settings[SendWhileWriting] != 0 || followers_needed == 0 ? 1 : 2;
     return local_trip + majority_trip + disk_writes * settings[Disk];

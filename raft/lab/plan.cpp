@@ -179,6 +179,13 @@ std::variant<Plan, file::Problem> make_plan(const Experiment& experiment, const 
         return too_large(settings, setting, settings.max_of(setting),
                          info(setting).is_time() ? " ms" : " in this cluster");
     }
+    for (const Setting setting : experiment.fixed) {
+        const Value required = experiment.settings.get(setting);
+        if (settings.get(setting) == required) continue;
+        return file::Problem{std::string(info(setting).name), "is " + write_value(setting, settings.get(setting)) +
+                                                                  ", expected " + write_value(setting, required) +
+                                                                  " in this experiment"};
+    }
     Plan plan{.settings = settings,
               .elects_leader = settings.is(Setting::Start, "leader"),
               .has_different_logs = settings.is(Setting::Logs, "different")};
@@ -195,7 +202,12 @@ std::variant<Plan, file::Problem> make_plan(const Experiment& experiment, const 
     const std::vector<sim::TimedInput> first = inputs_at_start(plan, topology);
     plan.preparation.insert(plan.preparation.begin(), first.begin(), first.end());
     const std::vector<sim::TimedInput> losses = loss_inputs(settings, topology);
-    plan.inputs.insert(plan.inputs.begin(), losses.begin(), losses.end());
+    const auto is_first_crash = [](const sim::TimedInput& timed) {
+        return timed.at == 0 && std::holds_alternative<sim::Kill>(timed.input);
+    };
+    const auto after_crashes = std::ranges::find_if_not(plan.inputs, is_first_crash);
+    plan.first_crashes = static_cast<std::size_t>(after_crashes - plan.inputs.begin());
+    plan.inputs.insert(after_crashes, losses.begin(), losses.end());
     return plan;
 }
 

@@ -35,6 +35,8 @@ struct Plan {
     std::vector<sim::TimedInput> preparation; // sorted by time
     std::optional<lesson::Condition> begin;   // the measurement waits for it
     std::vector<sim::TimedInput> inputs;      // sorted by time, which counts from the start of the measurement
+    // The crashes at the front of `inputs`. They precede what the settings add, so that the timeline names them.
+    std::size_t first_crashes = 0;
     Measure measure;
     raft::ClientId client = 1; // of Kind::Requests; no input uses it
 };

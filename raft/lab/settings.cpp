@@ -167,7 +167,8 @@ std::string expected_value(Setting setting) {
     const std::string limits = " from " + write_value(setting, {row.limits.min, row.limits.min}) + " to " +
                                write_value(setting, {row.limits.max, row.limits.max});
     if (!row.is_time()) return "a whole number" + limits;
-    if (row.kind == SettingKind::Range) return "a time, or a range MIN-MAX," + limits + " ms";
+    if (row.kind == SettingKind::Range)
+        return "a time, or a range MIN-MAX with the smaller end first," + limits + " ms";
     return "a time" + limits + " ms" + (row.name_of_zero.empty() ? "" : ", or " + std::string(row.name_of_zero));
 }
 

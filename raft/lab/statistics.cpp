@@ -98,7 +98,9 @@ std::optional<Estimate> Summary::mean() const {
     const auto others = std::ssize(sorted_) - std::ranges::count(sorted_, median().value, &Outcome::value);
     if (unit_ == Unit::YesOrNo || (unit_ == Unit::Percent && others < kMinOthers))
         return estimate_of_share(average / kHundredPercent, n);
-    const double radius = kNormalQuantile * std::sqrt(squares / (n - 1) / n);
+    double radius = kNormalQuantile * std::sqrt(squares / (n - 1) / n);
+    // A count has no upper limit, so this can only allow for unseen trials that differ by one.
+    if (unit_ == Unit::Count && others < kMinOthers) radius += kNormalQuantile * kNormalQuantile * kOne / n;
     const Amount max = unit_ == Unit::Percent ? kHundredPercent : kUnfinished;
     return Estimate{std::llround(average), std::max<Amount>(0, std::llround(average - radius)),
                     std::min<Amount>(max, std::llround(average + radius))};

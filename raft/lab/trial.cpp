@@ -94,13 +94,18 @@ void Trial::enter(Phase phase, sim::Time max_length) {
 
 void Trial::end_phase() {
     switch (phase_) {
-        case Phase::Electing: return enter(Phase::Preparing, plan_->settings[Setting::Limit]);
+        case Phase::Electing:
+            ready_by_ = world_.now + plan_->settings[Setting::Limit];
+            return enter(Phase::Preparing, ready_by_ - world_.now);
         case Phase::Preparing:
-            if (!has_reached_goal()) return enter(Phase::Over, 0);
+            if (world_.now >= ready_by_) return enter(Phase::Over, 0);
             if (plan_->has_different_logs) cut_replies();
             // A crash or a request is equally likely at every point between two heartbeats (§9.3).
             return enter(Phase::Offset, random_.between(1, plan_->config.timing.heartbeat));
-        case Phase::Offset: return start_measuring();
+        case Phase::Offset:
+            // The cluster may have changed meanwhile, for example by deposing the leader that is to crash.
+            enter(Phase::Preparing, ready_by_ - world_.now);
+            return has_reached_goal() ? start_measuring() : restore_links();
         default:
             if (!plan_->measure.until || has_reached_goal()) outcome_.value = measured_value();
             phase_ = Phase::Over;
@@ -117,9 +122,12 @@ void Trial::cut_replies() {
     }
 }
 
-void Trial::start_measuring() {
-    for (const sim::Cut& cut : cuts_)
+void Trial::restore_links() {
+    for (const sim::Cut& cut : std::exchange(cuts_, {}))
         apply(sim::RestoreLink{cut.from, cut.to, cut.both});
+}
+
+void Trial::start_measuring() {
     const Settings& settings = plan_->settings;
     const Measure& measure = plan_->measure;
     const sim::Time last_answer = measure.kind == Measure::Kind::Requests ? settings[Setting::Deadline] : 0;
@@ -138,6 +146,9 @@ void Trial::start_measuring() {
             schedule_change(machine);
         machines_.push_back(machine);
     }
+    while (next_input_ < plan_->first_crashes)
+        apply(plan_->inputs[next_input_++].input);
+    restore_links();
     apply_due_inputs();
 }
 

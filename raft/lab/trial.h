@@ -67,6 +67,7 @@ class Trial {
     void enter(Phase phase, sim::Time max_length);
     void end_phase();
     void cut_replies();
+    void restore_links();
     void start_measuring();
     Amount measured_value();
 
@@ -90,6 +91,7 @@ class Trial {
 
     Phase phase_ = Phase::Electing;
     sim::Time phase_end_ = 0;          // at the latest
+    sim::Time ready_by_ = 0;           // the end of all waiting for Plan::begin
     std::optional<sim::Time> begin_;   // of the measurement
     std::size_t next_preparation_ = 0; // indexes into the plan's inputs
     std::size_t next_input_ = 0;

@@ -104,6 +104,8 @@ class CsvReader {
             const std::string column = value_column(experiment_.unit);
             const Amount max = column == "value_percent" ? kHundredPercent : sim::kLatest;
             outcome.value = number(column);
+            if (experiment_.unit == Unit::YesOrNo && outcome.value != 0 && outcome.value != max)
+                return reject(column, "0 or 100");
             if (outcome.value < 0 || outcome.value > max)
                 return reject(column,
                               "a number from 0 to " + std::to_string(max / kOne) + " with up to three decimals");

@@ -51,6 +51,7 @@ TEST(Experiment, names_the_place_of_a_mistake) {
         {R"("settings": [])", "settings"},
         {R"("world": { "seed": 3 })", "world.seed"},
         {R"("inputs": [{ "after": 0, "do": "kill", "node": "F" }])", "inputs[0].node"},
+        {R"("result": "Half take {median}.")", "result"},
         {R"("sliders": ["speed"])", "sliders[0]"},
         {R"("sweep_values": { "loss": [0, 101] })", "sweep_values.loss[1]"},
         {R"("formula": "majority")", "formula"},

@@ -50,7 +50,8 @@ TEST(Failover, has_the_median_of_a_real_etcd_within_5_percent) {
     expect_failover("preset=etcd nodes=3 latency=0.2-2", Statistic::P50, 1210, 0.05);
 }
 
-TEST(Failover, a_narrow_range_lives_on_jitter) {
+TEST(Failover, a_range_is_narrow_only_compared_with_the_latency) {
+    EXPECT_LT(measure(plan_of(shipped("failover"), "logs=different election=150-155 latency=1"), 100), 171);
     EXPECT_GT(measure(plan_of(shipped("failover"), "logs=different election=150-155 latency=7.5"), 100), 3 * 287);
 }
 
@@ -108,6 +109,8 @@ TEST(Writes, take_the_round_trip_to_the_nearest_majority) {
 }
 
 TEST(Reads, take_their_round_trips) {
+    EXPECT_EQ(measure(plan_of(shipped("reads"), "reads=lease latency=2 regions=3 distance=160"), 100, Statistic::Mean),
+              4);
     expect_request_times("reads", {{"reads=log", 4 + 4 + 5},
                                    {"reads=read-index", 4 + 4},
                                    {"reads=lease", 4},

@@ -60,6 +60,7 @@ TEST(Statistics, intervals_hold_the_true_value_in_about_95_of_100_samples) {
     const auto rarely_zero = [&] { return random.chance(1) ? 0 : lab::kHundredPercent; };
     EXPECT_NEAR(coverage(lab::Unit::Milliseconds, P90, 90'000, uniform), 955, 25);
     EXPECT_NEAR(coverage(lab::Unit::Milliseconds, Mean, 50'000, uniform), 955, 25);
+    EXPECT_GE(coverage(lab::Unit::Count, Mean, lab::kOne / 100, [&] { return random.chance(1) ? lab::kOne : 0; }), 950);
     EXPECT_NEAR(coverage(lab::Unit::YesOrNo, Mean, 99'000, rarely_zero), 955, 25);
     EXPECT_NEAR(coverage(lab::Unit::Percent, Mean, 99'000, rarely_zero), 955, 25);
 }

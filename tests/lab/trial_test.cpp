@@ -54,6 +54,12 @@ TEST(Trial, of_failover_has_its_time_from_the_crash_to_the_next_heartbeat) {
     }
 }
 
+TEST(Trial, of_failover_has_its_crash_even_if_leaders_do_not_last) {
+    const lab::Plan plan = plan_of(shipped("failover"), "heartbeat=400 latency=30-60");
+    for (lab::TrialNumber number = 1; number <= 100; ++number)
+        EXPECT_EQ(lab::record_trial(plan, number).crashes, 1) << number;
+}
+
 TEST(Trial, keeps_different_logs_until_the_crash) {
     for_some_trials(plan_of(shipped("failover"), "logs=different"), 10, [](Replay& run) {
         history::Run played(run.scenario.config, run.scenario.inputs);
@@ -71,7 +77,7 @@ TEST(Trial, of_split_votes_ends_without_a_leader_exactly_if_it_says_yes) {
 TEST(Trial, of_a_request_has_the_time_of_its_operation) {
     for (const char* id : {"writes", "reads"}) {
         for_some_trials(plan_of(shipped(id), "slow=1 regions=2 loss=30"), 10, [](Replay& run) {
-            EXPECT_EQ(run.value, run.times["client_done"].at(1) - run.times["client_asks"].at(1));
+            EXPECT_EQ(run.value, run.times.at("client_done").back() - run.times.at("client_asks").back());
         });
     }
 }
