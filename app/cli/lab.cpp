@@ -58,21 +58,27 @@ std::vector<lab::Sample> requested_samples(const LabOptions& options, const lab:
                 option_of(setting),
                 fmt::format("gives too many combinations of settings, expected at most {}", lab::kMaxSamples)};
         for (const lab::Sample& sample : std::exchange(samples, {})) {
-            for (lab::Value value : values) {
-                if (const auto max = sample.settings.max_of(setting); given.empty() && value.max > max)
-                    value = {max, max};
-                const lab::Sample added{sample.settings.with(setting, value)};
-                if (std::ranges::count(samples, added) == 0) samples.push_back(added);
+            for (const lab::Value value : values) {
+                const lab::Settings added = sample.settings.with(setting, value);
+                const auto is_same = [&](const lab::Sample& other) { return other.settings.is_equivalent(added); };
+                if (std::ranges::none_of(samples, is_same)) samples.push_back({added});
             }
         }
     }
-    for (const lab::Sample& sample : samples) {
+    std::optional<file::Problem> problem;
+    std::erase_if(samples, [&](const lab::Sample& sample) {
         const auto plan = lab::make_plan(experiment, sample.settings);
-        if (const auto* problem = std::get_if<file::Problem>(&plan))
-            throw OptionError{
-                (lab::find_setting(problem->location) ? "--" : options.experiment + ": ") + problem->location,
-                problem->message};
-    }
+        const auto* found = std::get_if<file::Problem>(&plan);
+        if (found != nullptr && !problem) problem = *found;
+        return found != nullptr;
+    });
+    if (!problem) return samples;
+    const std::string place =
+        (lab::find_setting(problem->location) ? "--" : options.experiment + ": ") + problem->location;
+    // The user has not chosen the values of such a sweep, so some of them may not fit.
+    const bool has_default_sweep = options.sweep && options.values[static_cast<std::size_t>(*options.sweep)].empty();
+    if (samples.empty() || !has_default_sweep) throw OptionError{place, problem->message};
+    report_notes("--sweep", std::array{"left out the values for which " + place + ' ' + problem->message});
     return samples;
 }
 
@@ -86,6 +92,9 @@ std::optional<lab::Setting> plotted_sweep(const LabOptions& options, const lab::
     }
     std::vector<lab::Settings> curves;
     for (const lab::Sample& sample : samples) {
+        if (sweep == lab::Setting::Preset && sample.settings.get(*sweep) == lab::Value{})
+            throw OptionError{"--sweep",
+                              "is preset, but other settings override the presets, expected a plot without --sweep"};
         if (const auto key = curve_key(sample.settings, sweep); std::ranges::count(curves, key) == 0)
             curves.push_back(key);
     }
@@ -313,7 +322,7 @@ void reject_unused_options(Subcommand& command) {
             throw OptionError{name, "needs an experiment, expected its name after lab"};
         const bool chooses_trials = name == "--trials" || name == "--first-trial" || name == "--trial";
         if (chooses_trials || lab::find_setting(name.substr(2))) reject_with("--from");
-        if (name == "--first-trial" || name == "--csv" || name == "--sweep") reject_with("--trial");
+        if (chooses_trials || name == "--csv" || name == "--sweep") reject_with("--trial");
         reject_with("--print");
     }
 }

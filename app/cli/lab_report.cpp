@@ -73,6 +73,16 @@ std::string reference_lines(const lab::Experiment& experiment, const lab::Settin
     return lines;
 }
 
+// An outcome from a CSV file may belong to an earlier version of the experiment, and then gets no story.
+std::string extreme_trial_line(const lab::Experiment& experiment, const lab::Settings& settings,
+                               const lab::Outcome& outcome, const Language& language) {
+    const lab::Recording recording =
+        lab::record_trial(std::get<lab::Plan>(lab::make_plan(experiment, settings)), outcome.trial);
+    const std::string story = recording.outcome == outcome ? trial_story(recording, language.catalog) : "";
+    return fmt::format("{} · {}{}{}", language.catalog.get("lab.extreme"), trial_title(experiment, outcome, language),
+                       story.empty() ? "" : " · ", story);
+}
+
 } // namespace
 
 std::string lab_text_report(const lab::Experiment& experiment, std::span<const LabResult> results,
@@ -80,13 +90,16 @@ std::string lab_text_report(const lab::Experiment& experiment, std::span<const L
     const render::Catalog& catalog = language.catalog;
     std::string text = fmt::format("{}\n", experiment.title.in(language.code));
     for (const auto& [sample, summary] : results) {
-        text += fmt::format("\n{}\n  {}\n  {}\n{}  {} · {}\n", settings_text(sample.settings, settings, catalog),
-                            lesson::strip_markup(result_sentence(experiment, summary, false, language)),
-                            confidence_text(summary, experiment.unit, catalog),
-                            reference_lines(experiment, sample.settings, language), catalog.get("lab.extreme"),
-                            trial_title(experiment, summary.extreme(), language));
+        text += '\n' + settings_text(sample.settings, settings, catalog) + '\n';
+        for (const std::string& line :
+             {result_sentence(experiment, summary, false, language), confidence_text(summary, experiment.unit, catalog),
+              unstable_timing_text(sample.settings, catalog),
+              extreme_trial_line(experiment, sample.settings, summary.extreme(), language)}) {
+            if (!line.empty()) text += "  " + lesson::strip_markup(line) + '\n';
+        }
+        text += reference_lines(experiment, sample.settings, language);
     }
-    return fmt::format("{}\n{}\n", text, catalog.get("lab.left_out"));
+    return text + '\n' + caveat_text(experiment, language) + '\n';
 }
 
 std::string lab_json_report(const lab::Experiment& experiment, std::span<const LabResult> results,

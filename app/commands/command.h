@@ -129,8 +129,8 @@ enum CommandTrait : unsigned {
     Repeats = 1,        // while its key is held down
     WorksInHelp = 2,    // while the help is open
     WorksInDialogs = 4, // while another dialog is open
-    ChangesCluster = 8,
-    WorksOnPages = 16, // on screens that show no run, as do all that work in the help
+    ChangesCluster = 8, // or simulates it otherwise, which an imported trace does not allow
+    WorksOnPages = 16,  // on screens that show no run, as do all that work in the help
 };
 
 struct CommandInfo {

@@ -168,10 +168,23 @@ class PlotBuilder {
             plot.x_ticks.push_back({x, setting_value_text(*request_.sweep, {column.first, column.second}, catalog_)});
     }
 
-    // Names the settings in which the curves differ, if possible only those that this one changes. A preset stands for
-    // all that it sets, and the name of a single range is not repeated.
+    const lab::Setup* choice_with(const lab::Settings& key) const {
+        if (!experiment_.prediction) return nullptr;
+        for (const lab::Setup& choice : experiment_.prediction->choices) {
+            if (curve_key(choice.settings, request_.sweep) == key) return &choice;
+        }
+        return nullptr;
+    }
+
+    // Names the settings in which the curves differ, unless the curves are the choices of the prediction. A preset
+    // stands for all that it sets, and the name of a single range is not repeated.
     std::string name_of_curve(std::size_t curve) const {
         using lab::Setting;
+        const auto is_choice = [this](const lab::Settings& key) { return choice_with(key) != nullptr; };
+        if (keys_.size() > 1 && std::ranges::all_of(keys_, is_choice) &&
+            keys_.size() == experiment_.prediction->choices.size()) {
+            return localized_text(choice_with(keys_[curve])->title, language_.code);
+        }
         const auto varies = [&](Setting setting, std::optional<Setting> ignored) {
             return std::ranges::any_of(keys_, [&](const lab::Settings& key) {
                 return curve_key(key, ignored).get(setting) != curve_key(keys_.front(), ignored).get(setting);
@@ -186,11 +199,7 @@ class PlotBuilder {
                 listed.push_back(setting);
             }
         }
-        const auto is_default = [&](Setting setting) {
-            return setting != Setting::Preset && keys_[curve].get(setting) == experiment_.settings.get(setting);
-        };
         const bool is_one_range = listed.size() == 1 && lab::info(listed.front()).kind == lab::SettingInfo::Kind::Range;
-        if (!std::ranges::all_of(listed, is_default)) std::erase_if(listed, is_default);
         if (curve > 0 && is_one_range)
             return setting_value_text(listed.front(), keys_[curve].get(listed.front()), catalog_);
         return settings_text(keys_[curve], listed, catalog_);
@@ -326,12 +335,21 @@ render::Scene plot_picture_of(const lab::Experiment& experiment, const PlotReque
     const LabResult& first = *request.results.front();
     std::string heading = "**" + localized_text(experiment.title, language.code) + "**";
     if (request.results.size() == 1) heading += ' ' + result_sentence(experiment, first.summary, false, language);
-    std::vector<lab::Setting> listed = lab::reported_settings(experiment, {&first.sample, 1});
-    const std::string settings = settings_text(first.sample.settings, listed, catalog);
+    std::vector<lab::Setting> common = lab::reported_settings(experiment, {&first.sample, 1});
+    std::size_t trials = 0;
+    for (const LabResult* result : request.results) {
+        trials += result->sample.outcomes.size();
+        for (const lab::Setting varied : lab::differences(result->sample.settings, first.sample.settings))
+            std::erase(common, varied);
+    }
+    const std::string counts = request.results.size() == 1
+                                   ? confidence_text(first.summary, experiment.unit, catalog)
+                                   : catalog.fill("lab.counts", {{"trials", count_text(trials)},
+                                                                 {"count", count_text(count_unfinished(request))}});
     view.font_size = std::min(area.height / (view.presenting ? 34.0F : 42.0F), area.width / 36);
     return render::plot_picture(
         plot_of(experiment, request, language).plot, text_runs(heading),
-        {settings, confidence_text(first.summary, experiment.unit, catalog), std::string(catalog.get("lab.left_out"))},
+        {settings_text(first.sample.settings, common, catalog), counts, caveat_text(experiment, language)},
         std::move(view), area);
 }
 

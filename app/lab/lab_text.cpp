@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/text/unusual_settings_text.h"
 #include "raft/file/text/numbers.h"
 
 namespace app {
@@ -141,6 +142,20 @@ std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const r
                      interval_text(*estimate, unit);
     }
     if (!intervals.empty()) append_sentence(text, catalog.fill("lab.confidence", {{"intervals", intervals}}), catalog);
+    return text;
+}
+
+std::string unstable_timing_text(const lab::Settings& settings, const render::Catalog& catalog) {
+    sim::Config config;
+    settings.apply_to(config);
+    const std::vector<sim::TimingWarning> warnings = sim::timing_warnings(config.timing, config.options.nodes);
+    const bool is_unstable = !warnings.empty() && warnings.front().kind <= sim::TimingWarningKind::HeartbeatsLate;
+    return is_unstable ? timing_warning_text(warnings.front(), catalog) : "";
+}
+
+std::string caveat_text(const lab::Experiment& experiment, const Language& language) {
+    std::string text(language.catalog.get("lab.left_out"));
+    append_sentence(text, localized_text(experiment.caveat, language.code), language.catalog);
     return text;
 }
 

@@ -28,6 +28,11 @@ std::string result_sentence(const lab::Experiment& experiment, const lab::Summar
 // The number of trials, the unfinished ones, and the confidence intervals.
 std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const render::Catalog& catalog);
 
+// Says that the timing alone may depose or prevent a leader, whatever the result suggests; or is empty.
+std::string unstable_timing_text(const lab::Settings& settings, const render::Catalog& catalog);
+// What the simulation leaves out, and the experiment's own caveat.
+std::string caveat_text(const lab::Experiment& experiment, const Language& language);
+
 // "Trial 417: 626 ms".
 std::string trial_title(const lab::Experiment& experiment, const lab::Outcome& outcome, const Language& language);
 // Says what happened during the measurement.

@@ -136,10 +136,14 @@ void Program::open(lab::Experiment experiment, const std::string& file) {
 }
 
 void Program::watch(const WatchRun& run) {
-    constexpr double kSecondsToWatch = 40; // at most
+    // The usual speed applies if the part then takes between about these numbers of seconds.
+    constexpr double kMinSeconds = 12;
+    constexpr double kMaxSeconds = 40;
     const auto [from, to] = run.part;
     open(run.scenario, "");
-    const double speed = next_faster(static_cast<double>(to - from) / sim::kSecond / kSecondsToWatch);
+    const double length = static_cast<double>(to - from) / sim::kSecond;
+    const double speed =
+        std::clamp(kDefaultSpeed, next_faster(length / kMaxSeconds), next_faster(length / kMinSeconds));
     document().play_faster(speed / session().speed());
     session().play_part(run.part);
     if (!settings().timeline) apply(ToggleTimeline{});

@@ -29,6 +29,14 @@ expect 0 lab failover --heartbeat 50 --pre-vote off --preset etcd --trials 1 --j
 has .out '"election_ms": [1000, 1900], "heartbeat_ms": 50'
 has .out '"pre_vote": false, "check_quorum": true'
 
+expect 0 lab writes --sweep nodes --slow 3 --trials 1
+has .err "left out the values for which --slow is 3"
+expect 0 lab failover --nodes 2 --heartbeat 1000 --trials 1
+has .out "A follower may time out although its leader is running"
+has .out "No majority of the nodes is up"
+
+refused '--logs: is different, expected equal' lab split-votes --logs different
+refused '--sweep: is preset, but' lab failover --sweep preset --pre-vote off --out plot.svg
 refused '--election: "300-150" is not understood' lab failover --election 300-150
 refused '--down: is 3, expected at most 2' lab failover --nodes 3 --down 3
 refused '--duration: is 3600000, expected at most' lab timeouts --heartbeat 1 --duration 3600s

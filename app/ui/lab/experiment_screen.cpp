@@ -72,14 +72,6 @@ std::string ExperimentScreen::result_text() const {
         {{"setting", settings_text(lab_.view().settings, {&*sweep, 1}, language.catalog)}, {"result", sentence}});
 }
 
-std::string ExperimentScreen::verdict_text(const Style& style) const {
-    if (!prediction_) return {};
-    const lab::Prediction& prediction = *lab_.experiment().prediction;
-    return style.catalog.fill(*prediction_ == prediction.right ? "lab.predicted_right" : "lab.predicted_wrong",
-                              {{"yours", text_of(prediction.choices[*prediction_].title)},
-                               {"right", text_of(prediction.choices[prediction.right].title)}});
-}
-
 std::string ExperimentScreen::spoken_text() const {
     if (part_ == Part::Prediction) return lesson::strip_markup(text_of(lab_.experiment().prediction->question));
     if (part_ == Part::Conclusion) return lesson::strip_markup(text_of(lab_.experiment().conclusion));
@@ -131,6 +123,7 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
         if (part_ == Part::Prediction) part_ = Part::Settings;
     } else if (const auto* predict = action.get_if<Predict>()) {
         prediction_ = predict->choice;
+        part_ = Part::Trial;
         consequences.emplace_back(ShowView{{}, answer_view(experiment)});
     } else if (const auto* link = action.get_if<ApplyLabParameters>()) {
         ShareLink rest;
@@ -217,6 +210,7 @@ void ExperimentScreen::draw_settings(const Style& style, Actions& actions) const
                                          info.kind == lab::SettingInfo::Kind::Range ? "lab.enter_range" : "setup.empty",
                                          {{"least", text(info.limits.min)}, {"most", text(info.limits.max)}}}});
     }
+    prose(style, unstable_timing_text(lab_.view().settings, style.catalog), style.theme.trouble_text, kSmall);
     small_note(style, lesson::strip_markup(text_of(lab_.experiment().about)));
 }
 
@@ -234,18 +228,26 @@ void ExperimentScreen::draw_save_buttons(const Style& style, const PanelContext&
         actions.push_back(context.can_share ? Action(ShareRun{}) : CopyLink{});
 }
 
-void ExperimentScreen::draw_notes(const Style& style) const {
+void ExperimentScreen::draw_confidence(const Style& style) const {
     if (has_plot()) small_note(style, confidence_text(lab_.result().summary, lab_.experiment().unit, style.catalog));
 }
 
+// It stays until the settings are no longer those of the answer.
+void ExperimentScreen::draw_verdict(const Style& style) const {
+    if (!prediction_) return;
+    const lab::Prediction& prediction = *lab_.experiment().prediction;
+    const lab::Setup& right = prediction.choices[prediction.right];
+    if (lab_.view().settings != right.settings) return;
+    const bool is_right = prediction_ == prediction.right;
+    std::string text =
+        style.catalog.fill(is_right ? "lab.predicted_right" : "lab.predicted_wrong", {{"right", text_of(right.title)}});
+    append_sentence(text, text_of(prediction.why), style.catalog);
+    tinted_box(style, is_right ? style.theme.leader : style.theme.trouble,
+               [&] { prose(style, text, style.theme.text); });
+}
+
 void ExperimentScreen::draw_heading(const Style& style, bool is_compact) const {
-    if (prediction_ && lab_.view().settings == answer_view(lab_.experiment()).settings) {
-        const bool is_right = prediction_ == lab_.experiment().prediction->right;
-        prose(style, verdict_text(style), is_right ? style.theme.leader_text : style.theme.trouble_text,
-              is_compact ? kSmall : kNormal);
-    }
-    const bool is_short = !lab_.view().sweep && !style.presenting;
-    const float size = is_compact ? kNormal : is_short ? render::kHugeText : kTitle;
+    const float size = is_compact && !style.presenting ? kNormal : lab_.view().sweep ? kTitle : render::kHugeText;
     prose(style, result_text(), lab_.problem() ? style.theme.trouble_text : style.theme.text, size);
 }
 
@@ -322,13 +324,15 @@ void ExperimentScreen::draw_conclusion(const Style& style, const PanelContext& c
 
 void ExperimentScreen::draw_wide(const Style& style, const PanelContext& context, Actions& actions) {
     const auto results = [&] {
+        draw_verdict(style);
         draw_heading(style, false);
         if (!has_plot()) return;
-        draw_notes(style);
+        draw_confidence(style);
         const float spacing = ImGui::GetStyle().ItemSpacing.y;
         const float note_height = [&] {
             const TextStyle text_style(style, kSmall);
-            return wrapped_height(style.text("lab.left_out"), ImGui::GetContentRegionAvail().x);
+            return wrapped_height(caveat_text(lab_.experiment(), workspace().language()),
+                                  ImGui::GetContentRegionAvail().x);
         }();
         const float card_height =
             std::round(std::max(style.em * (10.5F + static_cast<float>(lab_.view().settings[lab::Setting::Nodes])),
@@ -340,7 +344,7 @@ void ExperimentScreen::draw_wide(const Style& style, const PanelContext& context
                 actions.emplace_back(ShowPart{{}, Part::Trial});
             draw_conclusion(style, context, actions);
         });
-        small_note(style, style.text("lab.left_out"));
+        small_note(style, caveat_text(lab_.experiment(), workspace().language()));
     };
     draw_panes(style, "lab",
                {.picture = results,
@@ -357,10 +361,11 @@ void ExperimentScreen::draw_compact(const Style& style, const PanelContext& cont
     };
     const auto panel = [&] {
         if (part_ == Part::Settings) return draw_settings(style, actions);
+        if (part_ == Part::Trial) draw_verdict(style);
         if (part_ == Part::Trial) return draw_trial(style, true, actions);
         draw_conclusion(style, context, actions);
-        draw_notes(style);
-        small_note(style, style.text("lab.left_out"));
+        draw_confidence(style);
+        small_note(style, caveat_text(lab_.experiment(), workspace().language()));
         draw_save_buttons(style, context, actions);
     };
     const auto tabs = [&] {
@@ -381,7 +386,7 @@ ScreenLayout ExperimentScreen::draw(const Style& style, const PanelContext& cont
     const ImVec2 space = ImGui::GetContentRegionAvail();
     if (part_ == Part::Prediction) {
         draw_column(style, "###prediction", 46, [&] { draw_prediction(style, actions); });
-    } else if (is_stacked(style) || space.y < 40 * style.em || space.x < 58 * style.em) {
+    } else if (is_stacked(style) || style.presenting || space.y < 40 * style.em || space.x < 58 * style.em) {
         draw_compact(style, context, actions);
     } else {
         draw_wide(style, context, actions);

@@ -54,13 +54,13 @@ class ExperimentScreen final : public Screen {
     }
     bool has_plot() const { return part_ != Part::Prediction && !lab_.problem(); }
     std::string result_text() const;
-    std::string verdict_text(const Style& style) const;
     void select(const TrialId& trial, Actions& actions) const;
 
     void draw_prediction(const Style& style, Actions& actions) const;
     void draw_settings(const Style& style, Actions& actions) const;
     void draw_save_buttons(const Style& style, const PanelContext& context, Actions& actions) const;
-    void draw_notes(const Style& style) const;
+    void draw_verdict(const Style& style) const;
+    void draw_confidence(const Style& style) const;
     void draw_heading(const Style& style, bool is_compact) const;
     void draw_plot(const Style& style, float height, Actions& actions);
     void draw_trial(const Style& style, bool is_compact, Actions& actions) const;

@@ -110,6 +110,7 @@ lab::Value slider_track(const Style& style, Setting setting, const lab::Settings
     if (steps != 0) {
         const Stops& stops = moves_width ? widths : starts;
         std::int64_t& moved = moves_width ? width : start;
+        if (steps == 1 && !std::ranges::binary_search(stops, moved)) steps = 0; // its index is that of the next stop
         moved = stops[static_cast<std::size_t>(
             std::clamp(index_of_stop(stops, moved) + steps, 0, static_cast<int>(stops.size()) - 1))];
     }
@@ -255,7 +256,10 @@ void more_settings(const Style& style, const lab::Experiment& experiment, LabVie
         setting_control(style, setting, view, mistyped);
     if (!ImGui::TreeNodeEx(style.imgui_label("lab.all_settings", "all_settings").c_str(), kSectionFlags)) return;
     for (const Setting setting : lab::kSettings) {
-        if (std::ranges::count(experiment.sliders, setting) + std::ranges::count(experiment.more_sliders, setting) == 0)
+        const auto is_in = [setting](const std::vector<Setting>& list) {
+            return std::ranges::count(list, setting) > 0;
+        };
+        if (!is_in(experiment.sliders) && !is_in(experiment.more_sliders) && !is_in(experiment.fixed))
             setting_control(style, setting, view, mistyped);
     }
 }
