@@ -14,6 +14,7 @@ from selenium.webdriver.common.keys import Keys
 
 import film_test  # noqa: F401 (marks its tests)
 import kept_files_test  # noqa: F401 (marks its tests)
+import lab_test  # noqa: F401 (marks its tests)
 import practice_test  # noqa: F401 (marks its tests)
 import stage_test  # noqa: F401 (marks its tests)
 from page import Page

@@ -22,8 +22,10 @@ void finish_lesson(Interface& ui) {
 
 TEST(Course, everything_shipped_is_two_clicks_from_the_home_page) {
     std::set<std::string> missing;
-    for (const auto& [folder, prefix] :
-         {std::pair{"lessons", "lesson="}, {"scenarios", "scenario="}, {"counterexamples", "breaks="}}) {
+    for (const auto& [folder, prefix] : {std::pair{"lessons", "lesson="},
+                                         {"scenarios", "scenario="},
+                                         {"counterexamples", "breaks="},
+                                         {"experiments", "lab="}}) {
         for (const std::string& name : shipped_names(folder))
             missing.insert(prefix + name);
     }

@@ -46,8 +46,8 @@ Setup phone(const std::filesystem::path& folder = {}) {
 
 void save_as(Interface& ui, std::string_view button, const std::filesystem::path& path) {
     ui.click(button);
-    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SavePractice);
-    ui.apply(app::SavePracticeFile{path.string()});
+    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+    ui.apply(app::SaveTextFile{path.string()});
     ui.apply(app::DismissNotice{});
 }
 
