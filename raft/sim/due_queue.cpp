@@ -8,7 +8,7 @@ constexpr std::size_t kMaxShift = 32;
 
 } // namespace
 
-void DueQueue::insert_sorted(const Key& key) {
+void DueQueue::insert_sorted(Key key) {
     const std::size_t first = std::max(head_, sorted_.size() - std::min(sorted_.size(), kMaxShift));
     if (first > head_ && key < sorted_[first - 1]) {
         heap_.push_back(key);

@@ -46,7 +46,8 @@ class DueQueue {
         const Key key(due, number);
         if (key < next_) next_ = key;
         if (head_ == sorted_.size() || sorted_.back() < key) [[likely]] {
-            sorted_.push_back(key);
+            // Copying `key` would read its two words as one right after they are written, which stalls the processor.
+            sorted_.emplace_back() = {due, number};
         } else {
             insert_sorted(key);
         }
@@ -75,7 +76,7 @@ class DueQueue {
 
   private:
     static bool later(const Key& a, const Key& b) { return b < a; }
-    void insert_sorted(const Key& key);
+    void insert_sorted(Key key);
     void pop_earlier_of_both();
     void update_next() {
         next_ = head_ == sorted_.size() ? Key{} : sorted_[head_];
