@@ -19,6 +19,7 @@ LogChunk::LogChunk(const LogChunkRef& previous) : previous_(previous) {
     }
     number_ = parent->number_ + 1;
     has_configuration_ = parent->has_configuration_;
+    has_uniform_prefix_ = parent->has_uniform_prefix_;
     // Two consecutive jumps of equal length are merged into one.
     const LogChunk* const jump_target = parent->jump_;
     const bool equal_jumps =
@@ -65,6 +66,7 @@ bool operator==(const Log& a, const Log& b) {
 
 Index shared_until(const Log& a, const Log& b) {
     const Index shorter = std::min(a.size_, b.size_);
+    if (a.last_.get() == b.last_.get()) return shorter;
     const LogChunk* common = LogChunk::last_common(a.last_.get(), b.last_.get());
     if (common != nullptr) return std::min<Index>(shorter, (common->number() + 1) * LogChunk::kEntries);
     const Index uniform_length = std::min(a.uniform_prefix_length(), b.uniform_prefix_length());
@@ -74,6 +76,7 @@ Index shared_until(const Log& a, const Log& b) {
 Index first_difference(const Log& a, const Log& b) {
     const Index shorter = std::min(a.last_index(), b.last_index());
     const Index shared = shared_until(a, b);
+    if (shared == shorter) return shorter + 1;
     const EntryRange entries_a = a.entries().first(shorter).without_first(shared);
     const EntryRange entries_b = b.entries().first(shorter).without_first(shared);
     Index index = shared + 1;
@@ -87,18 +90,13 @@ Log::Log(const Entry& entry, std::size_t count) {
     if (chunks > 1) {
         last_ = LogChunkRef(new LogChunk(LogChunkRef()));
         last_->number_ = chunks - 1;
+        last_->has_uniform_prefix_ = true;
         last_->entries_.fill(entry);
         last_->used_ = LogChunk::kEntries;
         size_ = chunks * LogChunk::kEntries;
     }
     while (size_ < count)
         append(entry);
-}
-
-std::size_t Log::uniform_prefix_length() const {
-    if (size_ == 0) return 0;
-    const std::size_t number = last_->ancestor(0)->number();
-    return number == 0 ? 0 : std::min(size_, (number + 1) * LogChunk::kEntries);
 }
 
 // Makes this a log of `size` entries that ends in `chunk`, which holds the last entry or represents the chunk that

@@ -1,6 +1,7 @@
 // The replicated log, and the shared chunks in which it is stored.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cassert>
 #include <compare>
@@ -101,7 +102,8 @@ class LogChunk {
     std::size_t number_ = 0;
     std::uint32_t ref_count_ = 0;
     std::uint32_t used_ = 0;
-    bool has_configuration_ = false; // this chunk or an earlier one has a configuration entry
+    bool has_configuration_ = false;  // this chunk or an earlier one has a configuration entry
+    bool has_uniform_prefix_ = false; // the first chunk of its chain represents several
     std::array<Entry, kEntries> entries_;
 };
 
@@ -240,7 +242,10 @@ class Log {
     Log(const Entry& entry, std::size_t count);
     // Returns the length of a prefix that is known to consist of equal entries, which callers may skip. It is 0 for
     // most logs.
-    std::size_t uniform_prefix_length() const;
+    std::size_t uniform_prefix_length() const {
+        if (size_ == 0 || !last_->has_uniform_prefix_) return 0;
+        return std::min(size_, (last_->ancestor(0)->number() + 1) * LogChunk::kEntries);
+    }
 
     Index last_index() const { return size_; }
     Term last_term() const { return term_at(last_index()); }

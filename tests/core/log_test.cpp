@@ -350,6 +350,7 @@ TEST(Log, uniform_prefix_uses_little_memory_and_behaves_normally) {
     EXPECT_EQ(log.at(kMany / 2), filler);
     log.append(entry_of(5, 1));
     EXPECT_EQ(log.last_term(), 5U);
+    EXPECT_EQ(log.uniform_prefix_length(), kMany - 1) << "later chunks know the prefix too";
     EXPECT_LE(count_chunks({&log}), 2U);
     EXPECT_EQ(log.entries().without_first(kMany - 1).size(), 2U);
 
