@@ -167,39 +167,26 @@ void set_match_index(Node& node, NodeId follower, Index stored, Effects& out) {
     }
 }
 
-// The highest index that a majority of these nodes stores.
-Index majority_match_index(const Node& node, NodeSet members) {
-    std::array<Index, kMaxNodes> sorted{};
-    std::size_t count = 0;
-    for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
-        sorted[count] = node.match_index[peer];
-        count += members.contains(peer) ? 1 : 0;
-    }
-    const auto end = sorted.begin() + static_cast<std::ptrdiff_t>(count);
-    const auto median = sorted.begin() + (majority_of(static_cast<int>(count)) - 1);
-    std::nth_element(sorted.begin(), median, end, std::greater<>());
-    return *median;
-}
-
-// Returns the highest index that a quorum stores. In joint consensus this takes both majorities.
-Index quorum_match_index(const Node& node) {
-    const Configuration& configuration = node.configuration;
-    const Index new_index = majority_match_index(node, configuration.members);
-    return configuration.is_joint() ? std::min(new_index, majority_match_index(node, configuration.old_members))
-                                    : new_index;
-}
-
 Quorum storage_quorum(const Node& node, Index index) {
     return node.configuration.quorum(nodes_storing(node, index));
+}
+
+// Returns the highest index that a quorum stores, given that one stores `index`.
+Index quorum_match_index(const Node& node, Index index) {
+    for (const Index match : node.match_index) {
+        if (match > index && storage_quorum(node, match).is_reached()) index = match;
+    }
+    return index;
 }
 
 // Returns the highest index that a majority stores, or nullopt if that is not above the commit index. The entries from
 // `first` to `last` have just gained a replica.
 std::optional<Index> index_with_majority(const Node& node, Index first, Index last, Effects& out) {
     const Index next = node.commit_index + 1;
-    const bool has_majority = storage_quorum(node, next).is_reached();
-    const Index index = has_majority ? quorum_match_index(node) : std::max(first, next);
-    const Quorum quorum = storage_quorum(node, index);
+    const Quorum next_quorum = storage_quorum(node, next);
+    const bool has_majority = next_quorum.is_reached();
+    const Index index = has_majority ? quorum_match_index(node, next) : std::max(first, next);
+    const Quorum quorum = index == next ? next_quorum : storage_quorum(node, index);
     if (out.judge(Rule::CommitOnlyOnMajority, has_majority,
                   {{Fact::EntryIndex, index}, {Fact::Stored, quorum.agreeing}, majority_fact(node, quorum)},
                   quorum.agreeing_nodes)) {
