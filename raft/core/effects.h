@@ -58,7 +58,7 @@ class Effects {
         ignored_ = {};
         ignored_judgements_.clear();
         if (trace_level_ != TraceLevel::Off) [[unlikely]] {
-            last_judgement_ = {};
+            last_judgement_ = kNoJudgement;
             passed_ = {};
             judgements.clear();
             refusal.reset();
@@ -85,8 +85,14 @@ class Effects {
 
     // Records a decision that follows a rule even if the rule is disabled.
     [[gnu::always_inline]] void report(Rule rule, bool held, FactList facts = {}, NodeSet counted = {}) {
-        if (trace_level_ != TraceLevel::Off) [[unlikely]] {
-            record_judgement(rule, held, counted, facts.a, facts.b, facts.c, facts.d);
+        if (trace_level_ != TraceLevel::Off) {
+            last_judgement_.rule = rule;
+            last_judgement_.held = held;
+            last_judgement_.counted = counted;
+            if (held) passed_.insert(rule);
+            if (trace_level_ >= TraceLevel::Facts) [[unlikely]] {
+                record_facts(facts.a, facts.b, facts.c, facts.d);
+            }
         }
     }
 
@@ -173,14 +179,12 @@ class Effects {
     }
 
   private:
+    // Copying a constant is faster than building a temporary on the stack in every step.
+    static constexpr Judgement kNoJudgement{};
+
     // Takes the facts as separate arguments, so that callers need not store them in memory unless this is called.
-    [[gnu::noinline]] void record_judgement(Rule rule, bool held, NodeSet counted, FactValue a, FactValue b,
-                                            FactValue c, FactValue d) {
-        last_judgement_.rule = rule;
-        last_judgement_.held = held;
-        last_judgement_.facts = trace_level_ >= TraceLevel::Facts ? std::array{a, b, c, d} : std::array<FactValue, 4>{};
-        last_judgement_.counted = counted;
-        if (held) passed_.insert(rule);
+    [[gnu::noinline]] void record_facts(FactValue a, FactValue b, FactValue c, FactValue d) {
+        last_judgement_.facts = {a, b, c, d};
         if (trace_level_ == TraceLevel::Judgements) judgements.push_back(last_judgement_);
     }
 
