@@ -27,6 +27,17 @@ enum class TraceLevel : std::uint8_t {
     Judgements, // also every judgement that led to no event
 };
 
+namespace detail {
+
+// Lets emplace_back() construct a message that has the right type of body from the start.
+template <class MessageBody>
+struct EmptyMessage {
+    // NOLINTNEXTLINE(google-explicit-constructor)
+    operator Message() const { return {.body = Body(std::in_place_type<MessageBody>)}; }
+};
+
+} // namespace detail
+
 class Effects {
   public:
     // By default no events are recorded.
@@ -165,12 +176,13 @@ class Effects {
 
     // Constructs `body` in place, because creating messages is most of a step's work.
     template <class MessageBody>
-    void send(NodeId from, NodeId to, Term term, MessageBody&& body) {
-        Message& message = messages.emplace_back();
+    [[gnu::always_inline]] void send(NodeId from, NodeId to, Term term, MessageBody&& body) {
+        using Type = std::remove_cvref_t<MessageBody>;
+        Message& message = messages.emplace_back(detail::EmptyMessage<Type>());
+        std::get<Type>(message.body) = std::forward<MessageBody>(body);
         message.from = from;
         message.to = to;
         message.term = term;
-        message.body.emplace<std::remove_cvref_t<MessageBody>>(std::forward<MessageBody>(body));
     }
 
     void arm(Timer kind) {

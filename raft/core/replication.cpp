@@ -14,7 +14,8 @@
 namespace raft {
 namespace {
 
-void send_reply(const Node& node, NodeId to, const AppendEntriesReply& body, Effects& out) {
+[[gnu::always_inline]] inline void send_reply(const Node& node, NodeId to, const AppendEntriesReply& body,
+                                              Effects& out) {
     out.send(node.id, to, node.current_term, body);
 }
 
