@@ -108,27 +108,23 @@ class Search {
 
 } // namespace
 
-void ClientHistory::observe(const sim::TraceEvent& event) {
+void ClientHistory::record(const sim::ClientEvent& event, std::uint64_t number) {
     using Kind = sim::ClientEvent::Kind;
-    const auto* client_event = std::get_if<sim::ClientEvent>(&event.payload);
-    if (client_event == nullptr) return;
-    if (client_event->kind == Kind::Asks) {
-        entries_.push_back(
-            {{client_event->client, client_event->request, client_event->command, event.number, kNotAnswered, 0},
-             false});
+    if (event.kind == Kind::Asks) {
+        entries_.push_back({{event.client, event.request, event.command, number, kNotAnswered, 0}, false});
         return;
     }
-    if (client_event->kind != Kind::Done && client_event->kind != Kind::Failed) return;
+    if (event.kind != Kind::Done && event.kind != Kind::Failed) return;
     const auto is_same_request = [&](const Entry& other) {
-        return other.operation.client == client_event->client && other.operation.request == client_event->request;
+        return other.operation.client == event.client && other.operation.request == event.request;
     };
     const auto entry = std::find_if(entries_.rbegin(), entries_.rend(), is_same_request);
     if (entry == entries_.rend()) return; // the request was sent before this object received events
-    if (client_event->kind == Kind::Failed) {
+    if (event.kind == Kind::Failed) {
         entry->failed = true;
     } else {
-        entry->operation.answered = event.number;
-        entry->operation.result = client_event->result;
+        entry->operation.answered = number;
+        entry->operation.result = event.result;
     }
 }
 

@@ -31,7 +31,10 @@ struct Operation {
 // If one does, the other results cannot be explained and the check fails.
 class ClientHistory {
   public:
-    void observe(const sim::TraceEvent& event);
+    void observe(const sim::TraceEvent& event) {
+        if (const auto* client_event = std::get_if<sim::ClientEvent>(&event.payload))
+            record(*client_event, event.number);
+    }
 
     // Sorted by the time of the request.
     std::vector<Operation> operations() const;
@@ -41,6 +44,9 @@ class ClientHistory {
         Operation operation;
         bool failed = false;
     };
+
+    void record(const sim::ClientEvent& event, std::uint64_t number);
+
     std::vector<Entry> entries_;
 };
 
