@@ -364,8 +364,11 @@ void Monitor::check_entry(const Context& context, const Node& node, Index index)
     if (entry.term == 0) return; // unknown, in an imported trace
     for (const sim::Server& server : context.world.servers) {
         const Log& log = server.node.log;
-        if (server.node.id == node.id || index > log.last_index() || log.term_at(index) != entry.term) continue;
-        const bool same_entry = may_be_same(log.at(index), entry);
+        if (server.node.id == node.id || index > log.last_index()) continue;
+        const Entry& other = log.at(index);
+        // Logs that share the memory of an entry also share all entries before it.
+        if (&other == &entry || other.term != entry.term) continue;
+        const bool same_entry = may_be_same(other, entry);
         if (same_entry && same_previous_term(log, node.log, index)) continue;
         const Index differing_index = same_entry ? index - 1 : index;
         report(context, {.property = Property::LogMatching,
