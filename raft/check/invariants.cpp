@@ -54,6 +54,16 @@ Entry entry_when_elected(const ElectedLeader& leader, Index index) {
                                                                 : raft::kUnknownEntry;
 }
 
+// True if a leader's match_index is as it was before, and still in order.
+bool keeps_progress(const Node& node, const std::array<Index, raft::kMaxNodes>& before) {
+    for (std::size_t peer = 0; peer < node.options.nodes; ++peer) {
+        const Index match = node.match_index[peer];
+        if (match != before[peer] || match > node.log.last_index()) return false;
+        if (match >= node.next_index[peer] && peer != node.id) return false;
+    }
+    return true;
+}
+
 // Returns whether this event of the node caused the violation.
 bool is_cause_of(NodeId node, const raft::NodeEvent& node_event, const Violation& violation) {
     using enum raft::NodeEventKind;
@@ -127,15 +137,22 @@ void Monitor::assume_correct(const Context& context) {
     std::ranges::stable_sort(leaders_, {}, &ElectedLeader::term);
 }
 
+inline bool Monitor::NodeState::matches(const sim::Server& server) const {
+    const Node& node = server.node;
+    return shares_storage(node.log, log) && shares_storage(server.disk.log, disk) && node.role == role &&
+           node.current_term == term && node.voted_for == voted_for && node.commit_index == commit_index &&
+           node.last_applied == last_applied && node.snapshot.last_index() <= snapshot.last_index();
+}
+
 void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
     if (event.node >= states_.size()) return;
-    if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload)) {
+    if (std::holds_alternative<sim::MessageEvent>(event.payload)) {
+        const auto& message = std::get<sim::MessageEvent>(event.payload);
         using Kind = sim::MessageEvent::Kind;
-        const bool copied = message->kind == Kind::Sent && message->in_flight.duplicate; // by the network
-        if (copied || message->kind == Kind::Lost) return;
-        if (message->kind == Kind::Sent) {
-            return check_message({world, event.at, event.number}, world.servers[event.node],
-                                 message->in_flight.message);
+        const bool copied = message.kind == Kind::Sent && message.in_flight.duplicate; // by the network
+        if (copied || message.kind == Kind::Lost) return;
+        if (message.kind == Kind::Sent) {
+            return check_message(world, event, message.in_flight.message);
         }
     } else if (const auto* input_event = std::get_if<sim::InputApplied>(&event.payload)) {
         // A process that stops or starts only keeps what is on its disk.
@@ -145,6 +162,16 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
         }
         return;
     }
+    // After most events the node is as it was at its last check, and no violation waits for its event.
+    const sim::Server& server = world.servers[event.node];
+    const Node& node = server.node;
+    const NodeState& previous = states_[event.node];
+    const bool is_checked =
+        previous.matches(server) && (node.role != Role::Leader || keeps_progress(node, previous.match_index));
+    if (!is_checked || !unattributed_.empty() || !node.options.mistakes.empty()) check_event(world, event);
+}
+
+[[gnu::noinline]] void Monitor::check_event(const sim::World& world, const sim::TraceEvent& event) {
     if (event.number != next_step_event_ || event.cause != step_cause_) unattributed_.clear();
     const std::size_t before = violations_.size();
     // The steps of an imported trace have no causes that distinguish them.
@@ -175,9 +202,10 @@ void Monitor::attribute_violations(const sim::TraceEvent& event) {
 // Checks that a message promises nothing (a term, a vote or acknowledged entries) that is not on the sender's disk. A
 // slow disk that wrote several changes at once may already be in a later term than the message, and then the promise no
 // longer matters. With SendWhileWriting, a leader may send entries before they are on its disk.
-void Monitor::check_message(const Context& context, const sim::Server& server, const raft::Message& message) {
+[[gnu::noinline]] void Monitor::check_message(const sim::World& world, const sim::TraceEvent& event,
+                                              const raft::Message& message) {
     NodeState& previous = states_[message.from];
-    const raft::Disk& disk = server.disk;
+    const raft::Disk& disk = world.servers[event.node].disk;
     if (message.term > previous.sent_term) {
         previous.sent_term = message.term;
         previous.sent_vote = raft::kNobody;
@@ -196,11 +224,11 @@ void Monitor::check_message(const Context& context, const sim::Server& server, c
         if (same_term) stored = disk.voted_for != raft::kNobody;
     } else if (const auto* request = std::get_if<raft::AppendEntries>(&message.body);
                request != nullptr && !request->entries.empty() && same_term) {
-        const bool may_send_early = context.world.config.options.extensions.contains(raft::Rule::SendWhileWriting);
+        const bool may_send_early = world.config.options.extensions.contains(raft::Rule::SendWhileWriting);
         stored = may_send_early || disk.log.last_index() >= request->prev_log_index + request->entries.size();
     }
-    if (stored || !sim::Capabilities(context.world).knows_all_events()) return; // no trace reports disks
-    report(context,
+    if (stored || !sim::Capabilities(world).knows_all_events()) return; // no trace reports disks
+    report({world, event.at, event.number},
            {.property = Property::StoredBeforeSent, .node = message.from, .other = message.to, .term = message.term});
 }
 
@@ -222,14 +250,10 @@ bool Monitor::check_node(const Context& context, NodeId id) {
     const Node& node = server.node;
     NodeState& previous = states_[id];
     if (node.role == Role::Leader) check_progress(context, node, previous);
+    if (previous.matches(server)) return false;
+
     const bool same_log = shares_storage(node.log, previous.log);
     const bool same_disk = shares_storage(server.disk.log, previous.disk);
-    if (same_log && same_disk && node.role == previous.role && node.current_term == previous.term &&
-        node.voted_for == previous.voted_for && node.commit_index == previous.commit_index &&
-        node.last_applied == previous.last_applied && node.snapshot.last_index() <= previous.snapshot.last_index()) {
-        return false;
-    }
-
     check_order(context, node, previous);
     // Nobody votes or leads in term 0, so a trace that says so has not reported the term.
     const bool knows_term =

@@ -154,6 +154,8 @@ class Monitor {
         raft::Term sent_term = 0; // the newest term in its messages; a crash undoes what was neither sent nor stored
         raft::Role role = raft::Role::Follower;
         std::array<raft::Index, raft::kMaxNodes> match_index{}; // leaders only
+
+        bool matches(const sim::Server& server) const; // does not compare match_index
     };
     // The world after an event, for reports.
     struct Context {
@@ -165,7 +167,8 @@ class Monitor {
     void assume_correct(const Context& context);
     const raft::Configuration& configuration_of(const Context& context, const raft::Node& node) const;
     void add_committed(const raft::Entry& entry, const raft::Node& node);
-    void check_message(const Context& context, const sim::Server& server, const raft::Message& message);
+    void check_message(const sim::World& world, const sim::TraceEvent& event, const raft::Message& message);
+    void check_event(const sim::World& world, const sim::TraceEvent& event);
     void handle_crash(const sim::Server& server);
     bool check_node(const Context& context, NodeId id); // true: the node had changed
     void check_order(const Context& context, const raft::Node& node, const NodeState& previous);
