@@ -19,7 +19,7 @@ raftarium_library(raft_practice SOURCES ${practice} LINKS raft_explore)
 add_library(raftarium::raft ALIAS raft_practice)
 
 if(RAFTARIUM_LTO)
-  foreach(library raft_core raft_sim raft_history raft_explore)
+  foreach(library raft_core raft_sim raft_check raft_history raft_explore)
     set_target_properties(${library} PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE ON)
   endforeach()
 endif()
