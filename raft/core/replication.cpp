@@ -234,10 +234,10 @@ Applied apply_again(Node& node, const Entry& entry, Effects& out) {
 
 NodeSet nodes_storing(const Node& leader, Index index) {
     NodeSet nodes;
-    for (NodeId node = 0; node < leader.options.nodes; ++node) {
+    for (NodeId node = 0; node < kMaxNodes; ++node) { // the compiler unrolls a loop of a fixed length
         if (leader.match_index[node] >= index) nodes.insert(node);
     }
-    return nodes;
+    return nodes.intersection_with(NodeSet::first(leader.options.nodes));
 }
 
 void send_append_entries(Node& node, NodeId to, Effects& out) {
