@@ -8,7 +8,9 @@ constexpr std::size_t kMaxShift = 32;
 
 } // namespace
 
-void DueQueue::insert_sorted(Key key) {
+// These functions are not inlined, so that push() and pop() are small enough to be.
+
+[[gnu::noinline]] void DueQueue::insert_sorted(Key key) {
     const std::size_t first = std::max(head_, sorted_.size() - std::min(sorted_.size(), kMaxShift));
     if (first > head_ && key < sorted_[first - 1]) {
         heap_.push_back(key);
@@ -22,13 +24,13 @@ void DueQueue::insert_sorted(Key key) {
     sorted_[index] = key;
 }
 
-void DueQueue::pop_earlier_of_both() {
+[[gnu::noinline]] void DueQueue::pop_earlier_of_both() {
     if (head_ < sorted_.size() && sorted_[head_] < heap_.front()) return pop_sorted();
     std::pop_heap(heap_.begin(), heap_.end(), later);
     heap_.pop_back();
 }
 
-void DueQueue::compact() {
+[[gnu::noinline]] void DueQueue::compact() {
     if (head_ * 2 < sorted_.size()) return;
     sorted_.erase(sorted_.begin(), sorted_.begin() + static_cast<std::ptrdiff_t>(head_));
     head_ = 0;

@@ -76,13 +76,13 @@ MessagesInFlight::MessagesInFlight(const MessagesInFlight& other) : count_(other
     }
 }
 
-const MessagesInFlight::Slot* MessagesInFlight::search(MessageId id) const {
+[[gnu::noinline]] const MessagesInFlight::Slot* MessagesInFlight::search(MessageId id) const {
     const auto slot = std::ranges::lower_bound(slots_, id, {}, [](const Slot& entry) { return entry.in_flight.id; });
     return slot != slots_.end() && slot->in_flight.id == id ? &*slot : nullptr;
 }
 
 // Compacts only if at least half of the slots are removed, so that on average a message is moved at most once.
-void MessagesInFlight::ensure_capacity() {
+[[gnu::noinline]] void MessagesInFlight::ensure_capacity() {
     if (count_ == 0) {
         slots_.clear();
         if (slots_.capacity() > kMaxIdleCapacity) slots_.shrink_to_fit();
@@ -100,7 +100,7 @@ bool operator==(const MessagesInFlight& a, const MessagesInFlight& b) {
            std::equal(a.begin(), a.end(), b.begin(), [](const InFlight* x, const InFlight* y) { return *x == *y; });
 }
 
-const Range* Network::find_latency(NodeId from, NodeId to) const {
+[[gnu::noinline]] const Range* Network::find_latency(NodeId from, NodeId to) const {
     const auto it = latency_lower_bound(latencies_, from, to);
     const bool exists = it != latencies_.end() && it->from == from && it->to == to;
     return exists ? &it->range : nullptr;
@@ -116,24 +116,6 @@ void Network::set_latency(NodeId from, NodeId to, const std::optional<Range>& ra
     } else if (range) {
         latencies_.insert(it, {from, to, *range});
     }
-}
-
-InFlight& Network::send(raft::Message&& message, Time sent, Time due, bool lost, bool duplicate) {
-    InFlight& in_flight = messages_.add(next_id_++, std::move(message));
-    in_flight.sent = sent;
-    in_flight.due = due;
-    in_flight.lost = lost;
-    in_flight.duplicate = duplicate;
-    if (due != kNever) queue_.push(due, in_flight.id);
-    return in_flight;
-}
-
-InFlight& Network::take_next() {
-    assert(!queue_.empty());
-    InFlight& next = messages_.take(queue_.next().number);
-    queue_.pop();
-    if (stale_keys_ > 0) drop_stale_keys();
-    return next;
 }
 
 std::optional<InFlight> Network::take(MessageId id) {
@@ -179,7 +161,7 @@ void Network::unfreeze(MessageId id, Time now, Time full_latency) {
 }
 
 // Restores the invariant: the top of the queue is live, and at most about half of the keys are stale.
-void Network::drop_stale_keys() {
+[[gnu::noinline]] void Network::drop_stale_keys() {
     const auto is_stale = [&](const DueQueue::Key& key) { return find(key.number) == nullptr; };
     if (stale_keys_ > messages_.size()) {
         queue_.erase_if(is_stale);

@@ -308,4 +308,25 @@ class Network {
     MessageId next_id_ = 1;
 };
 
+// Every message passes through these two, so they are inline, and their rare cases are not.
+
+[[gnu::flatten]] inline InFlight& Network::send(raft::Message&& message, Time sent, Time due, bool lost,
+                                                bool duplicate) {
+    InFlight& in_flight = messages_.add(next_id_++, std::move(message));
+    in_flight.sent = sent;
+    in_flight.due = due;
+    in_flight.lost = lost;
+    in_flight.duplicate = duplicate;
+    if (due != kNever) queue_.push(due, in_flight.id);
+    return in_flight;
+}
+
+[[gnu::flatten]] inline InFlight& Network::take_next() {
+    assert(!queue_.empty());
+    InFlight& next = messages_.take(queue_.next().number);
+    queue_.pop();
+    if (stale_keys_ > 0) drop_stale_keys();
+    return next;
+}
+
 } // namespace sim
