@@ -309,11 +309,17 @@ void Simulator::update_next_timer(NodeTimer armed) {
     }
 }
 
-// This is the hottest function of a run, so everything that it calls is inlined.
+// This is the hottest function of a run. Most routes have no faults, and that case is compiled separately.
 [[gnu::flatten]] void Simulator::send(raft::Message&& message) {
-    Route route = route_of(message);
-    if (route.duplicate_percent > 0 && draw(DrawPurpose::Duplicate, route).chance(route.duplicate_percent))
-        [[unlikely]] {
+    const Route route = route_of(message);
+    if (route.cut || route.loss_percent > 0 || route.duplicate_percent > 0) [[unlikely]] {
+        return send_with_faults(std::move(message), route);
+    }
+    transmit(std::move(message), route);
+}
+
+[[gnu::noinline]] void Simulator::send_with_faults(raft::Message&& message, Route route) {
+    if (route.duplicate_percent > 0 && draw(DrawPurpose::Duplicate, route).chance(route.duplicate_percent)) {
         transmit(raft::Message(message), route);
         route.duplicate = true;
     }
@@ -327,7 +333,7 @@ void Simulator::send_copy(raft::Message&& message) {
     transmit(std::move(message), route);
 }
 
-Simulator::Route Simulator::route_of(const raft::Message& message) {
+[[gnu::flatten]] Simulator::Route Simulator::route_of(const raft::Message& message) {
     if (message.from == raft::kClientSide || message.to == raft::kClientSide) [[unlikely]] {
         return client_route_of(message);
     }
@@ -367,7 +373,7 @@ Time Simulator::latency_of(const Route& route) {
     return range.min == range.max ? range.min : draw(DrawPurpose::Latency, route).between(range.min, range.max);
 }
 
-void Simulator::transmit(raft::Message&& message, const Route& route) {
+[[gnu::flatten]] void Simulator::transmit(raft::Message&& message, const Route& route) {
     const bool lost =
         route.cut || (route.loss_percent > 0 && draw(DrawPurpose::Loss, route).chance(route.loss_percent));
     Time due = kNever;
@@ -380,7 +386,7 @@ void Simulator::transmit(raft::Message&& message, const Route& route) {
     const NodeId sender = message.from;
     InFlight& in_flight = world_.network.send(std::move(message), world_.now, due, lost, route.duplicate);
     in_flight.cut = route.cut;
-    if (sender < world_.servers.size()) in_flight.sender_role = world_.servers[sender].node.role;
+    if (sender != raft::kClientSide) in_flight.sender_role = world_.servers[sender].node.role;
     if (route.cut) in_flight.groups = groups_of(world_);
     in_flight.cause = emit_message(MessageEvent::Kind::Sent, sender, in_flight, cause_);
 }

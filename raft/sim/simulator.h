@@ -132,6 +132,7 @@ class Simulator {
     Time latency_of(const Route& route);
     void update_next_timer(NodeTimer armed);
     void send(raft::Message&& message);
+    void send_with_faults(raft::Message&& message, Route route);
     Draw draw(DrawPurpose purpose, DrawSubject subject, std::uint32_t count);
     Draw draw(DrawPurpose purpose, const Route& route) {
         return draw(purpose, route.subject, 2 * route.earlier_count + (route.duplicate ? 1 : 0));
