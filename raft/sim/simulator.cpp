@@ -408,6 +408,29 @@ void Simulator::arrive(InFlight& in_flight) {
     }
 }
 
+[[gnu::flatten]] void Simulator::run(Time until) {
+    while (true) {
+        const Time message_due = world_.network.next_due();
+        const NodeTimer timer = next_timer_;
+        const Time retry_due = world_.retries.next_due();
+        const NodeTimer write = next_write_;
+        const Time next = std::min({message_due, timer.due, retry_due, write.due});
+        if (next > until || next == kNever) break;
+
+        world_.now = next;
+        if (write.due == next) [[unlikely]] {
+            end_write(write.node);
+        } else if (message_due == next) {
+            arrive(world_.network.take_next());
+        } else if (timer.due == next) {
+            fire_timer(timer.node);
+        } else {
+            on_retry_timer(world_.retries.next_client());
+        }
+    }
+    world_.now = until;
+}
+
 void Simulator::drop(const InFlight& in_flight) {
     lose_now(in_flight, LostBy::User);
 }

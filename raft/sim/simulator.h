@@ -54,6 +54,9 @@ class Simulator {
         if (!world.writes.empty()) next_write_ = earliest_write(world);
     }
 
+    // Runs everything that is due by `until`, in order.
+    void run(Time until);
+
     // Nodes.
     void boot(NodeId node);           // creates the process from its disk
     void start(NodeId node);          // runs the process's first step

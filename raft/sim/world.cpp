@@ -49,26 +49,7 @@ void advance(World& world, Time until, Listener listener) {
     if (world.config.imported) [[unlikely]] {
         return simulator.replay_imported(until);
     }
-    while (true) {
-        const Time message_due = world.network.next_due();
-        const NodeTimer timer = simulator.next_timer();
-        const Time retry_due = world.retries.next_due();
-        const NodeTimer write = simulator.next_write();
-        const Time next = std::min({message_due, timer.due, retry_due, write.due});
-        if (next > until || next == kNever) break;
-
-        world.now = next;
-        if (write.due == next) [[unlikely]] {
-            simulator.end_write(write.node);
-        } else if (message_due == next) {
-            simulator.arrive(world.network.take_next());
-        } else if (timer.due == next) {
-            simulator.fire_timer(timer.node);
-        } else {
-            simulator.on_retry_timer(world.retries.next_client());
-        }
-    }
-    world.now = until;
+    simulator.run(until);
 }
 
 Time next_due(const World& world) {
