@@ -503,7 +503,7 @@ void Monitor::report_applied(const Context& context, const Node& node, Index ind
 // The state in a snapshot, whether taken or received, must equal the result of applying its entries (§7). This is not
 // checked with disabled rules, where covered entries may change, or for imported traces, whose commands cannot be
 // applied.
-void Monitor::check_snapshot(const Context& context, const Node& node, NodeState& previous) {
+[[gnu::noinline]] void Monitor::check_snapshot(const Context& context, const Node& node, NodeState& previous) {
     const raft::Snapshot before = std::exchange(previous.snapshot, node.snapshot);
     if (!sim::Capabilities(context.world).knows_snapshot_contents() || !node.options.is_correct_raft()) return;
     const Index last = node.snapshot.last_index();
@@ -515,7 +515,7 @@ void Monitor::check_snapshot(const Context& context, const Node& node, NodeState
            {.property = Property::StateMachineSafety, .node = node.id, .term = node.current_term, .index = last});
 }
 
-void Monitor::report(const Context& context, Violation violation) {
+[[gnu::cold, gnu::noinline]] void Monitor::report(const Context& context, Violation violation) {
     std::uint8_t& count = counts_[static_cast<std::size_t>(violation.property)];
     if (count >= kMaxViolationsPerProperty) return;
     ++count;
@@ -526,7 +526,7 @@ void Monitor::report(const Context& context, Violation violation) {
 
 // --- Elected leaders: their votes, and the logs with which they were elected ---
 
-void Monitor::check_election(const Context& context, const Node& node, NodeState& previous) {
+[[gnu::noinline]] void Monitor::check_election(const Context& context, const Node& node, NodeState& previous) {
     const auto position = std::ranges::upper_bound(leaders_, node.current_term, {}, &ElectedLeader::term);
     if (position != leaders_.begin()) {
         const ElectedLeader& before = *std::prev(position);

@@ -66,7 +66,7 @@ class CommittedLog {
 // The votes of all terms in which a leader can still be elected.
 class Votes {
   public:
-    void cast(raft::Term term, raft::NodeId voter, raft::NodeId candidate) {
+    [[gnu::noinline]] void cast(raft::Term term, raft::NodeId voter, raft::NodeId candidate) {
         const auto position = find(term, candidate);
         if (position != ballots_.end() && position->term == term && position->candidate == candidate) {
             position->voters.insert(voter);
