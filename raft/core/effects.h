@@ -84,7 +84,9 @@ class Effects {
     // Records the judgement of a rule and returns `held`, its condition. A disabled guard always returns true and a
     // disabled trigger false. Always inlined, so that `facts` is not computed when nothing is recorded.
     [[gnu::always_inline]] bool judge(Rule rule, bool held, FactList facts = {}, NodeSet counted = {}) {
-        (held ? seen_held : seen_failed).insert(rule);
+        // Writing both sets is faster than choosing one: later loads need not wait for the address.
+        seen_held.insert_all(held ? RuleSet{rule} : RuleSet());
+        seen_failed.insert_all(held ? RuleSet() : RuleSet{rule});
         report(rule, held, facts, counted);
         if (disabled_rules_.contains(rule)) [[unlikely]] {
             const bool proceeds = info(rule).kind == RuleKind::Guard;
@@ -100,7 +102,7 @@ class Effects {
             last_judgement_.rule = rule;
             last_judgement_.held = held;
             last_judgement_.counted = counted;
-            if (held) passed_.insert(rule);
+            passed_.insert_all(held ? RuleSet{rule} : RuleSet());
             if (trace_level_ >= TraceLevel::Facts) [[unlikely]] {
                 record_facts(facts.a, facts.b, facts.c, facts.d);
             }
