@@ -36,6 +36,14 @@ struct EmptyMessage {
     operator Message() const { return {.body = Body(std::in_place_type<MessageBody>)}; }
 };
 
+// Whether each kind of event refuses a message. This saves a call of info() per event.
+inline constexpr auto kRefuses = [] {
+    std::array<bool, kNodeEventNames.size()> refuses{};
+    for (std::size_t kind = 0; kind < refuses.size(); ++kind)
+        refuses[kind] = info(static_cast<NodeEventKind>(kind)).is(NodeEventInfo::Refuses);
+    return refuses;
+}();
+
 } // namespace detail
 
 class Effects {
@@ -211,10 +219,11 @@ class Effects {
     }
 
     [[gnu::noinline]] NodeEvent& new_event(NodeEventKind kind, Term term) {
+        const RuleSet passed = std::exchange(passed_, {}).without({last_judgement_.rule});
         NodeEvent& event = events.emplace_back(kind, term, last_judgement_);
         event.ignored = std::exchange(ignored_, {});
-        event.passed = std::exchange(passed_, {}).without({event.reason.rule});
-        if (info(kind).is(NodeEventInfo::Refuses)) refuse();
+        event.passed = passed;
+        if (detail::kRefuses[static_cast<std::size_t>(kind)]) refuse();
         ignored_judgements_.clear();
         return event;
     }
