@@ -45,7 +45,7 @@ class DueQueue {
     void push(Time due, std::uint64_t number) {
         const Key key(due, number);
         if (key < next_) next_ = key;
-        if (head_ == sorted_.size() || sorted_.back() < key) [[likely]] {
+        if (sorted_.empty() || sorted_.back() < key) [[likely]] {
             // Copying `key` would read its two words as one right after they are written, which stalls the processor.
             sorted_.emplace_back() = {due, number};
         } else {
@@ -55,11 +55,11 @@ class DueQueue {
 
     void pop() {
         assert(!empty());
-        if (heap_.empty()) [[likely]] {
-            pop_sorted();
-        } else {
-            pop_earlier_of_both();
+        if (heap_.empty() && head_ + 1 < std::min(sorted_.size(), kMaxPopped)) [[likely]] {
+            next_ = sorted_[++head_];
+            return;
         }
+        heap_.empty() ? pop_sorted() : pop_earlier_of_both();
         update_next();
     }
 
@@ -98,7 +98,7 @@ class DueQueue {
 
     // Most new keys are later than most existing ones, so insertion from the back is faster than a heap. Keys that
     // would have to move far go into the heap instead.
-    std::vector<Key> sorted_; // live from head_ on
+    std::vector<Key> sorted_; // live from head_ on; empty if no key is live
     std::vector<Key> heap_;
     std::size_t head_ = 0;
     Key next_; // the cached minimum of both, as it is read far more often than it changes

@@ -135,7 +135,7 @@ class MessagesInFlight {
     // Returns nullptr if no message with this id is in flight.
     const InFlight* find(MessageId id) const {
         const Slot* slot = find_slot(id);
-        return slot != nullptr ? &slot->in_flight : nullptr;
+        return slot != nullptr && !slot->removed ? &slot->in_flight : nullptr;
     }
 
     // Adds a message whose id is higher than all earlier ones. The caller fills in the other fields.
@@ -147,9 +147,8 @@ class MessagesInFlight {
 
     // Removes a message, which must be in flight. It stays readable until the next add().
     InFlight& take(MessageId id) {
-        const Slot* found = find_slot(id);
-        assert(found != nullptr);
-        Slot& slot = slots_[static_cast<std::size_t>(found - slots_.data())];
+        assert(find(id) != nullptr);
+        Slot& slot = *const_cast<Slot*>(find_slot(id));
         slot.removed = true;
         --count_;
         return slot.in_flight;
@@ -157,15 +156,14 @@ class MessagesInFlight {
 
     // Gives mutable access to a message, which must be in flight.
     InFlight& at(MessageId id) {
-        const Slot* found = find_slot(id);
-        assert(found != nullptr);
-        return slots_[static_cast<std::size_t>(found - slots_.data())].in_flight;
+        assert(find(id) != nullptr);
+        return const_cast<Slot*>(find_slot(id))->in_flight;
     }
 
     friend bool operator==(const MessagesInFlight& a, const MessagesInFlight& b);
 
   private:
-    // Ids are usually consecutive, so try direct indexing first.
+    // Also finds removed messages. Ids are usually consecutive, so try direct indexing first.
     const Slot* find_slot(MessageId id) const {
         if (slots_.empty()) return nullptr;
         const std::size_t offset = id - slots_.front().in_flight.id; // wraps around for an id below the first
@@ -173,7 +171,7 @@ class MessagesInFlight {
         if (slot == nullptr || slot->in_flight.id != id) [[unlikely]] {
             slot = search(id);
         }
-        return slot != nullptr && !slot->removed ? slot : nullptr;
+        return slot;
     }
     const Slot* search(MessageId id) const;
     void ensure_capacity();
@@ -312,19 +310,21 @@ class Network {
 
 [[gnu::flatten]] inline InFlight& Network::send(raft::Message&& message, Time sent, Time due, bool lost,
                                                 bool duplicate) {
-    InFlight& in_flight = messages_.add(next_id_++, std::move(message));
+    const MessageId id = next_id_++;
+    if (due != kNever) queue_.push(due, id);
+    InFlight& in_flight = messages_.add(id, std::move(message));
     in_flight.sent = sent;
     in_flight.due = due;
     in_flight.lost = lost;
     in_flight.duplicate = duplicate;
-    if (due != kNever) queue_.push(due, in_flight.id);
     return in_flight;
 }
 
 [[gnu::flatten]] inline InFlight& Network::take_next() {
     assert(!queue_.empty());
-    InFlight& next = messages_.take(queue_.next().number);
+    const MessageId id = queue_.next().number;
     queue_.pop();
+    InFlight& next = messages_.take(id);
     if (stale_keys_ > 0) drop_stale_keys();
     return next;
 }

@@ -112,6 +112,8 @@ class DrawCounts {
         if (now != at_) {
             at_ = now;
             counts_ = {};
+            counts_[subject] = 1;
+            return 0;
         }
         return counts_[subject]++;
     }
