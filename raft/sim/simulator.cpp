@@ -215,8 +215,10 @@ void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
     step(node, raft::TimerFired{}, fired);
 }
 
-void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
-    Server& server = world_.servers[id];
+void Simulator::step(Server& server, NodeId id, const raft::Event& event, std::uint64_t cause) {
+    // The compiler would load the members again after most stores.
+    World& world = world_;
+    raft::Effects& effects = world.scratch.effects;
     cause_ = cause;
     const raft::Role role_before = server.node.role;
     const RecentElection votes{server.node.votes_granted, server.node.votes_refused};
@@ -227,53 +229,52 @@ void Simulator::step(NodeId id, const raft::Event& event, std::uint64_t cause) {
     if (StepChecks* checks = listener_.step_checks()) [[unlikely]] {
         step_with(*checks, server.node, event);
     } else {
-        step_check::asserted_step(server.node, event, effects_);
+        step_check::asserted_step(server.node, event, effects);
     }
     if (server.node.options.extensions.contains(raft::Rule::ReadByLease)) [[unlikely]] {
-        update_lease(world_, event, id, round_before);
+        update_lease(world, event, id, round_before);
     }
 
-    record_vote_request(event, effects_, server.recent);
+    record_vote_request(event, effects, server.recent);
     if (!shares_storage(log_before, server.node.log)) record_removal(server, log_before, commit_before);
-    if (effects_.persist && server.node.options.slow_disk) [[unlikely]] {
+    if (effects.persist && server.node.options.slow_disk) [[unlikely]] {
         queue_write(server);
-    } else if (effects_.persist) {
+    } else if (effects.persist) {
         if (!makes(server.node, raft::Mistake::TermNotPersisted)) server.disk.current_term = server.node.current_term;
         server.disk.voted_for = raft::persisted_vote(server.node);
         server.disk.log = server.node.log;
         server.disk.snapshot = server.node.snapshot;
     }
     const raft::Index commit_index = server.node.commit_index;
-    if (commit_index > commit_before)
-        server.recent.commit = {world_.now, commit_before + 1, commit_index, value_before};
-    if (commit_index > world_.committed.index) {
-        world_.committed = {commit_index, server.node.log.term_at(commit_index)};
+    if (commit_index > commit_before) server.recent.commit = {world.now, commit_before + 1, commit_index, value_before};
+    if (commit_index > world.committed.index) {
+        world.committed = {commit_index, server.node.log.term_at(commit_index)};
     }
-    if (effects_.arm_timer) arm(server, effects_.timer);
+    if (effects.arm_timer) arm(server, effects.timer);
     if (server.node.role != role_before) {
-        server.role_since = world_.now;
+        server.role_since = world.now;
         if (server.node.role == raft::Role::Leader) server.recent.election = election_won_by(event, id, votes);
         if (is_timeout_now(event)) server.recent.transfer_term = server.node.current_term;
     }
     const bool waits_for_disk =
-        !world_.writes.empty() && has_writes(world_, id) && !makes(server.node, raft::Mistake::ReplyBeforeWrite);
+        !world.writes.empty() && has_writes(world, id) && !makes(server.node, raft::Mistake::ReplyBeforeWrite);
     if (observed_) {
         const bool sends_entries_early = waits_for_disk && sends_while_writing(id);
-        for (const raft::NodeEvent& node_event : effects_.events) {
+        for (const raft::NodeEvent& node_event : effects.events) {
             const bool sent_early =
                 sends_entries_early && raft::info(node_event.kind).is(raft::NodeEventInfo::SendsEntries);
             emit(id, NodeActed{node_event, waits_for_disk && !sent_early}, cause);
         }
         if (StepObserver* observer = listener_.step_observer())
-            observer->on_step(world_, {id, cause, event, effects_, waits_for_disk});
+            observer->on_step(world, {id, cause, event, effects, waits_for_disk});
     } else {
-        world_.events += effects_.event_count;
+        world.events += effects.event_count;
     }
     if (waits_for_disk) [[unlikely]] {
         return hold_messages(id);
     }
-    for (raft::Message& message : effects_.messages)
-        send(std::move(message));
+    for (raft::Message& message : effects.messages)
+        send_from(&server, std::move(message));
 }
 
 void Simulator::step_with(StepChecks& checks, raft::Node& node, const raft::Event& event) {
@@ -309,9 +310,18 @@ void Simulator::update_next_timer(NodeTimer armed) {
     }
 }
 
+Server* Simulator::sender_of(const raft::Message& message) {
+    return message.from == raft::kClientSide ? nullptr : &world_.servers[message.from];
+}
+
+void Simulator::send(raft::Message&& message) {
+    Server* const sender = sender_of(message);
+    send_from(sender, std::move(message));
+}
+
 // This is the hottest function of a run. Most routes have no faults, and that case is compiled separately.
-[[gnu::flatten]] void Simulator::send(raft::Message&& message) {
-    const Route route = route_of(message);
+[[gnu::flatten]] void Simulator::send_from(Server* sender, raft::Message&& message) {
+    const Route route = route_of(sender, message);
     if (route.cut || route.loss_percent > 0 || route.duplicate_percent > 0) [[unlikely]] {
         return send_with_faults(std::move(message), route);
     }
@@ -327,23 +337,26 @@ void Simulator::update_next_timer(NodeTimer armed) {
 }
 
 void Simulator::send_copy(raft::Message&& message) {
-    Route route = route_of(message);
+    Route route = route_of(sender_of(message), message);
     route.duplicate = true;
     route.loss_percent = 0;
     transmit(std::move(message), route);
 }
 
-[[gnu::flatten]] Simulator::Route Simulator::route_of(const raft::Message& message) {
-    if (message.from == raft::kClientSide || message.to == raft::kClientSide) [[unlikely]] {
-        return client_route_of(message);
+[[gnu::flatten]] Simulator::Route Simulator::route_of(Server* sender, const raft::Message& message) {
+    if (sender == nullptr || message.to == raft::kClientSide) [[unlikely]] {
+        Route route = client_route_of(message);
+        if (sender != nullptr) route.sender_role = sender->node.role;
+        return route;
     }
     const Network& network = world_.network;
     const Link& link = network.link(message.from, message.to);
     return {.subject = DrawSubject::link(message.from, message.to),
-            .earlier_count = world_.servers[message.from].send_draws.next(world_.now, message.to),
+            .earlier_count = sender->send_draws.next(world_.now, message.to),
             .cut = link.cut,
             .loss_percent = link.loss_percent,
             .duplicate_percent = network.duplicate_percent,
+            .sender_role = sender->node.role,
             .latency = network.latency(message.from, message.to)};
 }
 
@@ -386,7 +399,7 @@ Time Simulator::latency_of(const Route& route) {
     const NodeId sender = message.from;
     InFlight& in_flight = world_.network.send(std::move(message), world_.now, due, lost, route.duplicate);
     in_flight.cut = route.cut;
-    if (sender != raft::kClientSide) in_flight.sender_role = world_.servers[sender].node.role;
+    in_flight.sender_role = route.sender_role;
     if (route.cut) in_flight.groups = groups_of(world_);
     in_flight.cause = emit_message(MessageEvent::Kind::Sent, sender, in_flight, cause_);
 }
@@ -404,7 +417,7 @@ void Simulator::arrive(InFlight& in_flight) {
     if (server.paused) {
         server.backlog.push_back({world_.now, delivered, std::move(in_flight)});
     } else {
-        step(to, make_received(to, in_flight.message), delivered);
+        step(server, to, make_received(to, in_flight.message), delivered);
     }
 }
 

@@ -110,12 +110,17 @@ class Simulator {
         bool cut = false;
         std::uint8_t loss_percent = 0;
         std::uint8_t duplicate_percent = 0;
+        raft::Role sender_role = raft::Role::Follower;
         const Range* latency = nullptr; // nullptr: use the global latency
     };
-    Route route_of(const raft::Message& message);
+    Server* sender_of(const raft::Message& message); // nullptr: a client
+    Route route_of(Server* sender, const raft::Message& message);
     Route client_route_of(const raft::Message& message);
     // `cause` is the number of the event that triggers the step.
-    void step(NodeId node, const raft::Event& event, std::uint64_t cause);
+    void step(NodeId node, const raft::Event& event, std::uint64_t cause) {
+        step(world_.servers[node], node, event, cause);
+    }
+    void step(Server& server, NodeId id, const raft::Event& event, std::uint64_t cause);
     void step_with(StepChecks& checks, raft::Node& node, const raft::Event& event);
     void load_from_disk(NodeId node);
     void record_removal(Server& server, const raft::Log& before, raft::Index commit_index);
@@ -135,6 +140,7 @@ class Simulator {
     Time latency_of(const Route& route);
     void update_next_timer(NodeTimer armed);
     void send(raft::Message&& message);
+    void send_from(Server* sender, raft::Message&& message);
     void send_with_faults(raft::Message&& message, Route route);
     Draw draw(DrawPurpose purpose, DrawSubject subject, std::uint32_t count);
     Draw draw(DrawPurpose purpose, const Route& route) {
