@@ -86,13 +86,14 @@ RecentElection election_won_by(const raft::Event& event, NodeId node, RecentElec
 
 } // namespace
 
-// A log that has lost entries no longer has its last entry, so most calls compare only that one.
+// A log that has lost entries no longer has its last entry, so most calls compare at most that one.
 void Simulator::record_removal(Server& server, const raft::Log& before, raft::Index commit_index) {
     const raft::Log& log = server.node.log;
+    if (shared_until(log, before) == before.last_index()) return;
     const auto is_kept = [&](raft::Index index) {
         return index <= log.last_index() && raft::may_be_same(log.at(index), before.at(index));
     };
-    if (before.last_index() == 0 || is_kept(before.last_index())) return;
+    if (is_kept(before.last_index())) return;
     raft::Index first = std::min(before.last_index(), log.last_index() + 1);
     while (first > 1 && !is_kept(first - 1))
         --first;

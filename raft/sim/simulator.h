@@ -47,9 +47,9 @@ class Simulator {
         : world_(world),
           listener_(listener),
           effects_(world.scratch.effects),
-          observed_(listener.trace_level() != raft::TraceLevel::Off),
+          observed_(listener_.trace_level() != raft::TraceLevel::Off),
           draw_seed_(world.config.seed, world.now) {
-        effects_.set_trace_level(listener.trace_level());
+        effects_.set_trace_level(listener_.trace_level());
         next_timer_ = earliest_timer(world);
         if (!world.writes.empty()) next_write_ = earliest_write(world);
     }

@@ -34,6 +34,8 @@ Time reply_timeout(const Timing& timing) {
 
 // Creates the client if necessary. A new client starts out idle.
 Client& Simulator::client_for(raft::ClientId id) {
+    // Ids are usually consecutive from 1, so try direct indexing first.
+    if (id - 1 < world_.clients.size() && world_.clients[id - 1].id == id) return world_.clients[id - 1];
     auto it = std::ranges::lower_bound(world_.clients, id, {}, &Client::id);
     if (it == world_.clients.end() || it->id != id) {
         it = world_.clients.insert(it, Client{});
