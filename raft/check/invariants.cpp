@@ -143,6 +143,7 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
     if (!is_checked || !unattributed_.empty() || !node.options.mistakes.empty()) check_event(world, event);
 }
 
+// The larger checks are not inlined, so that observe() and check_node() stay small.
 [[gnu::noinline]] void Monitor::check_event(const sim::World& world, const sim::TraceEvent& event) {
     if (event.number != next_step_event_ || event.cause != step_cause_) unattributed_.clear();
     const std::size_t before = violations_.size();
@@ -154,7 +155,7 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
         check_replaced_entry({world, event.at, event.number}, world.servers[event.node].node, acted->event);
     for (std::size_t i = before; i < violations_.size(); ++i)
         unattributed_.push_back(i);
-    attribute_violations(event);
+    if (!unattributed_.empty()) attribute_violations(event);
 }
 
 // Checks that a message promises nothing (a term, a vote or acknowledged entries) that is not on the sender's disk. A

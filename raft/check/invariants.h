@@ -204,7 +204,7 @@ class Monitor {
     std::vector<Property> unjudged_;
 
     // For the current step of a node: indexes of the violations whose exact event is not known yet, and how to
-    // recognise the next event of the step.
+    // recognise the next event of the step while there are any.
     std::vector<std::size_t> unattributed_;
     std::uint64_t next_step_event_ = 0; // the number of that event
     std::uint64_t step_cause_ = 0;

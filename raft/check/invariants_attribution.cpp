@@ -44,7 +44,7 @@ void Monitor::attribute_violations(const sim::TraceEvent& event) {
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     next_step_event_ = acted != nullptr ? event.number + 1 : 0;
     step_cause_ = event.cause;
-    if (acted == nullptr || unattributed_.empty()) return;
+    if (acted == nullptr) return;
     std::erase_if(unattributed_, [&](std::size_t i) {
         if (!is_cause_of(event.node, acted->event, violations_[i])) return false;
         violations_[i].event = event.number;
