@@ -216,7 +216,7 @@ void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
     step(node, raft::TimerFired{}, fired);
 }
 
-void Simulator::step(Server& server, NodeId id, const raft::Event& event, std::uint64_t cause) {
+[[gnu::noinline]] void Simulator::step(Server& server, NodeId id, const raft::Event& event, std::uint64_t cause) {
     // The compiler would load the members again after most stores.
     World& world = world_;
     raft::Effects& effects = world.scratch.effects;
@@ -321,7 +321,7 @@ void Simulator::send(raft::Message&& message) {
 }
 
 // This is the hottest function of a run. Most routes have no faults, and that case is compiled separately.
-[[gnu::flatten]] void Simulator::send_from(Server* sender, raft::Message&& message) {
+[[gnu::flatten, gnu::noinline]] void Simulator::send_from(Server* sender, raft::Message&& message) {
     const Route route = route_of(sender, message);
     if (route.cut || route.loss_percent > 0 || route.duplicate_percent > 0) [[unlikely]] {
         return send_with_faults(std::move(message), route);
@@ -422,6 +422,7 @@ void Simulator::arrive(InFlight& in_flight) {
     }
 }
 
+// g++ flattens recursively, so the large functions that this reaches are marked as noinline.
 [[gnu::flatten]] void Simulator::run(Time until) {
     while (true) {
         const Time message_due = world_.network.next_due();

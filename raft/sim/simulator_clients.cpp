@@ -33,7 +33,7 @@ Time reply_timeout(const Timing& timing) {
 }
 
 // Creates the client if necessary. A new client starts out idle.
-Client& Simulator::client_for(raft::ClientId id) {
+[[gnu::noinline]] Client& Simulator::client_for(raft::ClientId id) {
     // Ids are usually consecutive from 1, so try direct indexing first.
     if (id - 1 < world_.clients.size() && world_.clients[id - 1].id == id) return world_.clients[id - 1];
     auto it = std::ranges::lower_bound(world_.clients, id, {}, &Client::id);
@@ -144,7 +144,7 @@ void Simulator::wait_until(Client& client, Time due) {
 }
 
 // Called when the backoff has ended, the reply has timed out, or the next request of the load is due.
-void Simulator::on_retry_timer(raft::ClientId id) {
+[[gnu::noinline]] void Simulator::on_retry_timer(raft::ClientId id) {
     Client& client = client_for(id);
     cause_ = client.retry_cause;
     if (client.state != Client::State::Waiting) return start_next_request(client);
@@ -167,7 +167,7 @@ void Simulator::resend(Client& client) {
     send_request(client, ClientEvent::Kind::Retries);
 }
 
-void Simulator::handle_reply(const raft::Message& message, const raft::ClientReply& reply) {
+[[gnu::noinline]] void Simulator::handle_reply(const raft::Message& message, const raft::ClientReply& reply) {
     Client& client = client_for(reply.client);
     if (reply.request != client.request) return;
     const bool is_waiting = client.state == Client::State::Waiting;
