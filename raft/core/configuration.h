@@ -9,9 +9,7 @@
 
 #include "raft/core/types.h"
 
-namespace raft {
-
-namespace detail {
+namespace raft::detail {
 
 // A portable build for x86-64 has no instruction that counts bits.
 inline constexpr auto kBitCounts = [] {
@@ -21,7 +19,9 @@ inline constexpr auto kBitCounts = [] {
     return counts;
 }();
 
-} // namespace detail
+} // namespace raft::detail
+
+namespace raft {
 
 // A set of nodes, with one bit per node.
 class NodeSet {

@@ -13,21 +13,7 @@
 #include "raft/core/message.h"
 #include "raft/core/rules.h"
 
-namespace raft {
-
-// A node has one timer: the heartbeat timer on a leader, the election timer otherwise. The caller knows the ranges and
-// picks the timeout.
-enum class Timer : std::uint8_t { Election, Heartbeat };
-
-// How much a step records about itself.
-enum class TraceLevel : std::uint8_t {
-    Off,
-    Events,     // what happened, and which rule caused it
-    Facts,      // also the values that the rule examined
-    Judgements, // also every judgement that led to no event
-};
-
-namespace detail {
+namespace raft::detail {
 
 // Lets emplace_back() construct a message that has the right type of body from the start.
 template <class MessageBody>
@@ -44,7 +30,21 @@ inline constexpr auto kRefuses = [] {
     return refuses;
 }();
 
-} // namespace detail
+} // namespace raft::detail
+
+namespace raft {
+
+// A node has one timer: the heartbeat timer on a leader, the election timer otherwise. The caller knows the ranges and
+// picks the timeout.
+enum class Timer : std::uint8_t { Election, Heartbeat };
+
+// How much a step records about itself.
+enum class TraceLevel : std::uint8_t {
+    Off,
+    Events,     // what happened, and which rule caused it
+    Facts,      // also the values that the rule examined
+    Judgements, // also every judgement that led to no event
+};
 
 class Effects {
   public:
