@@ -54,7 +54,8 @@ Entry entry_when_elected(const ElectedLeader& leader, Index index) {
                                                                 : raft::kUnknownEntry;
 }
 
-// True if a leader's match_index is as it was before, and still in order.
+// True if a leader's match_index is as it was before, and still in order. observe() then skips check_progress(), so
+// this must test all that it does.
 bool keeps_progress(const Node& node, const std::array<Index, raft::kMaxNodes>& before) {
     for (std::size_t peer = 0; peer < node.options.nodes; ++peer) {
         const Index match = node.match_index[peer];
@@ -134,7 +135,8 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
         }
         return;
     }
-    // After most events the node is as it was at its last check, and no violation waits for its event.
+    // After most events the node is as it was at its last check, and no violation waits for its event. Only with a
+    // mistake has check_replaced_entry() work to do.
     const sim::Server& server = world.servers[event.node];
     const Node& node = server.node;
     const NodeState& previous = states_[event.node];
