@@ -186,11 +186,11 @@ std::string trial_story(const lab::Recording& recording, const render::Catalog& 
         add("lab.story.no_majority");
         return story;
     }
-    add_count("lab.story.crashes", recording.crashes);
-    add_count("lab.story.hopeless", recording.hopeless);
-    add_count("lab.story.splits", recording.split_votes);
-    add_count("lab.story.lone", recording.lone_failures);
-    add_count("lab.story.leaders", recording.leaders);
+    add_count("lab.story.crashes", recording.counts.crashes);
+    add_count("lab.story.hopeless", recording.counts.hopeless);
+    add_count("lab.story.splits", recording.counts.split_votes);
+    add_count("lab.story.lone", recording.counts.lone_failures);
+    add_count("lab.story.leaders", recording.counts.leaders);
     if (recording.highlight != recording.measurement)
         add("lab.story.wait", amount_text(recording.highlight.max - recording.highlight.min, lab::Unit::Milliseconds));
     return story;

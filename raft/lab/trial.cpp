@@ -39,7 +39,21 @@ void Trial::Observer::operator()(const sim::World& world, const sim::TraceEvent&
         if (acted->event.kind == raft::NodeEventKind::BecomesLeader) elections[acted->event.term].is_won = true;
     }
     const auto* applied = std::get_if<sim::InputApplied>(&event.payload);
-    if (applied != nullptr && std::holds_alternative<sim::Kill>(applied->input)) ++crashes;
+    if (applied != nullptr && std::holds_alternative<sim::Kill>(applied->input)) ++counts.crashes;
+    constexpr std::size_t kMaxOpenTerms = 1000; // so that memory does not grow with the trial
+    if (elections.size() > kMaxOpenTerms) count_oldest_election();
+}
+
+void Trial::Observer::count_oldest_election() {
+    const Election election = elections.begin()->second;
+    elections.erase(elections.begin());
+    if (election.is_won) {
+        ++counts.leaders;
+    } else if (!elections.empty()) {
+        ++(election.lacks_majority   ? counts.hopeless
+           : election.candidates > 1 ? counts.split_votes
+                                     : counts.lone_failures);
+    }
 }
 
 Trial::Trial(const Plan& plan, TrialNumber number, bool records)
@@ -256,6 +270,9 @@ void Trial::settle_probes() {
 // --- Results ---
 
 Recording Trial::recording() const {
+    Observer observer = observer_;
+    while (!observer.elections.empty())
+        observer.count_oldest_election();
     const sim::Range measurement{begin_.value_or(0), world_.now};
     Recording result{
         .scenario = {.config = with_seed(plan_->config, outcome_.trial), .inputs = recorded_, .until = world_.now},
@@ -263,18 +280,9 @@ Recording Trial::recording() const {
         .has_begun = begin_.has_value(),
         .measurement = measurement,
         .highlight = longest_wait_.max > 0 ? longest_wait_ : measurement,
-        .crashes = observer_.crashes,
+        .counts = observer.counts,
         .lacks_majority = !is_majority_up(world_)};
     file::guess_input_groups(result.scenario.inputs);
-    for (const auto& [term, election] : observer_.elections) {
-        if (election.is_won) {
-            ++result.leaders;
-        } else if (term < observer_.elections.rbegin()->first) {
-            ++(election.lacks_majority   ? result.hopeless
-               : election.candidates > 1 ? result.split_votes
-                                         : result.lone_failures);
-        }
-    }
     return result;
 }
 

@@ -11,19 +11,23 @@ namespace lab {
 // Measure::Kind::Requests looks at this many evenly spaced moments, so the logs do not grow with the duration.
 inline constexpr int kProbes = 100;
 
-struct Recording {
-    file::Scenario scenario; // plays the trial
-    Outcome outcome;
-    bool has_begun = false; // false: the measurement waited in vain for its start, and the rest describes that wait
-    sim::Range measurement; // its start and its end
-    sim::Range highlight;   // the longest request that missed its deadline, or else the measurement
-
-    // These count within the measurement. An election has failed if its term had no leader, and a later term began.
+// An election has failed if its term had no leader, and a later term began.
+struct TrialCounts {
     int split_votes = 0;   // failed elections with several candidates
     int lone_failures = 0; // failed elections with one candidate
     int hopeless = 0;      // failed elections, not counted above, whose last candidate found no majority up
     int leaders = 0;       // elections that were won
     int crashes = 0;
+};
+
+struct Recording {
+    file::Scenario scenario; // plays the trial
+    Outcome outcome;
+    bool has_begun = false; // false: Plan::begin never held, and the rest describes the wait for it
+    sim::Range measurement; // its start and its end
+    sim::Range highlight;   // the longest request that missed its deadline, or else the measurement
+
+    TrialCounts counts;          // within the measurement
     bool lacks_majority = false; // at the end, no majority of the members is up
 };
 
@@ -55,11 +59,12 @@ class Trial {
     };
     struct Observer {
         void operator()(const sim::World& world, const sim::TraceEvent& event);
+        void count_oldest_election();
 
         lesson::EventCounter counter;
         bool records = false;
-        std::map<raft::Term, Election> elections;
-        int crashes = 0;
+        std::map<raft::Term, Election> elections; // the recent ones, which are not counted yet
+        TrialCounts counts;
     };
 
     bool holds(const lesson::Condition& condition) const;

@@ -57,7 +57,7 @@ TEST(Trial, of_failover_has_its_time_from_the_crash_to_the_next_heartbeat) {
 TEST(Trial, of_failover_has_its_crash_even_if_leaders_do_not_last) {
     const lab::Plan plan = plan_of(shipped("failover"), "heartbeat=400 latency=30-60");
     for (lab::TrialNumber number = 1; number <= 100; ++number)
-        EXPECT_EQ(lab::record_trial(plan, number).crashes, 1) << number;
+        EXPECT_EQ(lab::record_trial(plan, number).counts.crashes, 1) << number;
 }
 
 TEST(Trial, keeps_different_logs_until_the_crash) {

@@ -39,7 +39,7 @@ TEST(ExperimentScreen, four_clicks_lead_from_home_to_a_run_that_shows_why_150_to
     EXPECT_EQ(value_of(ui, Setting::Election), "150-155");
     const app::LabView view = lab_of(ui).view();
     const lab::Recording worst = lab_of(ui).preview()->recording;
-    EXPECT_GE(worst.split_votes, 5);
+    EXPECT_GE(worst.counts.split_votes, 5);
 
     ui.click("watch");
     EXPECT_TRUE(ui.session().playing());
