@@ -223,6 +223,11 @@ picture_exam_logs() {
     save
 }
 
+picture_lab() {
+    open_window '' '#lab=failover&logs=different&election=150-175&keep=election:150-155&keep=election:150-300'
+    save
+}
+
 picture_break_it() {
     open_window '' "$story" --at 1000
     close_introduction

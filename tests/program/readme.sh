@@ -3,7 +3,7 @@ source "$(dirname "$0")/expectations.bash"
 
 # So many of them each page shows at least; a page that shows none is not here.
 declare -A expected=([README.md]=2 [assets/lessons/README.md]=5 [docs/command-line.md]=10 [docs/events.md]=5
-    [docs/explorer.md]=5 [docs/performance.md]=5 [docs/rules.md]=2 [docs/scenario-files.md]=5)
+    [docs/explorer.md]=5 [docs/lab.md]=10 [docs/performance.md]=5 [docs/rules.md]=2 [docs/scenario-files.md]=5)
 for page in "${!expected[@]}"; do
     [ -s "$source/$page" ] || fail "$page is missing or empty"
 done
@@ -28,7 +28,7 @@ find_reason_to_skip() {
         *.png*) reason="needs OpenGL; shot.sh looks after it" ;;
         raftarium\ convert\ *) reason="needs a log of the reader's own; convert.sh has one" ;;
         raftarium\ run\ * | raftarium\ shot\ * | raftarium\ explain\ * | raftarium\ check\ * | raftarium\ lesson\ * | raftarium\ --*) ;;
-        raftarium\ logs\ * | raftarium\ mark\ * | raftarium\ worksheet\ * | raftarium\ explore\ *) ;;
+        raftarium\ logs\ * | raftarium\ mark\ * | raftarium\ worksheet\ * | raftarium\ explore\ * | raftarium\ lab*) ;;
         raftarium\ *) reason="opens a window" ;;
         *) reason="unknown" && fail "$page: neither run nor known as a line to skip: $1" ;;
     esac
@@ -52,10 +52,11 @@ run_lines() {
     done <<<"${1//\\$'\n'/}"
 }
 
-# A scenario, a lesson or events; the page's commands find it as example.json or example.jsonl.
+# A scenario, a lesson, an experiment or events; the page's commands find it as example.json or example.jsonl.
 open_file() {
     case $1 in
         *'"chapters"'*) echo "$1" >example.json && expect 0 lesson check example.json ;;
+        *'"measure"'*) echo "$1" >example.json && expect 0 lab example.json --trials 10 ;;
         *'"raftarium": 1'*) echo "$1" >example.json && expect 0 run example.json ;;
         *'"event": "cluster"'*) echo "$1" >example.jsonl && expect 0 run example.jsonl ;;
         *) return ;; # single events, which events_schema.py reads
