@@ -139,9 +139,10 @@ class PlotPainter {
     void draw_axes() {
         const Stroke grid{theme_.border, std::max(1.0F, 0.06F * em_)};
         const auto label = [&](Point center, const std::string& text) {
-            if (const auto rect = reserve_label(center, width_of(text)))
+            if (const auto rect = reserve_label(center, width_of(text))) {
                 write_centered(scene_, rect->center(), text,
                                {size_, Weight::Regular, Align::Center, theme_.muted_text});
+            }
         };
         const float title_top = scene_.area.bottom() - title_.height();
         for (std::size_t i = 0; i < plot_.x_ticks.size(); ++i) {
@@ -262,11 +263,12 @@ Scene plot_picture(const Plot& plot, const std::vector<TextRun>& heading, const 
     const Paragraph title = layout_paragraph(heading, kLargeText * em, inner.width);
     std::vector<Paragraph> paragraphs;
     float y = inner.bottom();
-    for (const std::string& note : notes)
+    for (const std::string& note : notes) {
         y -= paragraphs
                  .emplace_back(
                      layout_paragraph({{note}}, (view.presenting ? kNormalText : kSmallText) * em, inner.width))
                  .height();
+    }
     const float top = inner.y + title.height() + 0.6F * em;
     Scene scene = plot_scene(plot, view, {inner.x, top, inner.width, y - top - em}).scene;
     constexpr float kMinFontSize = 5;

@@ -53,10 +53,11 @@ std::vector<lab::Sample> requested_samples(const LabOptions& options, const lab:
         const std::vector<lab::Value>& given = options.values[static_cast<std::size_t>(setting)];
         if (given.empty() && setting != options.sweep) continue;
         const std::vector<lab::Value> values = given.empty() ? lab::values_of_sweep(experiment, setting) : given;
-        if (samples.size() * values.size() > lab::kMaxSamples)
+        if (samples.size() * values.size() > lab::kMaxSamples) {
             throw OptionError{
                 option_of(setting),
                 fmt::format("gives too many combinations of settings, expected at most {}", lab::kMaxSamples)};
+        }
         for (const lab::Sample& sample : std::exchange(samples, {})) {
             for (const lab::Value value : values) {
                 const lab::Settings added = sample.settings.with(setting, value);
@@ -92,9 +93,10 @@ std::optional<lab::Setting> plotted_sweep(const LabOptions& options, const lab::
     }
     std::vector<lab::Settings> curves;
     for (const lab::Sample& sample : samples) {
-        if (sweep == lab::Setting::Preset && sample.settings.get(*sweep) == lab::Value{})
+        if (sweep == lab::Setting::Preset && sample.settings.get(*sweep) == lab::Value{}) {
             throw OptionError{"--sweep",
                               "is preset, but other settings override the presets, expected a plot without --sweep"};
+        }
         if (const auto key = curve_key(sample.settings, sweep); std::ranges::count(curves, key) == 0)
             curves.push_back(key);
     }
@@ -242,9 +244,10 @@ int check_outputs(const LabOptions& options, const std::string& experiment_file)
     if (!options.out.empty() && !options.trial) as_picture_name({"--out", options.out});
     if (options.trial && (has_extension(options.out, ".svg") || has_extension(options.out, ".png")))
         Argument{"--out", options.out}.reject("the name of a scenario, such as run.json, with --trial");
-    if (std::ranges::count(std::array{options.out == "-", options.csv == "-", options.json}, true) > 1)
+    if (std::ranges::count(std::array{options.out == "-", options.csv == "-", options.json}, true) > 1) {
         throw OptionError{"command line",
                           "has two results for standard output, expected only one of --json, --out - and --csv -"};
+    }
     std::vector<std::string> used = options.parts;
     used.push_back(experiment_file);
     for (const std::string& path : {options.out, options.csv}) {

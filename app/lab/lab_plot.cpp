@@ -301,9 +301,10 @@ class PlotBuilder {
             }
         }
         plot.dot_name = catalog_.get(plot.dots.size() == trials ? "lab.plot.dots" : "lab.plot.some_dots");
-        if (const std::size_t count = count_unfinished(request_); count > 0)
+        if (const std::size_t count = count_unfinished(request_); count > 0) {
             plot.unfinished_name = catalog_.fill(
                 "lab.pair", {{"name", catalog_.get("lab.value.unfinished")}, {"value", count_text(count)}});
+        }
     }
 
     const lab::Experiment& experiment_;

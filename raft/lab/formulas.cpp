@@ -58,9 +58,10 @@ std::optional<Amount> request_time(const Settings& settings, bool uses_log) {
     }
     const sim::Time local_trip = settings.get(Latency).min + settings.get(Latency).max;
     std::vector<sim::Time> trips;
-    for (const raft::NodeId node : topology.running())
+    for (const raft::NodeId node : topology.running()) {
         trips.push_back(node == topology.leader() ? 0
                                                   : local_trip + 2 * topology.extra_latency(topology.leader(), node));
+    }
     std::ranges::sort(trips);
     const sim::Time majority_trip = trips[followers_needed];
     if (majority_trip + 2 * settings[Disk] + settings[Heartbeat] >= settings.get(Election).min)

@@ -106,9 +106,10 @@ class CsvReader {
             outcome.value = number(column);
             if (experiment_.unit == Unit::YesOrNo && outcome.value != 0 && outcome.value != max)
                 return reject(column, "0 or 100");
-            if (outcome.value < 0 || outcome.value > max)
+            if (outcome.value < 0 || outcome.value > max) {
                 return reject(column,
                               "a number from 0 to " + std::to_string(max / kOne) + " with up to three decimals");
+            }
         }
         std::vector<std::string> values;
         for (const auto& [setting, columns] : settings_)

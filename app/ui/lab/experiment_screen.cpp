@@ -169,9 +169,10 @@ void ExperimentScreen::menu_items(const Style& style, const PanelContext& contex
     for (const CourseItem* other : all->items()) {
         const std::string text = ellipsize(context.course.title(*other, workspace().language()),
                                            ImGui::GetIO().DisplaySize.x - 6 * style.em);
-        if (other != item_)
+        if (other != item_) {
             others.push_back(
                 {text + "###measure_" + other->id, OpenLink{link_to_measure(other->id, lab_.view().settings)}});
+        }
     }
     submenu_of_rows(style, style.imgui_label("lab.same_cluster", "same_cluster"), others, actions);
 }
@@ -263,9 +264,10 @@ void ExperimentScreen::draw_plot(const Style& style, float height, Actions& acti
     const float width = std::max(style.em, ImGui::GetContentRegionAvail().x);
     auto [scene, dots] =
         render::plot_scene(plot.plot, plain_view(style), {corner.x, corner.y, width, std::floor(height)});
-    if (const auto progress = static_cast<float>(lab_.progress()); progress < 1)
+    if (const auto progress = static_cast<float>(lab_.progress()); progress < 1) {
         scene.shapes.emplace_back(render::Box{
             {corner.x, ImGui::GetWindowPos().y, progress * width, 0.15F * style.em}, 0, style.theme.accent, {}});
+    }
 
     const bool is_pressed = ImGui::InvisibleButton("###plot", {width, scene.area.height});
     const ImVec2 mouse = ImGui::GetIO().MousePos;
@@ -293,9 +295,10 @@ void ExperimentScreen::draw_trial(const Style& style, bool is_compact, Actions& 
         continue_row(style, style.text(key));
         return style.imgui_label(key, id);
     };
-    if (primary_button(style, style.imgui_label("lab.watch", "watch").c_str()))
+    if (primary_button(style, style.imgui_label("lab.watch", "watch").c_str())) {
         actions.emplace_back(
             WatchRun{trial_scenario(lab_.experiment(), preview->recording, workspace().language()), preview->range});
+    }
     for (const auto& [key, trial] :
          {std::pair{"lab.typical", summary.median().trial}, {"lab.extreme", summary.extreme().trial}}) {
         const std::string label = next_button(key, key);

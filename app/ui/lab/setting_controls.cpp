@@ -120,9 +120,10 @@ lab::Value slider_track(const Style& style, Setting setting, const lab::Settings
     const float half = 0.17F * style.em;
     render::Scene scene{.shapes = {render::Box{{corner.x, y - half, size.x, 2 * half}, half, theme.ring_track, {}},
                                    render::Box{{first, y - half, second - first, 2 * half}, 0, theme.text, {}}}};
-    for (const float x : {first, second})
+    for (const float x : {first, second}) {
         scene.shapes.emplace_back(render::Circle{
             {x, y}, radius - 1, ImGui::IsItemHovered() ? theme.sunken : theme.surface, {theme.text, 0.11F * style.em}});
+    }
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {0, 0});
     return {start, std::min(start + width, info.limits.max)};
 }
