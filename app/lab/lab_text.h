@@ -28,7 +28,7 @@ std::string result_sentence(const lab::Experiment& experiment, const lab::Summar
 // The number of trials, the unfinished ones, and the confidence intervals.
 std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const render::Catalog& catalog);
 
-// Says that the timing alone may depose or prevent a leader, whatever the result suggests; or is empty.
+// Returns a warning if the timing alone may depose a leader or prevent an election, and otherwise an empty text.
 std::string unstable_timing_text(const lab::Settings& settings, const render::Catalog& catalog);
 // What the simulation leaves out, and the experiment's own caveat.
 std::string caveat_text(const lab::Experiment& experiment, const Language& language);

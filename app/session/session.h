@@ -87,7 +87,7 @@ class Session {
 
     // Pauses at the time at which the run was saved, after simulating everything that was known then.
     void show_as_saved(sim::Time now);
-    // Likewise, but plays from the start of this part, and pauses at its end.
+    // Simulates the whole run, then plays from the start of this part and pauses at its end.
     void play_part(sim::Range part);
 
     // Switches to another run, paused at `at`, and returns the previous one. Only the speed carries over.

@@ -119,7 +119,7 @@ std::vector<sim::TimedInput> inputs_at_start(const Plan& plan, const Topology& t
     return inputs;
 }
 
-// Each input names a node, so that the messages of clients are not lost.
+// A sim::Loss without a node would also lose the messages of clients, so each of these names one.
 std::vector<sim::TimedInput> loss_inputs(const Settings& settings, const Topology& topology) {
     std::vector<sim::TimedInput> inputs;
     const auto loss = static_cast<int>(settings[Setting::Loss]);
