@@ -66,20 +66,19 @@ std::vector<lab::Sample> requested_samples(const LabOptions& options, const lab:
             }
         }
     }
-    std::optional<file::Problem> problem;
+    std::optional<lab::Refusal> refusal;
     std::erase_if(samples, [&](const lab::Sample& sample) {
         const auto plan = lab::make_plan(experiment, sample.settings);
-        const auto* found = std::get_if<file::Problem>(&plan);
-        if (found != nullptr && !problem) problem = *found;
+        const auto* found = std::get_if<lab::Refusal>(&plan);
+        if (found != nullptr && !refusal) refusal = *found;
         return found != nullptr;
     });
-    if (!problem) return samples;
-    const std::string place =
-        (lab::find_setting(problem->location) ? "--" : options.experiment + ": ") + problem->location;
+    if (!refusal) return samples;
+    const std::string place = (refusal->conflict ? "--" : options.experiment + ": ") + refusal->location;
     // The user has not chosen the values of such a sweep, so some of them may not fit.
     const bool has_default_sweep = options.sweep && options.values[static_cast<std::size_t>(*options.sweep)].empty();
-    if (samples.empty() || !has_default_sweep) throw OptionError{place, problem->message};
-    report_notes("--sweep", std::array{"left out the values for which " + place + ' ' + problem->message});
+    if (samples.empty() || !has_default_sweep) throw OptionError{place, refusal->message};
+    report_notes("--sweep", std::array{"left out the values for which " + place + ' ' + refusal->message});
     return samples;
 }
 

@@ -145,6 +145,16 @@ std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const r
     return text;
 }
 
+std::string refusal_text(const lab::Refusal& refusal, const render::Catalog& catalog) {
+    if (!refusal.conflict) return catalog.fill("lab.refused", {{"what", refusal.location + ' ' + refusal.message}});
+    // In the order of lab::Conflict::Reason.
+    constexpr std::array kKeys{"lab.refused_cluster", "lab.refused_timers", "lab.refused_fixed"};
+    const auto [setting, reason, allowed] = *refusal.conflict;
+    return catalog.fill(
+        kKeys[static_cast<std::size_t>(reason)],
+        {{"name", setting_name(setting, catalog)}, {"value", setting_value_text(setting, allowed, catalog)}});
+}
+
 std::string unstable_timing_text(const lab::Settings& settings, const render::Catalog& catalog) {
     sim::Config config;
     settings.apply_to(config);

@@ -28,6 +28,8 @@ std::string result_sentence(const lab::Experiment& experiment, const lab::Summar
 // The number of trials, the unfinished ones, and the confidence intervals.
 std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const render::Catalog& catalog);
 
+// Names a setting as its slider does. A problem in the experiment's file stays in English.
+std::string refusal_text(const lab::Refusal& refusal, const render::Catalog& catalog);
 // Returns a warning if the timing alone may depose a leader or prevent an election, and otherwise an empty text.
 std::string unstable_timing_text(const lab::Settings& settings, const render::Catalog& catalog);
 // What the simulation leaves out, and the experiment's own caveat.

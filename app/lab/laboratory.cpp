@@ -55,7 +55,7 @@ void Laboratory::show(LabView view) {
     if (!view_.sweep && experiment_.unit == lab::Unit::YesOrNo)
         view_.sweep = experiment_.sliders.front(); // it has no distribution to draw
     ++version_;
-    problem_.reset();
+    refusal_.reset();
     std::vector<std::unique_ptr<Job>> earlier = std::exchange(jobs_, {});
     for (const lab::Settings& settings : needed_settings()) {
         const auto same =
@@ -69,7 +69,7 @@ void Laboratory::show(LabView view) {
         if (auto* valid = std::get_if<lab::Plan>(&plan)) {
             jobs_.push_back(std::make_unique<Job>(Job{std::move(*valid), {{settings}, experiment_.unit}}));
         } else if (jobs_.empty()) {
-            problem_ = std::get<file::Problem>(plan);
+            refusal_ = std::get<lab::Refusal>(plan);
             return;
         }
     }
@@ -135,7 +135,7 @@ PlotRequest Laboratory::plot_request() const {
 }
 
 std::optional<lab::TrialNumber> Laboratory::selected_trial() const {
-    if (problem_ || result().summary.sorted().empty()) return std::nullopt;
+    if (refusal_ || result().summary.sorted().empty()) return std::nullopt;
     return view_.trial.value_or(result().summary.extreme().trial);
 }
 

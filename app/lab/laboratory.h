@@ -33,8 +33,8 @@ class Laboratory {
     // Increases whenever the view or a result changes.
     std::uint64_t version() const { return version_; }
 
-    // Why the view's settings cannot be played. The functions below require that there is no problem.
-    const std::optional<file::Problem>& problem() const { return problem_; }
+    // Why the view's settings cannot be played. The functions below require that there is no refusal.
+    const std::optional<lab::Refusal>& refusal() const { return refusal_; }
     const LabResult& result() const { return jobs_.front()->result; }
     // The share of all trials that has been played, from 0 to 1.
     double progress() const;
@@ -61,7 +61,7 @@ class Laboratory {
 
     lab::Experiment experiment_;
     LabView view_;
-    std::optional<file::Problem> problem_;
+    std::optional<lab::Refusal> refusal_;
     std::vector<std::unique_ptr<Job>> jobs_; // that of the view's settings is first
     std::uint64_t version_ = 0;
 

@@ -136,9 +136,8 @@ class ExperimentReader {
             settings.set(setting, read_setting_value(value, setting));
         if (field.problem().found()) return settings;
         const auto plan = make_plan(experiment_, settings);
-        if (const auto* problem = std::get_if<file::Problem>(&plan)) {
-            field.problem().add((find_setting(problem->location) ? field.path() + '.' : "") + problem->location,
-                                problem->message);
+        if (const auto* refusal = std::get_if<Refusal>(&plan)) {
+            field.problem().add((refusal->conflict ? field.path() + '.' : "") + refusal->location, refusal->message);
         } else {
             experiment_.unit = std::get<Plan>(plan).measure.unit();
         }

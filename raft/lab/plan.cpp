@@ -136,28 +136,48 @@ std::vector<sim::TimedInput> loss_inputs(const Settings& settings, const Topolog
 
 // --- Limits ---
 
-file::Problem too_large(const Settings& settings, Setting setting, std::int64_t max, std::string_view reason) {
-    return {std::string(info(setting).name), "is " + write_value(setting, settings.get(setting)) +
-                                                 ", expected at most " + write_value(setting, {max, max}) +
-                                                 std::string(reason)};
+std::optional<Conflict> find_contradiction(const Experiment& experiment, const Settings& settings) {
+    for (const Setting setting : kSettings) {
+        const std::int64_t max = settings.max_of(setting);
+        if (setting != Setting::Preset && settings.get(setting).max > max)
+            return Conflict{setting, Conflict::Reason::Cluster, {max, max}};
+    }
+    for (const Setting setting : experiment.fixed) {
+        const Value required = experiment.settings.get(setting);
+        if (settings.get(setting) != required) return Conflict{setting, Conflict::Reason::Fixed, required};
+    }
+    return std::nullopt;
 }
 
-std::optional<file::Problem> find_excess(const Plan& plan) {
+std::optional<Conflict> find_excess(const Plan& plan) {
     using enum Setting;
     const Settings& settings = plan.settings;
     const sim::Time period = std::min(settings[Heartbeat], settings.get(Election).min);
     // Timers that fire faster than messages arrive fill the network, and so the memory.
     constexpr std::int64_t kMaxPeriodsInFlight = 200;
+    const sim::Time max_delay = kMaxPeriodsInFlight * period;
     for (const Setting delay : {Latency, Disk, SlowBy, Distance}) {
-        if (settings.get(delay).max > kMaxPeriodsInFlight * period)
-            return too_large(settings, delay, kMaxPeriodsInFlight * period, " ms with timers this short");
+        if (settings.get(delay).max > max_delay)
+            return Conflict{delay, Conflict::Reason::Timers, {max_delay, max_delay}};
     }
     constexpr std::int64_t kEventsPerHeartbeat = 6; // for each node
     const sim::Time max_duration =
         period * (static_cast<std::int64_t>(kMaxTrialEvents) / (kEventsPerHeartbeat * settings[Nodes]));
     if (!plan.measure.until && settings[Duration] > max_duration)
-        return too_large(settings, Duration, max_duration, " ms with timers this short");
+        return Conflict{Duration, Conflict::Reason::Timers, {max_duration, max_duration}};
     return std::nullopt;
+}
+
+Refusal refusal_for(const Conflict& conflict, const Settings& settings) {
+    const auto [setting, reason, allowed] = conflict;
+    const std::string value = write_value(setting, allowed) + (info(setting).is_time() && allowed.max > 0 ? " ms" : "");
+    std::string message = "is " + write_value(setting, settings.get(setting)) + ", expected ";
+    switch (reason) {
+        case Conflict::Reason::Cluster: message += "at most " + value + " in this cluster"; break;
+        case Conflict::Reason::Timers: message += "at most " + value + " with timers this short"; break;
+        case Conflict::Reason::Fixed: message += value + " in this experiment"; break;
+    }
+    return {{std::string(info(setting).name), message}, conflict};
 }
 
 } // namespace
@@ -173,26 +193,15 @@ Unit Measure::unit() const {
     return Unit::Percent;
 }
 
-std::variant<Plan, file::Problem> make_plan(const Experiment& experiment, const Settings& settings) {
-    for (const Setting setting : kSettings) {
-        if (setting == Setting::Preset || settings.get(setting).max <= settings.max_of(setting)) continue;
-        return too_large(settings, setting, settings.max_of(setting),
-                         info(setting).is_time() ? " ms" : " in this cluster");
-    }
-    for (const Setting setting : experiment.fixed) {
-        const Value required = experiment.settings.get(setting);
-        if (settings.get(setting) == required) continue;
-        return file::Problem{std::string(info(setting).name), "is " + write_value(setting, settings.get(setting)) +
-                                                                  ", expected " + write_value(setting, required) +
-                                                                  " in this experiment"};
-    }
+std::variant<Plan, Refusal> make_plan(const Experiment& experiment, const Settings& settings) {
+    if (const auto conflict = find_contradiction(experiment, settings)) return refusal_for(*conflict, settings);
     Plan plan{.settings = settings,
               .elects_leader = settings.is(Setting::Start, "leader"),
               .has_different_logs = settings.is(Setting::Logs, "different")};
     file::FirstProblem problem;
     read_scenario_parts(Fields(Field(&experiment.json, "", problem)), plan);
-    if (problem.found()) return *problem.get();
-    if (auto excess = find_excess(plan)) return std::move(*excess);
+    if (problem.found()) return Refusal{*problem.get()};
+    if (const auto conflict = find_excess(plan)) return refusal_for(*conflict, settings);
 
     const Topology topology(settings);
     for (const raft::NodeId node : topology.running())

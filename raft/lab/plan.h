@@ -41,8 +41,24 @@ struct Plan {
     raft::ClientId client = 1; // of Kind::Requests; no input uses it
 };
 
-// Refuses settings that contradict each other or the experiment, or that would make a trial too large. If a setting is
-// at fault, the problem's location is its name.
-std::variant<Plan, file::Problem> make_plan(const Experiment& experiment, const Settings& settings);
+// A setting whose value does not go with the others.
+struct Conflict {
+    enum class Reason : std::uint8_t {
+        Cluster, // it exceeds Settings::max_of()
+        Timers,  // with timers this short, it would make a trial too large
+        Fixed,   // the experiment allows only one value
+    };
+    Setting setting;
+    Reason reason;
+    Value allowed; // the highest value, or the only one
+};
+
+// With a conflict, the location is the name of its setting. Otherwise it is a place in the experiment's file.
+struct Refusal : file::Problem {
+    std::optional<Conflict> conflict = {};
+};
+
+// Refuses settings that contradict each other or the experiment, or that would make a trial too large.
+std::variant<Plan, Refusal> make_plan(const Experiment& experiment, const Settings& settings);
 
 } // namespace lab

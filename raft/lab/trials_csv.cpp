@@ -133,7 +133,7 @@ class CsvReader {
             }
         }
         const auto plan = make_plan(experiment_, settings);
-        if (const auto* problem = std::get_if<file::Problem>(&plan)) fail(problem->location + ' ' + problem->message);
+        if (const auto* refusal = std::get_if<Refusal>(&plan)) fail(refusal->location + ' ' + refusal->message);
         const auto index =
             static_cast<std::size_t>(std::ranges::find(samples_, settings, &Sample::settings) - samples_.begin());
         if (index == kMaxSamples)

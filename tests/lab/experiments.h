@@ -13,9 +13,9 @@ namespace lab_tests {
 inline constexpr std::array kShipped{"failover", "split-votes",  "timeouts", "writes",
                                      "reads",    "cluster-size", "bad-link"};
 
-template <class Result>
-Result or_throw(std::variant<Result, file::Problem> result) {
-    if (const auto* problem = std::get_if<file::Problem>(&result))
+template <class Result, class Problem>
+Result or_throw(std::variant<Result, Problem> result) {
+    if (const auto* problem = std::get_if<Problem>(&result))
         throw std::runtime_error(problem->location + ": " + problem->message);
     return std::get<Result>(std::move(result));
 }

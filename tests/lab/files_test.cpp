@@ -73,7 +73,7 @@ TEST(Experiment, names_the_place_of_a_mistake) {
 TEST(Experiment, refuses_a_cluster_that_lacks_a_node_of_its_inputs) {
     const lab::Experiment experiment = or_throw(lab::read_experiment(
         file_with(R"("inputs": [{ "after": 0, "do": "kill", "node": "E" }], )" + std::string(kMeasure))));
-    EXPECT_EQ(std::get<file::Problem>(lab::make_plan(experiment, changed(experiment.settings, "nodes=3"))).location,
+    EXPECT_EQ(std::get<lab::Refusal>(lab::make_plan(experiment, changed(experiment.settings, "nodes=3"))).location,
               "inputs[0].node");
 }
 

@@ -60,8 +60,7 @@ ExperimentScreen::ExperimentScreen(const Workspace& workspace, lab::Experiment e
 
 std::string ExperimentScreen::result_text() const {
     const Language& language = workspace().language();
-    if (const auto& problem = lab_.problem())
-        return language.catalog.fill("lab.refused", {{"what", problem->location + ' ' + problem->message}});
+    if (const auto& refusal = lab_.refusal()) return refusal_text(*refusal, language.catalog);
     const lab::Summary& summary = lab_.result().summary;
     std::string sentence =
         result_sentence(lab_.experiment(), summary, summary.sorted().size() < lab_.view().trials, language);
@@ -249,7 +248,7 @@ void ExperimentScreen::draw_verdict(const Style& style) const {
 
 void ExperimentScreen::draw_heading(const Style& style, bool is_compact) const {
     const float size = is_compact && !style.presenting ? kNormal : lab_.view().sweep ? kTitle : render::kHugeText;
-    prose(style, result_text(), lab_.problem() ? style.theme.trouble_text : style.theme.text, size);
+    prose(style, result_text(), lab_.refusal() ? style.theme.trouble_text : style.theme.text, size);
 }
 
 void ExperimentScreen::draw_plot(const Style& style, float height, Actions& actions) {

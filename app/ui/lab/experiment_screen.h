@@ -52,7 +52,7 @@ class ExperimentScreen final : public Screen {
     std::string text_of(const lesson::Texts& texts) const {
         return localized_text(texts, workspace().settings.language);
     }
-    bool has_plot() const { return part_ != Part::Prediction && !lab_.problem(); }
+    bool has_plot() const { return part_ != Part::Prediction && !lab_.refusal(); }
     std::string result_text() const;
     void select(const TrialId& trial, Actions& actions) const;
 

@@ -44,12 +44,31 @@ TEST(Laboratory, shows_every_curve_after_a_few_slices_and_ends_with_the_trials_o
 TEST(Laboratory, refuses_contradictory_settings_and_a_slider_avoids_them) {
     app::Laboratory laboratory(shipped("failover"));
     show(laboratory, "down=7");
-    EXPECT_EQ(laboratory.problem().value().location, "down");
+    EXPECT_EQ(laboratory.refusal().value().location, "down");
     EXPECT_FALSE(laboratory.is_busy());
     app::LabView view = laboratory.view();
     view.set(lab::Setting::Nodes, {3, 3});
     laboratory.show(view);
-    EXPECT_FALSE(laboratory.problem());
+    EXPECT_FALSE(laboratory.refusal());
+}
+
+TEST(Laboratory, a_refusal_names_the_slider_and_a_value_that_is_accepted) {
+    app::Laboratory laboratory(shipped("reads"));
+    for (const char* parameters : {"down=7", "heartbeat=1&latency=900", "start=followers"}) {
+        show(laboratory, parameters);
+        const lab::Refusal refusal = laboratory.refusal().value();
+        const lab::Conflict conflict = refusal.conflict.value();
+        for (const app::Language& language : languages().all()) {
+            const std::string text = app::refusal_text(refusal, language.catalog);
+            EXPECT_THAT(text, testing::HasSubstr(app::setting_name(conflict.setting, language.catalog)));
+            EXPECT_THAT(text, testing::HasSubstr(
+                                  app::setting_value_text(conflict.setting, conflict.allowed, language.catalog)));
+        }
+        app::LabView view = laboratory.view();
+        view.settings.set(conflict.setting, conflict.allowed);
+        laboratory.show(view);
+        EXPECT_FALSE(laboratory.refusal()) << parameters;
+    }
 }
 
 TEST(Laboratory, a_link_carries_the_whole_view) {
