@@ -41,7 +41,7 @@ void view_items(const Style& style, const PanelContext& context, Actions& action
 
 void file_items(const Style& style, const PanelContext& context, Actions& actions) {
     command_item(style, context, Command::Open, actions);
-    recent_submenus(style, context, actions);
+    recent_submenu(style, context, actions);
     for (const Command command : {Command::Save, Command::SaveAs, Command::CopyRun, Command::PasteRun})
         command_item(style, context, command, actions);
 }

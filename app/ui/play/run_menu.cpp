@@ -70,10 +70,9 @@ void run_menu_items(const Style& style, const PanelContext& context, Actions& ac
     } else {
         command_item(style, context, Command::NewCluster, actions);
         command_item(style, context, Command::AddServer, actions);
-        // The menu of an item of the course is full; the palette and the Lab offer the command too.
-        if (context.next_item == nullptr) command_item(style, context, Command::MeasureCluster, actions);
+        command_item(style, context, Command::MeasureCluster, actions);
         menu_rows(style, {{style.imgui_label("topic.scenarios", "scenarios"), ShowTopic{"scenarios"}}}, actions);
-        recent_submenus(style, context, actions);
+        recent_submenu(style, context, actions);
     }
     if (const Submenu menu(style, style.imgui_label("menu.faults", "faults"), 22 * style.em); menu)
         faults_menu_items(style, context, actions);

@@ -112,16 +112,14 @@ void submenu_of_rows(const Style& style, const std::string& label, const std::ve
     if (menu) menu_rows(style, rows, actions);
 }
 
-void recent_submenus(const Style& style, const PanelContext& context, Actions& actions) {
-    std::vector<MenuRow> files;
+void recent_submenu(const Style& style, const PanelContext& context, Actions& actions) {
+    std::vector<MenuRow> rows;
     for (const RecentFile& file : context.recent_files)
-        files.push_back({file.name + "###" + file.path, OpenScenario{file.path}, false, file.path});
-    submenu_of_rows(style, style.imgui_label("menu.recent_files", "recent_files"), files, actions);
-
-    std::vector<MenuRow> runs;
+        rows.push_back({file.name + "###" + file.path, OpenScenario{file.path}, false, file.path});
+    const std::string run_prefix = std::string(style.text("menu.earlier_run")) + " · ";
     for (const EarlierRun& run : context.earlier_runs)
-        runs.push_back({run.modified + "###" + run.path, ContinueEarlierRun{run.path}});
-    submenu_of_rows(style, style.imgui_label("menu.earlier_runs", "earlier_runs"), runs, actions);
+        rows.push_back({run_prefix + run.modified + "###" + run.path, ContinueEarlierRun{run.path}});
+    submenu_of_rows(style, style.imgui_label("menu.recent", "recent_files"), rows, actions);
 }
 
 void menu_heading(const Style& style, std::string_view text) {

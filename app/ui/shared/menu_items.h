@@ -68,8 +68,8 @@ void menu_rows(const Style& style, const std::vector<MenuRow>& rows, Actions& ac
 // Draws nothing if there are no rows.
 void submenu_of_rows(const Style& style, const std::string& label, const std::vector<MenuRow>& rows, Actions& actions);
 
-// Adds the submenus of recent files and earlier runs.
-void recent_submenus(const Style& style, const PanelContext& context, Actions& actions);
+// Adds the submenu of recent files and earlier runs.
+void recent_submenu(const Style& style, const PanelContext& context, Actions& actions);
 
 void menu_heading(const Style& style, std::string_view text);
 

@@ -135,6 +135,10 @@ TEST(ExperimentScreen, measures_the_cluster_of_play) {
     ui.choose({"title_menu", "same_cluster", "measure_writes"});
     EXPECT_EQ(lab_of(ui).experiment().id, "writes");
     EXPECT_EQ(lab_of(ui).view().settings, settings);
+
+    ui.apply(app::OpenLink{"#scenario=nine-nodes-four-down"});
+    ui.choose({"title_menu", "menu.measure"});
+    EXPECT_EQ(value_of(ui, Setting::Nodes), "9");
 }
 
 TEST(ExperimentScreen, on_a_phone_the_plot_stays_in_sight_and_controls_fit_a_finger) {
