@@ -1,25 +1,11 @@
 // Cluster configurations (§6). Only members vote, and only their copies of an entry count toward a majority.
 #pragma once
 
-#include <array>
-#include <bit>
 #include <cstdint>
 #include <initializer_list>
 #include <string>
 
 #include "raft/core/types.h"
-
-namespace raft::detail {
-
-// A portable build for x86-64 has no instruction that counts bits.
-inline constexpr auto kBitCounts = [] {
-    std::array<std::uint8_t, 256> counts{};
-    for (unsigned byte = 0; byte < counts.size(); ++byte)
-        counts[byte] = static_cast<std::uint8_t>(std::popcount(byte));
-    return counts;
-}();
-
-} // namespace raft::detail
 
 namespace raft {
 
@@ -38,7 +24,7 @@ class NodeSet {
     constexpr void remove(NodeId node) { bits_ = static_cast<std::uint16_t>(bits_ & ~(1U << node)); }
     constexpr bool contains(NodeId node) const { return (bits_ >> node & 1U) != 0; }
     constexpr bool empty() const { return bits_ == 0; }
-    constexpr int size() const { return detail::kBitCounts[bits_ & 0xFFU] + detail::kBitCounts[bits_ >> 8U]; }
+    constexpr int size() const { return __builtin_popcount(bits_); }
     constexpr std::uint16_t bits() const { return bits_; }
 
     constexpr NodeSet union_with(NodeSet others) const {

@@ -13,25 +13,6 @@
 #include "raft/core/message.h"
 #include "raft/core/rules.h"
 
-namespace raft::detail {
-
-// Lets emplace_back() construct a message that has the right type of body from the start.
-template <class MessageBody>
-struct EmptyMessage {
-    // NOLINTNEXTLINE(google-explicit-constructor)
-    operator Message() const { return {.body = Body(std::in_place_type<MessageBody>)}; }
-};
-
-// Whether each kind of event refuses a message. This saves a call of info() per event.
-inline constexpr auto kRefuses = [] {
-    std::array<bool, kNodeEventNames.size()> refuses{};
-    for (std::size_t kind = 0; kind < refuses.size(); ++kind)
-        refuses[kind] = info(static_cast<NodeEventKind>(kind)).is(NodeEventInfo::Refuses);
-    return refuses;
-}();
-
-} // namespace raft::detail
-
 namespace raft {
 
 // A node has one timer: the heartbeat timer on a leader, the election timer otherwise. The caller knows the ranges and
@@ -187,12 +168,11 @@ class Effects {
     // Constructs `body` in place, because creating messages is most of a step's work.
     template <class MessageBody>
     [[gnu::always_inline]] void send(NodeId from, NodeId to, Term term, MessageBody&& body) {
-        using Type = std::remove_cvref_t<MessageBody>;
-        Message& message = messages.emplace_back(detail::EmptyMessage<Type>());
-        std::get<Type>(message.body) = std::forward<MessageBody>(body);
+        Message& message = messages.emplace_back();
         message.from = from;
         message.to = to;
         message.term = term;
+        message.body.emplace<std::remove_cvref_t<MessageBody>>(std::forward<MessageBody>(body));
     }
 
     void arm(Timer kind) {
@@ -223,7 +203,7 @@ class Effects {
         NodeEvent& event = events.emplace_back(kind, term, last_judgement_);
         event.ignored = std::exchange(ignored_, {});
         event.passed = passed;
-        if (detail::kRefuses[static_cast<std::size_t>(kind)]) refuse();
+        if (info(kind).is(NodeEventInfo::Refuses)) refuse();
         ignored_judgements_.clear();
         return event;
     }

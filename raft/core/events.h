@@ -312,14 +312,7 @@ inline std::optional<std::uint64_t> value_of(const Judgement& judgement, Fact ke
 struct NodeEvent {
     NodeEvent() = default;
     NodeEvent(NodeEventKind event_kind, Term event_term, const Judgement& judgement)
-        : kind(event_kind), term(event_term) {
-        // The members have just been written one by one, and a copy of the whole would wait for those writes.
-        const auto& [rule, held, facts, counted] = judgement;
-        reason.rule = rule;
-        reason.held = held;
-        reason.facts = facts;
-        reason.counted = counted;
-    }
+        : kind(event_kind), term(event_term), reason(judgement) {}
 
     NodeEventKind kind = NodeEventKind::Applies;
     Term term = 0;
