@@ -16,7 +16,9 @@ raftarium_library(raft_explore SOURCES ${explore} LINKS raft_lesson)
 raftarium_library(raft_practice SOURCES ${practice} LINKS raft_explore)
 
 # For the examples. Other projects get one library of this name from cmake/library.cmake.
-add_library(raftarium::raft ALIAS raft_practice)
+add_library(raft_all INTERFACE)
+target_link_libraries(raft_all INTERFACE raft_practice raft_lab)
+add_library(raftarium::raft ALIAS raft_all)
 
 if(RAFTARIUM_LTO)
   foreach(library raft_core raft_sim raft_check raft_history raft_explore)
