@@ -426,9 +426,9 @@ void Simulator::arrive(InFlight& in_flight) {
 [[gnu::flatten]] void Simulator::run(Time until) {
     while (true) {
         const Time message_due = world_.network.next_due();
-        const NodeTimer timer = next_timer_;
+        const NodeTimer timer = next_timer();
         const Time retry_due = world_.retries.next_due();
-        const NodeTimer write = next_write_;
+        const NodeTimer write = next_write();
         const Time next = std::min({message_due, timer.due, retry_due, write.due});
         if (next > until || next == kNever) break;
 
