@@ -33,11 +33,18 @@ class PlotPainter {
             draw_dot(dots[i], plot_.dots[i].is_unfinished, 0.3F * em_, 1);
             labels_.push_back(rect_around(dots[i], 1.2F * em_, 1.2F * em_));
         }
-        draw_value_labels();
+        plot_.has_columns ? draw_value_labels() : draw_curve_labels();
         return {std::move(scene_), std::move(dots)};
     }
 
   private:
+    // A part of a curve, or one of its error bars.
+    struct Segment {
+        Point from;
+        Point to;
+        const Plot::Curve* curve = nullptr;
+    };
+
     static Point point_in(const Rect& rect, Point at) {
         return {rect.x + at.x * rect.width, rect.bottom() - at.y * rect.height};
     }
@@ -184,11 +191,14 @@ class PlotPainter {
             if (vertex.follows_gap) end_path();
             const Point at = point_in(frame_, vertex.at);
             // Segments that are shorter than the line is wide would make it ragged.
-            if (path.empty() || distance(path.back(), at) > stroke.width) path.push_back(at);
+            if (path.empty() || distance(path.back(), at) > stroke.width) {
+                if (!path.empty()) segments_.push_back({path.back(), at, &curve});
+                path.push_back(at);
+            }
             if (!plot_.has_columns) continue;
-            if (path.size() > 1) segments_.emplace_back(path[path.size() - 2], at);
-            const auto [low, high] = segments_.emplace_back(point_in(frame_, {vertex.at.x, vertex.low}),
-                                                            point_in(frame_, {vertex.at.x, vertex.high}));
+            const Point low = point_in(frame_, {vertex.at.x, vertex.low});
+            const Point high = point_in(frame_, {vertex.at.x, vertex.high});
+            segments_.push_back({low, high, &curve});
             scene_.shapes.emplace_back(Line{low, high, {stroke.color, 0.1F * em_}});
             scene_.shapes.emplace_back(Circle{at, 0.1F * em_ + 0.8F * stroke.width, stroke.color, {}});
         }
@@ -207,9 +217,23 @@ class PlotPainter {
         }
     }
 
-    bool touches_curve(const Rect& rect) const {
-        const auto touches = [&](const auto& segment) { return line_touches(rect, segment.first, segment.second); };
-        return std::ranges::any_of(segments_, touches);
+    bool touches_curve(const Rect& rect, const Plot::Curve* except = nullptr) const {
+        return std::ranges::any_of(segments_, [&](const Segment& segment) {
+            return segment.curve != except && line_touches(rect, segment.from, segment.to);
+        });
+    }
+
+    // Draws the label if it covers nothing. The name of a curve also keeps a distance from the other curves.
+    bool try_label(Point center, const std::string& text, Color color, const Plot::Curve* named = nullptr) {
+        const float width = text_width(text, size_, Weight::SemiBold);
+        const Rect rect = rect_around(center, width + 0.3F * em_, 1.25F * size_);
+        const bool is_inside = frame_.contains({rect.x, rect.y}) && frame_.contains({rect.right(), rect.bottom()});
+        if (!is_inside || touches_curve(rect)) return false;
+        if (named != nullptr && touches_curve(grown(rect, 0.9F * em_), named)) return false;
+        if (!reserve_label(center, width)) return false;
+        scene_.shapes.emplace_back(Box{rect, 0.25F * em_, theme_.background, {}});
+        write_centered(scene_, center, text, {size_, Weight::SemiBold, Align::Center, color});
+        return true;
     }
 
     // Takes the first free position around the vertex. If there is none, the axis must do.
@@ -217,13 +241,7 @@ class PlotPainter {
         const float width = text_width(text, size_, Weight::SemiBold);
         for (const float side : {0.0F, 1.0F, -1.0F}) {
             for (const float offset : {1.2F, -1.2F, 2.0F, -2.0F}) {
-                const Point center = vertex + Point{side * (width + em_) / 2, offset * em_};
-                const Rect rect = rect_around(center, width + 0.3F * em_, 1.25F * size_);
-                const bool is_inside =
-                    frame_.contains({rect.x, rect.y}) && frame_.contains({rect.right(), rect.bottom()});
-                if (!is_inside || touches_curve(rect) || !reserve_label(center, width)) continue;
-                scene_.shapes.emplace_back(Box{rect, 0.25F * em_, theme_.background, {}});
-                return write_centered(scene_, center, text, {size_, Weight::SemiBold, Align::Center, theme_.text});
+                if (try_label(vertex + Point{side * (width + em_) / 2, offset * em_}, text, theme_.text)) return;
             }
         }
     }
@@ -236,6 +254,27 @@ class PlotPainter {
         }
     }
 
+    // A distribution rises to the right, so its name fits above to the left, or below to the right. Near another curve
+    // it would be ambiguous. If there is no such place, the legend must do.
+    void draw_curve_label(const Plot::Curve& curve) {
+        const Point offset{text_width(curve.name, size_, Weight::SemiBold) / 2 + 0.6F * em_, 0.9F * size_};
+        const Color color = curve.style == 0 ? theme_.accent : theme_.muted_text;
+        for (const float height : {0.7F, 0.6F, 0.8F, 0.4F, 0.3F, 0.2F}) {
+            const auto vertex = std::ranges::find_if(curve.vertices, [&](const auto& v) { return v.at.y >= height; });
+            if (vertex == curve.vertices.end()) continue;
+            const Point at = point_in(frame_, {vertex->at.x, height});
+            if (touches_curve(rect_around(at, em_, em_), &curve)) continue;
+            if (try_label(at - offset, curve.name, color, &curve) || try_label(at + offset, curve.name, color, &curve))
+                return;
+        }
+    }
+
+    void draw_curve_labels() {
+        for (const Plot::Curve& curve : plot_.curves) {
+            if (!curve.name.empty()) draw_curve_label(curve);
+        }
+    }
+
     const Plot& plot_;
     const Theme& theme_;
     float em_;
@@ -245,9 +284,9 @@ class PlotPainter {
     Rect frame_; // of the curves
     Rect dot_area_;
     std::size_t tick_rows_ = 1;
-    Paragraph title_;                               // of the x axis
-    std::vector<Rect> labels_;                      // and other things that a label must not cover
-    std::vector<std::pair<Point, Point>> segments_; // of curves and error bars
+    Paragraph title_;          // of the x axis
+    std::vector<Rect> labels_; // and other things that a label must not cover
+    std::vector<Segment> segments_;
 };
 
 } // namespace

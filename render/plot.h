@@ -27,7 +27,7 @@ struct Plot {
         bool follows_gap = false; // no line leads to it
     };
     struct Curve {
-        std::string name;      // for the legend; may be empty
+        std::string name;      // for the legend, and beside the curve if there is space; may be empty
         std::size_t style = 0; // 0 stands out
         bool is_tail = false;  // a thin companion of the curve with that style
         std::vector<Vertex> vertices = {};
@@ -49,8 +49,8 @@ struct Plot {
         bool is_selected = false;
     };
 
-    // True: the curves have few vertices, which are marked, and the dots lie behind them. False: the dots lie in a
-    // strip below the x axis, to which their y refers.
+    // True: the curves have few vertices, which are marked, and the dots lie behind them. False: the curves rise to the
+    // right, and the dots lie in a strip below the x axis, to which their y refers.
     bool has_columns = false;
     std::string x_title;
     std::string y_title;

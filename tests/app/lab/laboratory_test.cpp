@@ -116,6 +116,24 @@ TEST(Laboratory, unfinished_trials_are_crosses_and_keep_the_curve_below_100_perc
     EXPECT_FLOAT_EQ(plot.curves.front().vertices.back().at.y, static_cast<float>(100 - unfinished) / 100);
 }
 
+TEST(Laboratory, a_curve_is_named_in_place_unless_another_one_covers_it) {
+    app::Laboratory laboratory(shipped("failover"));
+    const auto count_names = [&](std::string_view parameters) {
+        show(laboratory, parameters);
+        finish(laboratory);
+        const app::Language& language = languages().get("en");
+        const render::Plot plot = app::plot_of(laboratory.experiment(), laboratory.plot_request(), language).plot;
+        const render::View view{.theme = &render::light_theme(), .catalog = &language.catalog, .font_size = 13};
+        return std::ranges::count_if(render::plot_scene(plot, view, {0, 0, 900, 400}).scene.shapes,
+                                     [&](const auto& shape) {
+                                         const auto* text = std::get_if<render::Text>(&shape);
+                                         return text != nullptr && text->text == plot.curves.back().name;
+                                     });
+    };
+    EXPECT_EQ(count_names("trials=40&keep=election:600-1200"), 2);
+    EXPECT_EQ(count_names("trials=40&keep=election:150-301"), 1) << "only in the legend";
+}
+
 TEST(Laboratory, plots_are_readable_in_both_languages_and_themes_from_a_phone_to_a_slide) {
     for (const char* id : lab_tests::kShipped) {
         app::Laboratory laboratory(shipped(id));
