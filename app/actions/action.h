@@ -321,6 +321,7 @@ using ViewAction =
                  SetLineTool, RequestForm, HoldRequest, ShowLogView>;
 
 // --- Lesson actions, handled by the LessonPlayer of Document ---
+// An experiment also takes ContinueLesson and LessonBack, the two keys of a presentation remote.
 // After a lesson has ended, LessonBack reopens it and ContinueLesson opens the next one; the others do nothing.
 
 // ContinueLesson skips to the end of the playing step, goes to the next step, or returns from the user's own branch. At

@@ -35,7 +35,7 @@ Outcome continue_lesson(State s) {
     return only_if(s.lesson != nullptr || s.is_on_page, ContinueLesson{}, "keys.why_lesson");
 }
 Outcome lesson_back(State s) {
-    return only_if(!s.lesson_in_control() || s.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
+    return only_if(s.is_on_page || !s.lesson_in_control() || s.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
 }
 Outcome show_of_hands(State s) {
     return only_if(s.lesson != nullptr && s.lesson->is_asking(), ShowDialog{Dialog::ShowOfHands},
@@ -297,7 +297,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::DropSelected, {"Del"}, "keys.drop", "", drop_selected, ChangesCluster},
     {Command::ContinueLesson, {"Enter"}, "keys.lesson_continue", "", continue_lesson, WorksOnPages, "Enter  PgDn"},
     {Command::NextLesson, {"PgDn"}, "keys.lesson_continue", "", always<ContinueLesson>, WorksOnPages, "Enter  PgDn"},
-    {Command::LessonBack, {"Backspace", "PgUp"}, "keys.lesson_back", "", lesson_back, 0, "Backspace  PgUp"},
+    {Command::LessonBack, {"Backspace", "PgUp"}, "keys.lesson_back", "", lesson_back, WorksOnPages, "Backspace  PgUp"},
     {Command::AskWhy, {"W"}, "keys.ask_why", "", ask_next_question},
     {Command::GoToCause, {"Shift W"}, "keys.go_to_cause", "", go_to_cause},
     {Command::ShowOfHands, {"Shift H"}, "keys.show_of_hands", "", show_of_hands},
@@ -335,7 +335,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::SaveAs, {"Ctrl Shift S"}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},
     {Command::CopyRun, {"Ctrl C"}, "keys.copy", "menu.copy_run", always<CopyRun>},
     {Command::PasteRun, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<PasteRun>, WorksOnPages},
-    {Command::Export, {"Ctrl E"}, "keys.export", "menu.export", open_or_close<Dialog::Export>},
+    {Command::Export, {"Ctrl E"}, "keys.export", "menu.export", open_or_close<Dialog::Export>, WorksOnPictures},
     {Command::Palette, {"Ctrl K"}, "keys.palette", "menu.palette", open_or_close<Dialog::Palette>, WorksInHelp},
     {Command::Back, {"Alt ←"}, "keys.back", "", always<GoBack>, WorksOnPages},
     {Command::NextTab, {"Tab"}, "keys.next_tab", "", next_tab},
@@ -450,8 +450,7 @@ Outcome outcome_of(Command command, const CommandState& state) {
         if (auto why_not = read_only_reason(state.world)) return {.actions = {}, .why_not = std::move(why_not)};
     }
     Outcome outcome = entry.outcome(state);
-    const bool needs_run = !entry.works_on_pages() && !(command == Command::Export && state.has_own_picture);
-    if (state.is_on_page && needs_run) outcome.actions.insert(outcome.actions.begin(), ShowRun{});
+    if (!entry.works_on_screen(state)) outcome.actions.insert(outcome.actions.begin(), ShowRun{});
     return outcome;
 }
 

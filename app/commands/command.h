@@ -126,11 +126,12 @@ struct Outcome {
 Outcome unavailable(std::string_view why_not, std::vector<std::pair<std::string, std::string>> values = {});
 
 enum CommandTrait : unsigned {
-    Repeats = 1,        // while its key is held down
-    WorksInHelp = 2,    // while the help is open
-    WorksInDialogs = 4, // while another dialog is open
-    ChangesCluster = 8, // or simulates it otherwise, which an imported trace does not allow
-    WorksOnPages = 16,  // on screens that show no run, as do all that work in the help
+    Repeats = 1,          // while its key is held down
+    WorksInHelp = 2,      // while the help is open
+    WorksInDialogs = 4,   // while another dialog is open
+    ChangesCluster = 8,   // or simulates it otherwise, which an imported trace does not allow
+    WorksOnPages = 16,    // on screens that show no run, as do all that work in the help
+    WorksOnPictures = 32, // on pages that have a picture of their own
 };
 
 struct CommandInfo {
@@ -142,7 +143,11 @@ struct CommandInfo {
     unsigned traits = 0;             // CommandTrait flags
     std::string_view help_keys = {}; // the keys listed in the help, if not just the first key
 
-    bool works_on_pages() const { return (traits & (WorksInHelp | WorksOnPages)) != 0; }
+    // False if the command needs a run, and the screen shows none.
+    bool works_on_screen(const CommandState& state) const {
+        if (!state.is_on_page || (traits & (WorksInHelp | WorksOnPages)) != 0) return true;
+        return state.has_own_picture && (traits & WorksOnPictures) != 0;
+    }
     const char* menu_key() const { return keys.front().data(); } // a literal, so null-terminated
     std::string_view keys_in_help() const { return help_keys.empty() ? keys.front() : help_keys; }
 };

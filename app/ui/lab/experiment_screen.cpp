@@ -121,7 +121,7 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
         is_settled_ = false;
         if (part_ == Part::Prediction) part_ = Part::Settings;
     } else if (const auto* predict = action.get_if<Predict>()) {
-        prediction_ = predict->choice;
+        prediction_ = *predict;
         part_ = Part::Trial;
         consequences.emplace_back(ShowView{{}, answer_view(experiment)});
     } else if (const auto* link = action.get_if<ApplyLabParameters>()) {
@@ -132,6 +132,10 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
         if (const auto notice = notice_about(rest)) consequences.emplace_back(ShowNotice{*notice});
     } else if (const auto* wanted = action.get_if<ShowPart>()) {
         part_ = wanted->part;
+    } else if (action.get_if<ContinueLesson>() != nullptr) {
+        go_forward(consequences);
+    } else if (action.get_if<LessonBack>() != nullptr) {
+        go_back();
     } else if (action.get_if<SaveTrials>() != nullptr) {
         std::vector<lab::Sample> samples;
         for (const LabResult* result : lab_.plot_request().results)
@@ -144,6 +148,26 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
         return false;
     }
     return true;
+}
+
+void ExperimentScreen::go_forward(Actions& actions) const {
+    if (part_ == Part::Prediction) {
+        actions.emplace_back(Predict{});
+    } else if (part_ != Part::Conclusion && !lab_.experiment().conclusion.empty()) {
+        actions.emplace_back(ShowPart{{}, Part::Conclusion});
+    } else if (item_ != nullptr) {
+        actions.emplace_back(OpenNextItem{});
+    }
+}
+
+// Answering again resets the view, so a stray key does not lead back to the question once the user has changed it.
+void ExperimentScreen::go_back() {
+    if (part_ == Part::Conclusion) {
+        part_ = Part::Trial;
+    } else if (prediction_ && lab_.view() == answer_view(lab_.experiment())) {
+        part_ = Part::Prediction;
+        prediction_.reset();
+    }
 }
 
 // In a sweep, the trial may belong to another column, whose value the slider then takes.
@@ -238,11 +262,12 @@ void ExperimentScreen::draw_verdict(const Style& style) const {
     const lab::Prediction& prediction = *lab_.experiment().prediction;
     const lab::Setup& right = prediction.choices[prediction.right];
     if (lab_.view().settings != right.settings) return;
-    const bool is_right = prediction_ == prediction.right;
+    const bool is_wrong = prediction_->choice.value_or(prediction.right) != prediction.right;
+    const char* const verdict = is_wrong ? "lab.predicted_wrong" : "lab.predicted_right";
     std::string text =
-        style.catalog.fill(is_right ? "lab.predicted_right" : "lab.predicted_wrong", {{"right", text_of(right.title)}});
+        style.catalog.fill(prediction_->choice ? verdict : "lab.predicted_nothing", {{"right", text_of(right.title)}});
     append_sentence(text, text_of(prediction.why), style.catalog);
-    tinted_box(style, is_right ? style.theme.leader : style.theme.trouble,
+    tinted_box(style, is_wrong ? style.theme.trouble : style.theme.leader,
                [&] { prose(style, text, style.theme.text); });
 }
 

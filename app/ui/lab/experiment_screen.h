@@ -44,7 +44,7 @@ class ExperimentScreen final : public Screen {
         LabView view;
     };
     struct Predict : ScreenAction {
-        std::size_t choice;
+        std::optional<std::size_t> choice; // nullopt: only reveal the answer
     };
     struct SaveTrials : ScreenAction {};
     struct CopyLink : ScreenAction {};
@@ -54,6 +54,8 @@ class ExperimentScreen final : public Screen {
     }
     bool has_plot() const { return part_ != Part::Prediction && !lab_.refusal(); }
     std::string result_text() const;
+    void go_forward(Actions& actions) const;
+    void go_back();
     void select(const TrialId& trial, Actions& actions) const;
 
     void draw_prediction(const Style& style, Actions& actions) const;
@@ -71,7 +73,7 @@ class ExperimentScreen final : public Screen {
     Laboratory lab_;
     const CourseItem* item_;
     Part part_;
-    std::optional<std::size_t> prediction_; // the user's choice
+    std::optional<Predict> prediction_; // once it is made
 
     // While a slider is dragged or trials are running, the axis only grows, and the browser's address waits.
     bool is_settled_ = false;

@@ -80,7 +80,7 @@ void handle_key(std::string key, bool repeated, CommandState state, Actions& act
     if (command == nullptr || (repeated && (command->traits & Repeats) == 0)) return;
     const unsigned required_trait = state.view_state.dialog == Dialog::Help ? WorksInHelp : WorksInDialogs;
     if (state.view_state.dialog != Dialog::None && (command->traits & required_trait) == 0) return;
-    if (state.is_on_page && !command->works_on_pages()) return;
+    if (!command->works_on_screen(state)) return;
     if (!command->help.empty()) {
         actions.emplace_back(
             PressedKey{state.digit > 0 ? pressed_key : std::string(command->keys_in_help()), command->help});

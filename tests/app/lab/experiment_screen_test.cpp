@@ -58,6 +58,22 @@ TEST(ExperimentScreen, four_clicks_lead_from_home_to_a_run_that_shows_why_150_to
     EXPECT_EQ(lab_of(ui).experiment().id, "split-votes");
 }
 
+TEST(ExperimentScreen, a_presentation_remote_leads_from_the_question_to_the_next_experiment) {
+    Interface ui({.page = "lab=failover"});
+    ui.key(ImGuiKey_PageDown);
+    EXPECT_EQ(value_of(ui, Setting::Election), "150-155");
+    ui.key(ImGuiKey_PageUp);
+    EXPECT_TRUE(ui.exists("predict0"));
+    ui.key(ImGuiKey_PageDown);
+    ui.click("clear");
+    ui.key(ImGuiKey_PageUp);
+    EXPECT_FALSE(ui.exists("predict0")) << "the user's changes stay";
+    ui.key(ImGuiKey_PageDown);
+    EXPECT_TRUE(ui.program().screen().is_finished());
+    ui.key(ImGuiKey_PageDown);
+    EXPECT_NE(lab_of(ui).experiment().id, "failover");
+}
+
 TEST(ExperimentScreen, the_curve_follows_a_slider_while_it_is_held_and_a_kept_one_stays) {
     Interface ui;
     open_experiment(ui, "failover&trials=40");
@@ -107,6 +123,9 @@ TEST(ExperimentScreen, saves_its_plot_its_trials_its_link_and_its_file) {
     open_experiment(ui, "failover&trials=40&nodes=3");
     const app::LabView view = lab_of(ui).view();
     const auto path = [&](const char* name) { return (ui.folder() / name).string(); };
+    ui.press("Ctrl E");
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Export);
+    ui.press("Esc");
     ui.click("save_plot");
     ui.apply(app::ExportPicture{path("plot.svg")});
     EXPECT_THAT(read_text_file(path("plot.svg")), testing::HasSubstr("Time without a leader"));
