@@ -271,9 +271,16 @@ void ExperimentScreen::draw_verdict(const Style& style) const {
                [&] { prose(style, text, style.theme.text); });
 }
 
-void ExperimentScreen::draw_heading(const Style& style, bool is_compact) const {
+void ExperimentScreen::draw_heading(const Style& style, bool is_compact, Actions& actions) const {
     const float size = is_compact && !style.presenting ? kNormal : lab_.view().sweep ? kTitle : render::kHugeText;
     prose(style, result_text(), lab_.refusal() ? style.theme.trouble_text : style.theme.text, size);
+    // The setting at fault may be out of sight, and a fixed one has no slider at all.
+    const auto conflict = lab_.refusal() ? lab_.refusal()->conflict : std::nullopt;
+    if (conflict && primary_button(style, style.imgui_label("lab.use_allowed", "use_allowed").c_str())) {
+        LabView view = lab_.view();
+        view.set(conflict->setting, conflict->allowed);
+        actions.emplace_back(ShowView{{}, view});
+    }
 }
 
 void ExperimentScreen::draw_plot(const Style& style, float height, Actions& actions) {
@@ -352,7 +359,7 @@ void ExperimentScreen::draw_conclusion(const Style& style, const PanelContext& c
 void ExperimentScreen::draw_wide(const Style& style, const PanelContext& context, Actions& actions) {
     const auto results = [&] {
         draw_verdict(style);
-        draw_heading(style, false);
+        draw_heading(style, false, actions);
         if (!has_plot()) return;
         draw_confidence(style);
         const float spacing = ImGui::GetStyle().ItemSpacing.y;
@@ -383,7 +390,7 @@ void ExperimentScreen::draw_wide(const Style& style, const PanelContext& context
 // The plot stays in sight, and tabs choose what is beside or below it.
 void ExperimentScreen::draw_compact(const Style& style, const PanelContext& context, Actions& actions) {
     const auto results = [&] {
-        draw_heading(style, true);
+        draw_heading(style, true, actions);
         if (has_plot()) draw_plot(style, ImGui::GetContentRegionAvail().y, actions);
     };
     const auto panel = [&] {

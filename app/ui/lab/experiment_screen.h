@@ -63,7 +63,7 @@ class ExperimentScreen final : public Screen {
     void draw_save_buttons(const Style& style, const PanelContext& context, Actions& actions) const;
     void draw_verdict(const Style& style) const;
     void draw_confidence(const Style& style) const;
-    void draw_heading(const Style& style, bool is_compact) const;
+    void draw_heading(const Style& style, bool is_compact, Actions& actions) const;
     void draw_plot(const Style& style, float height, Actions& actions);
     void draw_trial(const Style& style, bool is_compact, Actions& actions) const;
     void draw_conclusion(const Style& style, const PanelContext& context, Actions& actions) const;

@@ -107,6 +107,14 @@ TEST(ExperimentScreen, a_setting_can_be_typed_and_stepped_with_keys) {
     EXPECT_EQ(value_of(ui, Setting::Nodes), "7");
 }
 
+TEST(ExperimentScreen, one_click_corrects_a_refused_setting_that_has_no_slider) {
+    Interface ui;
+    open_experiment(ui, "reads&trials=10&nodes=3&start=followers");
+    ui.click("use_allowed");
+    EXPECT_TRUE(ui.exists("plot"));
+    EXPECT_EQ(value_of(ui, Setting::Nodes), "3");
+}
+
 TEST(ExperimentScreen, a_dot_in_a_sweep_shows_its_trial_with_its_settings) {
     Interface ui;
     open_experiment(ui, "failover&trials=40&sweep=pre-vote");
