@@ -121,3 +121,6 @@ elseif(NOT EMSCRIPTEN)
   add_subdirectory(packaging)
 endif()
 raftarium_group_sources()
+if(NOT CMAKE_CROSSCOMPILING)
+  add_subdirectory(bench/training) # it needs the groups
+endif()

@@ -1,0 +1,42 @@
+# Profile-guided optimisation of the engine: an instrumented copy runs main.cpp, and the engine is compiled with the profile.
+option(RAFTARIUM_PGO "Optimise the engine with a profile, if clang's tools for that are installed" OFF)
+
+# Every build compiles it, so that it keeps up with the engine.
+add_library(training_main OBJECT main.cpp)
+target_link_libraries(training_main PRIVATE raftarium_options)
+
+if(NOT RAFTARIUM_PGO OR NOT CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  return()
+endif()
+
+# The format of a profile differs between versions, so the tool must be the one beside the compiler.
+execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-prog-name=llvm-profdata
+  OUTPUT_VARIABLE profdata OUTPUT_STRIP_TRAILING_WHITESPACE)
+include(CheckLinkerFlag)
+check_linker_flag(CXX -fprofile-generate RAFTARIUM_HAS_PROFILE_RUNTIME)
+if(NOT EXISTS "${profdata}" OR NOT RAFTARIUM_HAS_PROFILE_RUNTIME)
+  message(STATUS "llvm-profdata or clang's profile runtime is missing: the engine is optimised without a profile")
+  return()
+endif()
+
+add_executable(engine_training EXCLUDE_FROM_ALL main.cpp)
+target_link_libraries(engine_training PRIVATE raftarium_options)
+target_precompile_headers(engine_training REUSE_FROM precompiled_headers)
+target_compile_options(engine_training PRIVATE -fprofile-generate)
+target_link_options(engine_training PRIVATE -fprofile-generate)
+
+set(profile ${CMAKE_CURRENT_BINARY_DIR}/engine.profdata)
+add_custom_command(OUTPUT ${profile} DEPENDS engine_training
+  COMMAND ${CMAKE_COMMAND} -E env LLVM_PROFILE_FILE=engine.profraw $<TARGET_FILE:engine_training>
+  COMMAND ${profdata} merge engine.profraw -o ${profile}
+  VERBATIM)
+add_custom_target(engine_profile DEPENDS ${profile})
+
+# A profile names a local function by its file, so both copies are compiled from the same groups of sources.
+foreach(library raft_core raft_step_check raft_sim raft_check)
+  get_target_property(sources ${library} SOURCES)
+  target_sources(engine_training PRIVATE ${sources})
+  set_source_files_properties(${sources} TARGET_DIRECTORY ${library} PROPERTIES OBJECT_DEPENDS ${profile})
+  target_compile_options(${library} PRIVATE -fprofile-use=${profile})
+  add_dependencies(${library} engine_profile)
+endforeach()
