@@ -9,6 +9,7 @@
 #include "app/ui/shared/cards.h"
 #include "app/ui/shared/menu_items.h"
 #include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/shortcuts.h"
 #include "app/ui/shared/tab_bar.h"
 #include "app/ui/shared/widgets.h"
 #include "raft/lab/trials_csv.h"
@@ -417,6 +418,7 @@ void ExperimentScreen::draw_compact(const Style& style, const PanelContext& cont
 
 ScreenLayout ExperimentScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
     const SymbolScope plain(style, 0); // the texts are about many runs, so a letter is not one run's node
+    claim_remote_keys();
     const ImVec2 space = ImGui::GetContentRegionAvail();
     if (part_ == Part::Prediction) {
         draw_column(style, "###prediction", 46, [&] { draw_prediction(style, actions); });

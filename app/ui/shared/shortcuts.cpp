@@ -130,4 +130,9 @@ void claim_tab_key(const ViewState& view_state) {
     if (should_claim && !ImGui::GetIO().WantTextInput) ImGui::SetKeyOwner(ImGuiKey_Tab, ImGui::GetID("###our_tab"));
 }
 
+void claim_remote_keys() {
+    for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_PageDown})
+        ImGui::SetKeyOwner(key, ImGui::GetID("###remote"));
+}
+
 } // namespace app

@@ -15,4 +15,7 @@ bool is_pressed(Command command);
 // frame, inside a window.
 void claim_tab_key(const ViewState& view_state);
 
+// Keeps Dear ImGui from scrolling or moving the focus on PgUp and PgDn. Call in every frame, inside a window.
+void claim_remote_keys();
+
 } // namespace app

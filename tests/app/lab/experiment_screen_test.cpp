@@ -70,6 +70,7 @@ TEST(ExperimentScreen, a_presentation_remote_leads_from_the_question_to_the_next
     EXPECT_FALSE(ui.exists("predict0")) << "the user's changes stay";
     ui.key(ImGuiKey_PageDown);
     EXPECT_TRUE(ui.program().screen().is_finished());
+    EXPECT_FALSE(ImGui::GetIO().NavVisible) << "no focus ring appears";
     ui.key(ImGuiKey_PageDown);
     EXPECT_NE(lab_of(ui).experiment().id, "failover");
 }
