@@ -1,76 +1,84 @@
 #include "raft/practice/logs.h"
 
 #include <algorithm>
-#include <charconv>
+#include <utility>
 
-#include "raft/file/text/typed_text.h"
+#include "raft/core/utf8.h"
+#include "raft/practice/typed/cells.h"
+#include "raft/practice/typed/rows.h"
 #include "raft/sim/disk_check.h"
 
 namespace practice {
 namespace {
 
-std::vector<std::string_view> split(std::string_view text, std::string_view separators) {
-    std::vector<std::string_view> parts;
-    for (std::size_t begin = 0; begin < text.size();) {
-        const std::size_t end = std::min(text.find_first_of(separators, begin), text.size());
-        if (end > begin) parts.push_back(text.substr(begin, end - begin));
-        begin = end + 1;
+// A bare number or "a" would be hard to find in a sentence, so list items keep their parentheses.
+std::string label_text(const detail::TypedRow& row) {
+    constexpr std::size_t kMaxBytes = 24;
+    const std::string text = detail::text_of(row.label);
+    std::size_t size = 0;
+    while (size < std::min(text.size(), kMaxBytes))
+        size += raft::first_character(std::string_view(text).substr(size)).bytes;
+    const bool is_number = row.label.size() == 1 && row.label[0].is(detail::Token::Kind::Number);
+    return is_number || (row.is_list_item && size == 1) ? '(' + text.substr(0, size) + ')' : text.substr(0, size);
+}
+
+// Numbers the labels that several rows have: "follower 1", "follower 2".
+Labels labels_of(const std::vector<detail::TypedRow>& rows) {
+    Labels typed;
+    Labels letters;
+    for (const detail::TypedRow& row : rows) {
+        letters.push_back(label_of(static_cast<NodeId>(typed.size()), {}));
+        typed.push_back(row.label.empty() ? letters.back() : label_text(row));
     }
-    return parts;
-}
-
-bool is_number(std::string_view word) {
-    return !word.empty() && word.find_first_not_of("0123456789") == std::string_view::npos;
-}
-
-std::optional<Term> parse_term(std::string_view word, Term min) {
-    Term term = 0;
-    const bool is_read =
-        is_number(word) && std::from_chars(word.data(), word.data() + word.size(), term).ec == std::errc{};
-    return is_read && term >= min && term <= kMaxTerm ? std::optional(term) : std::nullopt;
-}
-
-std::variant<LogRow, LogsProblem> parse_row(std::string line) {
-    line = file::normalize_name(line);
-    if (const std::size_t at = line.find('@'); at != std::string::npos) line.replace(at, 1, " term ");
-    if (const std::size_t colon = line.find(':'); colon < line.find("term")) line.erase(0, colon + 1);
-    // A number is a label only as "1.", "1)" or "(1)", and only before other words.
-    const std::size_t label_end = line.find_first_not_of("0123456789", line.starts_with('(') ? 1 : 0);
-    if (label_end < line.size() - 1 && (line[label_end] == '.' || line[label_end] == ')')) line.erase(0, label_end + 1);
-    const std::vector<std::string_view> words = split(line, " \t,()[]{}:=");
-    LogRow row;
-    for (std::size_t i = 0; i < words.size(); ++i) {
-        const std::string_view word = words[i];
-        const bool is_label = i == 0 && word != "term" && word.front() >= 'a' && word.front() <= 'z';
-        if (is_label || word == "-" || word == "empty") continue;
-        const bool is_current = word == "term" && i + 1 < words.size();
-        // No term has three digits, so these are terms without spaces.
-        const std::size_t length = is_number(word) && word.size() > 2 ? 1 : word.size();
-        for (std::size_t first = 0; first < word.size(); first += length) {
-            const std::string_view digits = is_current ? words[++i] : word.substr(first, length);
-            const std::optional<Term> term = parse_term(digits, is_current ? 0 : 1);
-            if (!term) return LogsProblem{.kind = LogsProblem::Kind::NotATerm, .word = std::string(digits)};
-            is_current ? void(row.current_term = term) : row.terms.push_back(*term);
-        }
-        if (row.terms.size() > kMaxEntries) return LogsProblem{.kind = LogsProblem::Kind::TooManyEntries};
+    if (typed == letters) return {};
+    Labels labels = typed;
+    for (std::string& label : labels) {
+        if (std::ranges::count(typed, label) == 1) continue;
+        int number = 1;
+        while (std::ranges::count(labels, label + ' ' + std::to_string(number)) > 0)
+            ++number;
+        label += ' ' + std::to_string(number);
     }
-    return row;
+    return labels;
 }
 
 } // namespace
 
-std::variant<Logs, LogsProblem> parse_logs(std::string_view text) {
-    Logs logs;
-    for (const std::string_view line : split(text, "\r\n/|;")) {
-        if (file::normalize_name(line).empty()) continue;
-        if (logs.size() == raft::kMaxNodes) return LogsProblem{LogsProblem::Kind::TooManyLogs, logs.size() + 1};
-        auto row = parse_row(std::string(line));
-        if (auto* problem = std::get_if<LogsProblem>(&row))
-            return LogsProblem{problem->kind, logs.size() + 1, problem->word};
-        logs.push_back(std::get<LogRow>(std::move(row)));
+std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text) {
+    using Kind = LogsProblem::Kind;
+    constexpr std::size_t kMaxRows = 100; // with captions
+    if (text.size() > kMaxTextSize) return LogsProblem{Kind::TooLong};
+    auto rows = detail::split_into_rows(text);
+    if (rows.empty()) return LogsProblem{Kind::NoLog};
+    if (rows.size() > kMaxRows) return LogsProblem{Kind::TooManyLogs, raft::kMaxNodes + 1};
+    auto divided = detail::table_of(std::move(rows));
+    if (const auto* problem = std::get_if<LogsProblem>(&divided)) return *problem;
+    auto& table = std::get<detail::TypedTable>(divided);
+    if (table.logs.size() > raft::kMaxNodes) return LogsProblem{Kind::TooManyLogs, raft::kMaxNodes + 1};
+
+    std::vector<detail::Tokens> cells(table.logs.size());
+    std::ranges::transform(table.logs, cells.begin(), &detail::TypedRow::cells);
+    auto logs = detail::read_cells(cells, table.indexes);
+    if (const auto* problem = std::get_if<LogsProblem>(&logs)) return *problem;
+    TypedLogs typed{std::get<Logs>(std::move(logs)), labels_of(table.logs), std::move(table.skipped)};
+    for (std::size_t i = 0; i < table.logs.size(); ++i) {
+        const detail::TypedRow& row = table.logs[i];
+        typed.ignored.insert(typed.ignored.end(), row.remarks.begin(), row.remarks.end());
+        if (!row.current_term) continue;
+        if (row.current_term->value() > kMaxTerm) return LogsProblem{Kind::NotATerm, i + 1, row.current_term->text};
+        typed.logs[i].current_term = row.current_term->value();
     }
-    if (logs.empty()) return LogsProblem{};
-    return logs;
+    return typed;
+}
+
+std::variant<Logs, LogsProblem> parse_logs(std::string_view text) {
+    auto typed = read_typed_logs(text);
+    if (const auto* problem = std::get_if<LogsProblem>(&typed)) return *problem;
+    return std::get<TypedLogs>(std::move(typed)).logs;
+}
+
+std::string label_of(NodeId node, const Labels& labels) {
+    return node < labels.size() ? labels[node] : std::string(1, raft::name_of(node));
 }
 
 std::string write_terms(const Terms& terms) {
@@ -86,6 +94,13 @@ std::string write_logs(const Logs& logs) {
         text += (text.empty() ? "" : "\n") + write_terms(row.terms);
         if (row.current_term) text += " @" + std::to_string(*row.current_term);
     }
+    return text;
+}
+
+std::string write_labelled_logs(const Logs& logs, const Labels& labels) {
+    std::string text;
+    for (NodeId node = 0; node < logs.size(); ++node)
+        text += (node == 0 ? "" : "\n") + label_of(node, labels) + ": " + write_logs({logs[node]});
     return text;
 }
 

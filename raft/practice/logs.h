@@ -17,6 +17,7 @@ using raft::Term;
 
 inline constexpr std::size_t kMaxEntries = 20; // in a log
 inline constexpr Term kMaxTerm = 99;
+inline constexpr std::size_t kMaxTextSize = 20'000; // in bytes
 
 using Terms = std::vector<Term>;
 
@@ -29,18 +30,46 @@ struct LogRow {
 using Logs = std::vector<LogRow>; // by node; 1 to raft::kMaxNodes
 
 struct LogsProblem {
-    enum class Kind : std::uint8_t { NoLog, TooManyLogs, TooManyEntries, NotATerm };
+    enum class Kind : std::uint8_t {
+        NoLog,
+        TooManyLogs,
+        TooManyEntries,
+        NotATerm,
+        Hole,          // the log has no entry at the index `word`, but has later ones
+        TwoReadings,   // `word` and `other` are how each reading could be typed
+        OtherNotation, // the cell `word` is not written like the first one, `other`
+        OtherColumns,  // `word` shows that the columns of the table are not just indexes
+        LateStart,     // the first index is `word`
+        TooLong,       // the text has more than kMaxTextSize bytes
+    };
     Kind kind = Kind::NoLog;
-    std::size_t row = 0; // from 1
+    std::size_t row = 0; // from 1; counts only logs
     std::string word = {};
+    std::string other = {};
 };
 
-// Logs are separated by lines, "/", "|" or ";". In a log, such as "(a) 1 1 4 @5", a leading label is skipped, "@5" or
-// "term 5" is the current term, "-" is an empty log, and "11144" is five entries.
+// What the user calls each node: distinct words and numbers, perhaps in parentheses. Empty: the letters A, B, C …
+using Labels = std::vector<std::string>;
+
+struct TypedLogs {
+    Logs logs; // in the order typed
+    Labels labels;
+    std::vector<std::string> ignored; // captions, indexes and remarks, on which no answer depends
+};
+
+// Reads a table in which each row has a label, cells and remarks, such as "(a) 1 1 4 @5", and all cells have one
+// notation. docs/practice.md lists the forms.
+std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text);
+// Returns only the logs.
 std::variant<Logs, LogsProblem> parse_logs(std::string_view text);
 
-// One line for each log; parse_logs reads it back.
+// One line for each log.
 std::string write_logs(const Logs& logs);
+// The same with labels, so that read_typed_logs reads it back whatever the terms are.
+std::string write_labelled_logs(const Logs& logs, const Labels& labels);
+
+// Returns the node's letter if it has no label.
+std::string label_of(NodeId node, const Labels& labels);
 
 // "1 1 4"; "-" if there are none.
 std::string write_terms(const Terms& terms);

@@ -1,0 +1,248 @@
+#include "raft/practice/typed/cells.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace practice::detail {
+namespace {
+
+using enum Token::Kind;
+using Gap = Token::Gap;
+using Refusal = LogsProblem::Kind;
+using Reading = std::variant<Logs, LogsProblem>;
+
+// One entry, such as "2", "T2", "3:2", "2 x<-5" or "{Term:2 Command:5}".
+struct Cell {
+    Tokens tokens;
+    std::vector<Token> numbers;            // those outside the command; none if the cell is empty
+    std::optional<std::size_t> named_term; // the position in `numbers` of the one that is called a term
+    Tokens command;
+
+    auto notation() const { return std::tuple(numbers.size(), named_term, command.empty(), tokens[0].is(Open)); }
+};
+
+using Grid = std::vector<std::vector<Cell>>;
+
+// --- Dividing a row into cells ---
+
+// Adds the field at the start of `rest` to the cell. Returns the number of its tokens, or 0 if it is not understood.
+std::size_t read_field(Tokens rest, Cell& cell) {
+    const Token& first = rest[0];
+    if (first.is(Symbol)) return first.is(": . - /") && !cell.numbers.empty() && first.gap == Gap::None ? 1 : 0;
+    if (first.is(Number)) cell.numbers.push_back(first);
+    if (!first.is(Word)) return 1;
+    const std::size_t value_at = peek(rest, 1).is(": = := <-") && rest.size() > 2 ? 2 : 1;
+    const bool names_term = first.is(kTermWords) || first.is("t");
+    const std::optional<Token> prefixed = prefixed_term(first);
+    if (prefixed || ((names_term || first.is("index idx")) && peek(rest, value_at).is(Number))) {
+        if (prefixed || names_term) cell.named_term = cell.numbers.size();
+        cell.numbers.push_back(prefixed ? *prefixed : rest[value_at]);
+        return prefixed ? 1 : value_at + 1;
+    }
+    // "1x3" may mean three entries.
+    if (first.gap == Gap::None && !cell.numbers.empty() && is_node_name(first) && first.text.size() > 1) return 0;
+    cell.command = rest.first(value_at == 2 ? 3 : 1);
+    return cell.command.size();
+}
+
+// Returns the cell at the start of `rest`, or the tokens that are not understood. It ends at a gap outside brackets.
+std::variant<Cell, Tokens> first_cell(Tokens rest) {
+    Cell cell;
+    const std::size_t group = group_size(rest);
+    std::size_t size = 0;
+    std::size_t brackets_end = 0;
+    do {
+        brackets_end = std::max(brackets_end, size + group_size(rest.subspan(size)));
+        const std::size_t field = read_field(rest.subspan(size), cell);
+        if (field == 0) return rest.subspan(size, rest[size].is("-") ? 2 : 1);
+        size += field;
+    } while (size < rest.size() && size != group && (size < brackets_end || rest[size].gap == Gap::None));
+    cell.tokens = rest.first(size);
+    return cell;
+}
+
+std::variant<std::vector<Cell>, LogsProblem> cells_of(Tokens rest, std::size_t row) {
+    std::vector<Cell> cells;
+    while (!rest.empty()) {
+        auto next = first_cell(rest);
+        if (const auto* unknown = std::get_if<Tokens>(&next))
+            return LogsProblem{Refusal::NotATerm, row, text_of(*unknown)};
+        Cell& cell = std::get<Cell>(next);
+        rest = rest.subspan(cell.tokens.size());
+        if (!cell.numbers.empty() || cell.command.empty()) {
+            cells.push_back(std::move(cell));
+        } else if (!cells.empty() && !cells.back().numbers.empty()) {
+            cells.back().command = cell.command; // it follows its term after a space
+        } else {
+            return LogsProblem{Refusal::NotATerm, row, text_of(cell.tokens)};
+        }
+    }
+    while (!cells.empty() && cells.back().numbers.empty())
+        cells.pop_back();
+    const auto hole = std::ranges::find_if(cells, [](const Cell& cell) { return cell.numbers.empty(); });
+    if (hole != cells.end()) return LogsProblem{Refusal::Hole, row, std::to_string(hole - cells.begin() + 1)};
+    return cells;
+}
+
+// "1-1-2" is a whole log, and so is "1-1" beside it.
+void split_chains(Grid& grid) {
+    const auto is_chain = [](const std::vector<Cell>& row) {
+        return row.empty() || (row.size() == 1 && row[0].tokens.size() == 2 * row[0].numbers.size() - 1);
+    };
+    const auto is_long = [](const std::vector<Cell>& row) { return !row.empty() && row[0].numbers.size() > 2; };
+    if (!std::ranges::all_of(grid, is_chain) || std::ranges::none_of(grid, is_long)) return;
+    for (std::vector<Cell>& row : grid) {
+        for (const Cell& chain : std::exchange(row, {})) {
+            for (std::size_t i = 0; i < chain.numbers.size(); ++i)
+                row.push_back({.tokens = chain.tokens.subspan(2 * i, 1), .numbers = {chain.numbers[i]}});
+        }
+    }
+}
+
+// --- One notation ---
+
+std::optional<LogsProblem> find_other_notation(const Grid& grid, const Cell& model) {
+    for (std::size_t row = 0; row < grid.size(); ++row) {
+        const std::vector<Cell>& cells = grid[row];
+        const auto has_border = [&](std::size_t i) { return cells[i].tokens[0].gap == Gap::Column; };
+        for (std::size_t i = 0; i < cells.size(); ++i) {
+            const Cell& cell = cells[i];
+            if (model.command.empty() && !cell.command.empty())
+                return LogsProblem{Refusal::NotATerm, row + 1, text_of(cell.command)};
+            if (cell.notation() != model.notation()) {
+                const bool has_separate_command = !model.command.empty() && model.command.data() > &model.tokens.back();
+                return LogsProblem{Refusal::OtherNotation, row + 1, text_of(cell.tokens),
+                                   text_of(model.tokens) + (has_separate_command ? ' ' + text_of(model.command) : "")};
+            }
+            // In "4 | 1 1 2", some column is not an entry.
+            if (i > 1 && has_border(i) != has_border(1)) {
+                const std::size_t border = has_border(1) ? 1 : i;
+                return LogsProblem{Refusal::OtherColumns, row + 1,
+                                   text_of(cells[border - 1].tokens) + " | " + text_of(cells[border].tokens)};
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+// Where entries are aligned with their indexes, spaces can leave a hole.
+std::optional<LogsProblem> find_hole_below(Tokens indexes, const Grid& grid) {
+    const auto column_of = [](const Cell& cell) { return cell.tokens[0].column; };
+    const auto is_aligned = [&](const std::vector<Cell>& row) {
+        return std::ranges::includes(indexes, row, {}, &Token::column, column_of);
+    };
+    if (!std::ranges::all_of(grid, is_aligned)) return std::nullopt;
+    for (std::size_t row = 0; row < grid.size(); ++row) {
+        const auto [cell, index] = std::ranges::mismatch(grid[row], indexes, {}, column_of, &Token::column);
+        if (cell != grid[row].end()) return LogsProblem{Refusal::Hole, row + 1, index->text};
+    }
+    return std::nullopt;
+}
+
+// Reads one number of each cell as its term. In a number of `run_length` or more digits, each digit is a term.
+Reading terms_in(const Grid& grid, std::size_t field, std::size_t run_length) {
+    // Many programs begin every log with a dummy entry.
+    const bool has_dummies = std::ranges::all_of(
+        grid, [&](const std::vector<Cell>& row) { return !row.empty() && row[0].numbers[field].is("0"); });
+    Logs logs;
+    for (const std::span<const Cell> row : grid) {
+        Terms& terms = logs.emplace_back().terms;
+        for (const Cell& cell : row.subspan(has_dummies ? 1 : 0)) {
+            const std::string& digits = cell.numbers[field].text;
+            const std::size_t length = digits.size() >= run_length && cell.tokens.size() == 1 ? 1 : digits.size();
+            for (std::size_t first = 0; first < digits.size(); first += length) {
+                terms.push_back(Token{.text = digits.substr(first, length)}.value());
+                if (terms.back() < 1 || terms.back() > kMaxTerm)
+                    return LogsProblem{Refusal::NotATerm, logs.size(), digits};
+            }
+        }
+        if (terms.size() > kMaxEntries) return LogsProblem{Refusal::TooManyEntries, logs.size()};
+    }
+    return logs;
+}
+
+// Returns the one reading that is valid, or a problem that names both.
+Reading either(const Reading& first, const Reading& second) {
+    const auto* a = std::get_if<Logs>(&first);
+    const auto* b = std::get_if<Logs>(&second);
+    if (b == nullptr || (a != nullptr && *a == *b)) return first;
+    if (a == nullptr) return second;
+    const auto in_one_line = [](const Logs& logs) {
+        std::string text;
+        for (const LogRow& row : logs)
+            text += (text.empty() ? "" : " / ") + write_terms(row.terms);
+        return text;
+    };
+    const auto one = std::ranges::mismatch(*a, *b).in1;
+    return LogsProblem{Refusal::TwoReadings, static_cast<std::size_t>(one - a->begin()) + 1, in_one_line(*a),
+                       in_one_line(*b)};
+}
+
+constexpr std::size_t kRunLength = 3; // no term has this many digits
+
+// Beside "112", the log "11" may have one entry or two. "1 11" has spaces between its entries.
+Reading read_numbers(const Grid& grid) {
+    const auto has_digits = [](const std::vector<Cell>& row, std::size_t min, std::size_t max) {
+        return std::ranges::any_of(row, [&](const Cell& cell) {
+            return min <= cell.numbers[0].text.size() && cell.numbers[0].text.size() <= max;
+        });
+    };
+    const auto has_run = [&](const std::vector<Cell>& row) { return has_digits(row, kRunLength, kMaxEntries); };
+    const auto is_doubtful = [&](const std::vector<Cell>& row) {
+        return has_digits(row, 2, 2) && (row.size() == 1 || has_run(row));
+    };
+    const Reading reading = terms_in(grid, 0, kRunLength);
+    return std::ranges::any_of(grid, has_run) && std::ranges::any_of(grid, is_doubtful)
+               ? either(reading, terms_in(grid, 0, 2))
+               : reading;
+}
+
+// Of two numbers in a cell, one that counts the entries is the index. If neither does, one is a command.
+Reading read_pairs(const Grid& grid) {
+    for (const std::size_t first_index : {1U, 0U}) {
+        for (const std::size_t field : {0U, 1U}) {
+            const auto counts = [&](const std::vector<Cell>& row) {
+                std::size_t index = first_index;
+                return std::ranges::all_of(row,
+                                           [&](const Cell& cell) { return cell.numbers[field].value() == index++; });
+            };
+            if (std::ranges::all_of(grid, counts)) return terms_in(grid, 1 - field, kRunLength);
+        }
+    }
+    return either(terms_in(grid, 0, kRunLength), terms_in(grid, 1, kRunLength));
+}
+
+} // namespace
+
+std::optional<Token> prefixed_term(const Token& word) {
+    const std::size_t digits = word.text.find_last_not_of("0123456789") + 1;
+    const Token prefix{.text = word.text.substr(0, digits)};
+    if (digits == word.text.size() || !(prefix.is("t") || prefix.is(kTermWords))) return std::nullopt;
+    return Token{Number, word.gap, word.column, word.text.substr(digits)};
+}
+
+Reading read_cells(std::span<const Tokens> rows, Tokens indexes) {
+    // Brackets around a whole row enclose its log, unless some row shows that they enclose entries: "(1,1) (2,1)".
+    const bool brackets_entries = std::ranges::any_of(
+        rows, [](Tokens row) { return group_size(row) > 0 && peek(row, group_size(row)).is(Open); });
+    Grid grid;
+    for (const Tokens row : rows) {
+        const bool is_list = !brackets_entries && !row.empty() && group_size(row) == row.size();
+        auto cells = cells_of(is_list ? row.subspan(1, row.size() - 2) : row, grid.size() + 1);
+        if (const auto* problem = std::get_if<LogsProblem>(&cells)) return *problem;
+        grid.push_back(std::get<0>(std::move(cells)));
+    }
+    split_chains(grid);
+    const auto first = std::ranges::find_if(grid, [](const std::vector<Cell>& row) { return !row.empty(); });
+    if (first == grid.end()) return Logs(grid.size());
+    const Cell& model = first->front();
+    if (const auto problem = find_other_notation(grid, model)) return *problem;
+    if (const auto problem = find_hole_below(indexes, grid)) return *problem;
+    if (model.named_term) return terms_in(grid, *model.named_term, kRunLength);
+    if (model.numbers.size() == 1) return read_numbers(grid);
+    if (model.numbers.size() == 2) return read_pairs(grid);
+    return LogsProblem{Refusal::NotATerm, static_cast<std::size_t>(first - grid.begin()) + 1, text_of(model.tokens)};
+}
+
+} // namespace practice::detail

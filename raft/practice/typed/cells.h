@@ -1,0 +1,22 @@
+// The last step of reading typed logs: the cells become terms, by one notation for all rows.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string_view>
+#include <variant>
+
+#include "raft/practice/logs.h"
+#include "raft/practice/typed/tokens.h"
+
+namespace practice::detail {
+
+inline constexpr std::string_view kTermWords = "term 任期";
+
+// Returns the number in a word such as "T3" or "term3".
+std::optional<Token> prefixed_term(const Token& word);
+
+// `rows` has the cells of each log, and `indexes` those of the row of indexes, if there is one.
+std::variant<Logs, LogsProblem> read_cells(std::span<const Tokens> rows, Tokens indexes);
+
+} // namespace practice::detail

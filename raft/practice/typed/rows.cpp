@@ -1,0 +1,357 @@
+#include "raft/practice/typed/rows.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "raft/file/text/typed_text.h"
+#include "raft/practice/typed/cells.h"
+
+namespace practice::detail {
+namespace {
+
+using enum Token::Kind;
+using Gap = Token::Gap;
+using Rows = std::vector<TypedRow>;
+
+constexpr std::string_view kNodeWords = "server node peer replica member machine process 节点 服务器";
+constexpr std::string_view kRoleWords = "leader follower candidate 领导者 领导人 跟随者 候选人";
+constexpr std::string_view kLogWords = "log logs terms entries 日志";
+constexpr std::string_view kIndexWords = "index indexes indices idx logindex slot position entry 索引 日志索引 下标";
+constexpr std::string_view kCurrentTermWords = "@ currentterm current_term 当前任期";
+constexpr std::string_view kStateWords =
+    "commit committed commitindex commit_index lastapplied votedfor voted_for vote nextindex matchindex role state";
+constexpr std::string_view kCaptionWords =
+    "figure fig table question q1 q2 q3 q4 q5 q6 q7 q8 q9 problem exercise 图 表 问题";
+
+std::size_t count_of(Tokens tokens, auto kind_or_words) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(tokens, [&](const Token& token) { return token.is(kind_or_words); }));
+}
+
+// Removes the tokens from `begin` up to `end`, and returns them.
+std::vector<Token> take(std::vector<Token>& tokens, std::size_t begin, std::size_t end) {
+    const auto first = tokens.begin() + static_cast<std::ptrdiff_t>(begin);
+    const auto last = tokens.begin() + static_cast<std::ptrdiff_t>(end);
+    std::vector<Token> taken(first, last);
+    tokens.erase(first, last);
+    return taken;
+}
+
+// --- The parts of a row ---
+
+// What some row does several times is the notation of the cells, and so it is no label or remark in any row.
+struct CellStyle {
+    bool names_terms = false;    // "term 1, term 2"
+    bool prefixes_terms = false; // "T1 T2"
+    bool joins_numbers = false;  // "1:1 2:1" or "1.1 1.2"
+    bool brackets_words = false; // "1 (add) 2 (mov)"
+};
+
+CellStyle style_of(const std::vector<std::vector<Token>>& rows) {
+    const auto repeats = [&](const auto& matches) {
+        return std::ranges::any_of(rows, [&](Tokens row) {
+            int count = 0;
+            for (std::size_t at = 0; at < row.size(); ++at)
+                count += matches(row.subspan(at)) ? 1 : 0;
+            return count > 1;
+        });
+    };
+    return {.names_terms = repeats([](Tokens rest) { return rest[0].is(kTermWords); }),
+            .prefixes_terms = repeats([](Tokens rest) { return prefixed_term(rest[0]).has_value(); }),
+            .joins_numbers = repeats([](Tokens rest) { return rest[0].is(Number) && peek(rest, 1).is(": ."); }),
+            .brackets_words = repeats([](Tokens rest) {
+                return (rest[0].is(Number) || rest[0].is(Close)) && peek(rest, 1).is(Open) && peek(rest, 2).is(Word);
+            })};
+}
+
+// Takes "@5", "for term 5", "(currentTerm=5)" and "commitIndex: 3" from anywhere in the row.
+void take_state(TypedRow& row, const CellStyle& style) {
+    std::vector<Token>& rest = row.cells;
+    for (std::size_t at = 0; at < rest.size();) {
+        const std::size_t value_at = at + (peek(rest, at + 1).is(": =") ? 2 : 1);
+        const Token& value = peek(rest, value_at);
+        const Token& next = peek(rest, value_at + 1);
+        // In "term: 1 1 2", the word is the heading of the entries.
+        const bool begins_log = next.is(Number) && next.value() >= value.value() && !rest[at + 1].is("=");
+        const bool is_term =
+            !row.current_term && value.is(Number) &&
+            (rest[at].is(kCurrentTermWords) || (rest[at].is(kTermWords) && !style.names_terms && !begins_log));
+        const bool has_value = value.is(Number) || (value_at > at + 1 && (value.is(Word) || value.is(Blank)));
+        if (!is_term && !(rest[at].is(kStateWords) && has_value && !begins_log)) {
+            ++at;
+            continue;
+        }
+        if (is_term) row.current_term = value;
+        while (at > 0 && rest[at - 1].is("for in of at current"))
+            --at;
+        const std::vector<Token> state = take(rest, at, value_at + 1);
+        if (!is_term) row.remarks.push_back(text_of(state));
+        if (at > 0 && rest[at - 1].is(Open) && peek(rest, at).is(Close)) {
+            --at;
+            take(rest, at, at + 2);
+        }
+    }
+}
+
+// Returns the number of tokens of a label such as "(a)", "a)" or "1.", or 0.
+std::size_t list_item_size(Tokens row, const CellStyle& style) {
+    const bool is_in_brackets = group_size(row) == 3;
+    const Token& name = peek(row, is_in_brackets ? 1 : 0);
+    const std::size_t size = is_in_brackets ? 3 : 2;
+    if (!is_in_brackets && !peek(row, 1).is(") .")) return 0;
+    if (!name.is(Number)) return name.is(Word) && !(style.prefixes_terms && prefixed_term(name)) ? size : 0;
+    const Token& next = peek(row, size);
+    const bool is_cell =
+        is_in_brackets ? !row[0].is("(") || next.is("(") : style.joins_numbers && next.gap == Gap::None;
+    return is_cell || row.size() == size ? 0 : size;
+}
+
+// Returns the number of tokens of a label such as "S1", "Server 1:" or "A (leader) log =", or 0.
+std::size_t name_size(Tokens row, const CellStyle& style) {
+    const auto is_name = [&](const Token& token) {
+        return token.is(Word) && !(style.prefixes_terms && prefixed_term(token)) &&
+               !(style.names_terms && token.is(kTermWords));
+    };
+    std::size_t size = 0;
+    for (;;) {
+        const Tokens rest = row.subspan(size);
+        const std::size_t group = group_size(rest);
+        const bool ends_label =
+            peek(rest, 1).is(": =") && !(style.joins_numbers && size == 0 && peek(rest, 2).gap == Gap::None);
+        if (group > 2 && count_of(rest.first(group), Word) == group - 2 && is_name(rest[1])) {
+            size += group;
+        } else if (is_name(peek(rest, 0)) || (peek(rest, 0).is(Number) && ends_label &&
+                                              !(style.joins_numbers && size > 0 && is_node_name(row[0])))) {
+            ++size;
+        } else if (peek(rest, 0).is(": = :=")) {
+            ++size;
+            if (!peek(rest, 1).is(kLogWords)) return size;
+        } else {
+            return size;
+        }
+    }
+}
+
+// The label is the text outside brackets, unless there is none. What is inside is a remark then.
+void set_label(TypedRow& row, Tokens tokens) {
+    while (!tokens.empty()) {
+        const std::size_t group = row.label.empty() ? 0 : group_size(tokens);
+        const Token& token = tokens.front();
+        if (group > 0) row.remarks.push_back(text_of(tokens.first(group)));
+        if (token.is(Number) || (token.is(Word) && (row.label.empty() || !token.is(kLogWords))))
+            row.label.push_back(token);
+        row.has_colon = row.has_colon || token.is(": = :=");
+        tokens = tokens.subspan(std::max<std::size_t>(group, 1));
+    }
+}
+
+// Takes what follows the cells: a comment, words in brackets, or words that begin with a role, a name or "log index".
+void take_ending(TypedRow& row, const CellStyle& style) {
+    const Tokens cells = row.cells;
+    for (std::size_t at = 0; at < cells.size(); at += std::max<std::size_t>(group_size(cells.subspan(at)), 1)) {
+        const Tokens rest = cells.subspan(at);
+        const Token& first = rest.front();
+        const bool is_comment =
+            first.is("# // %") || (first.is("<- <--") && at > 0 && !cells[at - 1].is(Word) && peek(rest, 1).is(Word));
+        const bool is_aside = first.is(Open) && peek(rest, 1).is(Word) && !style.brackets_words;
+        const bool is_name =
+            first.is(kRoleWords) || first.is(kLogWords) || first.is(kIndexWords) ||
+            (is_node_name(first) && first.text.size() > 1 && row.label.empty() && !prefixed_term(first));
+        const bool is_text = at > 0 && first.gap != Gap::None && count_of(rest, Number) == 0 && (is_aside || is_name);
+        if (!is_comment && !is_text) continue;
+        if (is_text && row.label.empty()) {
+            row.is_list_item = is_aside;
+            set_label(row, rest);
+        } else {
+            row.remarks.push_back(text_of(rest));
+        }
+        return row.cells.resize(at);
+    }
+}
+
+TypedRow divide(std::vector<Token> tokens, const CellStyle& style, bool all_have_dashes) {
+    TypedRow row{.tokens = tokens, .cells = std::move(tokens)};
+    take_state(row, style);
+    std::vector<Token>& rest = row.cells;
+    const bool is_bullet = rest.size() > 1 && rest[0].is(Blank) && (all_have_dashes || rest[1].is(Word));
+    if (is_bullet) take(rest, 0, 1);
+    const std::vector<Token> item = take(rest, 0, list_item_size(rest, style));
+    set_label(row, take(rest, 0, name_size(rest, style)));
+    // In "1. S1: 1 2", the name is the better label.
+    if (row.label.empty() && !item.empty()) {
+        row.is_list_item = true;
+        set_label(row, item);
+    }
+    take_ending(row, style);
+    return row;
+}
+
+// --- Labels ---
+
+// In "Server 1  1 1 2", a number belongs to the label. It must then tell the rows with this word apart.
+std::optional<LogsProblem> take_label_numbers(Rows& rows) {
+    const auto word_before_number = [](const TypedRow& row) {
+        const bool has_one = row.label.size() == 1 && row.label[0].text == row.tokens[0].text && !row.has_colon &&
+                             !row.is_list_item && peek(row.cells, 0).is(Number) && row.cells[0].gap == Gap::Space;
+        return has_one ? file::normalize_name(row.label[0].text) : "";
+    };
+    const Rows typed = rows;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        TypedRow& row = rows[i];
+        const std::string word = word_before_number(row);
+        if (word.empty()) continue;
+        std::multiset<std::uint64_t> numbers;
+        bool is_set_apart = false;
+        for (const TypedRow& other : typed) {
+            if (word_before_number(other) != word) continue;
+            numbers.insert(other.cells[0].value());
+            is_set_apart = is_set_apart || peek(other.cells, 1).gap >= Gap::Wide || peek(other.cells, 1).is(Open);
+        }
+        const bool is_noun = row.label[0].is(kNodeWords);
+        if (std::ranges::adjacent_find(numbers) != numbers.end() || (numbers.size() == 1 && !is_noun)) continue;
+        if (!is_noun && !is_set_apart) {
+            const std::string& name = row.label[0].text;
+            return LogsProblem{LogsProblem::Kind::TwoReadings, i + 1, name + ": " + text_of(row.cells),
+                               name + ' ' + row.cells[0].text + ": " + text_of(Tokens(row.cells).subspan(1))};
+        }
+        set_label(row, take(row.cells, 0, 1));
+        set_label(row, take(row.cells, 0, name_size(row.cells, {.prefixes_terms = true})));
+    }
+    return std::nullopt;
+}
+
+bool names_node(const TypedRow& row) {
+    const Token& first = peek(row.label, 0);
+    const bool is_numbered =
+        first.is(kNodeWords) && (row.label.size() > 1 ? !row.label[1].is(kIndexWords) : !row.cells.empty());
+    return row.label.size() <= 3 && !first.is(kCaptionWords) &&
+           (row.is_list_item || is_numbered || first.is(Number) || is_node_name(first) ||
+            is_node_name(peek(row.label, 1)) || first.is(kRoleWords));
+}
+
+// Joins the rows if each label has a line of its own, above its cells.
+void join_labels_above(Rows& rows) {
+    Rows joined;
+    std::size_t pairs = 0;
+    for (const TypedRow& row : rows) {
+        const bool continues = row.label.empty() || (row.label.size() == 1 && row.label[0].is(kLogWords));
+        if (!continues) {
+            joined.push_back(row);
+            continue;
+        }
+        if (joined.empty() || !joined.back().cells.empty()) return;
+        joined.back().cells = row.cells;
+        if (row.current_term) joined.back().current_term = row.current_term;
+        joined.back().remarks.insert(joined.back().remarks.end(), row.remarks.begin(), row.remarks.end());
+        ++pairs;
+    }
+    if (pairs > 1) rows = std::move(joined);
+}
+
+// --- Rows that are not logs ---
+
+// Returns whether the row is a title or a sentence. `others` are the remaining rows.
+bool is_caption(const TypedRow& row, std::span<const TypedRow> others) {
+    if (row.label.empty()) return row.cells.empty() && !row.current_term;
+    const bool has_entries = std::ranges::adjacent_find(row.cells, [](const Token& a, const Token& b) {
+                                 return a.is(Number) && b.is(Number);
+                             }) != row.cells.end();
+    if (has_entries || names_node(row)) return false;
+    if (row.label[0].is(kCaptionWords) || row.label.size() > 3 || row.tokens.back().is("?")) return true;
+    // "Round 2" is a title, but "Alice 2" is a log if other logs have such names.
+    const bool is_like_others = std::ranges::any_of(others, [&](const TypedRow& other) {
+        return !other.label.empty() && !names_node(other) && other.has_colon == row.has_colon &&
+               count_of(other.cells, Number) > 0 && count_of(other.label, kIndexWords) == 0;
+    });
+    return !is_like_others && !(row.has_colon && !row.cells.empty() && count_of(row.cells, Word) == 0);
+}
+
+// Returns whether the row names columns that are not entries: "server term log", or "index S1 S2 S3".
+bool has_other_headings(Tokens row) {
+    const auto names = static_cast<std::size_t>(
+        std::ranges::count_if(row, [](const Token& token) { return is_node_name(token) && !prefixed_term(token); }));
+    const std::size_t states =
+        count_of(row, kStateWords) + count_of(row, kTermWords) + count_of(row, kCurrentTermWords);
+    const std::size_t others =
+        count_of(row, kNodeWords) + count_of(row, kLogWords) + count_of(row, kIndexWords) + count_of(row, kRoleWords);
+    return names + states + others == row.size() && (names > 1 || (states > 0 && others > 0));
+}
+
+bool counts_up(Tokens cells) {
+    return !cells.empty() && count_of(cells, Number) == cells.size() &&
+           std::ranges::adjacent_find(
+               cells, [](const Token& a, const Token& b) { return b.value() != a.value() + 1; }) == cells.end();
+}
+
+// Returns whether the row lists the indexes, or nullopt if it may as well be a log.
+std::optional<bool> is_index_row(const TypedRow& row, std::span<const TypedRow> below) {
+    if (!counts_up(row.cells) || row.current_term) return false;
+    if (count_of(row.label, kIndexWords) > 0) return true;
+    const auto all_below = [&](const auto& matches) { return !below.empty() && std::ranges::all_of(below, matches); };
+    const bool is_longest = all_below([&](const TypedRow& other) {
+        return other.cells.size() <= row.cells.size() || count_of(other.cells, Number) < other.cells.size();
+    });
+    if (!is_longest || row.cells.size() < 2) return false;
+    const bool is_unlike_logs = all_below([&](const TypedRow& other) {
+        return peek(other.cells, 0).text != row.cells[0].text || peek(other.cells, 1).text != row.cells[1].text;
+    });
+    if (!row.label.empty()) {
+        // The heading of the labels, as in "server 1 2 3".
+        const bool is_heading = row.label.size() == 1 && (row.label[0].is(kNodeWords) || row.label[0].is(kLogWords) ||
+                                                          row.label[0].is("name id"));
+        return is_heading && all_below([&](const TypedRow& other) {
+                   return !other.label.empty() &&
+                          (other.label[0].text != row.label[0].text || row.cells[0].gap > Gap::Space);
+               });
+    }
+    if (all_below([](const TypedRow& other) { return !other.label.empty(); }))
+        return row.cells[0].gap != Gap::None || is_unlike_logs ? std::optional(true) : std::nullopt;
+    constexpr std::size_t kUnlikelyLength = 6; // for a log in which every term has one entry
+    return is_unlike_logs && row.cells.size() >= kUnlikelyLength ? std::nullopt : std::optional(false);
+}
+
+// Sets aside the captions and the indexes, which stand above or below all logs.
+std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
+    using Kind = LogsProblem::Kind;
+    for (Rows& rows = table.logs; rows.size() > 1;) {
+        const TypedRow& row = is_top ? rows.front() : rows.back();
+        const auto others = std::span<const TypedRow>(rows).subspan(is_top ? 1 : 0, rows.size() - 1);
+        if (has_other_headings(row.tokens)) return LogsProblem{Kind::OtherColumns, 1, text_of(row.tokens)};
+        const auto is_index = is_index_row(row, is_top && table.indexes.empty() ? others : others.first(0));
+        if (!is_index)
+            return LogsProblem{Kind::TwoReadings, 1, "A: " + text_of(row.cells), "index: " + text_of(row.cells)};
+        if (*is_index && row.cells[0].value() > 1) return LogsProblem{Kind::LateStart, 1, row.cells[0].text};
+        if (!*is_index && !is_caption(row, others)) break;
+        if (*is_index) table.indexes = row.cells;
+        table.skipped.push_back(text_of(row.tokens));
+        rows.erase(is_top ? rows.begin() : rows.end() - 1);
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+std::variant<TypedTable, LogsProblem> table_of(std::vector<std::vector<Token>> rows) {
+    const CellStyle style = style_of(rows);
+    const bool all_have_dashes = std::ranges::all_of(rows, [](Tokens row) { return row[0].is("-") && row.size() > 1; });
+    TypedTable table;
+    for (std::vector<Token>& row : rows)
+        table.logs.push_back(divide(std::move(row), style, all_have_dashes));
+    for (const bool is_top : {false, true}) {
+        if (const auto problem = skip_margin(table, is_top)) return *problem;
+    }
+    if (const auto problem = take_label_numbers(table.logs)) return *problem;
+    join_labels_above(table.logs);
+    for (std::size_t i = 0; i < table.logs.size(); ++i) {
+        const TypedRow& row = table.logs[i];
+        const bool is_text =
+            row.cells.empty() && !row.current_term && !row.has_colon && !names_node(row) && row.label.size() != 1;
+        const bool is_state = count_of(row.label, kIndexWords) + count_of(row.label, kStateWords) > 0;
+        if (is_text || is_state)
+            return LogsProblem{LogsProblem::Kind::NotATerm, i + 1, text_of(is_text ? row.tokens : row.label)};
+    }
+    return table;
+}
+
+} // namespace practice::detail

@@ -1,0 +1,33 @@
+// The second step of reading typed logs: each row is divided into its label, its cells and its remarks, and the rows
+// that are not logs are set aside.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "raft/practice/logs.h"
+#include "raft/practice/typed/tokens.h"
+
+namespace practice::detail {
+
+struct TypedRow {
+    std::vector<Token> tokens; // all of them
+    std::vector<Token> label;  // its words and numbers
+    bool is_list_item = false; // the label is "(a)", "a)" or "1."
+    bool has_colon = false;    // after the label
+    std::vector<Token> cells;
+    std::optional<Token> current_term;
+    std::vector<std::string> remarks; // all others
+};
+
+struct TypedTable {
+    std::vector<TypedRow> logs;
+    std::vector<Token> indexes;       // the cells of the row of indexes, if there is one
+    std::vector<std::string> skipped; // that row, and captions
+};
+
+std::variant<TypedTable, LogsProblem> table_of(std::vector<std::vector<Token>> rows);
+
+} // namespace practice::detail

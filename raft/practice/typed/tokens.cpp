@@ -1,0 +1,267 @@
+#include "raft/practice/typed/tokens.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "raft/core/utf8.h"
+#include "raft/file/text/typed_text.h"
+
+namespace practice::detail {
+namespace {
+
+using enum Token::Kind;
+using Gap = Token::Gap;
+using Row = std::vector<Token>;
+
+constexpr std::string_view kDigits = "0123456789";
+
+bool is_one_of(char c, std::string_view set) {
+    return set.find(c) != std::string_view::npos;
+}
+
+bool is_letter(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || static_cast<unsigned char>(c) >= 0x80;
+}
+
+// --- Characters ---
+
+// Replaces typographic characters with ASCII, so that all others outside ASCII can count as letters.
+std::string plain_text(std::string_view typed) {
+    constexpr std::pair<std::u32string_view, std::string_view> kReplacements[] = {{U"\r\v\f\u0085\u2028\u2029", "\n"},
+                                                                                  {U"、", ","},
+                                                                                  {U"。", "."},
+                                                                                  {U"…⋯", "..."},
+                                                                                  {U"←", "<-"},
+                                                                                  {U"→", "->"},
+                                                                                  {U"–—∅", "-"},
+                                                                                  {U"│┃║", "|"},
+                                                                                  {U"【⟨〈", "["},
+                                                                                  {U"】⟩〉", "]"},
+                                                                                  {U"\"`$“”", ""},
+                                                                                  {U"•", " "},
+                                                                                  {U"’", "'"}};
+    std::string text;
+    while (!typed.empty()) {
+        const raft::Character next = raft::first_character(typed);
+        const auto* replacement = std::ranges::find_if(
+            kReplacements, [&](const auto& pair) { return pair.first.find(next.code) != std::u32string_view::npos; });
+        const bool draws_box = next.code >= 0x2500 && next.code <= 0x257F;
+        if (replacement != std::end(kReplacements)) {
+            text += replacement->second;
+        } else if (const char ascii = draws_box ? '=' : file::to_ascii(next.code); ascii != 0) {
+            text += ascii;
+        } else {
+            text += typed.substr(0, next.bytes);
+        }
+        typed.remove_prefix(next.bytes);
+    }
+    return text;
+}
+
+void replace_each(std::string& text, std::string_view from, std::string_view to) {
+    for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
+        text.replace(at, from.size(), to);
+}
+
+bool is_decoration(std::string_view line) {
+    const auto has = [line](std::string_view part) { return line.find(part) != std::string_view::npos; };
+    const bool is_border = line.find_first_not_of("-=+|: \t") == std::string_view::npos &&
+                           (has("---") || has("=") || has("+") || has("-|-"));
+    return is_border || has("\\begin{") || has("\\end{");
+}
+
+// --- Tokens ---
+
+// Returns the token at the start of the text, which is not empty.
+Token first_token(std::string_view text) {
+    const auto token = [text](Token::Kind kind, std::size_t size) {
+        return Token{.kind = kind, .text = std::string(text.substr(0, size))};
+    };
+    const char first = text.front();
+    if (is_one_of(first, kDigits)) return token(Number, text.find_first_not_of(kDigits));
+    if (is_letter(first)) {
+        std::size_t size = 1;
+        const auto continues = [text](std::size_t at) {
+            return at < text.size() && (is_letter(text[at]) || is_one_of(text[at], kDigits));
+        };
+        while (continues(size) || (continues(size + 1) && is_one_of(text[size], "_-'")))
+            ++size;
+        return token(token(Word, size).is("empty none nil null 空 无") ? Blank : Word, size);
+    }
+    for (const std::string_view symbol : {"<--", "<-", "->", ":=", "//", "..."}) {
+        if (text.starts_with(symbol)) return token(Symbol, symbol.size());
+    }
+    if (is_one_of(first, "([{<")) return token(Open, 1);
+    if (is_one_of(first, ")]}>")) return token(Close, 1);
+    const bool precedes_digit = text.size() > 1 && is_one_of(text[1], kDigits);
+    return token(is_one_of(first, "-_") && !precedes_digit ? Blank : Symbol, 1);
+}
+
+// Column separators are still tokens here, because some of them may separate logs.
+Row tokens_of(std::string_view line) {
+    Row row;
+    Gap gap = Gap::None;
+    for (std::size_t column = 0; !line.empty();) {
+        Token token = first_token(line);
+        line.remove_prefix(token.text.size());
+        token.column = column;
+        column +=
+            static_cast<std::size_t>(std::ranges::count_if(token.text, [](char c) { return (c & 0xC0) != 0x80; }));
+        // A star marks an entry or a leader, unless it multiplies.
+        const bool multiplies = !row.empty() && !line.empty() && is_one_of(line.front(), kDigits);
+        if (token.text == " ") {
+            gap = gap == Gap::None ? Gap::Space : Gap::Wide;
+        } else if (!(token.is("* '") && !multiplies) && !(token.is(">") && row.empty())) {
+            token.gap = std::exchange(gap, Gap::None);
+            row.push_back(std::move(token));
+        }
+    }
+    return row;
+}
+
+// Turns column separators into gaps. Two in succession enclose an empty cell.
+Row without_separators(Tokens tokens) {
+    Row row;
+    const Token* separator = nullptr;
+    for (const Token& token : tokens) {
+        if (token.is(", \t | & ; ->")) {
+            // After a label, tabs only align the entries.
+            const bool aligns = row.empty() || (token.is("\t") && !row.back().is(Number));
+            if (separator != nullptr && separator->text == token.text && !aligns)
+                row.push_back({Blank, Gap::Column, token.column, "-"});
+            if (separator == nullptr || !token.is("\t")) separator = &token;
+            continue;
+        }
+        row.push_back(token);
+        if (const Token* before = std::exchange(separator, nullptr))
+            row.back().gap = before->is("| & ;") ? Gap::Column : before->is("\t") ? Gap::Wide : Gap::Comma;
+    }
+    if (!row.empty() && row.back().is(".")) row.pop_back();
+    return row;
+}
+
+// --- Several logs in one line ---
+
+bool has_adjacent_numbers(Tokens tokens) {
+    const Row row = without_separators(tokens);
+    return std::ranges::adjacent_find(
+               row, [](const Token& a, const Token& b) { return a.is(Number) && b.is(Number); }) != row.end();
+}
+
+// "/", "|" and ";" separate logs in a text of one line. Among other lines, they do so only after a whole log.
+std::vector<Row> split_at_separators(Tokens line, bool is_only_line) {
+    const auto is_separator = [](const Token& token) { return token.is("/ | ;"); };
+    const auto first = std::ranges::find_if(line, is_separator);
+    const bool is_spaced_slash = first != line.end() && first->is("/") && first->gap != Gap::None;
+    const bool splits =
+        (is_only_line && first != line.begin()) || is_spaced_slash || has_adjacent_numbers({line.begin(), first});
+    std::vector<Row> rows;
+    for (auto begin = line.begin();;) {
+        const auto end = splits ? std::find_if(begin, line.end(), is_separator) : line.end();
+        rows.push_back(without_separators({begin, end}));
+        if (end == line.end()) return rows;
+        begin = end + 1;
+    }
+}
+
+// Returns whether a label such as the row's own begins at `at`: "S1: 1 2, S2: 1" or "(a) 1 2 (b) 1".
+bool repeats_label(Tokens row, std::size_t at) {
+    if (row[at].gap == Gap::None) return false;
+    const Tokens rest = row.subspan(at);
+    if (row[0].is(Open))
+        return group_size(row) == 3 && group_size(rest) == 3 && is_node_name(row[1]) && is_node_name(rest[1]) &&
+               rest.size() > 3;
+    const bool are_names = is_node_name(row[0]) && is_node_name(rest[0]) && row[0].text.size() == rest[0].text.size();
+    // Commands are lower-case letters too, as in "x=1".
+    const bool is_command = rest[0].is("x y z t");
+    return are_names && !is_command && row[1].is(": = )") && row[1].text == peek(rest, 1).text;
+}
+
+// Splits "S1: 1 2, S2: 1" and, if the text has no other rows, "[1, 2], [1]". "[1][2]" is one log of two cells.
+void split_at_labels_and_lists(Tokens row, bool is_only_row, std::vector<Row>& rows) {
+    const bool has_lists = is_only_row && peek(row, 0).is("[ {") && has_adjacent_numbers(row);
+    std::size_t begin = 0;
+    for (std::size_t at = 0; at < row.size();) {
+        at += std::max<std::size_t>(group_size(row.subspan(at)), 1);
+        if (at < row.size() && !repeats_label(row, at) && !(has_lists && row[at].is(Open))) continue;
+        const Tokens part = row.subspan(begin, at - begin);
+        rows.emplace_back(part.begin(), part.end());
+        begin = at;
+    }
+}
+
+// Removes the brackets around a list of lists, or around a JSON object.
+std::string_view without_outer_brackets(std::string_view text) {
+    const std::size_t first = text.find_first_not_of(" \t\n");
+    if (first == std::string_view::npos || !is_one_of(text[first], "[{")) return text;
+    const std::string_view trimmed = text.substr(first, text.find_last_not_of(" \t\n") + 1 - first);
+    const Row tokens = tokens_of(trimmed);
+    const bool holds_lists = group_size(tokens) == tokens.size() && trimmed.find('[', 1) != std::string_view::npos;
+    return holds_lists ? trimmed.substr(1, trimmed.size() - 2) : text;
+}
+
+} // namespace
+
+bool Token::is(std::string_view words) const {
+    const auto is_same = [](char typed, char lower) {
+        return (typed >= 'A' && typed <= 'Z' ? typed + 32 : typed) == lower;
+    };
+    return std::ranges::any_of(file::split_at(words, ' '),
+                               [&](std::string_view word) { return std::ranges::equal(text, word, is_same); });
+}
+
+std::uint64_t Token::value() const {
+    std::uint64_t number = ~std::uint64_t{0};
+    std::from_chars(text.data(), text.data() + text.size(), number);
+    return number;
+}
+
+const Token& peek(Tokens tokens, std::size_t at) {
+    static const Token kEnd;
+    return at < tokens.size() ? tokens[at] : kEnd;
+}
+
+std::size_t group_size(Tokens tokens) {
+    if (!peek(tokens, 0).is(Open)) return 0;
+    int depth = 0;
+    for (std::size_t at = 0; at < tokens.size(); ++at) {
+        if (tokens[at].is(Open)) ++depth;
+        if (tokens[at].is(Close) && --depth == 0) return at + 1;
+    }
+    return 0;
+}
+
+std::string text_of(Tokens tokens) {
+    std::string text;
+    for (const Token& token : tokens) {
+        if (!text.empty() && token.gap != Gap::None) text += token.gap == Gap::Comma ? ", " : " ";
+        text += token.text;
+    }
+    return text;
+}
+
+bool is_node_name(const Token& word) {
+    return word.is(Word) && (word.text.size() == 1 || is_one_of(word.text.back(), kDigits));
+}
+
+std::vector<Row> split_into_rows(std::string_view typed) {
+    std::string text = plain_text(typed);
+    replace_each(text, "\\\\", "\n");
+    for (const std::string_view markup : {"\\hline", "\\toprule", "\\midrule", "\\bottomrule", "**"})
+        replace_each(text, markup, "");
+    std::vector<Row> lines;
+    for (const std::string_view line : file::split_at(without_outer_brackets(text), '\n')) {
+        Row tokens = tokens_of(line);
+        if (!is_decoration(line) && !without_separators(tokens).empty()) lines.push_back(std::move(tokens));
+    }
+    std::vector<Row> rows;
+    for (const Row& line : lines) {
+        const std::vector<Row> parts = split_at_separators(line, lines.size() == 1);
+        for (const Row& part : parts)
+            split_at_labels_and_lists(part, lines.size() == 1 && parts.size() == 1, rows);
+    }
+    return rows;
+}
+
+} // namespace practice::detail

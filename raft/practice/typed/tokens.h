@@ -1,0 +1,54 @@
+// The first step of reading typed logs: the text becomes rows of tokens.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace practice::detail {
+
+struct Token {
+    enum class Kind : std::uint8_t {
+        Number,
+        Word,   // may contain digits after its first letter, as in "S1"
+        Open,   // a bracket
+        Close,  // a bracket
+        Blank,  // an empty cell: "-", "empty", or nothing between two column separators
+        Symbol, // anything else
+    };
+    // What precedes a token, from the weakest separation to the strongest.
+    enum class Gap : std::uint8_t { None, Space, Comma, Wide, Column };
+
+    Kind kind = Kind::Symbol;
+    Gap gap = Gap::None;
+    std::size_t column = 0; // in characters, from 0
+    std::string text;
+
+    // Returns whether the text, in any letter case, is one of these words, which spaces separate.
+    bool is(std::string_view words) const;
+    bool is(Kind other) const { return kind == other; }
+    // The value of a Number. A large one saturates.
+    std::uint64_t value() const;
+};
+
+using Tokens = std::span<const Token>;
+
+// Returns an empty Symbol past the end, so that a caller can look ahead freely.
+const Token& peek(Tokens tokens, std::size_t at);
+
+// Returns the number of tokens up to and including the bracket that closes the first token, or 0 if there is none.
+std::size_t group_size(Tokens tokens);
+
+// The tokens much as they were typed, for messages.
+std::string text_of(Tokens tokens);
+
+// Returns whether the word looks like the name of a node: "a", "S1", "node3".
+bool is_node_name(const Token& word);
+
+// Splits the text at line ends, and splits a line that holds several logs. Leaves out the borders of tables and the
+// markup of Markdown and LaTeX. No row is empty.
+std::vector<std::vector<Token>> split_into_rows(std::string_view text);
+
+} // namespace practice::detail
