@@ -56,6 +56,7 @@ struct LogRow {
 
     // Only a table shows the rest.
     bool node_has_halo = false;
+    std::string label = {}; // replaces the symbol of the node
     std::string role = {};
     LogNote remark = {};              // after the entries
     std::vector<LogNote> fields = {}; // one for each of LogTableOptions::headers

@@ -108,7 +108,8 @@ class TablePainter {
     // The entries come first. Lost entries, fields, roles and remarks get, in this order, the space that they leave.
     void share_width() {
         constexpr float kMaxReservedWidth = 28; // em; longer logs are folded anyway
-        const float node_width = 2 * radius_ + 0.5F * radius_;
+        const float node_width =
+            std::max(2.5F * radius_, widest([&](const LogRow& row) { return note_width(row.label); }));
         const float end_margin =
             widest([&](const LogRow& row) { return row.next_index > 0 ? kNextIndexWidth * em_ : 0; });
         float width = options_.area.width - node_width - end_margin;
@@ -178,6 +179,9 @@ class TablePainter {
     void draw_node(const LogRow& row, float y) {
         Scene& scene = table_.scene;
         const Theme& theme = canvas_.theme(row.is_dimmed);
+        if (!row.label.empty())
+            return write_centered(scene, {entries_x_ - kTextGap * em_, y}, row.label,
+                                  {em_, Weight::SemiBold, Align::Right, theme.text});
         const Point center{table_.bounds.x + role_width_ + radius_, y};
         const Target target = NodeTarget{row.node.node};
         if (row.node_has_halo || (row.has_halo && columns_.columns.empty()))
@@ -277,6 +281,10 @@ void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point c
             draw_bar(scene, center.x - em / 2, center.x, center.y, kMatchThickness * em, theme.leader);
             scene.shapes.emplace_back(
                 Circle{.center = center, .radius = em * 0.28F, .fill = theme.leader, .stroke = {}});
+            break;
+        case LogMarker::NewEntry:
+            scene.shapes.emplace_back(Box{rect_around(center, 1.2F * em, 1.2F * em), 0.2F * em, theme.sunken, {}});
+            write_centered(scene, center, "+", {em, Weight::SemiBold, Align::Center, theme.muted_text});
             break;
         case LogMarker::Next:
             scene.shapes.emplace_back(Polygon{.points = {{center.x, center.y - half},

@@ -99,6 +99,7 @@ bool has_log_marker(const sim::World& world, LogMarker marker) {
             return sim::first_conflict(world) > 0 && (sim::leader_even_if_paused(world) || world.committed.index > 0);
         case LogMarker::Match: return has_progress;
         case LogMarker::Next: return has_progress && sim::Capabilities(world).knows(sim::Detail::Next);
+        case LogMarker::NewEntry:
         case LogMarker::Safe: break;
     }
     return false;

@@ -17,6 +17,7 @@ std::pair<raft::Index, bool> safety_of(const TermTable& table, const TermTable::
 LogRow plain_row(const TermTable& table, const TermTable::Row& row, const View& view) {
     const Theme& theme = *view.theme;
     LogRow plain{.node = {row.node}, .last = row.terms.size() + (row.terms.size() < table.growable_to ? 1 : 0)};
+    if (!table.labels.empty()) plain.label = table.labels[row.node];
     if (row.is_leader) plain.node.role = DisplayedRole::Leader;
     plain.cell_at = [&row, &theme, safety = safety_of(table, row)](raft::Index index) {
         if (index > row.terms.size()) return LogCell{.entry = {}, .is_placeholder = true};
@@ -36,9 +37,13 @@ LogRow plain_row(const TermTable& table, const TermTable::Row& row, const View& 
     if (row.match_index) plain.fields[1] = {std::to_string(*row.match_index), theme.text};
     if (!row.note_key.empty()) plain.fields[1] = {std::string(view.catalog->get(row.note_key)), theme.muted_text};
     if (row.voters) {
+        // A list of labels would be wider than the logs.
+        const std::string voters = table.labels.empty()
+                                       ? raft::names_of(*row.voters)
+                                       : std::to_string(row.voters->size()) + " / " + std::to_string(table.rows.size());
         plain.fields[1] = row.voters->empty()
                               ? LogNote{std::string(view.catalog->get("exam.no_majority")), theme.muted_text}
-                              : LogNote{raft::names_of(*row.voters), theme.leader_text};
+                              : LogNote{voters, theme.leader_text};
     }
     return plain;
 }
@@ -47,9 +52,9 @@ LogRow plain_row(const TermTable& table, const TermTable::Row& row, const View& 
 
 Scene term_table_scene(const TermTable& table, const View& view, Point space) {
     constexpr float kLegendHeight = 1.8F; // em
-    constexpr float kLegendWidth = 16;    // em
+    constexpr float kLegendItemWidth = 7; // em
     const float em = view.font_size;
-    const float footer = table.safe ? kLegendHeight * em : 0;
+    const float footer = table.safe || table.growable_to > 0 ? kLegendHeight * em : 0;
     const float min_height = 0.75F * min_log_table_height(static_cast<int>(table.rows.size()), em);
     LogTableOptions options{.area = {1, 0, space.x - 2, std::max(space.y - footer, min_height)},
                             .large = true,
@@ -68,8 +73,10 @@ Scene term_table_scene(const TermTable& table, const View& view, Point space) {
         if (safety_of(table, row).second && legend.size() == 1)
             legend.push_back({LogMarker::Conflict, "exam.will_be_lost"});
     }
+    if (table.growable_to > 0) legend.push_back({LogMarker::NewEntry, "exam.add_entry"});
     LogTable drawn = log_table(rows, view, {*view.theme, *view.theme, *view.theme}, options);
-    const float width = std::max(drawn.bounds.right() + 1, legend.empty() ? 0 : kLegendWidth * em);
+    const float width =
+        std::max(drawn.bounds.right() + 1, (2 + kLegendItemWidth * static_cast<float>(legend.size())) * em);
     drawn.scene.area = {0, 0, width, drawn.bounds.height + footer};
     draw_log_legend(drawn.scene, view, legend, {em, drawn.bounds.height + 0.3F * em, width - em, footer});
     std::erase_if(drawn.scene.hits,

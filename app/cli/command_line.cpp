@@ -15,6 +15,16 @@
 namespace app {
 namespace {
 
+// CLI11 takes the arguments in reverse, without the program's name. It splits one such as "[1,1,2]" into three, and
+// has no setting against that, so a log in brackets gets a space at its end.
+std::vector<std::string> parser_arguments(std::vector<std::string> arguments) {
+    const bool has_logs = arguments.size() > 1 && arguments[1] == "logs";
+    for (std::string& argument : arguments) {
+        if (has_logs && argument.starts_with('[') && argument.ends_with(']')) argument += ' ';
+    }
+    return {arguments.rbegin(), arguments.rend() - 1};
+}
+
 std::string as_png_name(const Argument& argument) {
     if (!has_extension(argument.text, ".png")) argument.reject("a name that ends in .png");
     return std::string(argument.text);
@@ -60,7 +70,7 @@ std::variant<int, StartupRequest> run_command_line(int argc, const char* const* 
     for (const auto add_subcommand : kSubcommands)
         add_subcommand(program);
     try {
-        app.parse(argc, argv);
+        app.parse(parser_arguments({argv, argv + argc}));
         if (const Subcommand& command = program.selected(); &command != &program) {
             const int code = command.run({paint_png, start_film});
             end_progress();

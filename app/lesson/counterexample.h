@@ -27,7 +27,7 @@ lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, con
 
 // Tells the run with a step for each leader, in the log view.
 lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
-                                         const Languages& languages);
+                                         const Languages& languages, const practice::Labels& labels = {});
 
 // Plays the answer to a question. Requires its `run` (practice::run_of) or its Quiz::scenario.
 lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::optional<practice::PlayedRun>& run,

@@ -1,6 +1,7 @@
 #include "app/practice/logs_editor.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/practice/quiz_table.h"
 #include "raft/sim/disk_check.h"
@@ -26,64 +27,65 @@ const practice::PlayedRun* LogsEditor::run(LogsRun which) const {
 
 void LogsEditor::edit(std::string text) {
     text_ = std::move(text);
-    auto parsed = practice::parse_logs(text_);
+    auto parsed = practice::read_typed_logs(text_);
     const auto* problem = std::get_if<practice::LogsProblem>(&parsed);
     problem_ = problem == nullptr ? std::nullopt : std::optional(*problem);
-    if (problem_ || std::get<practice::Logs>(parsed) == logs_) return;
-    logs_ = std::get<practice::Logs>(std::move(parsed));
+    if (problem_) return;
+    const practice::TypedLogs before = std::exchange(typed_, std::get<practice::TypedLogs>(std::move(parsed)));
+    if (logs() == before.logs && labels() == before.labels) return;
     search(kEffortPerKeystroke);
     seconds_until_search_ = possibility_.is_possible().has_value() ? std::nullopt : std::optional(kPauseSeconds);
-    can_start_ = !practice::plain_obstacle(logs_) && !sim::find_problem(practice::cluster_with(logs_));
-    table_ = table_of(logs_);
+    can_start_ = !practice::plain_obstacle(logs()) && !sim::find_problem(practice::cluster_with(logs()));
+    table_ = table_of(logs(), labels());
     table_.growable_to = practice::kMaxEntries;
-    add_voters(table_, logs_);
-    if (can_start_) table_.safe = practice::safe_entries(logs_);
+    add_voters(table_, logs());
+    if (can_start_) table_.safe = practice::safe_entries(logs());
     select_defaults();
     answer_about_selection();
 }
 
 void LogsEditor::search(std::size_t effort) {
-    possibility_ = practice::possibility_of(logs_, effort);
-    caveats_ = practice::caveats_of(logs_, possibility_);
+    possibility_ = practice::possibility_of(logs(), effort);
+    caveats_ = practice::caveats_of(logs(), possibility_);
 }
 
 // Selects the unsafe entry with the most copies, and the follower that would lose the most entries.
 void LogsEditor::select_defaults() {
     const auto best_node = [&](const auto& score) {
-        return static_cast<raft::NodeId>(std::ranges::max_element(logs_, {}, score) - logs_.begin());
+        return static_cast<raft::NodeId>(std::ranges::max_element(logs(), {}, score) - logs().begin());
     };
     const raft::Index safe = table_.safe ? table_.safe->size() : 0;
     entry_.node = best_node([&](const practice::LogRow& row) {
         const auto has_next = [&](const practice::LogRow& other) {
             return practice::common_prefix_length(row.terms, other.terms) > safe;
         };
-        return std::pair(std::ranges::count_if(logs_, has_next), row.terms.size());
+        return std::pair(std::ranges::count_if(logs(), has_next), row.terms.size());
     });
-    entry_.index = std::min<raft::Index>(safe + 1, logs_[entry_.node].terms.size());
+    entry_.index = std::min<raft::Index>(safe + 1, logs()[entry_.node].terms.size());
     repair_nodes_.leader = best_node([&](const practice::LogRow& row) { return practice::last_position(row.terms); });
-    const practice::LogRow& leader = logs_[repair_nodes_.leader];
+    const practice::LogRow& leader = logs()[repair_nodes_.leader];
     repair_nodes_.follower = best_node([&](const practice::LogRow& row) {
         return std::pair(&row != &leader, row.terms.size() - practice::common_prefix_length(leader.terms, row.terms));
     });
 }
 
 void LogsEditor::select(const SelectLogEntry& entry) {
-    if (entry.node >= logs_.size()) return;
-    entry_ = {entry.node, std::min<raft::Index>(entry.index, logs_[entry.node].terms.size())};
+    if (entry.node >= logs().size()) return;
+    entry_ = {entry.node, std::min<raft::Index>(entry.index, logs()[entry.node].terms.size())};
     answer_about_selection();
 }
 
 void LogsEditor::select(const SelectRepair& nodes) {
-    if (std::max(nodes.leader, nodes.follower) >= logs_.size()) return;
+    if (std::max(nodes.leader, nodes.follower) >= logs().size()) return;
     repair_nodes_ = {nodes.leader, nodes.leader == nodes.follower ? repair_nodes_.leader : nodes.follower};
     answer_about_selection();
 }
 
 void LogsEditor::answer_about_selection() {
     // A loss continues the run that produces the logs, whose terms may be higher than those in them.
-    const practice::Logs& start = possibility_.run ? possibility_.run->logs : logs_;
+    const practice::Logs& start = possibility_.run ? possibility_.run->logs : logs();
     loss_ = can_start_ && entry_.index > 0 ? practice::run_that_loses(start, entry_.node, entry_.index) : std::nullopt;
-    repair_ = can_start_ ? practice::repair_of(logs_, repair_nodes_.leader, repair_nodes_.follower) : std::nullopt;
+    repair_ = can_start_ ? practice::repair_of(logs(), repair_nodes_.leader, repair_nodes_.follower) : std::nullopt;
 }
 
 void LogsEditor::tick(double seconds) {

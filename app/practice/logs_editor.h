@@ -17,7 +17,9 @@ class LogsEditor {
     const std::string& text() const { return text_; }
     // While the text is invalid, the other functions describe the last valid text.
     const std::optional<practice::LogsProblem>& problem() const { return problem_; }
-    const practice::Logs& logs() const { return logs_; }
+    const practice::TypedLogs& typed() const { return typed_; }
+    const practice::Logs& logs() const { return typed_.logs; }
+    const practice::Labels& labels() const { return typed_.labels; }
     const render::TermTable& table() const { return table_; } // with the answers
 
     const practice::Possibility& possibility() const { return possibility_; }
@@ -47,7 +49,7 @@ class LogsEditor {
 
     std::string text_;
     std::optional<practice::LogsProblem> problem_;
-    practice::Logs logs_;
+    practice::TypedLogs typed_;
     render::TermTable table_;
     practice::Possibility possibility_;
     practice::Caveats caveats_;

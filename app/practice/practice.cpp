@@ -270,8 +270,10 @@ void Practice::tick(double seconds) {
 std::string spoken_text(const Practice& practice, const Language& language) {
     const render::Catalog& catalog = language.catalog;
     if (practice.page() == PracticePage::Logs) {
-        return lesson::strip_markup(possibility_reason(practice.logs().possibility(), practice.logs().caveats(),
-                                                       practice.logs().logs(), catalog));
+        const LogsEditor& editor = practice.logs();
+        if (editor.problem()) return logs_problem_text(*editor.problem(), catalog);
+        return lesson::strip_markup(
+            possibility_reason(editor.possibility(), editor.caveats(), editor.logs(), catalog, editor.labels()));
     }
     if (practice.page() == PracticePage::Marks) {
         std::string rows;

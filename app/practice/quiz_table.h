@@ -6,7 +6,7 @@
 
 namespace app {
 
-render::TermTable table_of(const practice::Logs& logs);
+render::TermTable table_of(const practice::Logs& logs, const practice::Labels& labels = {});
 void add_voters(render::TermTable& table, const practice::Logs& logs);
 
 // The logs that a question is about, without anything that answers it.

@@ -6,6 +6,7 @@
 #include "app/lesson/counterexample.h"
 #include "app/os/atomic_file.h"
 #include "app/program/program.h"
+#include "app/text/practice_text.h"
 #include "app/ui/practice/practice_screen.h"
 #include "raft/lesson/lesson_json.h"
 
@@ -37,7 +38,8 @@ void Program::handle(const PracticeAction& action) {
                            open(answer_lesson(quiz->quiz(), quiz->run(), languages_), "", 0);
                    },
                    [&](StartClusterFromLogs) {
-                       open(file::Scenario{.name = std::string(catalog().get("exam.title")),
+                       const std::string letters = letters_text(practice_.logs().labels(), catalog());
+                       open(file::Scenario{.name = letters.empty() ? std::string(catalog().get("exam.title")) : letters,
                                            .config = practice::cluster_with(practice_.logs().logs())},
                             "");
                        document().session().set_playing(false);
@@ -123,7 +125,8 @@ void Program::watch_logs_run(LogsRun which) {
     constexpr std::array kTitleKeys{"exam.origin_title", "exam.loss_title", "exam.repair_title"};
     const practice::PlayedRun* run = practice_.logs().run(which);
     if (run == nullptr) return;
-    open(played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(which)], languages_), "", 0);
+    open(played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(which)], languages_, practice_.logs().labels()),
+         "", 0);
 }
 
 void Program::export_practice(const ExportPractice& request) {

@@ -11,25 +11,29 @@
 namespace app {
 namespace {
 
+using practice::label_of;
+using practice::Labels;
 using render::Catalog;
 using std::to_string;
+
+constexpr std::size_t kMaxQuoted = 120; // of the user's text
 
 void append(std::string& text, std::string_view sentence, const Catalog& catalog) {
     if (!text.empty()) text += catalog.get("safety.then");
     text += sentence;
 }
 
-std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& catalog) {
+std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& catalog, const Labels& labels) {
     using enum practice::Obstacle::Kind;
     // In the order of Obstacle::Kind.
     constexpr std::array kKeys{"exam.terms_decrease", "exam.term_is_behind", "exam.log_matching",
                                "exam.two_leaders",    "exam.no_election",    "exam.no_ending"};
     const auto fill = [&](std::string_view key) {
-        return catalog.fill(key, {{"node", render::node_name(obstacle.node)},
-                                  {"other", render::node_name(obstacle.other)},
+        return catalog.fill(key, {{"node", label_of(obstacle.node, labels)},
+                                  {"other", label_of(obstacle.other, labels)},
                                   {"index", to_string(obstacle.index)},
                                   {"term", to_string(obstacle.term)},
-                                  {"nodes", listed_names(obstacle.refusers, catalog)}});
+                                  {"nodes", listed_names(obstacle.refusers, catalog, labels)}});
     };
     const bool begins_log = obstacle.kind == NoElection && obstacle.index == 0;
     std::string text =
@@ -39,18 +43,18 @@ std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& cat
     return text;
 }
 
-std::string election_text(const practice::Leadership& leadership, const Catalog& catalog) {
+std::string election_text(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
     const char* key = leadership.voters.empty()       ? "story.wins_alone"
                       : leadership.voters.size() == 1 ? "story.wins_one"
                                                       : "story.wins";
-    const std::string wins = catalog.fill(key, {{"node", render::node_name(leadership.leader)},
+    const std::string wins = catalog.fill(key, {{"node", label_of(leadership.leader, labels)},
                                                 {"term", to_string(leadership.term)},
-                                                {"voters", listed_names(leadership.voters, catalog)}});
+                                                {"voters", listed_names(leadership.voters, catalog, labels)}});
     return catalog.fill("story.sentence", {{"what", wins}});
 }
 
-std::string leadership_text(const practice::Leadership& leadership, const Catalog& catalog) {
-    std::string text = election_text(leadership, catalog);
+std::string leadership_text(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
+    std::string text = election_text(leadership, catalog, labels);
     const auto appended = std::ranges::count(leadership.log, leadership.term);
     append(text,
            catalog.fill(appended == 0   ? "exam.appends_none"
@@ -66,7 +70,7 @@ std::string leadership_text(const practice::Leadership& leadership, const Catalo
         if (!followers.empty()) {
             append(text,
                    catalog.fill("exam.reaches",
-                                {{"nodes", listed_names(followers, catalog)}, {"index", to_string(length)}}),
+                                {{"nodes", listed_names(followers, catalog, labels)}, {"index", to_string(length)}}),
                    catalog);
         }
     }
@@ -77,9 +81,29 @@ std::string leadership_text(const practice::Leadership& leadership, const Catalo
 
 std::string logs_problem_text(const practice::LogsProblem& problem, const Catalog& catalog) {
     // In the order of LogsProblem::Kind.
-    constexpr std::array kKeys{"exam.no_log", "exam.too_many_logs", "exam.too_many_entries", "exam.not_a_term"};
+    constexpr std::array kKeys{"exam.no_log",     "exam.too_many_logs", "exam.too_many_entries", "exam.not_a_term",
+                               "exam.hole",       "exam.two_readings",  "exam.other_notation",   "exam.other_columns",
+                               "exam.late_start", "exam.too_long"};
     return catalog.fill(kKeys[static_cast<std::size_t>(problem.kind)],
-                        {{"row", to_string(problem.row)}, {"word", file::printable(problem.word)}});
+                        {{"row", to_string(problem.row)},
+                         {"word", file::printable(problem.word, kMaxQuoted)},
+                         {"other", file::printable(problem.other, kMaxQuoted)}});
+}
+
+std::string ignored_text(const practice::TypedLogs& typed, const Catalog& catalog) {
+    std::string parts;
+    for (const std::string& part : typed.ignored)
+        parts +=
+            std::string(parts.empty() ? "" : catalog.get("exam.comma")) + "“" + file::printable(part, kMaxQuoted) + "”";
+    return parts.empty() ? "" : catalog.fill("exam.ignored", {{"parts", parts}});
+}
+
+std::string letters_text(const Labels& labels, const Catalog& catalog) {
+    std::string pairs;
+    for (raft::NodeId node = 0; node < labels.size(); ++node)
+        pairs +=
+            std::string(node == 0 ? "" : catalog.get("exam.comma")) + render::node_name(node) + " = " + labels[node];
+    return pairs;
 }
 
 std::string_view possibility_verdict(const practice::Possibility& possibility, const Catalog& catalog) {
@@ -87,9 +111,9 @@ std::string_view possibility_verdict(const practice::Possibility& possibility, c
 }
 
 std::string possibility_reason(const practice::Possibility& possibility, const practice::Caveats& caveats,
-                               const practice::Logs& logs, const Catalog& catalog) {
+                               const practice::Logs& logs, const Catalog& catalog, const Labels& labels) {
     if (possibility.obstacle) {
-        std::string text = obstacle_text(*possibility.obstacle, catalog);
+        std::string text = obstacle_text(*possibility.obstacle, catalog, labels);
         if (caveats.enough_nodes)
             append(text, catalog.fill("exam.more_nodes", {{"count", to_string(*caveats.enough_nodes)}}), catalog);
         return text;
@@ -102,7 +126,7 @@ std::string possibility_reason(const practice::Possibility& possibility, const p
     for (const practice::Leadership& leadership : leaderships) {
         const auto fill = [&](std::string_view key) {
             return catalog.fill(key,
-                                {{"node", render::node_name(leadership.leader)}, {"term", to_string(leadership.term)}});
+                                {{"node", label_of(leadership.leader, labels)}, {"term", to_string(leadership.term)}});
         };
         leaders += std::string(leaders.empty() ? "" : catalog.get("exam.comma")) + fill("exam.leads");
         const auto has_term = [&](const practice::LogRow& row) {
@@ -120,19 +144,19 @@ std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const 
     std::vector<std::string> texts;
     texts.reserve(run.leaderships.size() + 1);
     for (const practice::Leadership& leadership : run.leaderships)
-        texts.push_back(leadership_text(leadership, catalog));
+        texts.push_back(leadership_text(leadership, catalog, {}));
     texts.emplace_back(catalog.get("exam.reach_terms"));
     return texts;
 }
 
-std::string electable_text(const practice::Logs& logs, const Catalog& catalog) {
+std::string electable_text(const practice::Logs& logs, const Catalog& catalog, const Labels& labels) {
     std::string text;
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
         const raft::NodeSet voters = practice::voters_of(logs, node);
         if (practice::is_majority(logs, voters)) {
             append(text,
                    catalog.fill("exam.can_win",
-                                {{"node", render::node_name(node)}, {"voters", listed_names(voters, catalog)}}),
+                                {{"node", label_of(node, labels)}, {"voters", listed_names(voters, catalog, labels)}}),
                    catalog);
         }
     }
@@ -144,16 +168,18 @@ std::string assumptions_text(const practice::Logs& logs, const Catalog& catalog)
     return catalog.fill("exam.assumes", {{"count", to_string(logs.size())}});
 }
 
-std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
+std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog,
+                            const Labels& labels) {
     if (!caveats.old_leader) return {};
-    return catalog.fill("exam.old_leader", {{"node", render::node_name(*caveats.old_leader)},
+    return catalog.fill("exam.old_leader", {{"node", label_of(*caveats.old_leader, labels)},
                                             {"term", to_string(*logs[*caveats.old_leader].current_term)}});
 }
 
-std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
+std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog,
+                      const Labels& labels) {
     const practice::Terms safe = practice::safe_entries(logs);
     const auto fill = [&](std::string_view key, raft::NodeId node, raft::Index index) {
-        return catalog.fill(key, {{"node", render::node_name(node)},
+        return catalog.fill(key, {{"node", label_of(node, labels)},
                                   {"index", to_string(index)},
                                   {"term", to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}});
     };
@@ -161,7 +187,7 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
                            ? std::string(catalog.get("exam.none_safe"))
                            : catalog.fill(safe.size() == 1 ? "exam.first_safe" : "exam.safe_up_to",
                                           {{"index", to_string(safe.size())}, {"term", to_string(safe.back())}});
-    if (caveats.old_leader) append(text, old_leader_text(logs, caveats, catalog), catalog);
+    if (caveats.old_leader) append(text, old_leader_text(logs, caveats, catalog, labels), catalog);
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
         const raft::Index common = practice::common_prefix_length(logs[node].terms, safe);
         if (common < std::min(safe.size(), logs[node].terms.size()))
@@ -173,7 +199,7 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
     const auto loss = practice::run_that_loses(logs, node, safe.size() + 1);
     if (!loss && safe.empty()) text.clear();
     append(text, fill(loss ? "exam.can_lose" : "exam.loss_undecided", node, safe.size() + 1), catalog);
-    if (loss) append(text, loss_text(*loss, catalog), catalog);
+    if (loss) append(text, loss_text(*loss, catalog, labels), catalog);
     return text;
 }
 
@@ -185,24 +211,24 @@ std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::In
                         {{"copies", to_string(copies)}, {"count", to_string(logs.size())}});
 }
 
-std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog) {
+std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog, const Labels& labels) {
     std::string text;
     for (const practice::Leadership& earlier : std::span(loss.leaderships).first(loss.leaderships.size() - 1))
-        append(text, leadership_text(earlier, catalog), catalog);
-    append(text, election_text(loss.leaderships.back(), catalog), catalog);
+        append(text, leadership_text(earlier, catalog, labels), catalog);
+    append(text, election_text(loss.leaderships.back(), catalog, labels), catalog);
     append(text, catalog.get("exam.overwrites"), catalog);
     return text;
 }
 
 std::string repair_text(const practice::Repair& repair, raft::NodeId follower, const practice::Logs& logs,
-                        const Catalog& catalog) {
+                        const Catalog& catalog, const Labels& labels) {
     const raft::NodeId leader = repair.run.leaderships.front().leader;
     std::string rejected;
     for (const raft::Index index : repair.rejected)
         rejected += std::string(rejected.empty() ? "" : catalog.get("exam.comma")) + to_string(index);
     const auto fill = [&](std::string_view key) {
-        return catalog.fill(key, {{"leader", render::node_name(leader)},
-                                  {"follower", render::node_name(follower)},
+        return catalog.fill(key, {{"leader", label_of(leader, labels)},
+                                  {"follower", label_of(follower, labels)},
                                   {"rejected", rejected},
                                   {"kept", to_string(repair.kept)},
                                   {"next", to_string(repair.kept + 1)}});

@@ -11,6 +11,10 @@ namespace app {
 // --- Logs ---
 
 std::string logs_problem_text(const practice::LogsProblem& problem, const render::Catalog& catalog);
+// Returns an empty text if nothing was ignored.
+std::string ignored_text(const practice::TypedLogs& typed, const render::Catalog& catalog);
+// "A = leader, B = (a)", because a run calls its nodes by their letters.
+std::string letters_text(const practice::Labels& labels, const render::Catalog& catalog);
 
 // What every answer about the logs assumes.
 std::string assumptions_text(const practice::Logs& logs, const render::Catalog& catalog);
@@ -18,24 +22,28 @@ std::string assumptions_text(const practice::Logs& logs, const render::Catalog& 
 // "Yes", "No" or "Undecided".
 std::string_view possibility_verdict(const practice::Possibility& possibility, const render::Catalog& catalog);
 std::string possibility_reason(const practice::Possibility& possibility, const practice::Caveats& caveats,
-                               const practice::Logs& logs, const render::Catalog& catalog);
+                               const practice::Logs& logs, const render::Catalog& catalog,
+                               const practice::Labels& labels = {});
 
 // One text for each step of the run.
 std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const render::Catalog& catalog);
 
-std::string electable_text(const practice::Logs& logs, const render::Catalog& catalog);
+std::string electable_text(const practice::Logs& logs, const render::Catalog& catalog,
+                           const practice::Labels& labels = {});
 // Which entries are safe, which will be lost, and how the next one can be. It runs the engine.
-std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const render::Catalog& catalog);
+std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const render::Catalog& catalog,
+                      const practice::Labels& labels = {});
 // Returns an empty text if the caveats name no old leader.
 std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats,
-                            const render::Catalog& catalog);
+                            const render::Catalog& catalog, const practice::Labels& labels = {});
 // "Yes" for an entry that can be lost, with its copies if a majority stores it.
 std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::Index index,
                          const render::Catalog& catalog);
 // `loss` is the result of practice::run_that_loses.
-std::string loss_text(const practice::PlayedRun& loss, const render::Catalog& catalog);
+std::string loss_text(const practice::PlayedRun& loss, const render::Catalog& catalog,
+                      const practice::Labels& labels = {});
 std::string repair_text(const practice::Repair& repair, raft::NodeId follower, const practice::Logs& logs,
-                        const render::Catalog& catalog);
+                        const render::Catalog& catalog, const practice::Labels& labels = {});
 
 // --- Questions ---
 

@@ -53,12 +53,12 @@ std::string spaced_names(raft::NodeSet set) {
     return names;
 }
 
-std::string listed_names(raft::NodeSet nodes, const Catalog& catalog) {
+std::string listed_names(raft::NodeSet nodes, const Catalog& catalog, std::span<const std::string> labels) {
     std::string text;
     int remaining = nodes.size();
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if (!nodes.contains(node)) continue;
-        text += node_name(node, catalog);
+        text += node < labels.size() ? labels[node] : node_name(node, catalog);
         --remaining;
         if (remaining > 0) text += catalog.get(remaining == 1 ? "act.and" : "act.comma");
     }

@@ -1,6 +1,7 @@
 // Short texts that several panels use: names, times, commands, inputs and timing changes.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -28,7 +29,8 @@ std::string client_name(raft::ClientId client, const render::Catalog& catalog);
 std::string spaced_names(raft::NodeSet set);
 
 // "A", "A and B", "A, B and C".
-std::string listed_names(raft::NodeSet nodes, const render::Catalog& catalog);
+// Labels, by node, replace the letters.
+std::string listed_names(raft::NodeSet nodes, const render::Catalog& catalog, std::span<const std::string> labels = {});
 
 // "SET 5", "ADD -2", "GET": the same in every language and in files.
 std::string command_text(const raft::Command& command);

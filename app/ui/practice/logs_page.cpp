@@ -1,4 +1,4 @@
-// The page of typed logs: their text and table, and beside them the answers.
+// The page of typed logs: their table and text, and beside them the answers.
 #include <imgui.h>
 #include <imgui_stdlib.h>
 
@@ -19,22 +19,21 @@ using practice::Logs;
 // --- Editing ---
 
 void change_logs(const PracticeContext& context, const Logs& logs, const SelectLogEntry& selected) {
-    context.actions.emplace_back(EditLogs{practice::write_logs(logs)});
+    context.actions.emplace_back(EditLogs{practice::write_labelled_logs(logs, context.practice.logs().labels())});
     context.actions.emplace_back(selected);
 }
 
-void text_box(const PracticeContext& context, float lines) {
+void text_box(const PracticeContext& context) {
     const Style& style = context.style;
     const LogsEditor& editor = context.practice.logs();
     std::string text = editor.text();
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {style.em * 0.6F, std::round(style.em * 0.3F)});
-    const float height = std::round(lines * ImGui::GetTextLineHeight() + style.em * 0.8F);
+    const float min_height = std::round(3 * ImGui::GetTextLineHeight() + style.em * 0.8F);
+    const float height = is_stacked(style) ? min_height : std::max(min_height, ImGui::GetContentRegionAvail().y);
     if (ImGui::InputTextMultiline("###logs_text", &text, {-FLT_MIN, height}))
         context.actions.emplace_back(EditLogs{std::move(text)});
     ImGui::PopStyleVar(2);
-    if (editor.problem())
-        prose(style, logs_problem_text(*editor.problem(), style.catalog), style.theme.trouble_text, kSmall);
 }
 
 void edit_buttons(const PracticeContext& context) {
@@ -70,7 +69,8 @@ void edit_buttons(const PracticeContext& context) {
 
 void draw_table(const PracticeContext& context, float height) {
     const LogsEditor& editor = context.practice.logs();
-    render::TermTable table = context.memory.hides_answers ? table_of(editor.logs()) : editor.table();
+    render::TermTable table =
+        context.memory.hides_answers || editor.problem() ? table_of(editor.logs(), editor.labels()) : editor.table();
     table.growable_to = practice::kMaxEntries;
     render::View view = plain_view(context.style);
     view.selected = render::EntryTarget{editor.entry().node, editor.entry().index};
@@ -87,10 +87,9 @@ void draw_table(const PracticeContext& context, float height) {
 
 void draw_editor(const PracticeContext& context) {
     const Style& style = context.style;
-    prose(style, style.text("exam.about"), style.theme.muted_text, kSmall);
-    const auto rows = static_cast<float>(context.practice.logs().logs().size());
-    text_box(context, std::clamp(rows + 1, 3.0F, is_stacked(style) ? 4.0F : 7.0F));
     edit_buttons(context);
+    prose(style, style.text("exam.about"), style.theme.muted_text, kSmall);
+    text_box(context);
 }
 
 // --- Answers ---
@@ -117,7 +116,7 @@ void draw_possibility(const PracticeContext& context) {
                  possibility.run        ? style.theme.leader_text
                  : possibility.obstacle ? style.theme.trouble_text
                                         : style.theme.text,
-                 possibility_reason(possibility, editor.caveats(), editor.logs(), style.catalog));
+                 possibility_reason(possibility, editor.caveats(), editor.logs(), style.catalog, editor.labels()));
     watch_button(context, LogsRun::Origin, "exam.play_origin");
 }
 
@@ -130,19 +129,20 @@ void draw_loss(const PracticeContext& context) {
     const Logs& logs = editor.logs();
     section_heading(
         style, style.catalog.fill("exam.loss_question",
-                                  {{"node", render::node_name(node)},
+                                  {{"node", practice::label_of(node, editor.labels())},
                                    {"index", std::to_string(index)},
                                    {"term", std::to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}}));
     if (index <= practice::common_prefix_length(logs[node].terms, *editor.table().safe)) {
         draw_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
         if (editor.caveats().old_leader)
-            prose(style, old_leader_text(logs, editor.caveats(), style.catalog), style.theme.text, kSmall);
+            prose(style, old_leader_text(logs, editor.caveats(), style.catalog, editor.labels()), style.theme.text,
+                  kSmall);
         return;
     }
     if (!editor.loss())
         return draw_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
     draw_verdict(context, loss_verdict(logs, node, index, style.catalog), style.theme.trouble_text,
-                 loss_text(*editor.loss(), style.catalog));
+                 loss_text(*editor.loss(), style.catalog, editor.labels()));
     watch_button(context, LogsRun::Loss, "exam.play_loss");
 }
 
@@ -153,7 +153,8 @@ void node_buttons(const PracticeContext& context, std::string_view key, raft::No
     text_colored(style.text(key), style.theme.muted_text);
     for (const render::TermTable::Row& row : editor.table().rows) {
         if (role == &SelectRepair::leader ? row.voters->empty() : row.node == editor.repair_nodes().leader) continue;
-        const std::string label = render::node_name(row.node) + "###" + std::string(key) + render::node_name(row.node);
+        const std::string label =
+            practice::label_of(row.node, editor.labels()) + "###" + std::string(key) + render::node_name(row.node);
         continue_row(style, label);
         SelectRepair nodes = editor.repair_nodes();
         if (segment_button(style, label, std::exchange(nodes.*role, row.node) == row.node))
@@ -169,31 +170,48 @@ void draw_repair(const PracticeContext& context) {
     node_buttons(context, "exam.leader", &SelectRepair::leader);
     node_buttons(context, "exam.follower", &SelectRepair::follower);
     if (editor.repair()) {
-        prose(style, repair_text(*editor.repair(), editor.repair_nodes().follower, editor.logs(), style.catalog),
+        prose(style,
+              repair_text(*editor.repair(), editor.repair_nodes().follower, editor.logs(), style.catalog,
+                          editor.labels()),
               style.theme.text, kSmall);
     }
     watch_button(context, LogsRun::Repair, "exam.play_repair");
 }
 
 void draw_answers(const PracticeContext& context) {
-    if (context.memory.hides_answers)
-        return prose(context.style, context.style.text("exam.hidden"), context.style.theme.muted_text);
-    prose(context.style, assumptions_text(context.practice.logs().logs(), context.style.catalog),
-          context.style.theme.muted_text, kSmall);
+    const Style& style = context.style;
+    const LogsEditor& editor = context.practice.logs();
+    if (editor.problem()) {
+        prose(style, logs_problem_text(*editor.problem(), style.catalog), style.theme.trouble_text);
+        return prose(style, style.text("exam.table_is_older"), style.theme.muted_text, kSmall);
+    }
+    prose(style, ignored_text(editor.typed(), style.catalog), style.theme.text, kSmall);
+    if (context.memory.hides_answers) return prose(style, style.text("exam.hidden"), style.theme.muted_text);
+    prose(style, assumptions_text(editor.logs(), style.catalog), style.theme.muted_text, kSmall);
     draw_possibility(context);
-    if (!context.practice.logs().can_start()) return;
-    draw_loss(context);
-    draw_repair(context);
+    if (editor.can_start()) {
+        draw_loss(context);
+        draw_repair(context);
+    }
+    if (editor.labels().empty()) return; // the table names the voters
+    section_heading(style, style.text("quiz.kind_electable"));
+    prose(style, electable_text(editor.logs(), style.catalog, editor.labels()), style.theme.text, kSmall);
 }
 
 } // namespace
 
 void logs_page(const PracticeContext& context) {
     const Style& style = context.style;
+    const LogsEditor& editor = context.practice.logs();
     const bool stacks = is_stacked(style);
     const auto picture = [&] {
-        if (!stacks) draw_editor(context);
-        draw_table(context, ImGui::GetContentRegionAvail().y);
+        if (stacks) return draw_table(context, ImGui::GetContentRegionAvail().y);
+        // The text box keeps its place while the table grows.
+        const float table_height = std::round(0.68F * ImGui::GetContentRegionAvail().y);
+        const float editor_top = ImGui::GetCursorPosY() + table_height;
+        draw_table(context, table_height - ImGui::GetStyle().ItemSpacing.y);
+        ImGui::SetCursorPosY(std::max(editor_top, ImGui::GetCursorPosY()));
+        draw_editor(context);
     };
     const auto panel = [&] {
         if (stacks) draw_editor(context);
@@ -204,7 +222,7 @@ void logs_page(const PracticeContext& context) {
         if (ImGui::Button(style.imgui_label(hides ? "exam.show_answers" : "exam.hide_answers", "hide_answers").c_str()))
             hides = !hides;
         action_button(context,
-                      {.key = "exam.start", .is_enabled = context.practice.logs().can_start(), .is_primary = true},
+                      {.key = "exam.start", .is_enabled = editor.can_start() && !editor.problem(), .is_primary = true},
                       StartClusterFromLogs{});
     };
     draw_panes(style, "logs", {picture, panel, buttons, ImGui::GetIO().DisplaySize.y * 0.34F});
