@@ -101,7 +101,9 @@ std::string write_labelled_logs(const Logs& logs, const Labels& labels) {
     std::string text;
     for (NodeId node = 0; node < logs.size(); ++node)
         text += (node == 0 ? "" : "\n") + label_of(node, labels) + ": " + write_logs({logs[node]});
-    return text;
+    const auto read = parse_logs(text);
+    const bool is_read_back = std::holds_alternative<Logs>(read) && std::get<Logs>(read) == logs;
+    return is_read_back || labels.empty() ? text : write_labelled_logs(logs, {});
 }
 
 Terms terms_of(const raft::Log& log) {

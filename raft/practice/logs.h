@@ -65,7 +65,8 @@ std::variant<Logs, LogsProblem> parse_logs(std::string_view text);
 
 // One line for each log.
 std::string write_logs(const Logs& logs);
-// The same with labels, so that read_typed_logs reads it back whatever the terms are.
+// The same with labels, so that read_typed_logs reads it back whatever the terms are. Letters replace the labels if
+// one of them would be taken for something else.
 std::string write_labelled_logs(const Logs& logs, const Labels& labels);
 
 // Returns the node's letter if it has no label.

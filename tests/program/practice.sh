@@ -3,7 +3,17 @@
 source "$(dirname "$0")/expectations.bash"
 
 expect 0 logs "1 1 2" "1 1 3" "1" --json
-has .out '{ "possible": true, "electable": { "A": ["A", "C"], "B": ["A", "B", "C"] }, "safe": 2 }'
+has .out '{ "possible": true, "electable": { "A": ["A", "C"], "B": ["A", "B", "C"] }, "safe": 2, "logs": [[1, 1, 2], [1, 1, 3], [1]], "labels": ["A", "B", "C"] }'
+cp .out plain.json
+expect 0 logs "[1,1,2]" "[1,1,3]" "[1]" --json
+same .out plain.json
+expect 0 logs 1 1 2 / 1 1 3 / 1 --json
+same .out plain.json
+expect 0 logs "1 2 3 log index" "1 1 2 leader" "(a) 1 1 3" "(b) 1"
+[ "$(head -n 2 .out)" = $'index   1  2  3\nleader  1  1  2' ] || fail "what was read does not come first: $(cat .out)"
+has .out "(a) can get the votes of leader, (a) and (b)."
+! grep -qE '\b[BC]\b' .out || fail "an answer has a letter instead of a label: $(cat .out)"
+refused "LOG: reading: Log 1 has no entry at index 3" logs "1 1 - 2"
 expect 0 logs "1 2 @3 / 1 2 @3 / 1 3 @3" --json
 has .out '"possible": false'
 expect 0 logs "1 2" "1 2" "1 3" --out origin.json

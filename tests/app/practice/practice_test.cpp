@@ -169,6 +169,19 @@ TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
     EXPECT_EQ(practice::terms_of(ui.world().servers[2].node.log), logs[2].terms);
 }
 
+TEST(TypedLogs, keep_their_labels_when_edited_and_get_no_answers_while_unreadable) {
+    Interface ui;
+    ui.press("E");
+    ui.click("exam.title");
+    ui.apply(app::EditLogs{"Server 1  1 2\nServer 2  1"});
+    ui.click("exam.raise_term");
+    EXPECT_EQ(practice_of(ui).logs().text(), "Server 1: 1 3\nServer 2: 1");
+    EXPECT_TRUE(ui.exists("exam.play_origin"));
+    ui.apply(app::EditLogs{"1 - 2"});
+    EXPECT_FALSE(ui.exists("exam.play_origin"));
+    EXPECT_FALSE(ui.enabled("exam.start"));
+}
+
 TEST(TypedLogs, an_entry_that_conflicts_with_a_safe_one_can_be_lost) {
     app::LogsEditor editor;
     editor.edit("1 3 / 1 3 / 1 2");
