@@ -76,6 +76,9 @@ enum class NodeEventKind : std::uint8_t {
     AnswersRead, // the leader answers a GET from its own state
     // Multi-part snapshots.
     ReceivesPart,
+    // Only in imported traces.
+    FallsSilent, // the node may be stopped, paused or cut off; the trace cannot tell
+    IsHeardAgain,
 };
 
 class NodeEventInfo {
@@ -158,6 +161,8 @@ constexpr NodeEventInfo info(NodeEventKind kind) {
         case QueuesRead: return Info("takes_read", HasEntry);
         case AnswersRead: return Info("answers_read", HasEntry | SendsMessage);
         case ReceivesPart: return Info("receives_part", HasPeer | HasIndex | SendsMessage);
+        case FallsSilent: return Info("falls_silent");
+        case IsHeardAgain: return Info("is_heard_again");
     }
     return {};
 }

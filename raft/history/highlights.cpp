@@ -29,6 +29,7 @@ constexpr std::array kByWeight{
     Importance{SendsSnapshot, Tone::Leader, true},
     Importance{AppliesWithoutEffect, Tone::Quiet, true},
     Importance{Applies, Tone::Leader, true},
+    Importance{IsHeardAgain, Tone::Quiet, false},
     Importance{AdoptsTerm, Tone::Follower, false},
     Importance{DisregardsCandidate, Tone::Follower, false},
     Importance{CountsPreVoteRefusal, Tone::Candidate, false},
@@ -62,6 +63,7 @@ constexpr std::array kByWeight{
     Importance{RemovesConflict, Tone::Trouble, false},
     Importance{InstallsSnapshot, Tone::Leader, false},
     Importance{ErasesVote, Tone::Trouble, false},
+    Importance{FallsSilent, Tone::Trouble, false},
     Importance{StepsDown, Tone::Follower, false},
     Importance{GrantsVote, Tone::Candidate, false}, // a candidate that steps down may vote in the same step
     Importance{RequestsPreVotes, Tone::Candidate, false},

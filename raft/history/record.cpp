@@ -152,6 +152,7 @@ void Page::write_other(const sim::World& world, const sim::TraceEvent& event, Re
         const auto& applied = std::get<sim::InputApplied>(event.payload);
         record.subkind = static_cast<std::uint8_t>(applied.input.index());
         if (world.config.time_mode == sim::TimeMode::Manual) record.flags |= Record::kManual;
+        if (!sim::Capabilities(world).accepts_inputs()) record.flags |= Record::kReported;
         if (applied.same_action) record.flags |= Record::kSameAction;
         record.word_offset = static_cast<std::uint32_t>(inputs_.size());
         inputs_.push_back({applied.input, applied.unsaved, applied.timing_before, make_message_ref(applied.message),

@@ -83,16 +83,17 @@ struct Record {
     std::uint8_t state = 0;
 
     // Bits of `flags`.
-    static constexpr std::uint8_t kHeld = 1;        // NodeEvent: the rule's condition was true
-    static constexpr std::uint8_t kSameAction = 1;  // Input: part of the same user action as the previous input
-    static constexpr std::uint8_t kPassed = 2;      // NodeEvent: the conditions of other rules were true before it
-    static constexpr std::uint8_t kLost = 2;        // Message: it is or will be lost
-    static constexpr std::uint8_t kDuplicate = 4;   // Message: the network's second copy
-    static constexpr std::uint8_t kAlone = 4;       // NodeEvent: a leader has nobody to send its heartbeat to
-    static constexpr std::uint8_t kSnapshot = 8;    // NodeEvent: a follower gets a snapshot instead of the heartbeat
-    static constexpr std::uint8_t kInParts = 16;    // NodeEvent: one part of a snapshot is sent
-    static constexpr std::uint8_t kPositive = 8;    // Message: a reply that grants, accepts, or answers
-    static constexpr std::uint8_t kManual = 16;     // Timer: the user fired it; Input: in manual mode
+    static constexpr std::uint8_t kHeld = 1;       // NodeEvent: the rule's condition was true
+    static constexpr std::uint8_t kSameAction = 1; // Input: part of the same user action as the previous input
+    static constexpr std::uint8_t kPassed = 2;     // NodeEvent: the conditions of other rules were true before it
+    static constexpr std::uint8_t kLost = 2;       // Message: it is or will be lost
+    static constexpr std::uint8_t kReported = 2;   // Input: an imported trace reports it, so nobody need have caused it
+    static constexpr std::uint8_t kDuplicate = 4;  // Message: the network's second copy
+    static constexpr std::uint8_t kAlone = 4;      // NodeEvent: a leader has nobody to send its heartbeat to
+    static constexpr std::uint8_t kSnapshot = 8;   // NodeEvent: a follower gets a snapshot instead of the heartbeat
+    static constexpr std::uint8_t kInParts = 16;   // NodeEvent: one part of a snapshot is sent
+    static constexpr std::uint8_t kPositive = 8;   // Message: a reply that grants, accepts, or answers
+    static constexpr std::uint8_t kManual = 16;    // Timer: the user fired it; Input: in manual mode
     static constexpr std::uint8_t kFromClient = 32; // Message: it was sent by a client
     static constexpr std::uint8_t kFromLoad = 2;    // Client: the request belongs to a steady load
     static constexpr std::uint8_t kNoRetries = 4;   // Client: the request is sent without retries

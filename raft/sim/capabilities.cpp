@@ -16,6 +16,10 @@ bool Capabilities::knows_state(NodeId node) const {
     return is_simulated() || trace_->known_from.at(node) <= now_;
 }
 
+bool Capabilities::knows_term(NodeId node) const {
+    return is_simulated() || trace_->term_known_from.at(node) <= now_;
+}
+
 bool Capabilities::knew_state_before(NodeId node, Time time) const {
     return is_simulated() || trace_->known_from.at(node) < time;
 }
@@ -30,6 +34,14 @@ bool Capabilities::knows_all_fields(MessageId message) const {
 
 std::string_view Capabilities::original_name(NodeId node) const {
     return is_simulated() ? std::string_view() : trace_->names[node];
+}
+
+std::string_view Capabilities::label(NodeId node) const {
+    return is_simulated() || node >= trace_->source.labels.size() ? std::string_view() : trace_->source.labels[node];
+}
+
+const TraceSource* Capabilities::source() const {
+    return is_simulated() ? nullptr : &trace_->source;
 }
 
 } // namespace sim

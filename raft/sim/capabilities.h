@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "raft/sim/trace_source.h"
 #include "raft/sim/world.h"
 
 namespace sim {
@@ -57,8 +58,10 @@ class Capabilities {
     // Whether the detail is known for at least one node.
     bool knows(Detail detail) const;
     bool knows(Detail detail, NodeId node) const;
-    // Whether the node's role and term are known yet.
+    // Whether anything about the node's state is known yet.
     bool knows_state(NodeId node) const;
+    // Whether a line has given the node's term. A trace may report a role or a log without it.
+    bool knows_term(NodeId node) const;
     // Whether the node's role and term were already known before this time.
     bool knew_state_before(NodeId node, Time time) const;
     // Whether the node's log is known yet. Until then, it cannot be assumed to be empty.
@@ -67,6 +70,10 @@ class Capabilities {
     bool knows_all_fields(MessageId message) const;
     // The name that the program which wrote the trace uses for the node. Empty in a simulated run.
     std::string_view original_name(NodeId node) const;
+    // What people call the node, such as the name of an etcd member. Empty unless a converter has found one.
+    std::string_view label(NodeId node) const;
+    // Returns nullptr in a simulated run.
+    const TraceSource* source() const;
 
   private:
     bool is_simulated() const { return trace_ == nullptr; }

@@ -159,7 +159,8 @@ class Digest {
     void add(const Server::BacklogEntry& backlog) { add_fields<3>(backlog); }
     // The clock speed and the lease are hashed only if they differ from their defaults.
     void add(const Server& server) {
-        const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, recent, clock, lease, backlog] = server;
+        const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, recent, clock, lease, backlog, silent] = server;
+        if (silent) add(silent);
         add_all(a, b, c, d, e, f, g, h, i, j, k, l, m, recent, backlog);
         if (clock != 100) add(clock);
         if (lease != Lease{}) add_fields<4>(lease);

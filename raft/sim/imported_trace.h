@@ -76,6 +76,17 @@ struct MinorityLeader {
     std::uint8_t votes = 0;
 };
 
+// A line that gave a node's log or changed it.
+struct LogReport {
+    Time at = 0;
+    raft::Term term = 0;
+    raft::Role role = raft::Role::Follower;
+    raft::Log log;
+};
+
+// The clocks of threads or machines differ, so a line may be this much too late or too early.
+inline constexpr Time kMaxClockSkew = kSecond;
+
 struct ImportedTrace {
     std::vector<ImportedEvent> events;
     std::vector<raft::Node> states;
@@ -92,6 +103,11 @@ struct ImportedTrace {
     ReportedDetails details{};
     std::vector<bool> message_is_complete; // whether all fields of a message are reported, indexed by id - 1
     std::string text;                      // the trace's source text: one JSON object per line
+    TraceSource source;
+    std::array<Time, raft::kMaxNodes> term_known_from{};             // a line may give a role without a term
+    std::array<std::vector<LogReport>, raft::kMaxNodes> log_reports; // sorted by time
+    // Until when each node's lines are all there, so that its state had not changed unless they say so.
+    std::array<Time, raft::kMaxNodes> complete_until{};
 
     // Returns the input with this event number, which must exist.
     const Input& input_at(std::uint64_t number) const {

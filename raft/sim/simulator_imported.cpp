@@ -55,6 +55,31 @@ std::optional<VoteRequest> last_vote_request(const World& world, NodeId candidat
     return last;
 }
 
+std::optional<raft::NodeEvent> reported_refusal(const World& world, NodeId voter, NodeId candidate) {
+    using enum raft::NodeEventKind;
+    if (!world.config.imported) return std::nullopt;
+    const auto& events = world.config.imported->events;
+    const raft::Node& asking = world.servers[candidate].node;
+    const bool has_state = Capabilities(world).knows_term(candidate);
+    if (has_state && asking.role == raft::Role::Follower && !is_pre_candidate(asking)) return std::nullopt;
+    for (auto event = std::make_reverse_iterator(first_pending_event(world)); event != events.rend(); ++event) {
+        const auto* step = std::get_if<ImportedStep>(&event->payload);
+        if (step == nullptr) continue;
+        for (const auto& [answer, has_rule] : step->node_events) {
+            if (event->node == candidate && (answer.kind == StartsElection || answer.kind == RequestsPreVotes))
+                return std::nullopt;
+            if (event->node != voter) continue;
+            if (!has_state && answer.term < world.servers[voter].node.current_term) return std::nullopt;
+            if (answer.peer != candidate) continue;
+            if (answer.kind == GrantsVote || answer.kind == GrantsPreVote) return std::nullopt;
+            if (has_rule &&
+                (answer.kind == RefusesVote || answer.kind == RefusesPreVote || answer.kind == DisregardsCandidate))
+                return answer;
+        }
+    }
+    return std::nullopt;
+}
+
 void Simulator::replay_imported(Time until) {
     const auto end = world_.config.imported->events.end();
     for (auto next = first_pending_event(world_); next != end && next->at <= until; ++next) {
@@ -85,8 +110,15 @@ void Simulator::apply_imported(NodeId id, const ImportedStep& step) {
         const bool majority_reported = after.configuration.quorum(server.recent.election.granted).is_reached();
         if (after.role == raft::Role::Leader && !majority_reported) server.recent.election = {};
     }
-    for (const ImportedStep::ReportedEvent& reported : step.node_events)
+    for (const ImportedStep::ReportedEvent& reported : step.node_events) {
+        const bool falls_silent = reported.event.kind == raft::NodeEventKind::FallsSilent;
+        if (falls_silent || reported.event.kind == raft::NodeEventKind::IsHeardAgain) {
+            server.silent = falls_silent;
+            server.up = !falls_silent;
+            server.up_since = world_.now;
+        }
         emit(id, NodeActed{reported.event, false, reported.has_rule}, cause_);
+    }
 }
 
 void Simulator::apply_imported(NodeId node, const ImportedSend& sent) {
@@ -124,8 +156,10 @@ void Simulator::apply_imported(NodeId node, const ImportedInput& imported) {
                 world_.network.link(from, to).cut = (*cuts)[from][to];
         }
     } else if (std::holds_alternative<Kill>(input)) {
+        world_.servers[node].silent = false;
         stop(node);
     } else if (std::holds_alternative<Restart>(input)) {
+        world_.servers[node].silent = false;
         boot(node);
     } else {
         world_.servers[node].paused = std::holds_alternative<Pause>(input);

@@ -17,4 +17,8 @@ struct VoteRequest {
 // Returns the candidate's request of the highest term that an imported trace has reported so far.
 std::optional<VoteRequest> last_vote_request(const World& world, NodeId candidate);
 
+// Returns the event in which the voter refused or ignored the candidate's latest request for a vote or a pre-vote, if
+// an imported trace has reported it with a reason.
+std::optional<raft::NodeEvent> reported_refusal(const World& world, NodeId voter, NodeId candidate);
+
 } // namespace sim

@@ -78,6 +78,9 @@ struct Server {
     };
     std::vector<BacklogEntry> backlog;
 
+    // Only in an imported trace: it is not known why the server is absent. `up` is false, and `node` is its last state.
+    bool silent = false;
+
     friend bool operator==(const Server&, const Server&) = default;
 };
 

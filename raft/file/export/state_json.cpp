@@ -116,6 +116,7 @@ Json server_json(const sim::World& world, const sim::Server& server) {
     const raft::Node& node = server.node;
     const bool up = server.up;
     Json object{{"id", node_json(node.id)}, {"up", up}, {"paused", server.paused}};
+    if (server.silent) object.emplace("silent", true);
     object.emplace("role", name_of(up ? node.role : raft::Role::Follower));
     object.emplace("term", up ? node.current_term : server.disk.current_term);
     object.emplace("voted_for", node_json(up ? node.voted_for : server.disk.voted_for));

@@ -58,8 +58,8 @@ class Scanner {
     }
 
     bool failed() const { return failed_; }
-    std::optional<DateTime> result(sim::Time time) const {
-        return failed_ ? std::nullopt : std::optional(DateTime{time, text_});
+    std::optional<DateTime> result(sim::Time time, sim::Time zone = 0) const {
+        return failed_ ? std::nullopt : std::optional(DateTime{time, text_, zone});
     }
 
   private:
@@ -94,7 +94,7 @@ std::optional<DateTime> read_date_time(std::string_view text) {
     scanner.expect("Tt ");
     const sim::Time local = start_of_day(year, month, day) + scanner.time_of_day();
     const sim::Time offset = scanner.zone_offset();
-    return scanner.result(local - offset);
+    return scanner.result(local - offset, offset);
 }
 
 std::optional<DateTime> read_syslog_time(std::string_view text) {

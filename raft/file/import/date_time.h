@@ -11,6 +11,7 @@ namespace file {
 struct DateTime {
     sim::Time time = 0;    // since 1970; UTC if the text names no zone
     std::string_view rest; // the text after it
+    sim::Time zone = 0;    // how far the clock was ahead of UTC
 };
 
 // Reads the date and time at the start of the text: "2024-03-02T10:00:01.25+01:00" (RFC 3339), also with a space for

@@ -97,7 +97,7 @@ class EtcdConverter {
             for (const std::string& name : omitted_names_)
                 names += (names.empty() ? "" : ", ") + name;
             head["name"] = "etcd, without node " + names; // at most nine nodes are supported
-            result_.notes.push_back("at most 9 nodes can be shown, so these are left out: " + names);
+            result_.note_omitted_nodes(names);
         }
         write(head);
         for (const EtcdEvent& event : events) {

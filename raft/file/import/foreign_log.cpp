@@ -1,5 +1,6 @@
 #include "raft/file/import/foreign_log.h"
 
+#include "raft/file/import/conversion_header.h"
 #include "raft/file/import/dslogs.h"
 #include "raft/file/import/etcd.h"
 #include "raft/file/import/etcd_server_line.h"
@@ -23,17 +24,41 @@ bool is_only_etcd_server_log(std::string_view text) {
     return !has_state_events && is_etcd_server_log(text);
 }
 
+ConversionResult convert_text(ForeignLog kind, std::string_view text) {
+    switch (kind) {
+        case ForeignLog::Dslogs: return convert_dslogs(text);
+        case ForeignLog::Etcd:
+            return is_only_etcd_server_log(text) ? convert_etcd_server_log(text) : convert_etcd(text);
+        case ForeignLog::Tlc: return convert_tlc(text);
+    }
+    return {};
+}
+
 } // namespace
 
+void Conversion::add_note(sim::TraceSource::Note note) {
+    if (std::ranges::count(source.notes, note.id, &sim::TraceSource::Note::id) > 0) return;
+    notes.push_back(note.text);
+    source.notes.push_back(std::move(note));
+}
+
+void Conversion::note_omitted_nodes(const std::string& names) {
+    add_note({"omitted", "at most 9 nodes can be shown, so these are left out: " + names, {names}});
+}
+
 void Conversion::note_skipped_lines(std::size_t count) {
-    if (count > 0)
-        notes.push_back(std::to_string(count) + (count == 1 ? " line was" : " lines were") + " not understood");
+    if (count == 0) return;
+    const std::string number = std::to_string(count);
+    add_note({"skipped", number + (count == 1 ? " line was" : " lines were") + " not understood", {number}});
 }
 
 void Conversion::note_undone_events(std::size_t count) {
     if (count == 0) return;
-    notes.push_back(std::to_string(count) + (count == 1 ? " line is" : " lines are") +
-                    " left out: a node restarted before it had stored that change");
+    const std::string number = std::to_string(count);
+    add_note({"undone",
+              number + (count == 1 ? " line is" : " lines are") +
+                  " left out: a node restarted before it had stored that change",
+              {number}});
 }
 
 std::string normalize_log(std::string_view log) {
@@ -62,14 +87,10 @@ bool looks_like_run(std::string_view text) {
 }
 
 ConversionResult convert(ForeignLog kind, std::string_view log) {
-    const std::string text = normalize_log(log);
-    switch (kind) {
-        case ForeignLog::Dslogs: return convert_dslogs(text);
-        case ForeignLog::Etcd:
-            return is_only_etcd_server_log(text) ? convert_etcd_server_log(text) : convert_etcd(text);
-        case ForeignLog::Tlc: return convert_tlc(text);
-    }
-    return {};
+    ConversionResult result = convert_text(kind, normalize_log(log));
+    if (auto* conversion = std::get_if<Conversion>(&result))
+        detail::add_to_header(conversion->source, conversion->events);
+    return result;
 }
 
 } // namespace file

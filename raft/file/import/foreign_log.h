@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "raft/file/text/problem.h"
+#include "raft/sim/trace_source.h"
 
 namespace file {
 
@@ -32,7 +33,11 @@ bool looks_like_run(std::string_view text);
 struct Conversion {
     std::string events;
     std::vector<std::string> notes; // for the user: what was left out
+    sim::TraceSource source = {};   // with the same notes; convert() writes it into the first line of `events`
 
+    // Does nothing if there is a note with this id.
+    void add_note(sim::TraceSource::Note note);
+    void note_omitted_nodes(const std::string& names);
     // Each adds a note, unless `count` is 0.
     void note_skipped_lines(std::size_t count);
     void note_undone_events(std::size_t count);

@@ -251,8 +251,8 @@ class TlcConverter {
     ConversionResult run() {
         if (trace_.states.empty()) return Problem{"line 1", "no TLC state follows, expected \"State 1: <…>\""};
         if (trace_.behaviors > 1) {
-            result_.notes.push_back("contains " + std::to_string(trace_.behaviors) +
-                                    " error traces; the first is used");
+            const std::string count = std::to_string(trace_.behaviors);
+            result_.add_note({"error_traces", "contains " + count + " error traces; the first is used", {count}});
         }
         std::size_t skipped_lines = 0;
         for (TlcState& state : trace_.states) {
@@ -294,7 +294,8 @@ class TlcConverter {
             now_ += kStepMs;
         }
         if (lowers_commit_)
-            result_.notes.emplace_back("a commitIndex decreases without a restart; its highest value is kept");
+            result_.add_note(
+                {"commit_decreases", "a commitIndex decreases without a restart; its highest value is kept"});
         return std::move(result_);
     }
 

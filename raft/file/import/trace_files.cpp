@@ -69,6 +69,15 @@ ImportResult import_trace(const TraceFile& file) {
     return ImportedRun{std::get<Scenario>(std::move(scenario)), {std::move(events), {}}};
 }
 
+void copy_notes_to_trace(ImportedRun& run) {
+    auto trace = std::make_shared<sim::ImportedTrace>(*run.scenario.config.imported);
+    for (const sim::TraceSource::Note& note : run.conversion.source.notes) {
+        if (std::ranges::count(trace->source.notes, note.id, &sim::TraceSource::Note::id) == 0)
+            trace->source.notes.push_back(note);
+    }
+    run.scenario.config.imported = sim::SharedTrace(std::move(trace));
+}
+
 ImportResult import_logs(std::span<const TraceFile> files, ForeignLog format) {
     const MergedText merged = concatenate(files);
     ConversionResult converted = convert(format, merged.text);
@@ -76,10 +85,17 @@ ImportResult import_logs(std::span<const TraceFile> files, ForeignLog format) {
     auto scenario = read_trace(std::get<Conversion>(converted).events);
     if (const auto* problem = std::get_if<Problem>(&scenario))
         return TraceFileProblem{files.front().name, {"after conversion, " + problem->location, problem->message}};
-    return ImportedRun{std::get<Scenario>(std::move(scenario)), std::get<Conversion>(std::move(converted))};
+    ImportedRun run{std::get<Scenario>(std::move(scenario)), std::get<Conversion>(std::move(converted))};
+    if (!run.conversion.notes.empty()) copy_notes_to_trace(run);
+    return run;
 }
 
 } // namespace
+
+void ImportedRun::add_note(const sim::TraceSource::Note& note) {
+    conversion.add_note(note);
+    copy_notes_to_trace(*this);
+}
 
 bool is_importable(const std::string& text) {
     return is_trace(text) || detect_log_format(text);

@@ -22,6 +22,9 @@ struct TraceFile {
 struct ImportedRun {
     Scenario scenario;
     Conversion conversion; // its events
+
+    // Adds a note about how the files were chosen. It is not written into the events.
+    void add_note(const sim::TraceSource::Note& note);
 };
 
 struct TraceFileProblem {

@@ -6,6 +6,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "raft/file/import/conversion_header.h"
 #include "raft/file/import/date_time.h"
 #include "raft/file/scenario/input_groups.h"
 #include "raft/file/text/numbers.h"
@@ -160,9 +161,6 @@ std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace&
 
 constexpr std::size_t kMaxEvents = 300'000;
 
-// The clocks of threads or machines differ, so a line may be this much earlier than the previous one.
-constexpr sim::Time kMaxClockSkew = sim::kSecond;
-
 // Returns whether an imported trace ignores this kind of event. These are the scenario header, client events, disk
 // events, and all inputs except those for processes and links.
 bool is_ignored_event(std::string_view kind) {
@@ -186,11 +184,24 @@ std::size_t count_events(const auto&) {
     return 1;
 }
 
+std::optional<DateTime> date_in(const Field& field) {
+    const auto* string = std::get_if<std::string>(&field.value()->value);
+    return string != nullptr ? read_date_time(*string) : std::nullopt;
+}
+
+bool is_about_silence(std::optional<raft::NodeEventKind> kind) {
+    return kind == raft::NodeEventKind::FallsSilent || kind == raft::NodeEventKind::IsHeardAgain;
+}
+
+bool changes_log(std::optional<raft::NodeEventKind> kind) {
+    using enum raft::NodeEventKind;
+    return kind == AppendsRequest || kind == AppendsEntries || kind == RemovesConflict || kind == InstallsSnapshot;
+}
+
 } // namespace
 
 sim::Time read_timestamp(const Field& field) {
-    const auto* string = std::get_if<std::string>(&field.value()->value);
-    const auto date = string != nullptr ? read_date_time(*string) : std::nullopt;
+    const auto date = date_in(field);
     if (date && date->rest.empty()) return date->time;
     std::string text = number_in(*field.value()).value_or("");
     const std::size_t point = text.find('.');
@@ -203,8 +214,8 @@ sim::Time read_timestamp(const Field& field) {
 }
 
 bool reports_node_state(std::string_view kind) {
-    return kind.empty() || kind == "state" ||
-           raft::value_named<raft::NodeEventKind>(raft::kNodeEventNames, kind).has_value();
+    const auto event = raft::value_named<raft::NodeEventKind>(raft::kNodeEventNames, kind);
+    return kind.empty() || kind == "state" || (event && !is_about_silence(event));
 }
 
 TraceReader::TraceReader(const Fields& header, bool reports_applied) {
@@ -215,6 +226,8 @@ TraceReader::TraceReader(const Fields& header, bool reports_applied) {
     if (header["members"].present()) options.initial_members = cluster_.names.members(header["members"]);
     for (raft::NodeId node = 0; node < options.nodes; ++node)
         nodes_.emplace_back(raft::start_from({}, node, options));
+    trace_.source = detail::read_source(header["conversion"]);
+    trace_.term_known_from.fill(sim::kNever);
     trace_.known_from.fill(sim::kNever);
     trace_.log_known_from.fill(sim::kNever);
 }
@@ -229,8 +242,10 @@ void TraceReader::advance_time(const Field& at) {
     const sim::Time timestamp = read_timestamp(at);
     // A large value is an absolute date; otherwise the clock starts at 0.
     if (!start_time_) start_time_ = timestamp > sim::kLatest ? timestamp : 0;
+    if (const auto date = trace_.source.clock_start ? std::nullopt : date_in(at))
+        trace_.source.clock_start = *start_time_ + date->zone;
     const sim::Time time = std::max<sim::Time>(timestamp - *start_time_, 1);
-    if (time + kMaxClockSkew < now_) {
+    if (time + sim::kMaxClockSkew < now_) {
         at.reject("lines in time order: the previous one is at " + write_milliseconds(now_ + *start_time_));
     }
     if (time > sim::kLatest) at.reject("at most " + write_milliseconds(sim::kLatest) + " ms after the first line");
@@ -279,6 +294,7 @@ void TraceReader::read_send(const Fields& line) {
         return add(node, line, messages_.read_send(line, node, trace_.events.size(), nodes_, cluster_));
     }
     if (stopped_.at(node)) add_input(sim::Restart{node}, line);
+    set_silent(node, false, line);
     sim::ImportedSend send = messages_.read_send(line, node, trace_.events.size() + 1, nodes_, cluster_);
     if (!line.as_field().problem().found()) add_step(node, line, nodes_[node].infer_from(send.message));
     add(node, line, std::move(send));
@@ -314,6 +330,8 @@ void TraceReader::add_input(const sim::Input& input, const Fields& line) {
     if (stops || std::holds_alternative<sim::Restart>(input)) {
         nodes_[node].reset_volatile_state();
         stopped_.at(node) = stops;
+        silent_.at(node) = false;
+        trace_.complete_until.at(node) = stops ? sim::kNever : now_;
     }
     trace_.inputs.emplace_back(event_count_ + 1, input);
     add(node, line, sim::ImportedInput{input});
@@ -327,18 +345,33 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     }
     const raft::NodeId id = cluster_.names.node(line["node"]);
     if (line.as_field().problem().found()) return;
+    set_silent(id, event_kind == raft::NodeEventKind::FallsSilent, line);
+    if (is_about_silence(event_kind)) return;
     // A stopped node that does something must have restarted.
     if (stopped_.at(id)) add_input(sim::Restart{id}, line);
     TraceNode& node = nodes_[id];
     const raft::Node before = node.node();
     std::vector<sim::ImportedStep::ReportedEvent> node_events = node.apply_line(line, event_kind, nodes_, cluster_);
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
+    if (line["term"].present()) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
+    trace_.complete_until.at(id) = std::max(trace_.complete_until.at(id), now_ - sim::kMaxClockSkew);
+    if (line["log"].present() || changes_log(event_kind))
+        trace_.log_reports.at(id).push_back({now_, node.node().current_term, node.node().role, node.node().log});
     if (cluster_.nodes_with_log.contains(id) && trace_.log_known_from.at(id) == sim::kNever)
         backfill_first_log(node.node());
     if (line["log"].present() && node.node().commit_index > node.node().log.last_index())
         trace_.short_logs.emplace_back(now_, id);
     if (node_events.empty() && node.node() == before) return;
     add_step(id, line, std::move(node_events));
+}
+
+// This says nothing about the node's state, which may stay unknown.
+void TraceReader::set_silent(raft::NodeId node, bool is_silent, const Fields& line) {
+    if (stopped_.at(node) || std::exchange(silent_.at(node), is_silent) == is_silent) return;
+    trace_.states.push_back(nodes_[node].node());
+    const raft::NodeEvent event(is_silent ? raft::NodeEventKind::FallsSilent : raft::NodeEventKind::IsHeardAgain,
+                                trace_.states.back().current_term, {});
+    add(node, line, sim::ImportedStep{trace_.states.size() - 1, {{event}}});
 }
 
 // A leader appends entries only in its own term. So when the trace first reports its log, it has had all older entries
@@ -365,6 +398,7 @@ void TraceReader::add_step(raft::NodeId id, const Fields& line,
                            std::vector<sim::ImportedStep::ReportedEvent> node_events) {
     const raft::Node& node = nodes_[id].node();
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
+    if (node.current_term > 0) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
     if (trace_.states.empty() || trace_.states.back() != node) trace_.states.push_back(node);
     add(id, line, sim::ImportedStep{.state_index = trace_.states.size() - 1, .node_events = std::move(node_events)});
 }

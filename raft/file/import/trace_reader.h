@@ -55,6 +55,7 @@ class TraceReader {
     void read_timer(const Fields& line);
     void add_input(const sim::Input& input, const Fields& line);
     void read_node_event(const std::string& kind, const Fields& line);
+    void set_silent(raft::NodeId node, bool is_silent, const Fields& line);
     void add(raft::NodeId node, const Fields& line, auto payload);
     void backfill_first_log(const raft::Node& node);
     void add_step(raft::NodeId node, const Fields& line, std::vector<sim::ImportedStep::ReportedEvent> node_events);
@@ -64,6 +65,7 @@ class TraceReader {
     TraceCluster cluster_;
     std::vector<TraceNode> nodes_;
     std::array<bool, raft::kMaxNodes> stopped_{};
+    std::array<bool, raft::kMaxNodes> silent_{};
     raft::NodeSet inferred_nodes_;
     TraceMessages messages_;
     sim::ImportedTrace trace_;

@@ -1,0 +1,30 @@
+// What is known about the log from which an imported trace was made.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/sim/time.h"
+
+namespace sim {
+
+struct TraceSource {
+    // Something that the user should know, such as what was left out.
+    struct Note {
+        std::string id;   // selects a translation, which is filled with `values`
+        std::string text; // in English
+        std::vector<std::string> values = {};
+    };
+
+    std::vector<std::string> labels =
+        {}; // by node: what people call it. It may have fewer elements than there are nodes
+    // What the log's own clock showed at time 0, in microseconds since it showed the start of 1970.
+    std::optional<Time> clock_start = {};
+    // What the converter could only guess. No property that depends on it is judged.
+    bool doubts_leaders = false;  // who led which term
+    bool doubts_states = false;   // all else
+    std::vector<Note> notes = {}; // the most important first
+};
+
+} // namespace sim
