@@ -1,6 +1,7 @@
 #include "raft/check/invariants.h"
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <utility>
 
@@ -375,6 +376,11 @@ void Monitor::check_disk(const Context& context, const sim::Server& server, Node
     if (previous.disk_committed_prefix < before) check_majority(context, server.node.id);
 }
 
+bool Monitor::is_quorum(raft::NodeSet holders) const {
+    return committed_configuration_.quorum(holders).is_reached() ||
+           counting_configuration_.quorum(holders).is_reached();
+}
+
 // Checks that all committed entries are on the disks of a majority of the members.
 void Monitor::check_majority(const Context& context, NodeId id) {
     std::array<Index, raft::kMaxNodes> stored{};
@@ -387,10 +393,6 @@ void Monitor::check_majority(const Context& context, NodeId id) {
         stored[node] = shares_storage(disk, previous.disk) ? previous.disk_committed_prefix
                                                            : committed_prefix_length(disk, committed_, 0);
     }
-    const auto is_quorum = [&](raft::NodeSet nodes) {
-        return committed_configuration_.quorum(nodes).is_reached() ||
-               counting_configuration_.quorum(nodes).is_reached();
-    };
     const auto holders = [&](Index index) {
         raft::NodeSet nodes;
         for (std::size_t node = 0; node < states_.size(); ++node) {
@@ -401,7 +403,9 @@ void Monitor::check_majority(const Context& context, NodeId id) {
     Index missing = committed_.size();
     if (is_quorum(holders(missing))) return;
     if (counts_[static_cast<std::size_t>(Property::StoredByMajority)] >= kMaxViolationsPerProperty) return;
-    if (may_be_stored_unreported(context.world, missing, committed_.at(missing), holders(missing), is_quorum)) return;
+    if (may_be_stored_unreported(context.world, missing, committed_.at(missing), holders(missing),
+                                 std::bind_front(&Monitor::is_quorum, this)))
+        return;
     while (!is_quorum(holders(missing - 1)))
         --missing;
     report(context, {.property = Property::StoredByMajority,
@@ -479,9 +483,16 @@ void Monitor::report_applied(const Context& context, const Node& node, Index ind
 [[gnu::cold, gnu::noinline]] void Monitor::report(const Context& context, Violation violation) {
     std::uint8_t& count = counts_[static_cast<std::size_t>(violation.property)];
     if (count >= kMaxViolationsPerProperty) return;
-    ++count;
     violation.at = context.at;
     violation.event = context.event;
+    using detail::Evidence;
+    const Evidence evidence = context.world.config.imported
+                                  ? detail::weigh(violation, context.world, std::bind_front(&Monitor::is_quorum, this))
+                                  : Evidence::Conclusive;
+    if (evidence == Evidence::Open && std::ranges::count(suspicions_, violation.property, &Violation::property) == 0)
+        suspicions_.push_back(violation);
+    if (evidence != Evidence::Conclusive) return;
+    ++count;
     violations_.push_back(violation);
 }
 
@@ -527,13 +538,15 @@ void Monitor::compare_with_committed(const Context& context, const Node& node, N
         const Entry found = entry_or_none(node.log, index);
         const CommittedLog::FirstCommit first_commit = committed_.first_commit(index);
         if (first_commit.in_term >= node.current_term || may_be_same(found, committed_.at(index))) continue;
-        return report(context, {.property = Property::LeaderCompleteness,
-                                .node = node.id,
-                                .other = first_commit.node,
-                                .term = node.current_term,
-                                .index = index,
-                                .expected = committed_.at(index),
-                                .found = found});
+        const std::size_t before = violations_.size();
+        report(context, {.property = Property::LeaderCompleteness,
+                         .node = node.id,
+                         .other = first_commit.node,
+                         .term = node.current_term,
+                         .index = index,
+                         .expected = committed_.at(index),
+                         .found = found});
+        if (violations_.size() > before) return; // a late line may supply this entry, and not the next
     }
 }
 

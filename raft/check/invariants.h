@@ -133,6 +133,8 @@ class Monitor {
     const std::vector<Violation>& violations() const { return violations_; }
     // The properties for which an imported trace reports too little.
     const std::vector<Property>& unjudged() const { return unjudged_; }
+    // What would be a violation unless a line of an imported trace is late or missing: the first one of each property.
+    const std::vector<Violation>& suspicions() const { return suspicions_; }
 
     static constexpr int kMaxViolationsPerProperty = 20;
 
@@ -185,6 +187,7 @@ class Monitor {
     void check_majority(const Context& context, NodeId id);
     void attribute_violations(const sim::TraceEvent& event);
     void report_applied(const Context& context, const raft::Node& node, raft::Index index, const raft::Entry& entry);
+    bool is_quorum(raft::NodeSet holders) const;
     void report(const Context& context, Violation violation);
 
     // Checks of elected leaders.
@@ -201,6 +204,7 @@ class Monitor {
     raft::Configuration committed_configuration_; // the newest committed configuration
     raft::Configuration counting_configuration_;  // used for the latest commit by counting; may be uncommitted
     std::vector<Violation> violations_;
+    std::vector<Violation> suspicions_;
     std::vector<Property> unjudged_;
 
     // For the current step of a node: indexes of the violations whose exact event is not known yet, and how to

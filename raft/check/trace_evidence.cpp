@@ -9,9 +9,72 @@
 #include "raft/sim/imported_trace.h"
 
 namespace check {
+namespace {
+
+using detail::Evidence;
+
+bool is_excluded(Property property, const sim::ImportedTrace& trace) {
+    switch (property) {
+        case Property::ElectionSafety: return trace.source.doubts_leaders;
+        case Property::LeaderAppendOnly:
+        case Property::LeaderCompleteness:
+        case Property::ElectedByMajority: return trace.source.doubts_leaders || trace.source.doubts_states;
+        default: return trace.source.doubts_states;
+    }
+}
+
+bool has_expected_entry(const raft::Log& log, const Violation& violation) {
+    return violation.index <= log.last_index() && raft::may_be_same(log.at(violation.index), violation.expected);
+}
+
+// The reports of one node's log, divided at a moment.
+class LogReports {
+  public:
+    LogReports(const sim::World& world, NodeId node, sim::Time moment)
+        : all_(world.config.imported->log_reports.at(node)),
+          next_(std::ranges::lower_bound(all_, moment, {}, &sim::LogReport::at)),
+          is_complete_(world.config.imported->complete_until.at(node) >= moment) {}
+
+    // Returns whether the trace shows what the log was at that moment, and not just what it had been.
+    bool is_current() const { return next_ != all_.end() || is_complete_; }
+
+    // These return nullptr if there is no such report. Of several with the same time, they return the last.
+    const sim::LogReport* previous() const { return next_ == all_.begin() ? nullptr : &*std::prev(next_); }
+    const sim::LogReport* next() const {
+        if (next_ == all_.end()) return nullptr;
+        return &*std::prev(std::ranges::upper_bound(all_, next_->at, {}, &sim::LogReport::at));
+    }
+
+  private:
+    const std::vector<sim::LogReport>& all_;
+    std::vector<sim::LogReport>::const_iterator next_;
+    bool is_complete_;
+};
+
+// From its candidacy to the end of its leadership, a node neither gains nor loses entries of earlier terms. So any
+// report from that time shows them.
+bool is_from_leadership(const sim::LogReport* report, raft::Term term) {
+    return report != nullptr && report->term == term && report->role != raft::Role::Follower;
+}
+
+Evidence weigh_missing_entry(const Violation& violation, const LogReports& reports) {
+    for (const sim::LogReport* report : {reports.previous(), reports.next()}) {
+        if (is_from_leadership(report, violation.term))
+            return has_expected_entry(report->log, violation) ? Evidence::Overturned : Evidence::Conclusive;
+    }
+    return reports.is_current() ? Evidence::Conclusive : Evidence::Open;
+}
+
+// A log that comes just after the change which needed it is either a late line or a real bug.
+Evidence weigh_delay(sim::Time delay) {
+    return delay == 0 ? Evidence::Overturned : delay <= sim::kMaxClockSkew ? Evidence::Open : Evidence::Conclusive;
+}
+
+} // namespace
 
 bool can_judge(Property property, const sim::Config& config) {
     if (!config.imported) return true;
+    if (is_excluded(property, *config.imported)) return false;
     const sim::Capabilities run(config);
     raft::NodeSet with_term; // term 0 means that the term is not reported
     bool has_leader = false;
@@ -66,10 +129,42 @@ bool may_be_stored_unreported(const sim::World& world, raft::Index index, const 
     for (; event != trace.events.end() && !is_quorum(holders); ++event) {
         const auto* step = std::get_if<sim::ImportedStep>(&event->payload);
         if (step == nullptr) continue;
-        const raft::Log& log = trace.states[step->state_index].log;
-        if (index <= log.last_index() && raft::may_be_same(log.at(index), entry)) holders.insert(event->node);
+        const raft::Node& node = trace.states[step->state_index];
+        // A node commits only entries that it has.
+        if (index <= node.log.last_index() ? raft::may_be_same(node.log.at(index), entry) : index <= node.commit_index)
+            holders.insert(event->node);
     }
     return is_quorum(holders);
+}
+
+Evidence detail::weigh(const Violation& violation, const sim::World& world,
+                       const std::function<bool(raft::NodeSet)>& is_quorum) {
+    if (is_excluded(violation.property, *world.config.imported)) return Evidence::Overturned;
+    const LogReports reports(world, violation.node, world.now);
+    switch (violation.property) {
+        case Property::LeaderCompleteness: return weigh_missing_entry(violation, reports);
+        case Property::LeaderAppendOnly:
+            if (violation.expected.term >= violation.term || is_from_leadership(reports.previous(), violation.term))
+                return Evidence::Conclusive;
+            return weigh_delay(world.now - world.servers[violation.node].role_since);
+        case Property::StateMachineSafety:
+            if (const sim::LogReport* next = reports.next();
+                next != nullptr && has_expected_entry(next->log, violation))
+                return weigh_delay(next->at - world.now);
+            return reports.is_current() ? Evidence::Conclusive : Evidence::Open;
+        case Property::StoredByMajority: {
+            raft::NodeSet may_store;
+            for (NodeId node = 0; node < world.node_count(); ++node) {
+                if (has_expected_entry(world.servers[node].node.log, violation) ||
+                    !LogReports(world, node, world.now).is_current())
+                    may_store.insert(node);
+            }
+            return may_be_stored_unreported(world, violation.index, violation.expected, may_store, is_quorum)
+                       ? Evidence::Open
+                       : Evidence::Conclusive;
+        }
+        default: return Evidence::Conclusive;
+    }
 }
 
 } // namespace check

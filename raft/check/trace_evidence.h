@@ -16,8 +16,23 @@ bool can_judge(Property property, const sim::Config& config);
 bool is_log_up_to_date(const sim::World& world, NodeId node);
 
 // Returns whether a quorum may store the entry although only `holders` are reported to. A node counts if its log is
-// unknown, if a leader reports its acknowledgment, or if it reports the entry later. Always false in a simulated run.
+// unknown, if a leader reports its acknowledgment, or if it later reports or commits the entry. Always false in a
+// simulated run.
 bool may_be_stored_unreported(const sim::World& world, raft::Index index, const raft::Entry& entry,
                               raft::NodeSet holders, const std::function<bool(raft::NodeSet)>& is_quorum);
 
 } // namespace check
+
+namespace check::detail {
+
+enum class Evidence : std::uint8_t {
+    Conclusive,
+    Open,       // a line that is late, or missing at the end of the trace, could explain it
+    Overturned, // a later line does, or the converter does not trust the lines
+};
+
+// Weighs a violation that the present state of an imported trace shows. `is_quorum` is for StoredByMajority.
+Evidence weigh(const Violation& violation, const sim::World& world,
+               const std::function<bool(raft::NodeSet)>& is_quorum);
+
+} // namespace check::detail

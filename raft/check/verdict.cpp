@@ -23,6 +23,11 @@ Verdict verdict_of(const Monitor& nodes, const ClientMonitor& clients, const sim
         verdict.violations.push_back(violation);
         if (is_breach(violation, config)) verdict.breaches.push_back(violation);
     }
+    for (const Violation& suspicion : nodes.suspicions()) {
+        if (!is_in_period(suspicion.at) || verdict.status_of(suspicion.property) != Status::Holds) continue;
+        verdict.suspicions.push_back(suspicion);
+        verdict.unjudged.push_back(suspicion.property);
+    }
     if (const auto& wrong = clients.wrong_answer(); wrong && is_in_period(wrong->at)) {
         verdict.wrong_answer = wrong;
         verdict.linearizability = Status::Violated;

@@ -19,8 +19,10 @@ struct Verdict {
     std::vector<Property> unjudged; // an imported trace reports too little for these
     // It is Unknown for an imported trace, and if a search for an order gave up.
     Status linearizability = Status::Holds;
+    std::vector<Violation> suspicions = {}; // see Monitor::suspicions(); their properties are among `unjudged`
 
     bool is_broken() const { return !breaches.empty() || wrong_answer; }
+    bool has_judged_nothing() const { return violations.empty() && unjudged.size() == kPropertyIds.size(); }
     Status status_of(Property property) const;
 };
 
