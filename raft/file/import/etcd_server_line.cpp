@@ -18,7 +18,8 @@ constexpr std::size_t kNowhere = std::string_view::npos;
 // --- The message ---
 
 // The messages of raft.go and node.go from version 3.1 on. Placeholders: %n the node, %p its peer, %t its term, %v
-// "Vote" or "PreVote", %i and %l the index and term of the candidate's last entry, %x any id or number.
+// "Vote" or "PreVote", %i and %l the index and term of the candidate's last entry, %I and %L those of the voter's, %V
+// its vote, %x any id or number, %w any word.
 struct Phrase {
     std::string_view text;
     Kind kind;
@@ -29,23 +30,28 @@ constexpr std::array kPhrases{
     Phrase{"%n became pre-candidate at term %t", Kind::BecomesPreCandidate},
     Phrase{"%n became candidate at term %t", Kind::BecomesCandidate},
     Phrase{"%n became leader at term %t", Kind::BecomesLeader},
-    Phrase{"%n is starting a new election at term %t", Kind::IsInTerm},
+    Phrase{"%n is starting a new election at term %t", Kind::TimesOut},
     Phrase{"%n no leader at term %t", Kind::IsInTerm},
+    Phrase{"%n [term: %t] received a %w message with higher term from %p", Kind::HearsHigherTerm},
     Phrase{"%n [term: %t] received a Msg", Kind::IsInTerm},
     Phrase{"%n [term: %t] ignored a Msg", Kind::IsInTerm},
+    Phrase{"%n [term %t] starts to transfer leadership to %p", Kind::TransfersLeadership},
+    Phrase{"%n [term %t] received MsgTimeoutNow from %p and starts", Kind::GetsTimeoutNow},
     Phrase{"%n [term %t] ", Kind::IsInTerm},
     Phrase{"%n [logterm: %l, index: %i] sent Msg%v request to %p at term %t", Kind::RequestsVote},
-    Phrase{"%n [logterm: %x, index: %x, vote: %x] cast Msg%v for %p [logterm: %l, index: %i] at term %t",
+    Phrase{"%n [logterm: %L, index: %I, vote: %V] cast Msg%v for %p [logterm: %l, index: %i] at term %t",
            Kind::GrantsVote},
-    Phrase{"%n [logterm: %x, index: %x, vote: %x] rejected Msg%v from %p [logterm: %l, index: %i] at term %t",
+    Phrase{"%n [logterm: %L, index: %I, vote: %V] rejected Msg%v from %p [logterm: %l, index: %i] at term %t",
            Kind::RefusesVote},
+    Phrase{"%n [logterm: %L, index: %I, vote: %V] ignored Msg%v from %p [logterm: %l, index: %i] at term %t: lease",
+           Kind::IgnoresVote},
     Phrase{"%n [logterm: %x, index: %x, vote: %x] ignored Msg%v from %x [logterm: %x, index: %x] at term %t",
            Kind::IsInTerm},
     Phrase{"%n received Msg%vResp from %p at term %t", Kind::CountsVote},
     Phrase{"%n received Msg%vResp rejection from %p at term %t", Kind::CountsRefusal},
     Phrase{"%n has received %x Msg%vResp votes", Kind::Redundant},
     Phrase{"%n [quorum:%x] has received %x Msg%vResp votes", Kind::Redundant},
-    Phrase{"%n stepped down to follower since quorum is not active", Kind::Redundant},
+    Phrase{"%n stepped down to follower since quorum is not active", Kind::LosesQuorum},
     Phrase{"%n switched to configuration voters=", Kind::UsesMembers},
     Phrase{"raft.node: %n elected leader %p at term %t", Kind::KnowsLeader},
     Phrase{"raft.node: %n changed leader from %x to %p at term %t", Kind::KnowsLeader},
@@ -90,6 +96,10 @@ bool consume_placeholder(std::string_view& text, char placeholder, EtcdServerLin
         case 't': return consume_number(text, line.term);
         case 'i': return consume_number(text, line.last_log_index);
         case 'l': return consume_number(text, line.last_log_term);
+        case 'I': return consume_number(text, line.own_last_index);
+        case 'L': return consume_number(text, line.own_last_term);
+        case 'V': return consume_id(text, line.vote);
+        case 'w': return consume(text, text.substr(0, text.find(' ')));
         case 'v': line.is_pre_vote = consume(text, "Pre"); return consume(text, "Vote");
         default: return consume_number(text, ignored, 16);
     }
@@ -120,24 +130,25 @@ std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase)
 
 // --- The time ---
 
-std::optional<sim::Time> time_after(std::string_view line, std::string_view key) {
+std::optional<DateTime> time_after(std::string_view line, std::string_view key) {
     const std::size_t at = line.find(key);
     if (at == kNowhere) return std::nullopt;
     const std::string_view value = line.substr(at + key.size());
     const auto date = read_date_time(value.substr(value.starts_with('"') ? 1 : 0));
-    return date ? std::optional(date->time) : value.starts_with('"') ? std::nullopt : time_of_seconds(value);
+    const auto seconds = date || value.starts_with('"') ? std::nullopt : time_of_seconds(value);
+    return seconds ? DateTime{*seconds, {}} : date;
 }
 
 // A journal or a container runtime may add its time to etcd's own. Prefers the first that has a fraction of a second.
-std::optional<sim::Time> time_in(std::string_view line) {
+std::optional<DateTime> time_in(std::string_view line) {
     if (const auto time = time_after(line, "\"ts\":")) return time;
-    std::optional<sim::Time> whole_seconds;
+    std::optional<DateTime> whole_seconds;
     for (std::size_t at = 0; at < line.size(); ++at) {
         auto date = read_date_time(line.substr(at));
         if (!date && at == 0) date = read_syslog_time(line);
         if (!date) continue;
-        if (line.substr(at, line.size() - date->rest.size() - at).find_first_of(".,") != kNowhere) return date->time;
-        if (!whole_seconds) whole_seconds = date->time;
+        if (line.substr(at, line.size() - date->rest.size() - at).find_first_of(".,") != kNowhere) return date;
+        if (!whole_seconds) whole_seconds = date;
     }
     constexpr std::string_view kJournalKey = "__REALTIME_TIMESTAMP"; // of journalctl -o json, in microseconds
     std::string_view rest = line.substr(std::min(line.find(kJournalKey), line.size()));
@@ -145,7 +156,25 @@ std::optional<sim::Time> time_in(std::string_view line) {
     std::uint64_t microseconds = 0;
     constexpr std::uint64_t kMaxMicroseconds = 1'000'000'000'000'000'000;
     if (!consume_number(rest, microseconds) || microseconds > kMaxMicroseconds) return whole_seconds;
-    return static_cast<sim::Time>(microseconds);
+    return DateTime{static_cast<sim::Time>(microseconds), {}};
+}
+
+// --- Lines of the server ---
+
+// Returns the word that follows the key, in JSON that may be escaped, or in plain text.
+std::string value_after(std::string_view line, std::string_view key) {
+    const std::size_t at = line.find(key);
+    if (at == kNowhere) return {};
+    line.remove_prefix(std::min(line.find_first_not_of("\\\": ", at + key.size()), line.size()));
+    constexpr std::size_t kMaxSize = 64;
+    return std::string(line.substr(0, std::min(line.find_first_of("\\\" "), kMaxSize)));
+}
+
+std::string id_after(std::string_view line, std::string_view key) {
+    const std::string value = value_after(line, key);
+    std::string_view rest = value;
+    std::string id;
+    return consume_id(rest, id) && rest.empty() ? id : "";
 }
 
 } // namespace
@@ -161,7 +190,10 @@ std::optional<EtcdServerLine> read_etcd_server_line(std::string_view line) {
         for (const Phrase& phrase : kPhrases) {
             auto found = match(line.substr(at), phrase);
             if (!found) continue;
-            found->time = time_in(line);
+            if (const auto date = time_in(line)) {
+                found->time = date->time;
+                found->zone = date->zone;
+            }
             return found;
         }
     }
@@ -171,6 +203,32 @@ std::optional<EtcdServerLine> read_etcd_server_line(std::string_view line) {
 bool is_etcd_server_log(std::string_view text) {
     bool found = false;
     for_each_line(text, [&](std::string_view line, std::size_t) { found = found || read_etcd_server_line(line); });
+    return found;
+}
+
+std::optional<detail::EtcdProcessLine> detail::read_etcd_process_line(std::string_view line) {
+    using enum EtcdProcessLine::Kind;
+    const auto has = [line](std::string_view words) { return line.find(words) != kNowhere; };
+    EtcdProcessLine found{.author = id_after(line, "local-member-id")};
+    if (has("became inactive") || has("became active")) {
+        found.kind = has("became active") ? ReachesPeer : LosesPeer;
+        found.subject = id_after(line, has("peer-id")            ? "peer-id"
+                                       : has("connection with ") ? "connection with "
+                                                                 : "peer ");
+        if (found.subject.empty()) return std::nullopt;
+    } else if (has("signal; shutting down") || has("signal, shutting down") || has("closed etcd server") ||
+               has("data-dir used by this member must be removed")) {
+        found.kind = Stops;
+        found.subject = value_after(line, "\"name");
+    } else if (has("publish") && has("{Name:")) {
+        found.kind = PublishesName;
+        found.subject = value_after(line, "{Name:");
+    } else if (has("starting local member")) {
+        found.kind = Starts;
+    } else if (found.author.empty()) {
+        return std::nullopt;
+    }
+    if (const auto date = time_in(line)) found.time = date->time;
     return found;
 }
 

@@ -32,7 +32,13 @@ struct EtcdServerLine {
         CountsRefusal,
         KnowsLeader,
         LosesLeader,
-        Redundant, // other lines report the same
+        Redundant,   // other lines report the same
+        IgnoresVote, // "lease is not expired": it has recently heard from a leader
+        TimesOut,    // an election or a pre-vote follows
+        HearsHigherTerm,
+        LosesQuorum,
+        TransfersLeadership,
+        GetsTimeoutNow,
     };
 
     Kind kind = Kind::Redundant;
@@ -46,6 +52,13 @@ struct EtcdServerLine {
     std::vector<std::string> voters;
     std::vector<std::string> old_voters; // in joint consensus
     std::vector<std::string> learners;
+    // What a voter prints about itself.
+    raft::Index own_last_index = 0;
+    raft::Term own_last_term = 0;
+    std::string vote;   // "0": nobody
+    sim::Time zone = 0; // how far the clock was ahead of UTC
+
+    friend bool operator==(const EtcdServerLine&, const EtcdServerLine&) = default;
 };
 
 // Returns nullopt if the line is not about terms, roles, votes or members.
@@ -54,3 +67,20 @@ std::optional<EtcdServerLine> read_etcd_server_line(std::string_view line);
 bool is_etcd_server_log(std::string_view text);
 
 } // namespace file
+
+namespace file::detail {
+
+// A line of the server around the raft library.
+struct EtcdProcessLine {
+    enum class Kind : std::uint8_t { Starts, Stops, PublishesName, LosesPeer, ReachesPeer, Other };
+
+    Kind kind = Kind::Other;
+    std::optional<sim::Time> time;
+    std::string author;  // an id; most lines have none
+    std::string subject; // the id of the peer, or else the member's own name; may be empty
+};
+
+// Returns nullopt for a line of no known kind that does not name its author either.
+std::optional<EtcdProcessLine> read_etcd_process_line(std::string_view line);
+
+} // namespace file::detail

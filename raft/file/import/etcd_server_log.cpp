@@ -2,110 +2,101 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <iterator>
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include <nlohmann/json.hpp>
 
-#include "raft/file/import/etcd_server_line.h"
+#include "raft/core/log.h"
+#include "raft/core/rules.h"
+#include "raft/file/import/etcd_absences.h"
 #include "raft/file/text/json_writer.h"
-#include "raft/file/text/splitter.h"
 
 namespace file {
 namespace {
 
 using Kind = EtcdServerLine::Kind;
+using detail::PresenceChange;
+using raft::Rule;
 
-struct Record {
-    EtcdServerLine line;
-    sim::Time time = 0;
-    // How far the member has come: its highest term, and the stage of that term's election. This orders the lines of
-    // different members within one second, which is all that the text format gives.
-    std::pair<raft::Term, int> progress{};
-    bool restarts = false;
+// --- Merging the members' lines ---
+
+// A term, and the stage of the election that begins it or of the pre-vote that follows. This orders the lines of
+// different members that have the same time; the text format has only whole seconds.
+using Progress = std::pair<raft::Term, int>;
+
+struct Record : detail::RaftLine {
+    Progress progress{};
 };
 
+bool is_answer(const EtcdServerLine& line) {
+    return line.kind == Kind::GrantsVote || line.kind == Kind::RefusesVote || line.kind == Kind::IgnoresVote;
+}
+
 int stage_of(const EtcdServerLine& line) {
-    if (line.is_pre_vote || line.kind == Kind::BecomesPreCandidate) return 4;
+    constexpr int kNextElection = 4;
+    const int first = line.is_pre_vote ? kNextElection : 0;
     switch (line.kind) {
         case Kind::BecomesCandidate:
-        case Kind::RequestsVote: return 0;
+        case Kind::RequestsVote: return first;
         case Kind::CountsVote:
-        case Kind::CountsRefusal: return line.peer == line.node ? 0 : 2;
+        case Kind::CountsRefusal: return first + (line.peer == line.node ? 0 : 2);
         case Kind::BecomesLeader: return 2;
         case Kind::KnowsLeader: return 3;
-        default: return 1;
+        case Kind::BecomesPreCandidate: return kNextElection;
+        default: return first + 1;
     }
 }
 
-// The lines of one member.
-class MemberLog {
-  public:
-    void add(EtcdServerLine line, sim::Time time) {
-        // A clock may be set back a little. After a larger step back, an older file follows.
-        constexpr sim::Time kMaxStepBack = 10 * sim::kSecond;
-        const sim::Time previous = records_.empty() ? time : records_.back().time;
-        records_.push_back({std::move(line), previous - time < kMaxStepBack ? std::max(time, previous) : time});
-    }
-
-    // Returns the lines in order, without those that show no lasting state. Counts in `undone` what restarts undid.
-    std::vector<Record> take(std::size_t& undone) {
-        std::ranges::stable_sort(records_, {}, &Record::time);
-        std::vector<Record> kept;
-        for (Record& record : records_) {
-            const Kind kind = record.line.kind;
-            // A starting member adds the others one by one.
-            if (kind == Kind::UsesMembers) remove_last(kept, Kind::UsesMembers);
-            if (kind == Kind::Starts) {
-                // These two lines are written by the new process.
-                remove_last(kept, Kind::BecomesFollower);
-                remove_last(kept, Kind::UsesMembers);
-                undone += remove_unstored_terms(kept, record.line.term);
-                record.restarts = !kept.empty();
-            }
-            kept.push_back(std::move(record));
+std::vector<Record> merged_lines(const detail::MemberLogs& logs) {
+    std::map<std::tuple<sim::Time, std::string, bool>, raft::Term> request_terms;
+    for (const auto& [id, lines] : logs.raft_lines) {
+        for (const auto& [line, time, restarts] : lines) {
+            if (line.kind == Kind::RequestsVote) request_terms.try_emplace({time, id, line.is_pre_vote}, line.term);
         }
-        std::pair<raft::Term, int> progress;
-        for (Record& record : kept) {
-            progress = std::max(progress, {record.line.term, stage_of(record.line)});
-            record.progress = progress;
+    }
+    std::vector<Record> records;
+    for (const auto& [id, lines] : logs.raft_lines) {
+        Progress progress;
+        sim::Time time = 0;
+        for (const detail::RaftLine& next : lines) {
+            const EtcdServerLine& line = next.line;
+            if (std::exchange(time, next.time) != next.time) progress.second = 0;
+            // A voter may stay in an earlier term than that of the request.
+            const auto request =
+                is_answer(line) ? request_terms.find({time, line.peer, line.is_pre_vote}) : request_terms.end();
+            progress = std::max(
+                progress, {std::max(line.term, request == request_terms.end() ? 0 : request->second), stage_of(line)});
+            records.push_back({next, progress});
         }
-        return kept;
     }
+    std::ranges::stable_sort(records, {}, [](const Record& record) { return std::pair(record.time, record.progress); });
+    return records;
+}
 
-  private:
-    static void remove_last(std::vector<Record>& records, Kind kind) {
-        if (!records.empty() && records.back().line.kind == kind) records.pop_back();
-    }
+// --- Events ---
 
-    // A member logs a new term before it is on its disk. But it has stored a term in which it got another's vote, and a
-    // member that starts with term 0 has lost all its data.
-    static std::size_t remove_unstored_terms(std::vector<Record>& records, raft::Term stored) {
-        auto first = records.end();
-        while (first != records.begin() && std::prev(first)->line.term > stored)
-            --first;
-        const bool must_be_stored =
-            stored == 0 || std::any_of(first, records.end(), [](const Record& record) {
-                const EtcdServerLine& line = record.line;
-                return line.kind == Kind::CountsVote && !line.is_pre_vote && line.peer != line.node;
-            });
-        if (must_be_stored) return 0;
-        const auto count = static_cast<std::size_t>(records.end() - first);
-        records.erase(first, records.end());
-        return count;
-    }
+Json reason(Rule rule, bool held, const Json& facts = Json::object()) {
+    return {{"rule", raft::info(rule).id}, {"held", held}, {"why", facts}};
+}
 
-    std::vector<Record> records_;
-};
+Json comparison_of_logs(const EtcdServerLine& line) {
+    return reason(Rule::VoteOnlyIfUpToDate, line.kind == Kind::GrantsVote,
+                  {{"candidate_term", line.last_log_term},
+                   {"candidate_index", line.last_log_index},
+                   {"last_term", line.own_last_term},
+                   {"last_index", line.own_last_index}});
+}
 
 class ServerLogConverter {
   public:
     ConversionResult run(std::string_view text) {
-        std::vector<Record> records = read(text);
+        const detail::MemberLogs logs = detail::read_member_logs(text, result_);
+        std::vector<Record> records = merged_lines(logs);
         if (records.empty()) {
             return Problem{"line 1",
                            "no line gives a member's term, expected lines such as "
@@ -115,8 +106,11 @@ class ServerLogConverter {
         const std::size_t too_old =
             std::erase_if(records, [&](const Record& record) { return record.time < earliest; });
         if (too_old > 0) {
-            result_.notes.push_back("a run lasts at most " + std::to_string(sim::kLatest / sim::kSecond) +
-                                    " s, so the older lines are left out: " + std::to_string(too_old));
+            const std::string seconds = std::to_string(sim::kLatest / sim::kSecond);
+            const std::string count = std::to_string(too_old);
+            result_.add_note({"too_old",
+                              "a run lasts at most " + seconds + " s, so the older lines are left out: " + count,
+                              {seconds, count}});
         }
         choose_names(records);
         Json head{{"event", "cluster"}, {"nodes", names_}, {"at", 0}};
@@ -124,36 +118,68 @@ class ServerLogConverter {
             std::ranges::find_if(records, [this](const Record& record) { return !known(record.line.voters).empty(); });
         if (configured != records.end()) head["members"] = known(configured->line.voters);
         result_.events = one_line(head) + '\n';
-        for (const Record& record : records) {
-            at_ = static_cast<double>(record.time - records.front().time) / 1e3;
-            if (names_.contains(record.line.node)) convert(record);
-        }
+        start_ = records.front().time;
+        if (records.front().line.time)
+            result_.source.clock_start = std::max<sim::Time>(start_ + records.front().line.zone, 0);
+        add_labels(logs.process_lines);
+        convert_all(records, detail::find_absences(logs));
         return std::move(result_);
     }
 
   private:
-    // A line without a time has that of the line before.
-    std::vector<Record> read(std::string_view text) {
-        std::map<std::string, MemberLog> members;
-        std::size_t skipped = 0;
-        sim::Time time = 0;
-        for_each_line(text, [&](std::string_view text_line, std::size_t) {
-            auto line = read_etcd_server_line(text_line);
-            if (!line && !text_line.empty()) ++skipped;
-            if (!line || line->kind == Kind::Redundant) return;
-            time = line->time.value_or(time);
-            MemberLog& member = members[line->node];
-            member.add(std::move(*line), time);
-        });
-        std::vector<Record> records;
-        std::size_t undone = 0;
-        for (auto& [name, member] : members)
-            std::ranges::move(member.take(undone), std::back_inserter(records));
-        std::ranges::stable_sort(records, {},
-                                 [](const Record& record) { return std::pair(record.time, record.progress); });
-        result_.note_skipped_lines(skipped);
-        result_.note_undone_events(undone);
-        return records;
+    // What the lines so far say about a member.
+    struct Member {
+        bool is_follower = true;
+        std::string leader;                         // the last one that it knew
+        std::size_t absence = 0;                    // the number of the event that began its present absence; 0: none
+        std::optional<EtcdServerLine> announcement; // of its next change of role
+        std::vector<std::string> learners;
+    };
+
+    void add_labels(const std::vector<detail::EtcdProcessLine>& lines) {
+        for (const std::string& id : names_) {
+            std::string& label = result_.source.labels.emplace_back(id);
+            for (const detail::EtcdProcessLine& line : lines) {
+                if (line.kind == detail::EtcdProcessLine::Kind::PublishesName && line.author == id)
+                    label = printable(line.subject, 64);
+            }
+        }
+    }
+
+    // Among the lines of the same time, an absence begins right after its member's last one.
+    void convert_all(const std::vector<Record>& records, const std::vector<PresenceChange>& changes) {
+        std::multimap<const Record*, PresenceChange> before;
+        for (const PresenceChange& change : changes) {
+            if (!names_.contains(change.member) || change.time < start_ || change.time - start_ > sim::kLatest)
+                continue;
+            auto position = std::ranges::lower_bound(records, change.time, {}, &Record::time);
+            for (auto record = position; record != records.end() && record->time == change.time; ++record) {
+                if (record->line.node == change.member && change.kind != PresenceChange::Kind::IsHeardAgain)
+                    position = record + 1;
+            }
+            before.emplace(std::to_address(position), change);
+        }
+        auto next = before.begin();
+        const auto write_changes_before = [&](const Record* record) {
+            // In the order of PresenceChange::Kind.
+            constexpr std::array kEvents{"kill", "falls_silent", "is_heard_again"};
+            for (; next != before.end() && next->first == record; ++next) {
+                now_ = next->second.time;
+                const PresenceChange& change = next->second;
+                write({{"event", kEvents.at(static_cast<std::size_t>(change.kind))},
+                       {"node", change.member},
+                       {"n", ++numbered_}});
+                members_[change.member].absence = change.kind == PresenceChange::Kind::IsHeardAgain ? 0 : numbered_;
+            }
+        };
+        for (const Record& record : records) {
+            write_changes_before(&record);
+            now_ = record.time;
+            if (!names_.contains(record.line.node)) continue;
+            if (record.restarts) write({{"event", "restart"}, {"node", record.line.node}});
+            convert(record.line, members_[record.line.node]);
+        }
+        write_changes_before(std::to_address(records.end()));
     }
 
     // Prefers the members whose logs are given, and then those that were mentioned last.
@@ -166,13 +192,14 @@ class ServerLogConverter {
         std::for_each(records.rbegin(), records.rend(), [&](const Record& record) { add(record.line.node); });
         std::for_each(records.rbegin(), records.rend(), [&](const Record& record) {
             add(record.line.peer);
+            if (record.line.kind == Kind::RefusesVote && record.line.vote != "0") add(record.line.vote);
             for (const auto* list : {&record.line.voters, &record.line.old_voters, &record.line.learners})
                 std::ranges::for_each(*list, add);
         });
         std::string names;
         for (const std::string& name : omitted)
             names += (names.empty() ? "" : ", ") + name;
-        if (!names.empty()) result_.notes.push_back("at most 9 nodes can be shown, so these are left out: " + names);
+        if (!names.empty()) result_.note_omitted_nodes(names);
     }
 
     std::vector<std::string> known(std::vector<std::string> ids) const {
@@ -181,85 +208,168 @@ class ServerLogConverter {
     }
 
     void write(const Json& fields) {
-        Json line{{"at", at_}};
+        Json line{{"at", static_cast<double>(now_ - start_) / 1e3}};
         line.update(fields);
         result_.events += one_line(line) + '\n';
     }
 
+    bool has_peer(const EtcdServerLine& line) const { return line.peer != line.node && names_.contains(line.peer); }
+
+    void write_state(const EtcdServerLine& line, const Json& fields = Json::object(),
+                     const Json& why = Json::object()) {
+        Json state{{"node", line.node}, {"term", line.term}};
+        state.update(fields);
+        state.update(why);
+        write(state);
+    }
+
+    void write_event(const EtcdServerLine& line, const char* event, const Json& why = Json::object()) {
+        has_peer(line) ? write_state(line, {{"event", event}, {"peer", line.peer}}, why) : write_state(line);
+    }
+
+    void write_request(const EtcdServerLine& line, const char* event, const std::string& from, const std::string& to) {
+        if (!has_peer(line)) return;
+        Json message{{"event", event}, {"type", line.is_pre_vote ? "RequestPreVote" : "RequestVote"}};
+        message.update({{"from", from}, {"to", to}, {"term", line.term}});
+        message.update({{"last_log_index", line.last_log_index}, {"last_log_term", line.last_log_term}});
+        write(message);
+    }
+
     // The log does not name every vote, for example after a restart, so no line says that a member has not voted. Nor
-    // does it follow a member's entries: their last index appears only in a RequestVote.
-    void convert(const Record& record) {
-        const EtcdServerLine& line = record.line;
-        if (record.restarts) write({{"event", "restart"}, {"node", line.node}});
-        const bool has_peer = line.peer != line.node && names_.contains(line.peer);
-        const auto write_state = [&](const Json& fields) {
-            Json state{{"node", line.node}, {"term", line.term}};
-            state.update(fields);
-            write(state);
-        };
-        const auto write_event = [&](const char* vote_event, const char* pre_vote_event) {
-            if (has_peer) write_state({{"event", line.is_pre_vote ? pre_vote_event : vote_event}, {"peer", line.peer}});
-        };
-        const auto write_request = [&](const char* event, const std::string& from, const std::string& to) {
-            if (!has_peer) return;
-            Json message{{"event", event}, {"type", line.is_pre_vote ? "RequestPreVote" : "RequestVote"}};
-            message.update({{"from", from}, {"to", to}, {"term", line.term}});
-            message.update({{"last_log_index", line.last_log_index}, {"last_log_term", line.last_log_term}});
-            write(message);
-        };
+    // does it follow a member's entries: their last index appears only in a RequestVote and its answer.
+    void convert(const EtcdServerLine& line, Member& member) {
+        const bool is_pre_vote = line.is_pre_vote;
         switch (line.kind) {
             case Kind::Starts:
-                write_state({{"role", "follower"}});
-                started_.insert(line.node);
-                write_members(line);
+                member = {.learners = member.learners};
+                write_state(line, {{"role", "follower"}});
+                write_members(line, member);
                 break;
-            case Kind::UsesMembers:
-                if (started_.contains(line.node)) write_members(line);
+            case Kind::UsesMembers: write_members(line, member); break;
+            case Kind::IsInTerm: write_state(line); break;
+            case Kind::TimesOut:
+            case Kind::HearsHigherTerm:
+            case Kind::GetsTimeoutNow:
+                write_state(line);
+                // Newer versions announce the election after a TimeoutNow like any other.
+                if (line.kind != Kind::TimesOut || !member.announcement ||
+                    member.announcement->kind != Kind::GetsTimeoutNow)
+                    member.announcement = line;
                 break;
-            case Kind::IsInTerm: write_state(Json::object()); break;
-            case Kind::BecomesFollower:
-                write_state(
-                    {{"role", "follower"}, {"pre_votes", {{"granted", Json::array()}, {"refused", Json::array()}}}});
+            case Kind::LosesQuorum: member.announcement = line; break;
+            case Kind::TransfersLeadership: write_event(line, "hands_over"); break;
+            case Kind::BecomesFollower: write_follower(line, member); break;
+            case Kind::BecomesPreCandidate:
+                write_state(line, {{"event", "asks_for_pre_votes"}, {"role", "follower"}},
+                            with_cause(reason(Rule::PreVote, false), member));
+                member.announcement = line;
+                member.is_follower = true;
                 break;
-            case Kind::BecomesPreCandidate: write_state({{"event", "asks_for_pre_votes"}, {"role", "follower"}}); break;
-            case Kind::BecomesCandidate: write_state({{"role", "candidate"}, {"voted_for", line.node}}); break;
-            case Kind::BecomesLeader: write_state({{"role", "leader"}}); break;
+            case Kind::BecomesCandidate:
+                write_state(line, {{"event", "starts_election"}, {"role", "candidate"}, {"voted_for", line.node}},
+                            with_cause(reason_to_campaign(std::exchange(member.announcement, std::nullopt), line.term),
+                                       member));
+                member.is_follower = false;
+                break;
+            case Kind::BecomesLeader:
+                write_state(line, {{"event", "becomes_leader"}, {"role", "leader"}},
+                            reason(Rule::LeadWithMajority, true));
+                member.is_follower = false;
+                break;
             case Kind::RequestsVote:
-                write_state(line.is_pre_vote ? Json::object() : Json{{"role", "candidate"}, {"voted_for", line.node}});
-                write_request("message_sent", line.node, line.peer);
+                write_state(line, is_pre_vote ? Json::object() : Json{{"role", "candidate"}, {"voted_for", line.node}});
+                write_request(line, "message_sent", line.node, line.peer);
                 break;
             case Kind::GrantsVote:
                 // The line has the term of the voter, which a pre-vote does not change to that of the request.
-                if (!line.is_pre_vote) write_request("message_delivered", line.peer, line.node);
-                write_event("grants_vote", "grants_pre_vote");
+                if (!is_pre_vote) write_request(line, "message_delivered", line.peer, line.node);
+                write_event(line, is_pre_vote ? "grants_pre_vote" : "grants_vote", comparison_of_logs(line));
                 break;
             case Kind::RefusesVote:
-                if (!line.is_pre_vote) write_request("message_delivered", line.peer, line.node);
-                write_event("refuses_vote", "refuses_pre_vote");
+                if (!is_pre_vote) write_request(line, "message_delivered", line.peer, line.node);
+                write_event(line, is_pre_vote ? "refuses_pre_vote" : "refuses_vote", reason_to_refuse(line));
                 break;
-            case Kind::CountsVote: write_event("counts_vote", "counts_pre_vote"); break;
-            case Kind::CountsRefusal: write_event("counts_refusal", "counts_pre_refusal"); break;
+            case Kind::IgnoresVote:
+                write_event(line, "disregards_candidate", reason(Rule::DisregardCandidates, true));
+                break;
+            case Kind::CountsVote: write_event(line, is_pre_vote ? "counts_pre_vote" : "counts_vote"); break;
+            case Kind::CountsRefusal: write_event(line, is_pre_vote ? "counts_pre_refusal" : "counts_refusal"); break;
             case Kind::KnowsLeader:
-                if (line.peer == line.node) write_state({{"role", "leader"}});
-                if (has_peer) write_state({{"leader", line.peer}});
+                member.leader = line.peer;
+                if (line.peer == line.node) write_state(line, {{"role", "leader"}});
+                if (has_peer(line)) write_state(line, {{"leader", line.peer}});
                 break;
-            case Kind::LosesLeader: write_state({{"leader", nullptr}}); break;
+            case Kind::LosesLeader: write_state(line, {{"leader", nullptr}}); break;
             case Kind::Redundant: break;
         }
-        if (line.term > 0) started_.insert(line.node);
     }
 
-    void write_members(const EtcdServerLine& line) {
+    // A member campaigns because its leader is absent.
+    Json with_cause(Json why, const Member& member) const {
+        const auto leader = members_.find(member.leader);
+        if (leader != members_.end() && leader->second.absence != 0) why["cause"] = leader->second.absence;
+        return why;
+    }
+
+    Json reason_to_campaign(const std::optional<EtcdServerLine>& cause, raft::Term term) const {
+        if (!cause || cause->term + 1 != term) return Json::object();
+        if (cause->kind == Kind::BecomesPreCandidate) return reason(Rule::PreVote, true);
+        if (cause->kind == Kind::TimesOut)
+            return reason(Rule::StartElectionOnTimeout, true, {{"current_term", cause->term}});
+        if (cause->kind != Kind::GetsTimeoutNow || !has_peer(*cause)) return Json::object();
+        return reason(Rule::CampaignOnTimeoutNow, true,
+                      {{"leader", cause->peer}, {"term", cause->term}, {"current_term", cause->term}});
+    }
+
+    // etcd prints the vote and both logs. If they allow the vote, the member follows a leader of this term already. If
+    // they allow the pre-vote, the candidate's term is behind.
+    Json reason_to_refuse(const EtcdServerLine& line) const {
+        if (!line.is_pre_vote && line.vote != "0" && line.vote != line.peer) {
+            Json facts{{"candidate", line.peer}, {"current_term", line.term}};
+            if (names_.contains(line.vote)) facts["voted_for"] = line.vote;
+            return reason(Rule::VoteOncePerTerm, false, facts);
+        }
+        if (raft::LogPosition{line.last_log_term, line.last_log_index} <
+            raft::LogPosition{line.own_last_term, line.own_last_index})
+            return comparison_of_logs(line);
+        return line.is_pre_vote ? reason(Rule::VoteOnlyInCurrentTerm, false, {{"current_term", line.term}})
+                                : reason(Rule::DisregardCandidates, true);
+    }
+
+    void write_follower(const EtcdServerLine& line, Member& member) {
+        const std::optional<EtcdServerLine> cause = std::exchange(member.announcement, std::nullopt);
+        const bool was_follower = std::exchange(member.is_follower, true);
+        if (cause && cause->kind == Kind::LosesQuorum)
+            write_state(line, {{"event", "steps_down"}}, reason(Rule::CheckQuorum, true));
+        if (cause && cause->kind == Kind::HearsHigherTerm && cause->term < line.term && has_peer(*cause)) {
+            const Json why =
+                reason(Rule::StepDownOnHigherTerm, true, {{"term", line.term}, {"current_term", cause->term}});
+            write_state(line, {{"event", "adopts_term"}, {"peer", cause->peer}}, why);
+            if (!was_follower) write_state(line, {{"event", "steps_down"}}, why);
+        }
+        write_state(line,
+                    {{"role", "follower"}, {"pre_votes", {{"granted", Json::array()}, {"refused", Json::array()}}}});
+    }
+
+    void write_members(const EtcdServerLine& line, Member& member) {
         if (known(line.voters).empty()) return;
-        write({{"node", line.node},
-               {"members", known(line.voters)},
-               {"old_members", known(line.old_voters)},
-               {"learners", known(line.learners)}});
+        const std::vector<std::string> before = std::exchange(member.learners, line.learners);
+        Json fields{{"node", line.node},
+                    {"members", known(line.voters)},
+                    {"old_members", known(line.old_voters)},
+                    {"learners", known(line.learners)}};
+        // A change of the voters is an event by itself, but a new learner is not.
+        for (const std::string& learner : known(line.learners)) {
+            if (std::ranges::count(before, learner) == 0) fields.update({{"event", "uses_members"}, {"peer", learner}});
+        }
+        write(fields);
     }
 
     std::set<std::string> names_;
-    std::set<std::string> started_; // the members whose term is known
-    double at_ = 0;
+    std::map<std::string, Member> members_;
+    std::size_t numbered_ = 0; // the events that may be causes
+    sim::Time start_ = 0;
+    sim::Time now_ = 0;
     Conversion result_;
 };
 

@@ -1,5 +1,5 @@
-// Converts the ordinary logs of etcd servers to events: terms, roles, votes and members. The text may hold the lines of
-// several members, mixed or one log after the other.
+// Converts the ordinary logs of etcd servers to events: terms, roles, votes with their reasons, members and
+// absences. The text may hold the lines of several members, mixed or one log after the other.
 #pragma once
 
 #include <string_view>

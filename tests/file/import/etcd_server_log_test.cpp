@@ -66,6 +66,9 @@ TEST(EtcdServerLog, logs_of_several_members_are_ordered_even_within_a_second) {
 TEST(EtcdServerLog, every_format_means_the_same) {
     const Conversion expected = conversion_of(log_of(candidate()));
     EXPECT_THAT(expected.notes, IsEmpty());
+    const auto without_clock = [](const Conversion& conversion) {
+        return replace_all(conversion.events, std::to_string(conversion.source.clock_start.value()), "");
+    };
     for (const std::string format : {
              R"({"level":"info","ts":"2024-03-02T18:00:SS.000+0800","logger":"raft","msg":"TEXT"})",
              R"({"level":"info","ts":17093736SS.25,"caller":"raft/raft.go:720","msg":"TEXT"})",
@@ -76,8 +79,17 @@ TEST(EtcdServerLog, every_format_means_the_same) {
              R"({"MESSAGE":"TEXT","__REALTIME_TIMESTAMP":"17093736SS000000"})",
              R"({"log":"{\"level\":\"info\",\"ts\":\"2024-03-02T10:00:SS.5Z\",\"msg\":\"TEXT\"}\n"})",
          }) {
-        EXPECT_EQ(conversion_of(log_of(candidate(), format)).events, expected.events) << format;
+        EXPECT_EQ(without_clock(conversion_of(log_of(candidate(), format))), without_clock(expected)) << format;
     }
+}
+
+TEST(EtcdServerLog, keeps_the_time_of_day_that_its_lines_show) {
+    const auto clock_of = [](const std::string& format) {
+        return conversion_of(log_of(voter(), format)).source.clock_start.value();
+    };
+    EXPECT_EQ(clock_of("2024-03-02T18:00:SS+0800 TEXT"), clock_of("2024-03-02T18:00:SSZ TEXT"));
+    EXPECT_EQ(clock_of("Mar  2 00:01:SS TEXT") % (86'400 * sim::kSecond), 72 * sim::kSecond);
+    EXPECT_FALSE(conversion_of(log_of(voter(), "TEXT")).source.clock_start);
 }
 
 TEST(EtcdServerLog, other_lines_are_counted) {
@@ -109,6 +121,26 @@ TEST(EtcdServerLog, pre_vote_is_no_vote) {
         IsEmpty());
     EXPECT_THAT(violations_in(converted(log_of(voter()) + log_of({{13, request}}))),
                 ElementsAre(StartsWith("one_vote_per_term")));
+}
+
+TEST(EtcdServerLog, member_that_has_nothing_to_write_is_not_silent) {
+    const sim::World world =
+        at_end(converted(log_of(candidate()) + log_of(voter()) + log_of({{59, "a1 no leader at term 8"}})));
+    EXPECT_TRUE(world.servers[1].up);
+}
+
+TEST(EtcdServerLog, members_that_lose_each_other_both_run) {
+    const std::string leader = log_of(candidate()) + log_of({{20, "rafthttp: peer a1 became inactive"}});
+    EXPECT_TRUE(at_end(converted(leader + log_of(voter()))).servers[0].silent);
+    const sim::World world =
+        at_end(converted(leader + log_of(voter()) + log_of({{22, "rafthttp: peer b2 became inactive"}})));
+    EXPECT_TRUE(world.servers[0].up && world.servers[1].up);
+}
+
+TEST(EtcdServerLog, restart_within_a_second_leaves_the_member_running) {
+    const std::string stops = start(10, 7) + log_of({{20, "received terminated signal, shutting down..."}});
+    EXPECT_FALSE(at_end(converted(stops)).servers[0].up);
+    EXPECT_TRUE(at_end(converted(stops + start(20, 7))).servers[0].up);
 }
 
 TEST(EtcdServerLog, of_months_yields_its_last_days) {

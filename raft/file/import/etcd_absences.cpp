@@ -1,0 +1,200 @@
+#include "raft/file/import/etcd_absences.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+
+namespace file::detail {
+namespace {
+
+using RaftKind = EtcdServerLine::Kind;
+using ProcessKind = EtcdProcessLine::Kind;
+using sim::Time;
+
+// Clocks differ, and a log may have only whole seconds. So a shorter absence is not shown.
+constexpr Time kTolerance = sim::kSecond;
+// A leader that shuts down first tries to transfer its leadership.
+constexpr Time kMaxShutdown = 10 * sim::kSecond;
+// Both ends of a broken link notice it within the timeout of their connection.
+constexpr Time kConnectionTimeout = 6 * sim::kSecond;
+
+using Times = std::set<Time>;
+
+Time first_after(const Times& times, Time time) {
+    const auto next = times.upper_bound(time);
+    return next == times.end() ? sim::kNever : *next;
+}
+
+std::optional<Time> last_until(const Times& times, Time time) {
+    const auto next = times.upper_bound(time);
+    return next == times.begin() ? std::nullopt : std::optional(*std::prev(next));
+}
+
+struct Member {
+    Times lines; // that it wrote
+    Times starts;
+    Times campaigns;
+    std::map<Time, raft::Term> terms;
+    std::map<std::string, Times> lost_peers; // when it reported each one unreachable
+    Times reached;                           // when others heard from it
+    Times missed;                            // when there is evidence of its absence
+    std::map<Time, Time> shutdowns;          // from their beginning to the last line of the process
+
+    // Returns the time of the last line of the process that runs at `time`, or nullopt if none has run yet.
+    std::optional<Time> end_of_process(Time time) const {
+        if (!last_until(lines, time)) return std::nullopt;
+        return last_until(lines, first_after(starts, time) - 1);
+    }
+
+    bool campaigns_after(Time time) const { return first_after(campaigns, time) < first_after(starts, time); }
+
+    bool may_stop_at(Time time) const {
+        const auto end = end_of_process(time);
+        return end && *end <= time + kMaxShutdown && !campaigns_after(time);
+    }
+
+    // Returns whether it has begun to shut down, and has not started again.
+    bool is_down_at(Time time) const {
+        const auto next = shutdowns.upper_bound(time);
+        return next != shutdowns.begin() && first_after(starts, std::prev(next)->first) > time;
+    }
+};
+
+class AbsenceFinder {
+  public:
+    explicit AbsenceFinder(const MemberLogs& logs) {
+        for (const auto& [id, lines] : logs.raft_lines) {
+            for (const RaftLine& line : lines)
+                observe(line, !logs.raft_lines.contains(line.line.peer));
+        }
+        for (const EtcdProcessLine& line : logs.process_lines)
+            observe(line);
+        for (const EtcdProcessLine& line : logs.process_lines) {
+            if (line.kind == ProcessKind::Stops) add_shutdown(line);
+        }
+        for (const EtcdProcessLine& line : logs.process_lines) {
+            if (line.kind == ProcessKind::LosesPeer && shows_absence(line))
+                members_[line.subject].missed.insert(*line.time);
+        }
+        for (const auto& [id, lines] : logs.raft_lines)
+            add_missed_elections(lines);
+    }
+
+    std::vector<PresenceChange> changes() const {
+        using enum PresenceChange::Kind;
+        std::vector<PresenceChange> found;
+        for (const auto& [id, member] : members_) {
+            for (const auto& [begin, end] : member.shutdowns)
+                found.push_back({Stops, id, end});
+            Time silent_until = -1;
+            for (const Time begin : member.missed) {
+                const Time end = std::min(first_after(member.lines, begin), first_after(member.reached, begin - 1));
+                if (begin < silent_until || end <= begin + kTolerance || member.is_down_at(begin + kTolerance))
+                    continue;
+                found.push_back({FallsSilent, id, begin});
+                silent_until = end;
+                if (end != sim::kNever && end < first_after(member.starts, begin) - kTolerance)
+                    found.push_back({IsHeardAgain, id, end});
+            }
+        }
+        std::ranges::stable_sort(found, {}, &PresenceChange::time);
+        return found;
+    }
+
+  private:
+    void observe(const RaftLine& next, bool peer_has_no_log) {
+        const EtcdServerLine& line = next.line;
+        Member& member = members_[line.node];
+        member.lines.insert(next.time);
+        if (line.term > 0) member.terms[next.time] = line.term;
+        if (line.kind == RaftKind::Starts) member.starts.insert(next.time);
+        if (line.kind == RaftKind::BecomesCandidate) member.campaigns.insert(next.time);
+        const bool is_from_peer =
+            !line.peer.empty() && line.kind != RaftKind::RequestsVote && line.kind != RaftKind::TransfersLeadership;
+        if (is_from_peer && peer_has_no_log) members_[line.peer].reached.insert(next.time);
+    }
+
+    void observe(const EtcdProcessLine& line) {
+        if (line.kind == ProcessKind::ReachesPeer) members_[line.subject].reached.insert(*line.time);
+        if (line.author.empty() || line.kind == ProcessKind::Stops) return;
+        Member& author = members_[line.author];
+        author.lines.insert(*line.time);
+        if (line.kind == ProcessKind::Starts) author.starts.insert(*line.time);
+        if (line.kind == ProcessKind::LosesPeer) author.lost_peers[line.subject].insert(*line.time);
+        if (line.kind == ProcessKind::PublishesName) ids_[line.subject] = line.author;
+    }
+
+    // Such a line has no id. Its name or its place suggests the author, unless that member goes on to campaign.
+    // Otherwise the author is the only member whose log ends. Returns nullptr if it stays unknown.
+    Member* author_of_shutdown(const EtcdProcessLine& line) {
+        const Time time = *line.time;
+        const auto likely = members_.find(ids_.contains(line.subject) ? ids_[line.subject] : line.author);
+        if (likely != members_.end() && !likely->second.campaigns_after(time)) return &likely->second;
+        std::vector<Member*> possible;
+        for (auto& [id, member] : members_) {
+            const bool is_long_down = member.is_down_at(time) && member.shutdowns.rbegin()->first < time - kMaxShutdown;
+            if ((member.may_stop_at(time) && !is_long_down) || member.starts.contains(time))
+                possible.push_back(&member);
+        }
+        return possible.size() == 1 ? possible.front() : nullptr;
+    }
+
+    void add_shutdown(const EtcdProcessLine& line) {
+        const Time time = *line.time;
+        shutdown_lines_.insert(time);
+        Member* member = author_of_shutdown(line);
+        // A start in the same second may be that of the next process.
+        if (member != nullptr && member->may_stop_at(time) && !member->is_down_at(time) &&
+            !member->starts.contains(time))
+            member->shutdowns[time] = std::max(time, *member->end_of_process(time));
+    }
+
+    // A member also loses its peers when it is the one that stops or is cut off.
+    bool shows_absence(const EtcdProcessLine& report) {
+        const Time time = *report.time;
+        Member& peer = members_[report.subject];
+        if (report.author.empty()) {
+            return peer.end_of_process(time).value_or(time) <= time &&
+                   first_after(shutdown_lines_, time - kMaxShutdown) > time + kTolerance;
+        }
+        const Member& author = members_[report.author];
+        const Time since = std::max(time - kConnectionTimeout, last_until(author.reached, time - 1).value_or(0));
+        const bool is_mutual = first_after(peer.lost_peers[report.author], since) <
+                               std::min(time + kConnectionTimeout, first_after(peer.starts, time));
+        return !is_mutual && !author.is_down_at(time + kTolerance);
+    }
+
+    // Every member that runs and is connected logs a new leader's term at once.
+    void add_missed_elections(const std::vector<RaftLine>& lines) {
+        std::optional<Time> campaign;
+        for (const auto& [line, time, restarts] : lines) {
+            if (line.kind == RaftKind::BecomesFollower || restarts) campaign.reset();
+            if (line.kind == RaftKind::BecomesPreCandidate || line.kind == RaftKind::BecomesCandidate)
+                campaign = campaign.value_or(time);
+            if (line.kind != RaftKind::BecomesLeader) continue;
+            for (auto& [id, member] : members_) {
+                const auto later = member.terms.upper_bound(time + kTolerance);
+                if (later == member.terms.begin() || std::prev(later)->second >= line.term) continue;
+                // One that is cut off keeps writing about its own elections.
+                const Time last = *last_until(member.lines, time + kTolerance);
+                if (first_after(member.lines, last) - last > 3 * kTolerance)
+                    member.missed.insert(std::max(last, campaign.value_or(time)));
+            }
+        }
+    }
+
+    std::map<std::string, Member> members_;
+    std::map<std::string, std::string> ids_; // by name
+    Times shutdown_lines_;
+};
+
+} // namespace
+
+std::vector<PresenceChange> find_absences(const MemberLogs& logs) {
+    return AbsenceFinder(logs).changes();
+}
+
+} // namespace file::detail

@@ -1,0 +1,23 @@
+// Finds the times at which the members of an etcd cluster were stopped or silent. A member that is killed, frozen or
+// cut off writes nothing about it, and a healthy one may write nothing for days, so silence needs evidence from others.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "raft/file/import/etcd_members.h"
+
+namespace file::detail {
+
+struct PresenceChange {
+    enum class Kind : std::uint8_t { Stops, FallsSilent, IsHeardAgain };
+    Kind kind = Kind::Stops;
+    std::string member;
+    sim::Time time = 0;
+};
+
+// The changes of each member are sorted by time. A restart ends an absence without a change of its own.
+std::vector<PresenceChange> find_absences(const MemberLogs& logs);
+
+} // namespace file::detail

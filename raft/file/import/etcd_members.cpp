@@ -1,0 +1,215 @@
+#include "raft/file/import/etcd_members.h"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "raft/file/text/splitter.h"
+
+namespace file::detail {
+namespace {
+
+using Kind = EtcdServerLine::Kind;
+using RaftLines = std::vector<RaftLine>;
+
+// --- The order of one member's lines ---
+
+// Within a term, a member is a candidate before it leads, and it names the leader last.
+std::pair<raft::Term, int> position_in_terms(const EtcdServerLine& line) {
+    return {line.term, line.kind == Kind::BecomesCandidate ? 0
+                       : line.kind == Kind::KnowsLeader    ? 3
+                       : line.kind == Kind::BecomesLeader  ? 2
+                                                           : 1};
+}
+
+// Log viewers export the newest line first. Some of them keep the order of lines that have the same time.
+bool put_oldest_first(RaftLines& lines) {
+    const auto direction = [](auto from, auto to) { return from < to ? 1 : to < from ? -1 : 0; };
+    int of_times = 0;
+    for (std::size_t i = 1; i < lines.size(); ++i)
+        of_times += direction(lines[i - 1].time, lines[i].time);
+    if (of_times < 0) std::ranges::reverse(lines);
+    int of_ties = 0;
+    const RaftLine* previous = nullptr;
+    for (const RaftLine& next : lines) {
+        if (next.line.term == 0) continue;
+        if (previous != nullptr && previous->time == next.time)
+            of_ties += direction(position_in_terms(previous->line), position_in_terms(next.line));
+        previous = &next;
+    }
+    for (auto tie = lines.begin(); of_ties < 0 && tie != lines.end();) {
+        const auto end = std::find_if(tie, lines.end(), [&](const RaftLine& line) { return line.time != tie->time; });
+        std::reverse(std::exchange(tie, end), end);
+    }
+    return of_times < 0 || of_ties < 0;
+}
+
+// Files overlap, or a journal has each line twice. Returns whether a line is repeated that a member writes only once.
+bool remove_repeats(RaftLines& lines) {
+    std::set<std::tuple<sim::Time, Kind, raft::Term, bool, std::string>> seen;
+    bool is_copied = false;
+    std::erase_if(lines, [&](const RaftLine& next) {
+        const EtcdServerLine& line = next.line;
+        // A configuration may return within one second.
+        if (line.kind == Kind::UsesMembers ||
+            seen.emplace(next.time, line.kind, line.term, line.is_pre_vote, line.peer).second)
+            return false;
+        is_copied = is_copied || line.kind == Kind::BecomesCandidate || line.kind == Kind::BecomesLeader ||
+                    line.kind == Kind::HearsHigherTerm;
+        return true;
+    });
+    return is_copied;
+}
+
+// If the time steps back a little while the term grows, the clock was set back. Otherwise older lines follow.
+void sort_by_time(RaftLines& lines) {
+    constexpr sim::Time kMaxStepBack = 10 * sim::kSecond;
+    const RaftLine* previous = nullptr;
+    for (RaftLine& next : lines) {
+        if (next.line.term == 0) continue;
+        if (previous != nullptr && previous->time - next.time < kMaxStepBack && next.line.term >= previous->line.term)
+            next.time = std::max(next.time, previous->time);
+        previous = &next;
+    }
+    std::ranges::stable_sort(lines, {}, &RaftLine::time);
+}
+
+// --- Restarts ---
+
+void remove_last(RaftLines& lines, Kind kind, sim::Time start) {
+    if (!lines.empty() && lines.back().line.kind == kind && start - lines.back().time <= sim::kSecond) lines.pop_back();
+}
+
+// A member logs a new term before it is on its disk. But it has stored a term in which it got another's vote, and a
+// member that starts with term 0 has lost all its data.
+std::size_t remove_unstored_terms(RaftLines& lines, raft::Term stored) {
+    auto first = lines.end();
+    while (first != lines.begin() && std::prev(first)->line.term > stored)
+        --first;
+    const bool must_be_stored = stored == 0 || std::any_of(first, lines.end(), [](const RaftLine& next) {
+                                    const EtcdServerLine& line = next.line;
+                                    return line.kind == Kind::CountsVote && !line.is_pre_vote && line.peer != line.node;
+                                });
+    if (must_be_stored) return 0;
+    const auto count = static_cast<std::size_t>(lines.end() - first);
+    lines.erase(first, lines.end());
+    return count;
+}
+
+// Returns the lines that show a lasting state, and counts in `undone` those that restarts undid.
+RaftLines lasting_lines(RaftLines lines, std::size_t& undone) {
+    // A member that starts goes through all earlier configurations in quick succession.
+    constexpr sim::Time kMaxReplayDelay = 5 * sim::kSecond;
+    RaftLines kept;
+    std::optional<sim::Time> started;
+    std::optional<std::ptrdiff_t> replayed; // the position of the latest configuration of that replay
+    for (RaftLine& next : lines) {
+        if (next.line.kind == Kind::Starts) {
+            // These two lines are written by the new process.
+            remove_last(kept, Kind::BecomesFollower, next.time);
+            remove_last(kept, Kind::UsesMembers, next.time);
+            undone += remove_unstored_terms(kept, next.line.term);
+            next.restarts = !kept.empty();
+            started = next.time;
+            replayed.reset();
+        } else if (next.line.kind == Kind::UsesMembers) {
+            if (next.line.voters.empty() || (!kept.empty() && kept.back().line == next.line)) continue;
+            const bool continues = replayed && next.time - kept.begin()[*replayed].time <= sim::kSecond;
+            if (continues) kept.erase(kept.begin() + *replayed);
+            // A member that joins gets the configurations only once it hears from the leader.
+            const bool begins = started && (next.time - *started <= kMaxReplayDelay || next.line.voters.size() == 1);
+            replayed = continues || begins ? std::optional(std::ssize(kept)) : std::nullopt;
+            started.reset();
+        }
+        kept.push_back(std::move(next));
+    }
+    return kept;
+}
+
+// --- Lines that do not name their author ---
+
+struct SignedLine {
+    std::string author;
+    sim::Time time = 0;
+    std::size_t position = 0; // the number of process lines before it
+};
+
+// If the logs follow each other, such a line belongs to the member that wrote the line before, unless the time steps
+// back. If they are mixed, its place says nothing.
+void infer_authors(std::vector<EtcdProcessLine>& lines, const std::vector<SignedLine>& neighbors) {
+    std::set<std::string> authors;
+    std::size_t turns = 0; // from one member to another, with little time between
+    for (std::size_t i = 0; i < neighbors.size(); ++i) {
+        const bool returns =
+            !authors.insert(neighbors[i].author).second && neighbors[i].author != neighbors[i - 1].author;
+        if (returns && std::abs(neighbors[i].time - neighbors[i - 1].time) <= sim::kSecond) ++turns;
+    }
+    if (neighbors.empty() || turns > 0) return;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        if (!lines[i].author.empty()) continue;
+        const auto next = std::ranges::upper_bound(neighbors, i, {}, &SignedLine::position);
+        const SignedLine& before = next == neighbors.begin() ? *next : *std::prev(next);
+        const SignedLine& after = next == neighbors.end() ? before : *next;
+        const bool begins_next_log = *lines[i].time + sim::kSecond < before.time;
+        const std::string& author = (begins_next_log ? after : before).author;
+        if (author != lines[i].subject) lines[i].author = author;
+    }
+}
+
+} // namespace
+
+MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
+    MemberLogs logs;
+    std::vector<SignedLine> signed_lines;
+    std::size_t skipped = 0;
+    sim::Time time = 0; // a line without a time has that of the line before
+    bool has_fractions = false;
+    for_each_line(text, [&](std::string_view text_line, std::size_t) {
+        if (auto line = read_etcd_server_line(text_line)) {
+            time = line->time.value_or(time);
+            has_fractions = has_fractions || time % sim::kSecond != 0;
+            signed_lines.push_back({line->node, time, logs.process_lines.size()});
+            if (line->kind != Kind::Redundant)
+                logs.raft_lines[signed_lines.back().author].push_back({std::move(*line), time});
+            return;
+        }
+        auto line = read_etcd_process_line(text_line);
+        if (!text_line.empty() && (!line || line->kind == EtcdProcessLine::Kind::Other)) ++skipped;
+        if (!line) return;
+        line->time = line->time.value_or(time);
+        if (!line->author.empty()) signed_lines.push_back({line->author, *line->time, logs.process_lines.size()});
+        logs.process_lines.push_back(std::move(*line));
+    });
+
+    std::size_t undone = 0;
+    std::size_t reversed = 0;
+    bool is_copied = false;
+    for (auto& [id, lines] : logs.raft_lines) {
+        is_copied = remove_repeats(lines) || is_copied;
+        if (put_oldest_first(lines)) ++reversed;
+        sort_by_time(lines);
+        lines = lasting_lines(std::move(lines), undone);
+    }
+    std::erase_if(logs.raft_lines, [](const auto& member) { return member.second.empty(); });
+    if (2 * reversed > logs.raft_lines.size()) {
+        std::ranges::reverse(logs.process_lines);
+        std::ranges::reverse(signed_lines);
+        for (SignedLine& line : signed_lines)
+            line.position = logs.process_lines.size() - line.position;
+    }
+    infer_authors(logs.process_lines, signed_lines);
+    // In the text format of etcd 3.4, only the lines of its raft lack fractions of a second.
+    for (EtcdProcessLine& line : logs.process_lines)
+        *line.time -= has_fractions ? 0 : *line.time % sim::kSecond;
+    std::ranges::stable_sort(logs.process_lines, {}, &EtcdProcessLine::time);
+
+    if (reversed > 0) conversion.add_note({"newest_first", "the newest lines came first, and were put in order"});
+    if (is_copied) conversion.add_note({"repeated", "some lines came twice, and are used once"});
+    conversion.note_skipped_lines(skipped);
+    conversion.note_undone_events(undone);
+    return logs;
+}
+
+} // namespace file::detail

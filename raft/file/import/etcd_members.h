@@ -1,0 +1,29 @@
+// Sorts the lines of etcd server logs by member, and puts each member's lines in the order in which it wrote them.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/file/import/etcd_server_line.h"
+#include "raft/file/import/foreign_log.h"
+
+namespace file::detail {
+
+struct RaftLine {
+    EtcdServerLine line;
+    sim::Time time = 0;
+    bool restarts = false; // it starts a process, and an earlier one has written lines
+};
+
+struct MemberLogs {
+    std::map<std::string, std::vector<RaftLine>> raft_lines; // by id; none is empty
+    // Sorted by time. Each has a time, and an author if the line or its place in the text shows it.
+    std::vector<EtcdProcessLine> process_lines;
+};
+
+// Adds notes to `conversion` about the lines that are left out or reordered.
+MemberLogs read_member_logs(std::string_view text, Conversion& conversion);
+
+} // namespace file::detail
