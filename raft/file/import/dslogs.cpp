@@ -5,6 +5,7 @@
 #include <charconv>
 #include <cstdlib>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -14,6 +15,7 @@
 #include "raft/core/types.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/splitter.h"
+#include "raft/file/text/typed_text.h"
 
 namespace file {
 
@@ -52,6 +54,35 @@ void skip_date(std::string_view& line) {
     }
 }
 
+void skip_punctuation(std::string_view& text) {
+    text.remove_prefix(std::min(text.find_first_not_of(" \t[](){}:=,|@"), text.size()));
+}
+
+// Takes the number after one of these names, which are in lower case: "S1", "T:1", "[Term 1".
+std::optional<std::int64_t> take_named_number(std::string_view& text, std::initializer_list<std::string_view> names) {
+    for (const std::string_view name : names) {
+        std::string_view rest = text;
+        skip_punctuation(rest);
+        if (!is_same_name(rest.substr(0, name.size()), name)) continue;
+        rest.remove_prefix(name.size());
+        skip_punctuation(rest);
+        const std::string_view digits = rest.substr(0, rest.find_first_not_of("0123456789"));
+        std::int32_t number = 0;
+        if (!read_number(digits, number)) continue;
+        text = rest.substr(digits.size());
+        return number;
+    }
+    return std::nullopt;
+}
+
+// A role in brackets may come first, as in "S1 [Leader T2]" and "S1 (F) T2".
+std::optional<std::int64_t> term_after_server(std::string_view text) {
+    if (const auto term = take_named_number(text, {"term", "t"})) return term;
+    if (!text.starts_with('[') && !text.starts_with('(')) return std::nullopt;
+    text.remove_prefix(std::min(text.find_first_of(" ,:|])"), text.size()));
+    return take_named_number(text, {"term", "t"});
+}
+
 } // namespace
 
 std::optional<DslogsLine> read_dslogs_line(std::string_view line) {
@@ -63,12 +94,13 @@ std::optional<DslogsLine> read_dslogs_line(std::string_view line) {
     parsed.topic = take_word(line);
     const auto is_topic_character = [](char c) { return is_digit(c) || (c >= 'A' && c <= 'Z') || c == '_'; };
     if (parsed.topic.size() != 4 || !std::ranges::all_of(parsed.topic, is_topic_character)) return {};
-    std::string_view server = take_word(line);
-    while (!server.empty() && (server.back() == ':' || server.back() == ',')) // "S1:"
-        server.remove_suffix(1);
-    if (!server.starts_with('S') || !read_number(server.substr(1), parsed.server)) return {};
-    line.remove_prefix(std::min(line.find_first_not_of(kWordSeparators), line.size()));
+    parsed.term = take_named_number(line, {"term", "t"});
+    const auto server = take_named_number(line, {"s"});
+    if (!server) return {};
+    parsed.server = static_cast<std::size_t>(*server);
+    line.remove_prefix(std::min(line.find_first_not_of(" \t:,]"), line.size()));
     parsed.text = line;
+    if (!parsed.term) parsed.term = term_after_server(line);
     return parsed;
 }
 
@@ -82,6 +114,10 @@ class LineText {
     explicit LineText(std::string_view text) : text_(text) {
         std::ranges::transform(text_, text_.begin(),
                                [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+        for (const std::string_view article : {" a ", " the "}) {
+            for (std::size_t at = text_.find(article); at != std::string::npos; at = text_.find(article, at))
+                text_.erase(at, article.size() - 1);
+        }
     }
 
     bool contains(std::string_view part) const { return text_.find(part) != std::string::npos; }
@@ -90,6 +126,11 @@ class LineText {
     }
     bool starts_with_any(std::initializer_list<std::string_view> parts) const {
         return std::ranges::any_of(parts, [this](std::string_view part) { return text_.starts_with(part); });
+    }
+
+    // Returns the text from this part on, or an empty one.
+    LineText from(std::string_view part) const {
+        return LineText(std::string_view(text_).substr(std::min(text_.find(part), text_.size())));
     }
 
     // Returns the number that follows the first of these names that the text has.
@@ -185,6 +226,8 @@ struct Server {
     std::optional<std::uint64_t> last_index;
     std::uint64_t commit = 0;
     std::uint64_t written_commit = 0;
+    std::int64_t highest_term = 0;
+    bool is_new_process = false; // which has not saved its state or campaigned yet
 };
 
 class DslogsConverter {
@@ -196,7 +239,8 @@ class DslogsConverter {
                            "no line has a time, a topic and a server, expected lines such as "
                            "\"008258 VOTE S4 Granting Vote to S1 at T1\""};
         }
-        const TestRun& test = choose(tests);
+        const auto failed = std::ranges::find_if(tests, &TestRun::failed);
+        const TestRun& test = failed != tests.end() ? *failed : tests.back();
         std::size_t nodes = 0;
         for (const DslogsLine& line : test.lines) {
             const auto peer = LineText(line.text).number_after("s");
@@ -207,34 +251,69 @@ class DslogsConverter {
             return Problem{"line 1", "there is a server S" + std::to_string(nodes - 1) + ", expected S0 to S8"};
         }
         std::vector<std::size_t> names;
-        for (std::size_t node = 0; node < nodes; ++node)
+        for (std::size_t node = 0; node < nodes; ++node) {
             names.push_back(node);
+            result_.source.labels.push_back("S" + std::to_string(node));
+        }
         Json head{{"event", "cluster"}, {"nodes", names}, {"at", 0}};
         if (!test.name.empty()) head["name"] = test.name;
         result_.events = one_line(head) + '\n';
         nodes_ = nodes;
+        names_leaders_ = std::ranges::any_of(
+            test.lines, [](const DslogsLine& line) { return role_in(LineText(line.text), line) == "leader"; });
         const std::vector<TimedLine> lines = in_order_of_time(test.lines);
         std::size_t understood = 0;
         for (const TimedLine& line : lines) {
             if (convert_line(line, lines.front().line.time)) ++understood;
         }
+        note_doubts(understood, lines.size());
+        note_choice(test, tests.size());
         result_.note_skipped_lines(lines.size() - understood + test.other_lines);
         if (understood > 0) return std::move(result_);
         return Problem{"line 1",
                        "no line describes a server's state or action in a known form, expected one of those "
-                       "that docs/your-raft.md lists, such as \"Saved State T:1 VF:1\""};
+                       "that docs/your-raft.md lists, such as \"Saved State T:1 VF:1\", or a trace by its recipe"};
     }
 
   private:
-    const TestRun& choose(const std::vector<TestRun>& tests) {
-        const auto failed = std::ranges::find_if(tests, &TestRun::failed);
-        const TestRun& test = failed != tests.end() ? *failed : tests.back();
-        if (tests.size() > 1) {
-            result_.notes.push_back("contains " + std::to_string(tests.size()) + " tests; the " +
-                                    (test.failed ? "first that failed" : "last") + " is used" +
-                                    (test.name.empty() ? "" : ": " + test.name));
+    // Skipped lines may hold the very change that makes the others right.
+    void note_doubts(std::size_t understood, std::size_t total) {
+        const std::string advice =
+            ", so the picture may be wrong and no property is judged; the recipe for the MIT labs in docs/your-raft.md "
+            "writes a complete trace";
+        const bool is_mostly_skipped = 2 * understood < total;
+        if (is_mostly_skipped) {
+            const std::vector counts{std::to_string(understood), std::to_string(total)};
+            result_.add_note({"mostly_skipped",
+                              "only " + counts[0] + " of " + counts[1] + " lines were understood" + advice, counts});
+        } else if (led_terms_.empty()) {
+            result_.add_note({"no_leader", "no line was understood to name a leader and its term" + advice});
+        } else if (!names_leaders_) {
+            result_.add_note({"inferred_leaders",
+                              "no line was understood to name a leader; the first sender of AppendEntries in each term "
+                              "is shown as one, and is not judged"});
         }
-        return test;
+        if (has_old_instance_) {
+            result_.add_note({"old_instance",
+                              "lines with a lower term than their server had reached are left out, since a killed "
+                              "instance may print on; at most election_safety is judged"});
+        }
+        if (lowers_commit_)
+            result_.add_note(
+                {"commit_decreases",
+                 "a commit index decreases; its highest value is kept, since restarts may not be printed"});
+        const bool is_unusable = is_mostly_skipped || led_terms_.empty();
+        result_.source.doubts_leaders = is_unusable || !names_leaders_; // a killed instance is cut off, and cannot win
+        result_.source.doubts_states = is_unusable || has_old_instance_;
+    }
+
+    void note_choice(const TestRun& test, std::size_t tests) {
+        if (tests == 1) return;
+        const std::string count = std::to_string(tests);
+        result_.add_note({test.failed ? "failed_test" : "last_test",
+                          "contains " + count + " tests; the " + (test.failed ? "first that failed" : "last") +
+                              " is used" + (test.name.empty() ? "" : ": " + test.name),
+                          {count}});
     }
 
     // Returns whether the line was understood.
@@ -246,31 +325,62 @@ class DslogsConverter {
             events_.push_back({{"event", "restart"}});
             if (server.written_commit > 0) events_.push_back({{"commit", 0}});
             server.commit = server.written_commit = 0;
+            server.is_new_process = true;
         }
-        Json state = Json::object();
-        extract_message(text, line);
-        extract_role(text, line, state);
-        extract_votes(text, line);
-        if (text.contains("saved state") || text.starts_with_any({"t:", "t="})) extract_term(text, server, state);
-        const auto vote = text.number_after("vf");
-        if (vote && accept_vote(server, *vote, state)) state["voted_for"] = *vote < 0 ? Json() : Json(*vote);
-        extract_log(line.text, server, state);
-        const bool has_commit = extract_commit(text, server, state);
-        if (!state.empty()) events_.push_back(std::move(state));
+        const bool is_understood = extract_events(text, line) || timed.restarts;
         for (const Json& event : events_) {
             Json written{{"at", static_cast<double>(line.time - begin) / 10}};
             if (!event.contains("from")) written["node"] = line.server;
             written.update(event);
             result_.events += one_line(written) + '\n';
         }
-        return !std::exchange(events_, {}).empty() || has_commit;
+        events_.clear();
+        return is_understood;
     }
 
-    static void extract_term(const LineText& text, Server& server, Json& event) {
-        const auto term = text.number_after_any({"t", "term"});
-        if (!term || *term < 0) return;
-        event["term"] = *term;
-        if (std::exchange(server.term, term) != term) server.vote = -1;
+    // Returns the server's own term after the line. The prefix may have been printed before the term changed. A term in
+    // the text counts only in a known phrase, because it may be that of a message or an entry.
+    std::optional<std::int64_t> term_in(const LineText& text, const DslogsLine& line) const {
+        const std::string_view role = role_in(text, line);
+        const bool is_known = !role.empty() || granted_vote(text, line) || text.contains("saved state");
+        if (!is_known) return line.term;
+        const LineText phrase = line.term ? text.from(role.empty() ? "vote" : role) : text;
+        const auto term = std::max(line.term, phrase.number_after_any({"t", "term"}));
+        return term >= 0 ? term : std::nullopt;
+    }
+
+    // In the labs before 2026, a server that the test has killed and replaced runs on in the same process. And a new
+    // one prints term 0 until it has read its state.
+    bool is_outdated(std::int64_t term, const LineText& text, const DslogsLine& line) {
+        Server& server = servers_.at(line.server);
+        const bool acts = text.contains("saved state") || role_in(text, line) == "candidate";
+        if (term < server.highest_term && !(server.is_new_process && acts && term > 0)) {
+            has_old_instance_ = has_old_instance_ || (term > 0 && !server.is_new_process);
+            return true;
+        }
+        server.highest_term = term;
+        server.is_new_process = false;
+        return false;
+    }
+
+    // Returns whether the line was understood.
+    bool extract_events(const LineText& text, const DslogsLine& line) {
+        Server& server = servers_.at(line.server);
+        Json state = Json::object();
+        if (const auto term = term_in(text, line)) {
+            if (is_outdated(*term, text, line)) return true;
+            state["term"] = *term;
+            if (std::exchange(server.term, term) != term) server.vote = -1;
+        }
+        extract_role(text, line, state);
+        extract_votes(text, line, state);
+        const auto vote = text.number_after("vf");
+        if (vote && accept_vote(server, *vote, state)) state["voted_for"] = *vote < 0 ? Json() : Json(*vote);
+        extract_log(line.text, server, state);
+        const bool has_commit = extract_commit(text, server, state);
+        if (!state.empty()) events_.push_back(std::move(state));
+        extract_message(text, line);
+        return !events_.empty() || has_commit;
     }
 
     // A vote without a term belongs to the term that was reported last, unless that term has another vote.
@@ -281,7 +391,11 @@ class DslogsConverter {
         return true;
     }
 
-    static std::string_view role_in(const LineText& text) {
+    static std::string_view role_in(const LineText& text, const DslogsLine& line) {
+        const auto subject = text.number_after("s");
+        const std::string other =
+            subject && std::cmp_not_equal(*subject, line.server) ? "s" + std::to_string(*subject) + " bec" : "";
+        if (!other.empty() && text.contains(other)) return ""; // "S1 hears that S0 became leader"
         for (const std::string_view role : {"leader", "candidate", "follower"}) {
             for (const std::string_view verb : {"converting to ", "converted to ", "convert to ", "becoming ",
                                                 "becomes ", "became ", "become ", "-> "}) {
@@ -295,36 +409,41 @@ class DslogsConverter {
     }
 
     void extract_role(const LineText& text, const DslogsLine& line, Json& state) {
-        const std::string_view role = role_in(text);
+        const std::string_view role = role_in(text, line);
         if (role.empty()) return;
         Server& server = servers_.at(line.server);
         const auto self = static_cast<std::int64_t>(line.server);
-        extract_term(text, server, state);
         // A line without a term belongs to the term in which the server voted for itself.
         const bool has_term = state.contains("term") || (role != "follower" && server.term && server.vote == self);
         if (has_term || role == "follower") state["role"] = role;
+        if (has_term && role == "leader") led_terms_.insert(*server.term);
         if (role == "candidate" && state.contains("term")) server.vote = self;
         // An election begins a new term, and stepping down may do so.
         if (role != "leader" && !state.contains("term") && server.vote != self) server.term.reset();
     }
 
-    void extract_votes(const LineText& text, const DslogsLine& line) {
-        if (text.contains_any({"not ", "n't ", "refus", "reject", "deny", "denie", "already", "false"})) return;
-        const auto is_peer = [&](std::optional<std::int64_t> peer) {
-            return peer && *peer >= 0 && static_cast<std::size_t>(*peer) < nodes_ &&
-                   static_cast<std::size_t>(*peer) != line.server;
-        };
-        const auto candidate = text.number_after_any(
-            {"granting vote to s", "granted vote to s", "grants vote to s", "voted for s", "votes for s"});
-        const auto voter = text.contains("got vote") ? text.number_after("s") : std::nullopt;
-        if (candidate && is_peer(candidate)) {
-            Server& server = servers_.at(line.server);
-            Json vote{{"event", "grants_vote"}, {"peer", *candidate}};
-            extract_term(text, server, vote);
-            if (accept_vote(server, *candidate, vote)) events_.push_back(std::move(vote));
-        } else if (voter && is_peer(voter)) {
-            events_.push_back({{"event", "counts_vote"}, {"peer", *voter}});
-        }
+    // Returns the server after one of these phrases, unless the line negates it.
+    std::optional<std::int64_t> peer_after(std::initializer_list<std::string_view> phrases, const LineText& text,
+                                           const DslogsLine& line) const {
+        if (text.contains_any({"not ", "n't ", "refus", "reject", "deny", "denie", "already", "false"}))
+            return std::nullopt;
+        const std::int64_t peer = text.number_after_any(phrases).value_or(-1);
+        return peer >= 0 && std::cmp_less(peer, nodes_) && std::cmp_not_equal(peer, line.server) ? std::optional(peer)
+                                                                                                 : std::nullopt;
+    }
+
+    std::optional<std::int64_t> granted_vote(const LineText& text, const DslogsLine& line) const {
+        return peer_after({"granting vote to s", "granted vote to s", "grants vote to s", "voted for s", "votes for s"},
+                          text, line);
+    }
+
+    void extract_votes(const LineText& text, const DslogsLine& line, const Json& state) {
+        const auto candidate = granted_vote(text, line);
+        const auto peer = candidate || !text.contains("got vote") ? candidate : peer_after({"s"}, text, line);
+        if (!peer) return;
+        Json vote{{"event", candidate ? "grants_vote" : "counts_vote"}, {"peer", *peer}};
+        if (state.contains("term")) vote["term"] = state["term"];
+        if (!candidate || accept_vote(servers_.at(line.server), *candidate, vote)) events_.push_back(std::move(vote));
     }
 
     // The log may be printed later than the commit index, and a restart within one process is not printed at all. So a
@@ -332,9 +451,7 @@ class DslogsConverter {
     bool extract_commit(const LineText& text, Server& server, Json& state) {
         const std::int64_t printed = text.number_after("ci").value_or(-1);
         const bool is_taken = printed >= 0 && static_cast<std::uint64_t>(printed) >= server.commit;
-        const std::string note =
-            "a commit index decreases; its highest value is kept, since restarts may not be printed";
-        if (printed >= 0 && !is_taken && std::ranges::count(result_.notes, note) == 0) result_.notes.push_back(note);
+        lowers_commit_ = lowers_commit_ || (printed >= 0 && !is_taken);
         if (is_taken) server.commit = static_cast<std::uint64_t>(printed);
         const bool is_in_log = server.commit <= server.last_index.value_or(server.commit);
         if (is_in_log && (is_taken || server.commit > server.written_commit))
@@ -358,9 +475,22 @@ class DslogsConverter {
             const auto value = text.number_after(name);
             if (value && *value >= 0) message[key] = *value;
         }
+        if (const auto term = line.term ? line.term : text.number_after("t"); term > 0) {
+            message["term"] = *term;
+            infer_leader(line.server, *term);
+        }
         const Json entries = parse_entries(line.text);
         if (entries.is_array()) message["entries"] = entries;
         events_.push_back(std::move(message));
+    }
+
+    // If no line names a leader, the first server that sends AppendEntries in a term leads it.
+    void infer_leader(std::size_t sender, std::int64_t term) {
+        Server& server = servers_.at(sender);
+        if (names_leaders_ || term < server.highest_term || !led_terms_.insert(term).second) return;
+        server.term = server.highest_term = term;
+        server.vote = static_cast<std::int64_t>(sender);
+        events_.push_back({{"term", term}, {"role", "leader"}});
     }
 
     // Parses "Saved Log (-1, 0) [{<nil> 0} {101 1}]": the index before the first listed entry, its term, and the
@@ -413,6 +543,10 @@ class DslogsConverter {
 
     std::size_t nodes_ = 0;
     bool has_dummies_ = false;
+    bool names_leaders_ = false; // some line says that its server becomes leader
+    bool has_old_instance_ = false;
+    bool lowers_commit_ = false;
+    std::set<std::int64_t> led_terms_;
     std::vector<Json> events_; // events of the current line
     std::array<Server, raft::kMaxNodes> servers_;
     Conversion result_;

@@ -18,7 +18,8 @@ struct DslogsLine {
     std::uint64_t time = 0; // tenths of a ms
     std::string_view topic;
     std::size_t server = 0;
-    std::string_view text; // the rest of the line after the server
+    std::string_view text;                 // the rest of the line after the server
+    std::optional<std::int64_t> term = {}; // in the prefix, just before or after the server
 };
 
 // Returns nullopt if the line does not have this format.

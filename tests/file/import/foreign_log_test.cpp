@@ -62,8 +62,8 @@ TEST(Dslogs, log_of_several_tests_yields_the_one_that_failed) {
 
 TEST(Dslogs, tests_are_told_apart_by_every_kind_of_heading) {
     for (const std::string heading : {"=== RUN   Test", "Test: ", "Test (4A): "}) {
-        const std::string log = heading + "One\n001000 PERS S0 Saved State T:5 VF:0\n" + heading +
-                                "Two\n151000 PERS S0 Saved State T:1 VF:0\n";
+        const std::string log =
+            heading + "One\n001000 LEAD S0 becomes leader T:5\n" + heading + "Two\n151000 LEAD S0 becomes leader T:1\n";
         EXPECT_THAT(violations_in(converted(log)), IsEmpty()) << heading;
         EXPECT_THAT(
             conversion_of(log).notes,
@@ -74,11 +74,11 @@ TEST(Dslogs, tests_are_told_apart_by_every_kind_of_heading) {
 TEST(Dslogs, vote_without_a_term_is_no_evidence_of_a_second_vote) {
     const auto log = [](const std::string& second_term, const std::string& second_vote) {
         return "001000 ROLE S2 --> Follower at Term 3\n001001 VOTE S2 votes for S0\n005000 ROLE S2 " + second_term +
-               "\n005001 VOTE S2 " + second_vote + '\n';
+               "\n005001 VOTE S2 " + second_vote + "\n009000 LEAD S1 T4 becomes leader\n";
     };
     const std::string known = log("--> Follower at Term 4", "votes for S1");
     EXPECT_THAT(events_in(converted(known)),
-                ElementsAre("C adopts_term", "C grants_vote", "C adopts_term", "C grants_vote"));
+                ElementsAre("C adopts_term", "C grants_vote", "C adopts_term", "C grants_vote", "B becomes_leader"));
     EXPECT_THAT(conversion_of(known).notes, IsEmpty());
     const std::string unknown = log("enters epoch 4", "votes for S1");
     EXPECT_THAT(violations_in(converted(unknown)), IsEmpty());
@@ -115,9 +115,45 @@ TEST(Dslogs, clock_that_starts_again_is_a_new_process) {
     const Scenario scenario = converted(R"(001000 PERS S0 Saved State T:1 VF:0
 050000 PERS S0 Saved State T:2 VF:0 CI:4
 000010 PERS S0 Saved State T:3 VF:0 CI:0
+000020 LEAD S0 Converting to Leader
 )");
     EXPECT_THAT(events_in(scenario), Contains("A restart"));
     EXPECT_THAT(violations_in(scenario), IsEmpty());
+}
+
+TEST(Dslogs, term_in_the_prefix_is_read_whatever_follows) {
+    for (const std::string prefix :
+         {"S0 T7,", "S0 [T:7]", "S0(T7)", "[S0 T7]", "T0007 S0", "S0 [Leader term=7]", "S0: Term 7 |"})
+        EXPECT_EQ(at_end(converted("001000 INFO " + prefix + " ponders T9")).servers.at(0).node.current_term, 7U)
+            << prefix;
+}
+
+TEST(Dslogs, prefix_may_have_the_term_before_a_vote) {
+    EXPECT_THAT(violations_in(converted("001000 VOTE S2 T1 votes for S0\n002000 VOTE S2 T1 votes for S1 at T2\n"
+                                        "002010 LEAD S1 T2 becomes leader\n002020 INFO S0 T2 sees S1 became leader")),
+                IsEmpty());
+}
+
+TEST(Dslogs, accuse_nobody_if_most_lines_are_skipped) {
+    const std::string two_leaders = "001000 LEAD S0 T1 becomes leader\n002000 LEAD S1 T1 becomes leader\n";
+    const std::string other = "003000 INFO S2 ponders\n";
+    EXPECT_THAT(violations_in(converted(two_leaders + other + other)), ElementsAre(StartsWith("election_safety")));
+    const std::string log = two_leaders + other + other + other;
+    EXPECT_THAT(violations_in(converted(log)), IsEmpty());
+    EXPECT_THAT(conversion_of(log).notes.at(0), testing::AllOf(StartsWith("only 2 of 5 lines"), HasSubstr("recipe")));
+}
+
+TEST(Dslogs, accuse_nobody_if_no_leader_is_found) {
+    const std::string log = "001000 VOTE S2 T1 votes for S0\n002000 VOTE S2 T1 votes for S1\n";
+    EXPECT_THAT(violations_in(converted(log)), IsEmpty());
+    EXPECT_THAT(conversion_of(log).notes, ElementsAre(StartsWith("no line was understood to name a leader")));
+}
+
+TEST(Dslogs, new_process_that_has_forgotten_its_term_is_accused) {
+    const std::string restarts = "050000 LEAD S0 T5 becomes leader\n000010 INFO S0 T0 starts\n";
+    EXPECT_THAT(violations_in(converted(restarts + "003000 TERM S0 T6 becomes candidate")), IsEmpty());
+    EXPECT_THAT(violations_in(converted(restarts + "003000 TERM S0 T1 becomes candidate")),
+                ElementsAre(StartsWith("terms_only_grow")));
 }
 
 constexpr std::string_view kTlc = R"(Error: Invariant ElectionSafety is violated.
