@@ -57,7 +57,7 @@ std::vector<std::string> add_fields(std::vector<LogRow>& rows, const sim::World&
     const auto number_if = [](bool is_known, std::uint64_t number) { return is_known ? std::to_string(number) : "–"; };
     if (shows_terms(view)) {
         add("logs.term", [&](const sim::Server& server, raft::NodeId node) {
-            return number_if(capabilities.knows_state(node), server.node.current_term);
+            return number_if(capabilities.knows_term(node), server.node.current_term);
         });
     }
     if (view.shows_mark("commitIndex")) {

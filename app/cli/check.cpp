@@ -37,7 +37,8 @@ sim::Time end_of(const file::Scenario& scenario) {
 std::optional<std::string> failure_of(const CheckedRun& run, const sim::StepChecks& steps) {
     const bool doubts_answers =
         sim::Capabilities(run.world).knows_clients() && run.verdict.linearizability != check::Status::Holds;
-    if (!run.verdict.violations.empty() || doubts_answers) return describe(run.verdict);
+    if (!run.verdict.violations.empty() || doubts_answers || run.verdict.has_judged_nothing())
+        return describe(run.verdict);
     if (steps.failure) return "violated: " + describe(check::finding_of(*steps.failure));
     if (!run.differs_at) return std::nullopt;
     return fmt::format("was recorded with another version, and plays differently from {} ms on",
@@ -49,10 +50,9 @@ int check_files(const CheckOptions& options) {
     std::vector<file::Scenario> scenarios;
     for (const std::string& path : options.files) {
         show_reading(path);
-        std::vector<std::string> notes;
-        auto loaded = load_scenario(path, &notes);
+        auto loaded = load_scenario(path);
         if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
-        report_notes(path, notes);
+        report_notes(path, std::get<file::Scenario>(loaded).config);
         scenarios.push_back(std::move(std::get<file::Scenario>(loaded)));
     }
 

@@ -98,8 +98,17 @@ std::string describe(const check::Verdict& verdict) {
         violated.push_back(describe_violation(verdict.breaches.front()));
     if (verdict.wrong_answer) violated.push_back(describe_wrong_answer(*verdict.wrong_answer));
     if (!violated.empty()) return fmt::format("violated: {}", fmt::join(violated, "; "));
+    if (verdict.has_judged_nothing())
+        return "nothing could be judged: the trace has too little reliable data; docs/your-raft.md shows how to write "
+               "terms, roles and logs";
+    std::string undecided;
+    for (const check::Violation& suspicion : verdict.suspicions) {
+        undecided += fmt::format("{} is undecided at {} ms (node {}, entry {}), where a log may be reported late; ",
+                                 check::id_of(suspicion), file::write_milliseconds(suspicion.at),
+                                 raft::name_of(suspicion.node), suspicion.index);
+    }
     const bool is_linearizable = verdict.linearizability == check::Status::Holds;
-    return describe_held_properties(verdict) +
+    return undecided + describe_held_properties(verdict) +
            (is_linearizable            ? ", the answers to clients are linearizable"
             : verdict.unjudged.empty() ? ", but it is undecided whether the answers to clients are linearizable"
                                        : ", answers to clients were not checked");

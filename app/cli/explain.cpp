@@ -108,10 +108,9 @@ int explain_run(const ExplainOptions& options) {
     if (const int* code = std::get_if<int>(&loaded_languages)) return *code;
     const Language& language = *std::get<Languages>(loaded_languages).find(options.language);
     show_reading(options.file);
-    std::vector<std::string> notes;
-    auto loaded = load_scenario(options.file, &notes);
+    auto loaded = load_scenario(options.file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
-    report_notes(options.file, notes);
+    report_notes(options.file, std::get<file::Scenario>(loaded).config);
     Session session(std::get<file::Scenario>(loaded));
     seek(session, options);
     show_progress("explaining");

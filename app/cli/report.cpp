@@ -11,6 +11,7 @@
 #include "app/io/assets.h"
 #include "app/io/file_system.h"
 #include "app/os/system.h"
+#include "raft/sim/capabilities.h"
 #include "render/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
 
@@ -68,6 +69,13 @@ std::string missing_glyphs_text(std::string_view text, const std::u32string& mis
 int report_bad_input(std::string_view file, std::string_view where, std::string_view message) {
     write_error_line(fmt::format("raftarium: {}: {}: {}\n", shortened(file), shortened(where), shortened(message)));
     return kExitBadInput;
+}
+
+void report_notes(std::string_view file, const sim::Config& config) {
+    const sim::TraceSource* source = sim::Capabilities(config).source();
+    if (source == nullptr) return;
+    for (const sim::TraceSource::Note& note : source->notes)
+        report_notes(file, std::span(&note.text, 1));
 }
 
 void report_notes(std::string_view file, std::span<const std::string> notes) {

@@ -10,6 +10,7 @@
 #include "app/text/languages.h"
 #include "raft/file/text/problem.h"
 #include "raft/lesson/compile.h"
+#include "raft/sim/config.h"
 #include "render/scene.h"
 
 namespace app {
@@ -22,6 +23,8 @@ inline int report_bad_input(std::string_view file, const file::Problem& problem)
 
 // Writes "raftarium: FILE: note: …" for each note.
 void report_notes(std::string_view file, std::span<const std::string> notes);
+// Reports those of a converted log.
+void report_notes(std::string_view file, const sim::Config& config);
 
 // Writes "raftarium: SUBJECT: what is wrong, what was expected, see raftarium --help". Returns the exit code.
 int report_bad_usage(std::string_view subject, std::string_view error);

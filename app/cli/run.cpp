@@ -11,11 +11,13 @@
 #include "app/cli/subcommand.h"
 #include "app/files/open_document.h"
 #include "app/os/atomic_file.h"
+#include "app/text/trace_text.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/export/shiviz.h"
 #include "raft/file/export/state_json.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/capabilities.h"
+#include "raft/sim/membership.h"
 
 namespace app {
 namespace {
@@ -86,6 +88,20 @@ std::string state_json_of(const CheckedRun& checked_run) {
     return file::write_state(checked_run.world, violations);
 }
 
+std::string state_text(const sim::Server& server, const sim::World& world) {
+    const sim::Capabilities known(world);
+    const raft::Node& node = server.node;
+    const std::string term =
+        known.knows_term(node.id) ? std::to_string(server.up ? node.current_term : server.disk.current_term) : "?";
+    if (!server.up) return fmt::format("{:<9}  term {}", server.silent ? "silent" : "stopped", term);
+    const bool is_learner = !known.can_simulate() && sim::membership_of(world, node.id) == sim::Membership::Learner;
+    if (!known.knows_state(node.id)) return is_learner ? "no data  learner" : "no data";
+    return fmt::format("{:<9}  term {}{}{}{}{}", file::name_of(node.role), term,
+                       known.knows(sim::Detail::Commit, node.id) ? fmt::format("  commit {}", node.commit_index) : "",
+                       known.knows(sim::Detail::Value, node.id) ? fmt::format("  value {}", node.machine.value) : "",
+                       server.paused ? "  paused" : "", is_learner ? "  learner" : "");
+}
+
 std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scenario) {
     const std::string name = file::printable(scenario.name, 200);
     const sim::Capabilities capabilities(checked_run.world);
@@ -93,21 +109,9 @@ std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scen
     std::string text = fmt::format("{}{}{} ms{}, {} events\n", name, name.empty() ? "" : ": ",
                                    file::write_milliseconds(checked_run.world.now), seed, checked_run.world.events);
     for (const sim::Server& server : checked_run.world.servers) {
-        const raft::Node& node = server.node;
-        if (!capabilities.knows_state(node.id)) {
-            text += fmt::format("{}  no data\n", raft::name_of(node.id));
-            continue;
-        }
-        if (!server.up) {
-            text += fmt::format("{}  stopped    term {}\n", raft::name_of(node.id), server.disk.current_term);
-            continue;
-        }
-        const bool has_value = capabilities.knows(sim::Detail::Value, node.id);
-        const bool has_commit = capabilities.knows(sim::Detail::Commit, node.id);
-        text += fmt::format("{}  {:<9}  term {}{}{}{}\n", raft::name_of(node.id), file::name_of(node.role),
-                            node.current_term, has_commit ? fmt::format("  commit {}", node.commit_index) : "",
-                            has_value ? fmt::format("  value {}", node.machine.value) : "",
-                            server.paused ? "  paused" : "");
+        const std::string original = name_in_trace(checked_run.world, server.node.id);
+        text += fmt::format("{}  {}{}{}\n", raft::name_of(server.node.id), state_text(server, checked_run.world),
+                            original.empty() ? "" : "  = ", original);
     }
     if (checked_run.differs_at) {
         text += fmt::format("was recorded with another version, and plays differently from {} ms on\n",
@@ -180,10 +184,9 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
 
 int run(const RunOptions& options) {
     show_reading(options.file);
-    std::vector<std::string> notes;
-    auto loaded = load_scenario(options.file, &notes);
+    auto loaded = load_scenario(options.file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
-    report_notes(options.file, notes);
+    report_notes(options.file, std::get<file::Scenario>(loaded).config);
     auto& scenario = std::get<file::Scenario>(loaded);
     if (options.seed) {
         scenario.config.seed = *options.seed;

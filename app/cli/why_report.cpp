@@ -18,28 +18,29 @@ void add_lines(std::string& text, std::string_view lines, std::string_view prefi
     }
 }
 
-void add_text(std::string& text, std::string_view key, const std::vector<Sentence>& sentences, const Catalog& catalog) {
+void add_text(std::string& text, std::string_view key, const std::vector<Sentence>& sentences, const LogClock& clock,
+              const Catalog& catalog) {
     if (sentences.empty()) return;
     text += '\n';
     add_lines(text, catalog.get(key));
     for (const Sentence& item : sentences)
-        add_lines(text, item.title, "  " + seconds_text(item.at) + "  ");
+        add_lines(text, item.title, "  " + clock.full(item.at) + "  ");
 }
 
-void add_text(std::string& text, const ExplainedEvent& event, const Catalog& catalog) {
+void add_text(std::string& text, const ExplainedEvent& event, const LogClock& clock, const Catalog& catalog) {
     add_lines(text, event.sentence.title);
     add_lines(text, event.sentence.detail, "  ");
     add_lines(text, event.rule, "  ");
     add_lines(text, event.sentence.citation, "  ");
-    add_lines(text, seconds_text(event.sentence.at), "  ");
+    add_lines(text, clock.full(event.sentence.at), "  ");
     if (!event.changes.empty()) {
         text += '\n';
         add_lines(text, catalog.get("why.changed"));
         for (const FactLine& change : event.changes)
             add_lines(text, change.name + "  " + change.value, "  ");
     }
-    add_text(text, "why.causes", event.causes, catalog);
-    add_text(text, "why.effects", event.effects, catalog);
+    add_text(text, "why.causes", event.causes, clock, catalog);
+    add_text(text, "why.effects", event.effects, clock, catalog);
 }
 
 void add_text(std::string& text, const AnswerText& answer) {
@@ -69,6 +70,8 @@ WhyReport why_report(const Session& session, const std::optional<why::Claim>& cl
     WhyReport report{.data = compute(), .trials = {}};
     while (cache.trials.active())
         report.data = compute();
+    report.clock = LogClock(session.world());
+    report.names = trace_names_text(session.world(), language.catalog);
     report.trials = cache.trials.results();
     for (const check::Violation* violation : session.history().first_violations()) {
         if (violation->at > session.now()) continue;
@@ -97,13 +100,13 @@ std::string text_of(const WhyReport& report, const Catalog& catalog) {
     if (report.data.answer) {
         add_text(text, *report.data.answer);
     } else if (report.data.event) {
-        add_text(text, *report.data.event, catalog);
+        add_text(text, *report.data.event, report.clock, catalog);
     } else {
         add_lines(text, catalog.get("panel.no_events"));
     }
     if (!report.violations.empty()) text += '\n';
     for (const WhyReport::ViolationText& item : report.violations) {
-        add_lines(text, item.name, "✗ " + seconds_text(item.at) + "  ");
+        add_lines(text, item.name, "✗ " + report.clock.full(item.at) + "  ");
         add_lines(text, item.description, "  ");
     }
     if (!report.trials.empty()) {
@@ -112,6 +115,7 @@ std::string text_of(const WhyReport& report, const Catalog& catalog) {
     }
     for (const TrialResult& trial : report.trials)
         add_lines(text, trial.text, "  ");
+    if (!report.names.empty()) text += '\n' + report.names + '\n';
     return text;
 }
 

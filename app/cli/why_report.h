@@ -8,6 +8,7 @@
 #include "app/panel_data/why_data.h"
 #include "app/session/session.h"
 #include "app/text/languages.h"
+#include "app/text/trace_text.h"
 
 namespace app {
 
@@ -21,6 +22,8 @@ struct WhyReport {
     WhyData data;
     std::vector<TrialResult> trials; // the changes that make the claim true
     std::vector<ViolationText> violations;
+    LogClock clock = {};
+    std::string names = {}; // of the nodes in an imported trace
 };
 
 // Explains why the claim is not true at the session's current time or, without a claim, why the newest event happened.

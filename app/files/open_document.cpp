@@ -51,26 +51,13 @@ std::variant<file::TraceFile, file::TraceFileProblem> read_trace_file(const std:
 }
 
 // `path`: what the user opened. A problem in another file names that file.
-Loaded scenario_of(std::variant<file::ImportedRun, file::TraceFileProblem> imported, const std::string& path,
-                   std::vector<std::string>* notes) {
+Loaded scenario_of(std::variant<file::ImportedRun, file::TraceFileProblem> imported, const std::string& path) {
     if (auto* failure = std::get_if<file::TraceFileProblem>(&imported)) {
         if (failure->file != path)
             failure->problem.location.insert(0, std::filesystem::path(failure->file).filename().string() + ": ");
         return std::move(failure->problem);
     }
-    auto& run = std::get<file::ImportedRun>(imported);
-    if (notes != nullptr) *notes = std::move(run.conversion.notes);
-    return std::move(run.scenario);
-}
-
-Loaded parse_text(std::string_view text, std::vector<std::string>* notes) {
-    const std::string_view first = file::first_event(text);
-    if (file::starts_trace(first)) return file::read_trace(text);
-    auto parsed = file::is_event(first) ? file::read_events_header(text) : file::read_scenario(text);
-    const auto format = std::holds_alternative<file::Problem>(parsed) ? file::detect_log_format(text) : std::nullopt;
-    if (!format) return parsed;
-    const file::TraceFile log{"", std::string(text)};
-    return scenario_of(file::import_files({&log, 1}, format), log.name, notes);
+    return std::get<file::ImportedRun>(std::move(imported)).scenario;
 }
 
 // Reads as much as is needed to open a file: all of it, or only the first line of an event file if that line holds the
@@ -85,14 +72,20 @@ std::variant<std::string, file::Problem> read_for_opening(const std::string& pat
 } // namespace
 
 std::variant<file::Scenario, file::Problem> parse_scenario(std::string_view text) {
-    return parse_text(text, nullptr);
+    const std::string_view first = file::first_event(text);
+    if (file::starts_trace(first)) return file::read_trace(text);
+    auto parsed = file::is_event(first) ? file::read_events_header(text) : file::read_scenario(text);
+    const auto format = std::holds_alternative<file::Problem>(parsed) ? file::detect_log_format(text) : std::nullopt;
+    if (!format) return parsed;
+    const file::TraceFile log{"", std::string(text)};
+    return scenario_of(file::import_files({&log, 1}, format), log.name);
 }
 
-std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path, std::vector<std::string>* notes) {
-    if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt), path, notes);
+std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path) {
+    if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt), path);
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
-    return parse_text(std::get<std::string>(text), notes);
+    return parse_scenario(std::get<std::string>(text));
 }
 
 std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
@@ -119,7 +112,7 @@ std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<c
     auto imported = file::import_files(files, format);
     auto* run = std::get_if<file::ImportedRun>(&imported);
     if (run != nullptr && !skipped.empty())
-        run->conversion.notes.push_back("left out, as no trace or known log: " + skipped);
+        run->add_note({"other_files", "left out, as no trace or known log: " + skipped, {skipped}});
     return imported;
 }
 

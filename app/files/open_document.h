@@ -21,10 +21,8 @@ namespace app {
 // Parses the text of a scenario, a saved run, or a file of events.
 std::variant<file::Scenario, file::Problem> parse_scenario(std::string_view text);
 
-// If the file cannot be read, the problem's `location` is "reading". `notes` receives what the user should know about a
-// log that had to be converted.
-std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path,
-                                                          std::vector<std::string>* notes = nullptr);
+// If the file cannot be read, the problem's `location` is "reading".
+std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path);
 
 // Makes one run of these files, and of the traces and logs in these folders. `paths` must not be empty.
 std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,

@@ -6,6 +6,7 @@
 #include "app/text/input_group_text.h"
 #include "app/text/rule_reason_text.h"
 #include "app/text/short_text.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
 namespace app {
@@ -39,6 +40,24 @@ std::string key_of(std::string_view prefix, const why::Statement& statement, con
     return catalog.contains(variant) ? variant : key;
 }
 
+// An imported trace may not know that an absent node is stopped. And it may show no logs or votes, so its refusals
+// quote what the voter printed. Returns an empty key if the usual sentence serves.
+std::string key_in_trace(std::string_view prefix, const why::Statement& statement, const sim::World& world,
+                         const Catalog& catalog) {
+    if (sim::Capabilities(world).can_simulate()) return {};
+    const std::string key = "trace." + std::string(prefix) + std::string(name_of(statement.kind));
+    const bool is_silent = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+        return server.silent && (statement.node == server.node.id || statement.nodes.contains(server.node.id));
+    });
+    return (is_silent || statement.kind == Kind::Refused) && catalog.contains(key) ? key : "";
+}
+
+std::string refusal_in_trace(const raft::Judgement& judgement, const sim::World& world, const Catalog& catalog) {
+    const bool has_logs = judgement.rule == raft::Rule::VoteOnlyIfUpToDate && judgement.used_facts().size() == 4;
+    return has_logs ? log_comparison_text(judgement, catalog)
+                    : judgement_text(judgement, {}, world.node_count(), catalog);
+}
+
 // Chooses the first or the second word of each "[singular|plural]".
 std::string with_number(std::string text, bool plural) {
     for (std::size_t open = text.find('['); open != std::string::npos; open = text.find('[', open)) {
@@ -68,13 +87,16 @@ std::string sentence_of(const why::Statement& statement, const sim::World& world
         return value_of(statement.judgement, first).value_or(value_of(statement.judgement, second).value_or(otherwise));
     };
     const std::string client = catalog.fill("answer.client", {{"client", std::to_string(statement.client)}});
+    const std::string trace_key = key_in_trace(prefix, statement, world, catalog);
     const std::string text = catalog.fill(
-        is_about_uncleared_vote(statement, world) ? std::string(prefix) + "holds_vote"
-                                                  : key_of(prefix, statement, catalog),
+        !trace_key.empty()                          ? trace_key
+        : is_about_uncleared_vote(statement, world) ? std::string(prefix) + "holds_vote"
+                                                    : key_of(prefix, statement, catalog),
         {{"node", statement.node == raft::kClientSide ? client : node_name(statement.node, catalog)},
          {"nodes", listed_names(statement.nodes, catalog)},
          {"peer", node_name(static_cast<raft::NodeId>(fact(Fact::VotedFor, Fact::Server, statement.peer)), catalog)},
          {"client", client},
+         {"reason", trace_key.empty() ? "" : refusal_in_trace(statement.judgement, world, catalog)},
          {"term", std::to_string(fact(Fact::PrevTerm, Fact::CurrentTerm, statement.term))},
          {"index", std::to_string(fact(Fact::PrevIndex, Fact::EntryIndex, statement.index))},
          {"time", seconds_text(statement.time)},
@@ -108,6 +130,8 @@ std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements,
     for (const why::Statement& statement : statements) {
         const auto same = std::ranges::find_if(joined, [&](why::Statement other) {
             if (other.kind != statement.kind || is_tally(other)) return false;
+            if (key_in_trace("answer.", other, world, catalog) != key_in_trace("answer.", statement, world, catalog))
+                return false;
             other.nodes = statement.nodes;
             return sentence_of(other, world, catalog) == sentence_of(statement, world, catalog);
         });

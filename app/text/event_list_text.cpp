@@ -336,7 +336,7 @@ std::string leadership_text(const history::Highlights& highlights, std::size_t p
         text = is_partitioned
                    ? catalog.fill("chapter.partition", {{"groups", render::group_names(current.groups, nodes)}})
                    : std::string(catalog.get(current.has_cuts ? "chapter.links_cut" : "chapter.no_partition"));
-    } else if (current.leadership.leader != raft::kNobody) {
+    } else if (current.leadership.leader != raft::kNobody && current.leadership.term > 0) {
         text = catalog.fill("chapter.term", {{"term", std::to_string(current.leadership.term)}});
     }
     if (current.election_term == 0) {

@@ -40,6 +40,8 @@ std::string key_of(const raft::NodeEvent& event, const Catalog& catalog) {
     const bool several = event.first < event.index;
     switch (event.kind) {
         case NodeEventKind::GrantsVote: return event.repeated ? "event.grants_vote_again" : default_key;
+        case NodeEventKind::BecomesLeader: return event.term == 0 ? "trace.becomes_leader" : default_key;
+        case NodeEventKind::UsesMembers: return event.peer == raft::kNobody ? default_key : "trace.adds_learner";
         case NodeEventKind::RecognizesRetry:
             return is_superseded_request(event.reason) ? "event.recognises_old_request" : default_key;
         case NodeEventKind::RedirectsClient: return event.peer == raft::kNobody ? "event.knows_no_leader" : default_key;
@@ -119,7 +121,7 @@ void describe_node_event(Sentence& sentence, const history::Page& page, const hi
                                    {"op", has_command ? command_text(event.entry.command) : std::string()},
                                    {"result", std::to_string(event.result)}});
     if (!record.has_rule() && !event.refused_by) {
-        sentence.detail = catalog.get("why.not_told");
+        sentence.detail = catalog.get(event.kind == NodeEventKind::FallsSilent ? "trace.silent.means" : "why.not_told");
         return;
     }
     // The node accepts the request because it is leader. It may not append anything yet, for example during a
@@ -278,6 +280,8 @@ void describe_input(Sentence& sentence, const history::Page& page, const history
     if (const auto* set = std::get_if<sim::SetTiming>(&input)) {
         sentence.title = timing_text(&page.timing_before(record), set->timing, catalog);
     }
+    if (record.is_input<sim::Kill>() && record.is(history::Record::kReported))
+        sentence.title = catalog.fill("timeline.kill", {{"node", node_name(record.node, catalog)}});
     if (sentence.title.empty()) sentence.title = input_text(input, nodes, catalog);
     sentence.detail = unsaved_state_text(page.unsaved_state_of(record), catalog);
 }

@@ -29,7 +29,7 @@ std::vector<FactLine> lines_of(const raft::Disk& disk, const render::Catalog& ca
 // Removes the values that an imported trace does not report.
 void remove_unreported(const sim::World& world, raft::NodeId node, std::vector<FactLine>& lines) {
     std::erase_if(lines, [&](const FactLine& line) {
-        if (line.name == "currentTerm") return !sim::Capabilities(world).knows_state(node);
+        if (line.name == "currentTerm") return !sim::Capabilities(world).knows_term(node);
         if (line.name == "votedFor") return !sim::Capabilities(world).knows(sim::Detail::VotedFor, node);
         return line.name == "log[]" && !sim::Capabilities(world).knows_log(node);
     });

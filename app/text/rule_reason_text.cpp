@@ -158,7 +158,13 @@ std::string judgement_text(const raft::Judgement& judgement, raft::NodeSet holde
                                   holders, nodes, catalog);
     text += other_majority_clause(judgement, catalog);
     // An event of an imported trace may name the rule without all the facts that the text needs.
-    return text.find('{') == std::string::npos ? text : std::string(catalog.get("why.not_told"));
+    if (text.find('{') == std::string::npos) return text;
+    return std::string(catalog.get(catalog.contains("trace." + key) ? "trace." + key : "why.not_told"));
+}
+
+std::string log_comparison_text(const raft::Judgement& judgement, const Catalog& catalog) {
+    return fill_facts(std::string(catalog.get(judgement_key(judgement.rule, judgement.held))), judgement, {}, 0,
+                      catalog);
 }
 
 std::string ignored_text(raft::RuleSet ignored, const Catalog& catalog) {

@@ -45,4 +45,7 @@ std::string rule_key(raft::Rule rule);
 std::string rule_key(raft::Rule rule, const raft::Options& options);
 std::string judgement_key(raft::Rule rule, bool held);
 
+// For a judgement of VoteOnlyIfUpToDate with all its facts: names the last entry of both logs.
+std::string log_comparison_text(const raft::Judgement& judgement, const render::Catalog& catalog);
+
 } // namespace app

@@ -7,6 +7,7 @@
 
 #include "app/text/event_text.h"
 #include "app/text/short_text.h"
+#include "app/text/trace_text.h"
 #include "raft/core/message.h"
 #include "raft/core/reflection.h"
 #include "raft/sim/capabilities.h"
@@ -153,15 +154,19 @@ void add_body(Lines& lines, const auto& body, const Catalog& catalog) {
 Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalog) {
     const sim::Server& server = world.servers[id];
     Lines lines;
-    const std::string name(1, raft::name_of(id));
-    if (const std::string_view original = sim::Capabilities(world).original_name(id);
-        !original.empty() && original != name) {
-        add(lines, catalog.get("facts.told_name"), std::string(original));
-    }
+    if (const std::string name = name_in_trace(world, id); !name.empty())
+        add(lines, catalog.get("facts.told_name"), name);
     const bool is_known = sim::Capabilities(world).knows_state(id);
+    const bool has_term = sim::Capabilities(world).knows_term(id);
+    if (server.silent || (!server.up && !sim::Capabilities(world).knows_log(id))) {
+        add(lines, catalog.get("facts.state"),
+            std::string(catalog.get(server.silent ? "trace.silent" : "facts.stopped")));
+        if (has_term) add(lines, catalog.get("facts.term"), std::to_string(server.node.current_term));
+        return lines;
+    }
     if (!server.up) {
         add(lines, catalog.get("facts.state"), std::string(catalog.get("facts.stopped")));
-        if (!is_known) return lines;
+        if (!has_term) return lines;
         add(lines, catalog.get("facts.on_disk"),
             catalog.fill(server.disk.snapshot ? "facts.disk_with_snapshot" : "facts.disk",
                          {{"term", std::to_string(server.disk.current_term)},
@@ -174,7 +179,7 @@ Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalo
     }
     if (server.paused) add(lines, catalog.get("facts.state"), std::string(catalog.get("facts.paused")));
     if (server.clock_percent != 100) add(lines, catalog.get("node.clock"), std::to_string(server.clock_percent) + " %");
-    if (is_known) add(lines, catalog.get("facts.term"), std::to_string(server.node.current_term));
+    if (has_term) add(lines, catalog.get("facts.term"), std::to_string(server.node.current_term));
     if (sim::Capabilities(world).knows(sim::Detail::Value, id)) {
         add(lines, catalog.get("facts.value"), std::to_string(server.node.machine.value));
     }
@@ -400,7 +405,7 @@ std::string change_of_log(const raft::Log& before, const raft::Log& after, const
 }
 
 std::string state_of(const sim::Server& server, const Catalog& catalog) {
-    if (!server.up) return std::string(catalog.get("facts.stopped"));
+    if (!server.up) return std::string(catalog.get(server.silent ? "trace.silent" : "facts.stopped"));
     return server.paused ? std::string(catalog.get("facts.paused")) : role_name(server.node.role, catalog);
 }
 

@@ -6,6 +6,7 @@
 
 #include "app/text/flaw_text.h"
 #include "app/text/short_text.h"
+#include "app/text/trace_text.h"
 #include "raft/core/rules.h"
 #include "raft/sim/capabilities.h"
 #include "raft/why/safety/voters.h"
@@ -193,7 +194,17 @@ std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const s
 
 std::vector<std::string> unusual_settings(const sim::World& world, const Catalog& catalog) {
     std::vector<std::string> texts;
-    if (!sim::Capabilities(world).accepts_inputs()) return {std::string(catalog.get("conditions.told"))};
+    if (!sim::Capabilities(world).accepts_inputs()) {
+        texts.emplace_back(catalog.get("conditions.told"));
+        if (const LogClock clock(world); clock.is_known()) texts.push_back(clock.brief(world.now));
+        for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+            // A label is drawn in its node.
+            const std::string name = name_in_trace(world, node);
+            if (!name.empty() && sim::Capabilities(world).label(node).empty())
+                texts.push_back(render::node_name(node) + " = " + name);
+        }
+        return texts;
+    }
     add_rules(world, catalog, texts);
     add_mistakes(world, catalog, texts);
     add_extensions(world, catalog, texts);

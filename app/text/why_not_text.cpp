@@ -280,6 +280,9 @@ AnswerText answer_text(const why::Claim& claim, std::span<const why::Statement> 
     text.reasons = shortened_reasons(reasons, lines_left, world, catalog);
     if (warning) text.reasons.insert(text.reasons.begin(), {timing_warning_text(*warning, catalog), std::nullopt});
 
+    if (text.because.empty() && text.reasons.empty() && !sim::Capabilities(world).knows_all_events())
+        text.because = catalog.get("safety.see.not_told");
+
     if (!present.empty()) reasons.insert(reasons.begin(), present.front());
     const auto tally =
         std::ranges::find_if(reasons, [](const why::Statement& reason) { return !reason.members.empty(); });

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "raft/core/utf8.h"
 #include "raft/sim/capabilities.h"
 #include "render/format.h"
 #include "render/stage/annotations.h"
@@ -22,7 +23,7 @@ constexpr float kMaxRowsHeight = 1.66F; // in radii
 struct FaceSizes {
     float name = 0;
     float term = 0;
-    float value = 0;
+    float value = 0; // or the label that an imported trace gives the node
 
     float height() const { return kNameRow * name + kTermRow * term + kValueRow * value; }
 };
@@ -32,10 +33,11 @@ FaceSizes face_sizes(const StageCanvas& canvas, raft::NodeId node) {
     const float radius = canvas.layout.body_radius();
     const float min_size = small_text_size(canvas);
     FaceSizes sizes{.name = std::max(canvas.em(1.05F), 0.5F * radius)};
-    if (canvas.view.visible.terms && capabilities.knows_state(node))
+    if (canvas.view.visible.terms && capabilities.knows_term(node))
         sizes.term = std::max(min_size, std::clamp(canvas.em(), 0.3F * radius, 0.32F * radius));
     if (canvas.view.visible.values && capabilities.knows(sim::Detail::Value, node))
         sizes.value = std::max(min_size, (sizes.term > 0 ? 0.3F : 0.46F) * radius);
+    if (!capabilities.label(node).empty()) sizes.value = std::max(min_size, 0.26F * radius);
     const bool needs_both = canvas.is_highlighted(node, NodePart::Value) && canvas.is_highlighted(node, NodePart::Term);
     if (sizes.term > 0 && !needs_both && sizes.height() > kMaxRowsHeight * radius)
         (canvas.is_highlighted(node, NodePart::Value) ? sizes.term : sizes.value) = 0;
@@ -77,6 +79,20 @@ std::string value_caption(const StageCanvas& canvas, const sim::Server& server) 
     const bool is_new = commit.value_before != server.node.machine.value &&
                         effect_progress(canvas.view, canvas.world.now, commit.at, kCommitDuration) < 1;
     return is_new ? short_number(commit.value_before) + " →" : std::string(canvas.catalog.get("stage.value"));
+}
+
+// Ids differ in their first characters, and host names just before their domain.
+void draw_label_row(const StageCanvas& canvas, raft::NodeId node, Point at, float size) {
+    std::string_view label = sim::Capabilities(canvas.world).label(node);
+    const bool is_id = label.find_first_not_of("0123456789abcdef") == std::string_view::npos;
+    if (label.find_first_not_of("0123456789.") != std::string_view::npos) label = label.substr(0, label.find('.'));
+    std::string text(label);
+    while (!label.empty() &&
+           text_width(text, crisp_size(size), Weight::SemiBold) > chord_at(canvas, node, at.y, size)) {
+        is_id ? label.remove_suffix(1) : label.remove_prefix(raft::first_character(label).bytes);
+        text = is_id ? std::string(label) + "…" : "…" + std::string(label);
+    }
+    write_centered(canvas.scene, at, text, {size, Weight::SemiBold, Align::Center, canvas.theme.text});
 }
 
 void draw_value_row(const StageCanvas& canvas, raft::NodeId node, Point at, float size) {
@@ -121,10 +137,12 @@ void draw_node_face(const StageCanvas& canvas, const NodeSymbol& node) {
 
     const float value_top = y;
     const Point value_at = next_row(kValueRow * sizes.value);
-    const bool keeps_value = canvas.is_highlighted(node.node, NodePart::Value);
+    const bool has_label = !sim::Capabilities(canvas.world).label(node.node).empty();
+    const bool keeps_value = has_label || canvas.is_highlighted(node.node, NodePart::Value);
     const Rect ballot = draw_ballot(canvas, node.node, keeps_value ? y : value_top);
     const bool is_covered = ballot.height > 0 && ballot.y < value_at.y + 0.52F * sizes.value;
-    if (sizes.value > 0 && !is_covered) draw_value_row(canvas, node.node, value_at, sizes.value);
+    if (sizes.value > 0 && !is_covered)
+        (has_label ? draw_label_row : draw_value_row)(canvas, node.node, value_at, sizes.value);
 }
 
 } // namespace render

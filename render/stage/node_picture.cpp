@@ -62,6 +62,7 @@ void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
 std::string status_text(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const Catalog& catalog = canvas.catalog;
+    if (!server.up && !sim::Capabilities(canvas.world).knows_all_events()) return {}; // no trace reports disks
     if (!server.up) return std::string(catalog.get("stage.on_disk"));
     if (server.paused && server.backlog.empty()) return std::string(catalog.get("stage.paused"));
     if (server.paused) {
@@ -231,7 +232,8 @@ void draw_label_text(const StageCanvas& canvas, raft::NodeId node, DisplayedRole
     write_if_it_fits(status, has_log ? seat.label.y + canvas.em(kTallyLine) : seat.center.y + canvas.em(kRoleLine),
                      {canvas.em(kSmallText), Weight::Regular, align, canvas.theme.muted_text});
 
-    const bool knows_role = canvas.view.visible.roles && sim::Capabilities(canvas.world).knows_state(node);
+    const bool knows_role = canvas.view.visible.roles &&
+                            (sim::Capabilities(canvas.world).knows_state(node) || !sim::is_member(canvas.world, node));
     if (!knows_role && role != DisplayedRole::Stopped) return;
     const std::string_view key = role_label_key(canvas.world, node);
     const bool is_long = text_width(canvas.catalog.get(key), canvas.em(), Weight::SemiBold) > seat.label.width;
@@ -248,6 +250,7 @@ void draw_label_text(const StageCanvas& canvas, raft::NodeId node, DisplayedRole
 std::string_view role_label_key(const sim::World& world, raft::NodeId node) {
     const sim::Server& server = world.servers[node];
     const DisplayedRole role = displayed_role_of(server);
+    if (server.silent) return "trace.silent";
     if (role == DisplayedRole::Leader && is_transferring(server.node)) return "role.hands_over";
     if (role == DisplayedRole::Leader || role == DisplayedRole::Stopped) return role_key(role);
     if (sim::has_missed_its_removal(world, node))

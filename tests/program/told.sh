@@ -36,8 +36,12 @@ has .out "too little data for election_safety, leader_append_only, log_matching,
 has .out "answers to clients were not checked"
 
 printf '%s\n' '{"event": "cluster", "nodes": 2}' '{"node": "A", "role": "leader"}' '{"node": "B", "role": "leader"}' >no-terms.jsonl
-expect 0 check no-terms.jsonl
-has .out ": 0 of 11 properties held"
+expect 1 check no-terms.jsonl
+has .out ": nothing could be judged"
+expect 0 run no-terms.jsonl
+has .out "A  leader     term ?"
+expect 0 shot no-terms.jsonl --at 2 --out no-terms.svg
+! grep -qi "term 0" no-terms.svg || fail "an unknown term is drawn as 0"
 
 # Commit indexes are checked against the logs that the trace reports, and only against those.
 trace_of() { printf '%s\n' '{"event": "cluster", "nodes": 3}' '{"node": "A", "role": "leader", "term": 1, "log": [1, 1]}' "$@" >commit.jsonl; }
@@ -46,6 +50,9 @@ expect 0 check commit.jsonl
 trace_of '{"node": "B", "term": 1, "log": []}' '{"node": "A", "commit": 2}'
 expect 0 check commit.jsonl
 trace_of '{"node": "B", "term": 1, "log": []}' '{"node": "C", "term": 1, "log": [1]}' '{"node": "A", "commit": 2}'
+expect 0 check commit.jsonl
+has .out "stored_by_majority is undecided at 4 ms"
+printf '%s\n' '{"node": "B", "log": []}' '{"node": "C", "log": [1]}' >>commit.jsonl
 expect 1 check commit.jsonl
 has .out "violated: stored_by_majority"
 echo '{"node": "B", "log": [1, 1]}' >>commit.jsonl # reported late, as with clocks that differ
@@ -64,7 +71,7 @@ expect 0 check commit.jsonl
 # Leaders and votes without terms contradict nothing.
 printf '%s\n' '{"event": "cluster", "nodes": [1, 2, 3]}' '{"node": 1, "role": "leader", "voted_for": 1}' \
     '{"node": 2, "role": "leader"}' '{"node": 1, "role": "follower", "voted_for": 2}' >termless.jsonl
-expect 0 check termless.jsonl
+expect 0 run termless.jsonl
 
 # A vote counts even if its candidate reports nothing.
 printf '%s\n' '{"event": "cluster", "nodes": 3}' \

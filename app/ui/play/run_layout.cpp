@@ -10,6 +10,7 @@
 
 #include "app/commands/step_commands.h"
 #include "app/lesson/lesson_focus.h"
+#include "app/text/trace_text.h"
 #include "app/text/unusual_settings_text.h"
 #include "app/ui/notices.h"
 #include "app/ui/play/responsive_layout.h"
@@ -117,9 +118,12 @@ void RunLayout::lay_out_above() {
     // The hint gives way to other bars, and to a comparison.
     if (comparison_ || !above_.empty()) return;
     // While presenting, the nodes need the hint's space, and the lecturer says what to look for.
-    if (!context_.scenario_hint.empty() && !style_.presenting && size_.y > style_.em * kMinHeightForHint) {
-        above_.push_back(make_strip("###look_for", plan_scenario_hint(style_, context_.scenario_hint, width),
-                                    theme.sunken, Edge::Bottom,
+    std::string hint(!style_.presenting && size_.y > style_.em * kMinHeightForHint ? context_.scenario_hint : "");
+    if (!sim::Capabilities(context_.world).can_simulate() && !context_.view_state.hint_closed)
+        hint = trace_notes_text(context_.world, context_.session.history().verdict(context_.session.now()),
+                                style_.catalog);
+    if (!hint.empty()) {
+        above_.push_back(make_strip("###look_for", plan_scenario_hint(style_, hint, width), theme.sunken, Edge::Bottom,
                                     [this](const auto& plan) { scenario_hint(style_, plan, actions_); }));
     }
 }

@@ -51,10 +51,12 @@ TextStyle piece_style(const Style& style, bool small, bool strong) {
 
 } // namespace
 
-void EventRowPainter::begin_frame(const Style& style, float width, sim::Time latest) {
+void EventRowPainter::begin_frame(const Style& style, float width, sim::Time latest, const LogClock& clock) {
+    clock_ = clock;
     const TextStyle text_style(style, kSmall);
     // Wide enough for every time in the list.
-    const float time_width = std::max(app::text_width("00.000 s"), app::text_width(seconds_text(latest)));
+    const float time_width = std::max(app::text_width("00.000 s"),
+                                      app::text_width(clock.is_known() ? "00:00:00.000" : seconds_text(latest)));
     const Layout layout{.width = width, .em = style.em, .time_width = time_width};
     if (layout == layout_) return;
     layout_ = layout;
@@ -225,7 +227,7 @@ void EventRowPainter::draw(const Style& style, const ListedEvent& event, RowTime
     ImGui::PopID();
     end_bar(y);
     const TextStyle text_style(style, kSmall);
-    const std::string time = seconds_text(event.at);
+    const std::string time = clock_.brief(event.at);
     draw_list.AddText({corner.x + layout_.width - app::text_width(time) - em * 0.6F, corner.y + padding + em * 0.1F},
                       to_u32(style.theme.muted_text), time.c_str());
 }
@@ -347,7 +349,8 @@ void EventList::show(const Style& style, const PanelContext& context, Actions& a
     }
     const SymbolScope symbols(style, context.world.node_count());
     const ImVec2 available = ImGui::GetContentRegionAvail();
-    painter_.begin_frame(style, available.x - ImGui::GetStyle().ScrollbarSize, events.rows.back().at);
+    painter_.begin_frame(style, available.x - ImGui::GetStyle().ScrollbarSize, events.rows.back().at,
+                         LogClock(context.world));
     layout_rows(style, context);
     follow_current_row(context, available.y);
     ImGui::SetNextWindowContentSize({0, row_layouts_.back().end_y});
@@ -368,7 +371,7 @@ float EventList::show_latest(const Style& style, const PanelContext& context, co
     const auto past = std::span(context.data.events->rows).first(context.data.events->past_count);
     if (past.empty()) return 0;
     const SymbolScope symbols(style, context.world.node_count());
-    painter_.begin_frame(style, space.width - ImGui::GetStyle().ScrollbarSize, past.back().at);
+    painter_.begin_frame(style, space.width - ImGui::GetStyle().ScrollbarSize, past.back().at, LogClock(context.world));
     const auto height_of = [&](std::size_t row) { return painter_.height_of(style, past[row], RowTime::Past, {}); };
     std::size_t first = past.size() - 1;
     float height = height_of(first);

@@ -12,6 +12,7 @@
 
 #include "app/actions/action.h"
 #include "app/panel_data/event_list_data.h"
+#include "app/text/trace_text.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
 
@@ -24,7 +25,7 @@ enum class RowTime : std::uint8_t { Past, Now, Later };
 class EventRowPainter {
   public:
     // Call first in each frame. `latest` is the latest time in the list, whose text is the widest.
-    void begin_frame(const Style& style, float width, sim::Time latest);
+    void begin_frame(const Style& style, float width, sim::Time latest, const LogClock& clock);
 
     float height_of_heading(const Style& style, const ListedEvent& event);
     float height_of(const Style& style, const ListedEvent& event, RowTime when, const history::ExpandedRows& expanded);
@@ -65,6 +66,7 @@ class EventRowPainter {
     float height_of(const Style& style, const Piece& piece);
     void draw(const Style& style, const Piece& piece, ImVec2 corner, Actions& actions) const;
 
+    LogClock clock_;
     Layout layout_;
     std::array<std::map<std::string, float, std::less<>>, 7> height_cache_; // by kind of text
 };

@@ -43,7 +43,7 @@ void node_row(const Style& style, const sim::World& world, raft::NodeId node, Ac
     const bool is_known = sim::Capabilities(world).knows_state(node);
     cell(is_known || !server.up ? role_label(style, world, node) : "–", role_text_color(style.theme, server));
     const raft::Term term = server.up ? server.node.current_term : server.disk.current_term;
-    cell(is_known ? std::to_string(term) : "–", style.theme.text);
+    cell(sim::Capabilities(world).knows_term(node) ? std::to_string(term) : "–", style.theme.text);
     const raft::Log& log = server.up ? server.node.log : server.disk.log;
     const std::string length = sim::Capabilities(world).knows_log(node) ? std::to_string(log.last_index()) : "–";
     const bool has_commit = server.up && sim::Capabilities(world).knows(sim::Detail::Commit, node);

@@ -7,6 +7,7 @@
 
 #include "app/panel_data/why_data.h"
 #include "app/text/short_text.h"
+#include "app/text/trace_text.h"
 #include "app/ui/shared/evidence.h"
 #include "app/ui/shared/fact_table.h"
 #include "app/ui/shared/labels.h"
@@ -140,14 +141,14 @@ void answer_view(const Style& style, const PanelContext& context, const AnswerTe
 }
 
 void event_section(const Style& style, const ViewState& view_state, std::string_view key,
-                   const std::vector<Sentence>& events, Actions& actions) {
+                   const std::vector<Sentence>& events, const LogClock& clock, Actions& actions) {
     if (events.empty()) return;
     heading(style, style.text(key));
     // The list begins with the nearest events; a button shows all of them.
     bool& show_all = *ImGui::GetStateStorage()->GetBoolRef(ImGui::GetID(key.data(), key.data() + key.size()));
     const std::size_t count = show_all || events.size() <= kShortListSize + 1 ? events.size() : kShortListSize;
     for (std::size_t i = 0; i < count; ++i) {
-        const std::string time = seconds_text(events[i].at);
+        const std::string time = clock.brief(events[i].at);
         const std::string id = "###" + std::string(key) + std::to_string(i + 1);
         const RowState row_state = evidence_row(style,
                                                 {.number = static_cast<int>(i) + 1,
@@ -166,18 +167,19 @@ void event_section(const Style& style, const ViewState& view_state, std::string_
     if (flat_button(style, (text + "###more_" + std::string(key)).c_str())) show_all = !show_all;
 }
 
-void event_view(const Style& style, const ViewState& view_state, const ExplainedEvent& event, Actions& actions) {
+void event_view(const Style& style, const ViewState& view_state, const ExplainedEvent& event, const LogClock& clock,
+                Actions& actions) {
     title(style, event.sentence.title);
     remark(style,
-           seconds_text(event.sentence.at) + (event.sentence.citation.empty() ? "" : " · ") + event.sentence.citation);
+           clock.full(event.sentence.at) + (event.sentence.citation.empty() ? "" : " · ") + event.sentence.citation);
     if (!event.rule.empty()) remark(style, event.rule);
     if (!event.sentence.detail.empty()) text_wrapped(event.sentence.detail, style.theme.text);
     if (!event.changes.empty()) {
         heading(style, style.text("why.changed"));
         fact_table(style, event.changes);
     }
-    event_section(style, view_state, "why.causes", event.causes, actions);
-    event_section(style, view_state, "why.effects", event.effects, actions);
+    event_section(style, view_state, "why.causes", event.causes, clock, actions);
+    event_section(style, view_state, "why.effects", event.effects, clock, actions);
 }
 
 void question_buttons(const Style& style, const PanelContext& context, Actions& actions) {
@@ -207,7 +209,7 @@ void why_tab(const Style& style, const PanelContext& context, Actions& actions) 
         answer_view(style, context, *why.answer, actions);
     } else if (why.event) {
         const SymbolScope symbols(style, context.world.node_count());
-        event_view(style, context.view_state, *why.event, actions);
+        event_view(style, context.view_state, *why.event, LogClock(context.world), actions);
     } else {
         text_wrapped(style.text("panel.no_events"), style.theme.muted_text);
     }

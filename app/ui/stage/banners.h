@@ -10,7 +10,7 @@
 
 namespace app {
 
-// A bar above the stage with a hint about what to look for. Only built-in scenarios have one.
+// A bar above the stage with a hint about what to look for in a built-in scenario, or with the notes of a trace.
 struct ScenarioHintPlan {
     float height = 0;
     std::string text;

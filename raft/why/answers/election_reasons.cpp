@@ -96,6 +96,7 @@ void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
 }
 
 void Reasons::add_voter(const Election& election, NodeId voter) {
+    if (const auto refusal = refusal_of(world_, voter, election.candidate)) return add(*refusal);
     const std::size_t before = statements_.size();
     if (const Exchange* exchange = vote_request(election, voter)) {
         add_fate(*exchange);
@@ -179,6 +180,8 @@ void Reasons::no_leader() {
     if (had_leader && (!server(last->leader).up || (server(last->leader).paused && is_future(last->ended)))) {
         const Kind kind = server(last->leader).up ? Kind::LeaderPaused : Kind::LeaderStopped;
         add({.kind = kind, .node = last->leader, .term = last->term});
+    } else if (const auto silent = silent_leader(world_)) {
+        add({.kind = Kind::LeaderStopped, .node = *silent, .term = server(*silent).node.current_term});
     }
     if (election != nullptr) {
         if (played_.leaderships().empty() || !is_future(played_.leaderships().back().started)) add_who_is_heard();
@@ -186,7 +189,8 @@ void Reasons::no_leader() {
     }
     add({.kind = Kind::NoCandidate});
     for (const sim::Server& other : world_.servers) {
-        if (!add_if_down(other.node.id) && !can_start_election(world_, other.node.id))
+        if (!add_if_down(other.node.id) && sim::Capabilities(world_).knows_state(other.node.id) &&
+            !can_start_election(world_, other.node.id))
             add({.kind = Kind::NoTimer, .nodes = {other.node.id}});
     }
 }
@@ -249,6 +253,7 @@ void Reasons::missing_votes(NodeId candidate) {
 void Reasons::no_vote(NodeId voter, NodeId candidate) {
     const raft::Node& node = server(candidate).node;
     if (!server(candidate).up) return static_cast<void>(add_if_down(candidate));
+    if (const auto refusal = refusal_of(world_, voter, candidate)) return add(*refusal);
     const auto present = std::ranges::find_if(played_.elections(), [&](const Election& election) {
         return election.candidate == candidate && !election.is_pre_vote && election.term == node.current_term;
     });

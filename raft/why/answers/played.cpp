@@ -105,6 +105,7 @@ void Played::on_event(const sim::World& world, const sim::TraceEvent& event) {
 
     const auto* message = std::get_if<sim::MessageEvent>(&event.payload);
     if (message == nullptr) return;
+    if (!has_steps && message->in_flight.due == sim::kNever) return; // the trace does not say what became of it
     if (message->kind == sim::MessageEvent::Kind::Sent) return on_send(event, message->in_flight);
     const bool is_lost = message->kind == sim::MessageEvent::Kind::Lost;
     const auto known = in_flight_.extract(message->in_flight.id);

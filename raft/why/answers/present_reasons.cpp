@@ -198,6 +198,7 @@ struct AddPresentReasons {
 
     void operator()(const VotesFor& claim) {
         const raft::Node& voter = state(claim.node);
+        if (const auto refusal = refusal_of(world, claim.node, claim.candidate)) return add(*refusal);
         if (add_if_down(voter.id) || (!world.servers[claim.candidate].up && add_if_down(claim.candidate))) return;
         const auto add_fact = [&](Kind kind) {
             add({.kind = kind,

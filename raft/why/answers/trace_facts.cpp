@@ -4,6 +4,7 @@
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
+#include "raft/sim/membership.h"
 
 namespace why {
 namespace {
@@ -36,10 +37,12 @@ struct IsReported {
     bool operator()(const KnowsCommitted& claim) const { return knows_entry(claim.node, claim.index); }
     bool operator()(const Leads& claim) const { return known.knows_state(claim.node); }
     bool operator()(const HasLeader&) const {
-        return std::ranges::all_of(world.servers,
-                                   [this](const sim::Server& server) { return known.knows_state(server.node.id); });
+        return std::ranges::all_of(world.servers, [this](const sim::Server& server) {
+            return known.knows_state(server.node.id) || !server.up || !sim::is_member(world, server.node.id);
+        });
     }
     bool operator()(const VotesFor& claim) const {
+        if (refusal_of(world, claim.node, claim.candidate)) return true;
         return known.knows_state(claim.node) && known.knows(sim::Detail::VotedFor) &&
                vote_request_of(world, claim.candidate).has_value();
     }
@@ -65,6 +68,28 @@ std::optional<sim::VoteRequest> vote_request_of(const sim::World& world, NodeId 
     if (own.last_entry) return own;
     const auto sent = sim::last_vote_request(world, candidate);
     return sent && sent->term == own.term ? *sent : own;
+}
+
+std::optional<NodeId> silent_leader(const sim::World& world) {
+    const auto newest = std::ranges::max_element(world.servers, {}, [](const sim::Server& server) {
+        return std::pair(server.node.current_term, server.node.role == raft::Role::Leader);
+    });
+    return newest->silent && newest->node.role == raft::Role::Leader ? std::optional(newest->node.id) : std::nullopt;
+}
+
+std::optional<Statement> refusal_of(const sim::World& world, NodeId voter, NodeId candidate) {
+    const std::optional<raft::NodeEvent> event = sim::reported_refusal(world, voter, candidate);
+    if (!event) return std::nullopt;
+    const auto vote = value_of(event->reason, raft::Fact::VotedFor);
+    if (event->reason.rule == raft::Rule::VoteOncePerTerm && !vote) return std::nullopt;
+    const bool is_pre_vote =
+        event->kind == raft::NodeEventKind::RefusesPreVote || is_pre_candidate(world.servers[candidate].node);
+    return Statement{.kind = vote == voter ? Statement::Kind::VotedForItself : Statement::Kind::Refused,
+                     .node = candidate,
+                     .nodes = {voter},
+                     .term = event->term,
+                     .message = is_pre_vote ? "RequestPreVote" : "RequestVote",
+                     .judgement = event->reason};
 }
 
 bool has_newer_log(const sim::World& world, NodeId voter, const sim::VoteRequest& request) {

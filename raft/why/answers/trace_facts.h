@@ -5,6 +5,7 @@
 
 #include "raft/sim/vote_request.h"
 #include "raft/why/answers/claim.h"
+#include "raft/why/answers/statement.h"
 
 namespace why {
 
@@ -14,6 +15,12 @@ bool is_reported(const Claim& claim, const sim::World& world);
 // Returns the term and last entry with which a candidate or leader asked for votes, from its own state or else from its
 // RequestVote. Returns nullopt for a follower.
 std::optional<sim::VoteRequest> vote_request_of(const sim::World& world, NodeId candidate);
+
+// Returns the leader of the highest term, if it has fallen silent.
+std::optional<NodeId> silent_leader(const sim::World& world);
+
+// Returns the voter's own reason to refuse the candidate's latest request, if a trace reports it.
+std::optional<Statement> refusal_of(const sim::World& world, NodeId voter, NodeId candidate);
 
 // Returns whether the voter's log is known to be more up to date than the candidate's (§5.4.1).
 bool has_newer_log(const sim::World& world, NodeId voter, const sim::VoteRequest& request);

@@ -7,6 +7,7 @@
 #include "app/files/open_document.h"
 #include "app/text/event_list_text.h"
 #include "app/text/target_facts.h"
+#include "app/text/trace_text.h"
 #include "app/ui/shared/safety_summary.h"
 #include "raft/sim/imported_trace.h"
 #include "render/stage_scene.h"
@@ -43,6 +44,25 @@ TEST(ImportedTraceWindow, opens_and_plays_to_its_end) {
     EXPECT_FALSE(ui.session().playing()) << "the trace ends here";
     EXPECT_EQ(ui.session().now(), trace().until);
     EXPECT_TRUE(ui.session().settled());
+}
+
+TEST(ImportedTraceWindow, shows_the_notes_and_names_of_converted_logs) {
+    Interface ui;
+    ui.apply(app::OpenScenario{(tests::source_folder() / "tests/file/traces/etcd-json").string()});
+    ui.pause_at(6000 * kMs);
+    render::View view;
+    view.theme = &render::light_theme();
+    view.catalog = &app_tests::languages().get("en").catalog;
+    std::vector<std::string> texts;
+    for (const render::Shape& shape : render::stage_scene(ui.world(), view, {0, 0, 900, 600}).shapes) {
+        if (const auto* text = std::get_if<render::Text>(&shape)) texts.push_back(text->text);
+    }
+    EXPECT_THAT(texts, testing::IsSupersetOf({"m1", "m2", "m3", "m4", "Silent"}));
+    EXPECT_THAT(texts, testing::Not(testing::Contains("Leader")));
+    EXPECT_THAT(app::trace_notes_text(ui.world(), {}, *view.catalog),
+                testing::AllOf(testing::HasSubstr("not understood"), testing::HasSubstr("truth.txt")));
+    ui.click("dismiss_look_for");
+    EXPECT_FALSE(ui.exists("dismiss_look_for"));
 }
 
 TEST(ImportedTraceWindow, steps_forward_and_back) {
@@ -107,6 +127,8 @@ TEST(ImportedTraceWindow, explains_only_what_the_trace_explains) {
     EXPECT_EQ(complete.detail, "it has counted 2 votes out of 3; a majority is 2");
     EXPECT_EQ(complete.citation, "Candidates · §5.2");
     EXPECT_EQ(sentence_with(R"(, "rule": "lead_with_majority", "why": {"votes": 2})").detail,
+              "it has counted the votes of a majority");
+    EXPECT_EQ(sentence_with(R"(, "rule": "vote_once_per_term", "held": false)").detail,
               "the trace does not report why");
     EXPECT_EQ(sentence_with("").citation, "");
 }

@@ -390,6 +390,8 @@ void add_membership_and_transfer_events(Registry& registry) {
              }},
             {{"event.uses_members"},
              [](const StepClaim& claim) { return claim.names(raft::command_of(claim.after.configuration)); }},
+            {{"event.falls_silent"}, [](const StepClaim& claim) { return claim.server().silent; }},
+            {{"event.is_heard_again"}, [](const StepClaim& claim) { return claim.server().up; }},
             {{"event.hands_over"},
              [](const StepClaim& claim) {
                  return claim.leads() && claim.names("peer", claim.after.transfer.transferee);
@@ -473,7 +475,8 @@ const Registration kNodeEvents([](Registry& registry) {
     add_membership_and_transfer_events(registry);
     add_ignored_rule_events(registry);
     // Only imported traces have these.
-    registry.rare({"event.appends_untold_request", "event.erases_vote", "event.uses_members"});
+    registry.rare({"event.appends_untold_request", "event.erases_vote", "event.uses_members", "event.falls_silent",
+                   "event.is_heard_again"});
     // The usual runs are too few for these.
     registry.rare({"event.ignores_rule.follow_leader_of_this_term", "event.ignores_rule.remove_conflicts",
                    "event.leaves_several_entries_out", "event.recognises_old_request"});

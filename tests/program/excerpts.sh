@@ -1,0 +1,56 @@
+# Excerpts of logs and traces are read as their authors meant them, and nobody is accused without evidence.
+# shellcheck source=tests/program/expectations.bash
+source "$(dirname "$0")/expectations.bash"
+cp "$source"/tests/file/traces/excerpts/* .
+
+# why_no_vote SED_SCRIPT: asks about a variant of the refusal.
+why_no_vote() {
+    sed "$1" etcd-refusal-older-log.log >refusal.log
+    expect 0 explain refusal.log --at 10 --why-not voted --node A --candidate B
+}
+why_no_vote ''
+has .out "log ends with entry 31 of term 6 and the voter"
+has .out "ends with entry 40 of term 7"
+why_no_vote '1,2d' # only the log of the voter
+has .out "entry 31 of term 6"
+why_no_vote 's/MsgVote/MsgPreVote/; s/became candidate/became pre-candidate/'
+has .out "entry 31 of term 6"
+why_no_vote 's/vote: 0/vote: c/'
+has .out "voted for C in term 8"
+why_no_vote '3d; s/rejected\(.*\) term 8/ignored\1 term 7: lease is not expired (remaining ticks: 9)/'
+has .out "lease is not expired"
+why_no_vote '4d'
+has .out "The trace does not report why."
+
+for change in "10000 AB" "20000 AB, with the learner D" "30000 ABD"; do
+    expect 0 explain etcd-remove-then-learner.log --at "${change%% *}"
+    grep -qx "A uses the configuration ${change#* }" .out || fail "no change at $change: $(cat .out)"
+    has .out "05-04 09:00:${change:0:2}.000"
+done
+
+for outage in shuts-down:stopped killed:silent; do
+    log=etcd-leader-${outage%:*}.log
+    expect 0 run "$log" --until 3999
+    has .out "A  leader"
+    expect 0 run "$log" --until 4000
+    has .out "A  ${outage#*:}"
+    expect 0 run "$log"
+    has .out "A  ${outage#*:}"
+    has .out "B  leader"
+done
+expect 0 explain "$source/tests/file/traces/etcd-json" --at 6000 --why-not some_leader
+has .out "Because D, which led term 2, is silent."
+has .out "D = m2 (9ae759b6c489c5b1)"
+expect 0 explain "$source/tests/file/traces/etcd-json" --at 6501
+has .out "23:03:00.694  D falls silent"
+
+expect 0 run dslogs-other-words.log
+has .out "A  leader     term 1"
+expect 0 run dslogs-leaders-in-term-0.log
+has .out "A  leader     term 1"
+has .out "B  leader     term 2"
+has .out "C  leader     term 3"
+
+expect 0 check etcd-newest-first.log dslogs-killed-instance.log stale-log-follower-commits.jsonl leader-log-one-line-late.jsonl
+! grep -q undecided .out || fail "a doubt remains: $(cat .out)"
+finish
