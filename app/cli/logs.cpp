@@ -33,8 +33,8 @@ std::string typed_text(const std::vector<std::string>& arguments) {
     const bool was_quoted =
         any_has([](const std::string& argument) { return argument.find_first_of(" \t\n") != std::string::npos; });
     const bool was_split = !was_quoted && any_has([](const std::string& argument) {
-        return argument.find('/') != std::string::npos || argument.starts_with('@') || argument.ends_with(':') ||
-               argument.ends_with(',');
+        return argument == "/" || argument.starts_with('@') || argument.ends_with(':') ||
+               (argument.starts_with('[') && argument.ends_with(','));
     });
     std::string text;
     for (const std::string& argument : arguments)
@@ -98,9 +98,10 @@ std::string report_of(const practice::TypedLogs& typed, const practice::Possibil
                                   possibility_reason(possibility, caveats, logs, catalog, typed.labels));
     add("quiz.kind_electable", electable_text(logs, catalog, typed.labels));
     // A loss continues the run above, whose terms may be higher than those in the logs.
-    if (!possibility.obstacle)
+    if (!possibility.obstacle) {
         add("quiz.kind_safe",
             safe_text(possibility.run ? possibility.run->logs : logs, caveats, catalog, typed.labels));
+    }
     return table_text(typed, catalog) + '\n' + lesson::strip_markup(report);
 }
 
@@ -118,6 +119,7 @@ int answer(const LogsOptions& options) {
         const int code = write_output(options.out, file::write_scenario(possibility.run->scenario), kExitSuccess);
         if (code != kExitSuccess || options.out == "-") return code;
     }
+    if (options.json && !typed.ignored.empty()) report_notes("LOG", std::array{ignored_text(typed, catalog)});
     return print(options.json ? json_of(typed, possibility) : report_of(typed, possibility, catalog), kExitSuccess);
 }
 

@@ -83,7 +83,7 @@ std::string logs_problem_text(const practice::LogsProblem& problem, const Catalo
     // In the order of LogsProblem::Kind.
     constexpr std::array kKeys{"exam.no_log",     "exam.too_many_logs", "exam.too_many_entries", "exam.not_a_term",
                                "exam.hole",       "exam.two_readings",  "exam.other_notation",   "exam.other_columns",
-                               "exam.late_start", "exam.too_long"};
+                               "exam.late_start", "exam.too_long",      "exam.several_logs"};
     return catalog.fill(kKeys[static_cast<std::size_t>(problem.kind)],
                         {{"row", to_string(problem.row)},
                          {"word", file::printable(problem.word, kMaxQuoted)},
@@ -92,17 +92,19 @@ std::string logs_problem_text(const practice::LogsProblem& problem, const Catalo
 
 std::string ignored_text(const practice::TypedLogs& typed, const Catalog& catalog) {
     std::string parts;
-    for (const std::string& part : typed.ignored)
+    for (const std::string& part : typed.ignored) {
         parts +=
             std::string(parts.empty() ? "" : catalog.get("exam.comma")) + "“" + file::printable(part, kMaxQuoted) + "”";
+    }
     return parts.empty() ? "" : catalog.fill("exam.ignored", {{"parts", parts}});
 }
 
 std::string letters_text(const Labels& labels, const Catalog& catalog) {
     std::string pairs;
-    for (raft::NodeId node = 0; node < labels.size(); ++node)
+    for (raft::NodeId node = 0; node < labels.size(); ++node) {
         pairs +=
             std::string(node == 0 ? "" : catalog.get("exam.comma")) + render::node_name(node) + " = " + labels[node];
+    }
     return pairs;
 }
 

@@ -48,10 +48,10 @@ std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text) {
     using Kind = LogsProblem::Kind;
     constexpr std::size_t kMaxRows = 100; // with captions
     if (text.size() > kMaxTextSize) return LogsProblem{Kind::TooLong};
-    auto rows = detail::split_into_rows(text);
+    const auto rows = detail::split_into_rows(text);
     if (rows.empty()) return LogsProblem{Kind::NoLog};
     if (rows.size() > kMaxRows) return LogsProblem{Kind::TooManyLogs, raft::kMaxNodes + 1};
-    auto divided = detail::table_of(std::move(rows));
+    auto divided = detail::table_of(rows);
     if (const auto* problem = std::get_if<LogsProblem>(&divided)) return *problem;
     auto& table = std::get<detail::TypedTable>(divided);
     if (table.logs.size() > raft::kMaxNodes) return LogsProblem{Kind::TooManyLogs, raft::kMaxNodes + 1};
@@ -94,7 +94,8 @@ std::string write_logs(const Logs& logs) {
         text += (text.empty() ? "" : "\n") + write_terms(row.terms);
         if (row.current_term) text += " @" + std::to_string(*row.current_term);
     }
-    return text;
+    const bool may_look_like_indexes = logs.size() > 1 && logs.front().terms.size() >= detail::kUnlikelyLength;
+    return may_look_like_indexes && std::holds_alternative<LogsProblem>(parse_logs(text)) ? "A: " + text : text;
 }
 
 std::string write_labelled_logs(const Logs& logs, const Labels& labels) {

@@ -41,6 +41,7 @@ struct LogsProblem {
         OtherColumns,  // `word` shows that the columns of the table are not just indexes
         LateStart,     // the first index is `word`
         TooLong,       // the text has more than kMaxTextSize bytes
+        SeveralLogs,   // the row `word` may stand for more than one node
     };
     Kind kind = Kind::NoLog;
     std::size_t row = 0; // from 1; counts only logs
@@ -63,9 +64,9 @@ std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text);
 // Returns only the logs.
 std::variant<Logs, LogsProblem> parse_logs(std::string_view text);
 
-// One line for each log.
+// One line for each log; parse_logs reads it back.
 std::string write_logs(const Logs& logs);
-// The same with labels, so that read_typed_logs reads it back whatever the terms are. Letters replace the labels if
+// The same with labels. Letters replace the labels if
 // one of them would be taken for something else.
 std::string write_labelled_logs(const Logs& logs, const Labels& labels);
 

@@ -71,6 +71,19 @@ TEST(TypedForms, with_two_readings_get_both_in_a_form_that_is_read) {
     EXPECT_EQ(typed(problem.other).logs, (Logs{{{1, 1, 2}}, {{1, 1}}}));
 }
 
+TEST(TypedForms, are_refused_for_their_own_reason) {
+    using enum LogsProblem::Kind;
+    for (const auto& [text, kind] : {std::pair{"1 1 - 2", Hole},
+                                     {"1:1 2:1\n1 1", OtherNotation},
+                                     {"S1 | 4 | 1 2\nS2 | 4 | 1", OtherColumns},
+                                     {"index 5 6\n1 1", LateStart},
+                                     {"Round 2\nS1: 1", TwoReadings},
+                                     {"1 2 3 4 5 6\n1 1", TwoReadings}})
+        EXPECT_EQ(std::get<LogsProblem>(read_typed_logs(text)).kind, kind) << text;
+    const Logs like_indexes{{{1, 2, 3, 4, 5, 6}}, {{1, 1}}};
+    EXPECT_EQ(typed(write_logs(like_indexes)).logs, like_indexes);
+}
+
 TEST(TypedForms, have_a_limit_of_size) {
     EXPECT_EQ(typed("1" + std::string(kMaxTextSize - 1, ' ')).logs.size(), 1U);
     EXPECT_EQ(std::get<LogsProblem>(read_typed_logs("1" + std::string(kMaxTextSize, ' '))).kind,

@@ -87,9 +87,10 @@ void draw_table(const PracticeContext& context, float height) {
 
 void draw_editor(const PracticeContext& context) {
     const Style& style = context.style;
-    edit_buttons(context);
+    if (!is_stacked(style)) edit_buttons(context);
     prose(style, style.text("exam.about"), style.theme.muted_text, kSmall);
     text_box(context);
+    if (is_stacked(style)) edit_buttons(context); // the keyboard of a phone would cover a lower text box
 }
 
 // --- Answers ---
@@ -134,9 +135,10 @@ void draw_loss(const PracticeContext& context) {
                                    {"term", std::to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}}));
     if (index <= practice::common_prefix_length(logs[node].terms, *editor.table().safe)) {
         draw_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
-        if (editor.caveats().old_leader)
+        if (editor.caveats().old_leader) {
             prose(style, old_leader_text(logs, editor.caveats(), style.catalog, editor.labels()), style.theme.text,
                   kSmall);
+        }
         return;
     }
     if (!editor.loss())

@@ -19,7 +19,7 @@ struct Cell {
     std::optional<std::size_t> named_term; // the position in `numbers` of the one that is called a term
     Tokens command;
 
-    auto notation() const { return std::tuple(numbers.size(), named_term, command.empty(), tokens[0].is(Open)); }
+    auto notation() const { return std::tuple(numbers.size(), named_term, command.empty()); }
 };
 
 using Grid = std::vector<std::vector<Cell>>;
@@ -30,6 +30,7 @@ using Grid = std::vector<std::vector<Cell>>;
 std::size_t read_field(Tokens rest, Cell& cell) {
     const Token& first = rest[0];
     if (first.is(Symbol)) return first.is(": . - /") && !cell.numbers.empty() && first.gap == Gap::None ? 1 : 0;
+    if (first.is(Open) && group_size(rest) == 0) return 0;
     if (first.is(Number)) cell.numbers.push_back(first);
     if (!first.is(Word)) return 1;
     const std::size_t value_at = peek(rest, 1).is(": = := <-") && rest.size() > 2 ? 2 : 1;
@@ -55,7 +56,7 @@ std::variant<Cell, Tokens> first_cell(Tokens rest) {
     do {
         brackets_end = std::max(brackets_end, size + group_size(rest.subspan(size)));
         const std::size_t field = read_field(rest.subspan(size), cell);
-        if (field == 0) return rest.subspan(size, rest[size].is("-") ? 2 : 1);
+        if (field == 0) return rest.subspan(size, rest[size].is("-") && size + 1 < rest.size() ? 2 : 1);
         size += field;
     } while (size < rest.size() && size != group && (size < brackets_end || rest[size].gap == Gap::None));
     cell.tokens = rest.first(size);
@@ -85,13 +86,15 @@ std::variant<std::vector<Cell>, LogsProblem> cells_of(Tokens rest, std::size_t r
     return cells;
 }
 
-// "1-1-2" is a whole log, and so is "1-1" beside it.
+// If no row has several cells, "1-2" and "1.1.2" are whole logs.
 void split_chains(Grid& grid) {
     const auto is_chain = [](const std::vector<Cell>& row) {
         return row.empty() || (row.size() == 1 && row[0].tokens.size() == 2 * row[0].numbers.size() - 1);
     };
-    const auto is_long = [](const std::vector<Cell>& row) { return !row.empty() && row[0].numbers.size() > 2; };
-    if (!std::ranges::all_of(grid, is_chain) || std::ranges::none_of(grid, is_long)) return;
+    const auto is_whole_log = [](const std::vector<Cell>& row) {
+        return !row.empty() && (row[0].numbers.size() > 2 || peek(row[0].tokens, 1).is("-"));
+    };
+    if (!std::ranges::all_of(grid, is_chain) || std::ranges::none_of(grid, is_whole_log)) return;
     for (std::vector<Cell>& row : grid) {
         for (const Cell& chain : std::exchange(row, {})) {
             for (std::size_t i = 0; i < chain.numbers.size(); ++i)
@@ -182,7 +185,7 @@ Reading either(const Reading& first, const Reading& second) {
 constexpr std::size_t kRunLength = 3; // no term has this many digits
 
 // Beside "112", the log "11" may have one entry or two. "1 11" has spaces between its entries.
-Reading read_numbers(const Grid& grid) {
+Reading read_numbers(const Grid& grid, Tokens first_row) {
     const auto has_digits = [](const std::vector<Cell>& row, std::size_t min, std::size_t max) {
         return std::ranges::any_of(row, [&](const Cell& cell) {
             return min <= cell.numbers[0].text.size() && cell.numbers[0].text.size() <= max;
@@ -193,6 +196,13 @@ Reading read_numbers(const Grid& grid) {
         return has_digits(row, 2, 2) && (row.size() == 1 || has_run(row));
     };
     const Reading reading = terms_in(grid, 0, kRunLength);
+    // The terms of "1,1,2 1,1,3" and "112 113" start again where a group begins.
+    if (const auto* logs = std::get_if<Logs>(&reading);
+        logs != nullptr && logs->size() == 1 && grid[0].size() > 1 && !std::ranges::is_sorted(logs->front().terms)) {
+        const auto commas = std::ranges::count(first_row, Gap::Comma, &Token::gap);
+        if (has_run(grid[0]) || (commas > 0 && commas + 1 < std::ssize(grid[0])))
+            return LogsProblem{Refusal::SeveralLogs, 1, text_of(first_row)};
+    }
     return std::ranges::any_of(grid, has_run) && std::ranges::any_of(grid, is_doubtful)
                ? either(reading, terms_in(grid, 0, 2))
                : reading;
@@ -240,7 +250,7 @@ Reading read_cells(std::span<const Tokens> rows, Tokens indexes) {
     if (const auto problem = find_other_notation(grid, model)) return *problem;
     if (const auto problem = find_hole_below(indexes, grid)) return *problem;
     if (model.named_term) return terms_in(grid, *model.named_term, kRunLength);
-    if (model.numbers.size() == 1) return read_numbers(grid);
+    if (model.numbers.size() == 1) return read_numbers(grid, rows[0]);
     if (model.numbers.size() == 2) return read_pairs(grid);
     return LogsProblem{Refusal::NotATerm, static_cast<std::size_t>(first - grid.begin()) + 1, text_of(model.tokens)};
 }

@@ -57,19 +57,22 @@ CellStyle style_of(const std::vector<std::vector<Token>>& rows) {
             return count > 1;
         });
     };
-    return {.names_terms = repeats([](Tokens rest) { return rest[0].is(kTermWords); }),
-            .prefixes_terms = repeats([](Tokens rest) { return prefixed_term(rest[0]).has_value(); }),
-            .joins_numbers = repeats([](Tokens rest) { return rest[0].is(Number) && peek(rest, 1).is(": ."); }),
-            .brackets_words = repeats([](Tokens rest) {
-                return (rest[0].is(Number) || rest[0].is(Close)) && peek(rest, 1).is(Open) && peek(rest, 2).is(Word);
-            })};
+    return {
+        .names_terms = repeats([](Tokens rest) { return rest[0].is(kTermWords); }),
+        .prefixes_terms = repeats([](Tokens rest) { return prefixed_term(rest[0]).has_value(); }) ||
+                          std::ranges::all_of(rows, [](Tokens row) { return prefixed_term(row.back()).has_value(); }),
+        .joins_numbers = repeats([](Tokens rest) { return rest[0].is(Number) && peek(rest, 1).is(": ."); }),
+        .brackets_words = repeats([](Tokens rest) {
+            return (rest[0].is(Number) || rest[0].is(Close)) && peek(rest, 1).is(Open) && peek(rest, 2).is(Word);
+        })};
 }
 
 // Takes "@5", "for term 5", "(currentTerm=5)" and "commitIndex: 3" from anywhere in the row.
 void take_state(TypedRow& row, const CellStyle& style) {
     std::vector<Token>& rest = row.cells;
     for (std::size_t at = 0; at < rest.size();) {
-        const std::size_t value_at = at + (peek(rest, at + 1).is(": =") ? 2 : 1);
+        std::size_t value_at = at + (peek(rest, at + 1).is(": =") ? 2 : 1);
+        if (peek(rest, value_at).is(Symbol) && peek(rest, value_at).is("-") && rest[at].is(kStateWords)) ++value_at;
         const Token& value = peek(rest, value_at);
         const Token& next = peek(rest, value_at + 1);
         // In "term: 1 1 2", the word is the heading of the entries.
@@ -152,13 +155,13 @@ void take_ending(TypedRow& row, const CellStyle& style) {
     for (std::size_t at = 0; at < cells.size(); at += std::max<std::size_t>(group_size(cells.subspan(at)), 1)) {
         const Tokens rest = cells.subspan(at);
         const Token& first = rest.front();
-        const bool is_comment =
-            first.is("# // %") || (first.is("<- <--") && at > 0 && !cells[at - 1].is(Word) && peek(rest, 1).is(Word));
+        const bool is_comment = first.is("# // % down crashed offline") ||
+                                (first.is("<- <--") && at > 0 && !cells[at - 1].is(Word) && !peek(rest, 1).is(Number));
         const bool is_aside = first.is(Open) && peek(rest, 1).is(Word) && !style.brackets_words;
         const bool is_name =
             first.is(kRoleWords) || first.is(kLogWords) || first.is(kIndexWords) ||
             (is_node_name(first) && first.text.size() > 1 && row.label.empty() && !prefixed_term(first));
-        const bool is_text = at > 0 && first.gap != Gap::None && count_of(rest, Number) == 0 && (is_aside || is_name);
+        const bool is_text = at > 0 && first.gap != Gap::None && (is_aside || is_name) && count_of(rest, Number) == 0;
         if (!is_comment && !is_text) continue;
         if (is_text && row.label.empty()) {
             row.is_list_item = is_aside;
@@ -170,8 +173,8 @@ void take_ending(TypedRow& row, const CellStyle& style) {
     }
 }
 
-TypedRow divide(std::vector<Token> tokens, const CellStyle& style, bool all_have_dashes) {
-    TypedRow row{.tokens = tokens, .cells = std::move(tokens)};
+TypedRow divide(const std::vector<Token>& tokens, const CellStyle& style, bool all_have_dashes) {
+    TypedRow row{.tokens = tokens, .cells = tokens};
     take_state(row, style);
     std::vector<Token>& rest = row.cells;
     const bool is_bullet = rest.size() > 1 && rest[0].is(Blank) && (all_have_dashes || rest[1].is(Word));
@@ -230,6 +233,16 @@ bool names_node(const TypedRow& row) {
             is_node_name(peek(row.label, 1)) || first.is(kRoleWords));
 }
 
+// "S1, S2" or "S3-S5".
+bool names_several_nodes(Tokens label) {
+    const auto is_range = [](const Token& word) {
+        const std::size_t dash = word.text.find('-');
+        return dash != std::string::npos && dash > 1 && is_node_name(word) &&
+               is_node_name({.kind = Word, .text = word.text.substr(0, dash)});
+    };
+    return std::ranges::count_if(label, is_node_name) > 1 || std::ranges::any_of(label, is_range);
+}
+
 // Joins the rows if each label has a line of its own, above its cells.
 void join_labels_above(Rows& rows) {
     Rows joined;
@@ -251,20 +264,21 @@ void join_labels_above(Rows& rows) {
 
 // --- Rows that are not logs ---
 
-// Returns whether the row is a title or a sentence. `others` are the remaining rows.
-bool is_caption(const TypedRow& row, std::span<const TypedRow> others) {
+// Returns whether the row is a title or a sentence, or nullopt if it may as well be a log.
+std::optional<bool> is_caption(const TypedRow& row, std::span<const TypedRow> others) {
     if (row.label.empty()) return row.cells.empty() && !row.current_term;
-    const bool has_entries = std::ranges::adjacent_find(row.cells, [](const Token& a, const Token& b) {
-                                 return a.is(Number) && b.is(Number);
-                             }) != row.cells.end();
-    if (has_entries || names_node(row)) return false;
+    const bool has_text = count_of(row.cells, Word) > 0;
+    if (has_adjacent_numbers(row.cells) || names_node(row) || (row.has_colon && !row.cells.empty() && !has_text))
+        return false;
     if (row.label[0].is(kCaptionWords) || row.label.size() > 3 || row.tokens.back().is("?")) return true;
-    // "Round 2" is a title, but "Alice 2" is a log if other logs have such names.
+    // "Bob" and "new 1" are logs among others whose labels are written like theirs.
     const bool is_like_others = std::ranges::any_of(others, [&](const TypedRow& other) {
-        return !other.label.empty() && !names_node(other) && other.has_colon == row.has_colon &&
-               count_of(other.cells, Number) > 0 && count_of(other.label, kIndexWords) == 0;
+        const bool is_alike = !other.label.empty() && !other.is_list_item && other.has_colon == row.has_colon;
+        return is_alike && count_of(other.label, kIndexWords) == 0 &&
+               (!row.cells.empty() || (!other.cells.empty() && !names_node(other)));
     });
-    return !is_like_others && !(row.has_colon && !row.cells.empty() && count_of(row.cells, Word) == 0);
+    if (is_like_others && !row.label.back().is(kLogWords)) return false;
+    return row.cells.empty() || has_text ? std::optional(true) : std::nullopt;
 }
 
 // Returns whether the row names columns that are not entries: "server term log", or "index S1 S2 S3".
@@ -290,7 +304,8 @@ std::optional<bool> is_index_row(const TypedRow& row, std::span<const TypedRow> 
     if (count_of(row.label, kIndexWords) > 0) return true;
     const auto all_below = [&](const auto& matches) { return !below.empty() && std::ranges::all_of(below, matches); };
     const bool is_longest = all_below([&](const TypedRow& other) {
-        return other.cells.size() <= row.cells.size() || count_of(other.cells, Number) < other.cells.size();
+        return other.cells.size() <= row.cells.size() || count_of(other.cells, Number) < other.cells.size() ||
+               (other.label.empty() && !row.label.empty());
     });
     if (!is_longest || row.cells.size() < 2) return false;
     const bool is_unlike_logs = all_below([&](const TypedRow& other) {
@@ -301,13 +316,12 @@ std::optional<bool> is_index_row(const TypedRow& row, std::span<const TypedRow> 
         const bool is_heading = row.label.size() == 1 && (row.label[0].is(kNodeWords) || row.label[0].is(kLogWords) ||
                                                           row.label[0].is("name id"));
         return is_heading && all_below([&](const TypedRow& other) {
-                   return !other.label.empty() &&
-                          (other.label[0].text != row.label[0].text || row.cells[0].gap > Gap::Space);
+                   return (row.cells[0].gap > Gap::Space && (!other.label.empty() || row.label[0].is(kNodeWords))) ||
+                          (!other.label.empty() && other.label[0].text != row.label[0].text);
                });
     }
     if (all_below([](const TypedRow& other) { return !other.label.empty(); }))
         return row.cells[0].gap != Gap::None || is_unlike_logs ? std::optional(true) : std::nullopt;
-    constexpr std::size_t kUnlikelyLength = 6; // for a log in which every term has one entry
     return is_unlike_logs && row.cells.size() >= kUnlikelyLength ? std::nullopt : std::optional(false);
 }
 
@@ -322,8 +336,18 @@ std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
         if (!is_index)
             return LogsProblem{Kind::TwoReadings, 1, "A: " + text_of(row.cells), "index: " + text_of(row.cells)};
         if (*is_index && row.cells[0].value() > 1) return LogsProblem{Kind::LateStart, 1, row.cells[0].text};
-        if (!*is_index && !is_caption(row, others)) break;
+        const auto is_skipped = *is_index ? is_index : is_caption(row, others);
+        if (!is_skipped) {
+            return LogsProblem{Kind::TwoReadings, is_top ? 1 : rows.size(),
+                               text_of(row.label) + ": " + text_of(row.cells), "# " + text_of(row.tokens)};
+        }
+        if (!*is_skipped) break;
         if (*is_index) table.indexes = row.cells;
+        // Below the heading "server", a number is a label.
+        for (TypedRow& other : rows) {
+            if (*is_index && peek(row.label, 0).is(kNodeWords) && other.label.empty() && !other.cells.empty())
+                set_label(other, take(other.cells, 0, 1));
+        }
         table.skipped.push_back(text_of(row.tokens));
         rows.erase(is_top ? rows.begin() : rows.end() - 1);
     }
@@ -332,12 +356,12 @@ std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
 
 } // namespace
 
-std::variant<TypedTable, LogsProblem> table_of(std::vector<std::vector<Token>> rows) {
+std::variant<TypedTable, LogsProblem> table_of(const std::vector<std::vector<Token>>& rows) {
     const CellStyle style = style_of(rows);
     const bool all_have_dashes = std::ranges::all_of(rows, [](Tokens row) { return row[0].is("-") && row.size() > 1; });
     TypedTable table;
-    for (std::vector<Token>& row : rows)
-        table.logs.push_back(divide(std::move(row), style, all_have_dashes));
+    for (const std::vector<Token>& row : rows)
+        table.logs.push_back(divide(row, style, all_have_dashes));
     for (const bool is_top : {false, true}) {
         if (const auto problem = skip_margin(table, is_top)) return *problem;
     }
@@ -347,6 +371,8 @@ std::variant<TypedTable, LogsProblem> table_of(std::vector<std::vector<Token>> r
         const TypedRow& row = table.logs[i];
         const bool is_text =
             row.cells.empty() && !row.current_term && !row.has_colon && !names_node(row) && row.label.size() != 1;
+        if (names_several_nodes(row.label))
+            return LogsProblem{LogsProblem::Kind::SeveralLogs, i + 1, text_of(row.tokens)};
         const bool is_state = count_of(row.label, kIndexWords) + count_of(row.label, kStateWords) > 0;
         if (is_text || is_state)
             return LogsProblem{LogsProblem::Kind::NotATerm, i + 1, text_of(is_text ? row.tokens : row.label)};

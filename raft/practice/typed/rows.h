@@ -12,6 +12,9 @@
 
 namespace practice::detail {
 
+// A first row of this length that has no label and counts up may be the row of indexes.
+inline constexpr std::size_t kUnlikelyLength = 6;
+
 struct TypedRow {
     std::vector<Token> tokens; // all of them
     std::vector<Token> label;  // its words and numbers
@@ -28,6 +31,6 @@ struct TypedTable {
     std::vector<std::string> skipped; // that row, and captions
 };
 
-std::variant<TypedTable, LogsProblem> table_of(std::vector<std::vector<Token>> rows);
+std::variant<TypedTable, LogsProblem> table_of(const std::vector<std::vector<Token>>& rows);
 
 } // namespace practice::detail

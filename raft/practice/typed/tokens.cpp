@@ -143,19 +143,13 @@ Row without_separators(Tokens tokens) {
 
 // --- Several logs in one line ---
 
-bool has_adjacent_numbers(Tokens tokens) {
-    const Row row = without_separators(tokens);
-    return std::ranges::adjacent_find(
-               row, [](const Token& a, const Token& b) { return a.is(Number) && b.is(Number); }) != row.end();
-}
-
 // "/", "|" and ";" separate logs in a text of one line. Among other lines, they do so only after a whole log.
 std::vector<Row> split_at_separators(Tokens line, bool is_only_line) {
     const auto is_separator = [](const Token& token) { return token.is("/ | ;"); };
     const auto first = std::ranges::find_if(line, is_separator);
     const bool is_spaced_slash = first != line.end() && first->is("/") && first->gap != Gap::None;
-    const bool splits =
-        (is_only_line && first != line.begin()) || is_spaced_slash || has_adjacent_numbers({line.begin(), first});
+    const bool splits = (is_only_line && first != line.begin()) || is_spaced_slash ||
+                        has_adjacent_numbers(without_separators({line.begin(), first}));
     std::vector<Row> rows;
     for (auto begin = line.begin();;) {
         const auto end = splits ? std::find_if(begin, line.end(), is_separator) : line.end();
@@ -169,9 +163,10 @@ std::vector<Row> split_at_separators(Tokens line, bool is_only_line) {
 bool repeats_label(Tokens row, std::size_t at) {
     if (row[at].gap == Gap::None) return false;
     const Tokens rest = row.subspan(at);
-    if (row[0].is(Open))
+    if (row[0].is(Open)) {
         return group_size(row) == 3 && group_size(rest) == 3 && is_node_name(row[1]) && is_node_name(rest[1]) &&
                rest.size() > 3;
+    }
     const bool are_names = is_node_name(row[0]) && is_node_name(rest[0]) && row[0].text.size() == rest[0].text.size();
     // Commands are lower-case letters too, as in "x=1".
     const bool is_command = rest[0].is("x y z t");
@@ -207,8 +202,11 @@ bool Token::is(std::string_view words) const {
     const auto is_same = [](char typed, char lower) {
         return (typed >= 'A' && typed <= 'Z' ? typed + 32 : typed) == lower;
     };
-    return std::ranges::any_of(file::split_at(words, ' '),
-                               [&](std::string_view word) { return std::ranges::equal(text, word, is_same); });
+    for (std::size_t begin = 0, end = 0; begin < words.size(); begin = end + 1) {
+        end = std::min(words.find(' ', begin), words.size());
+        if (std::ranges::equal(text, words.substr(begin, end - begin), is_same)) return true;
+    }
+    return false;
 }
 
 std::uint64_t Token::value() const {
@@ -224,12 +222,18 @@ const Token& peek(Tokens tokens, std::size_t at) {
 
 std::size_t group_size(Tokens tokens) {
     if (!peek(tokens, 0).is(Open)) return 0;
+    constexpr int kMaxDepth = 8; // keeps a text of many unclosed brackets quick
     int depth = 0;
-    for (std::size_t at = 0; at < tokens.size(); ++at) {
+    for (std::size_t at = 0; at < tokens.size() && depth < kMaxDepth; ++at) {
         if (tokens[at].is(Open)) ++depth;
         if (tokens[at].is(Close) && --depth == 0) return at + 1;
     }
     return 0;
+}
+
+bool has_adjacent_numbers(Tokens tokens) {
+    const auto are_numbers = [](const Token& a, const Token& b) { return a.is(Number) && b.is(Number); };
+    return std::ranges::adjacent_find(tokens, are_numbers) != tokens.end();
 }
 
 std::string text_of(Tokens tokens) {

@@ -41,6 +41,8 @@ const Token& peek(Tokens tokens, std::size_t at);
 // Returns the number of tokens up to and including the bracket that closes the first token, or 0 if there is none.
 std::size_t group_size(Tokens tokens);
 
+bool has_adjacent_numbers(Tokens tokens);
+
 // The tokens much as they were typed, for messages.
 std::string text_of(Tokens tokens);
 

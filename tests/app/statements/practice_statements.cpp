@@ -350,10 +350,10 @@ const Registration kPractice([](Registry& registry) {
                      "practice.rule_says", "practice.section", "practice.wrong_suspect", "quiz.number", "sheet.key",
                      "sheet.variant", "marks.assignment", "marks.total_of"});
     // About the user's input and score.
-    registry.general_texts({"exam.not_a_term", "exam.hole", "exam.two_readings", "exam.other_notation",
-                            "exam.other_columns", "exam.late_start", "exam.ignored", "exam.with_letters",
-                            "exam.too_many_entries", "practice.count", "practice.done", "quiz.score", "quiz.wrong",
-                            "marks.files", "teacher.ready"});
+    registry.general_texts({"exam.not_a_term", "exam.hole", "exam.several_logs", "exam.two_readings",
+                            "exam.other_notation", "exam.other_columns", "exam.late_start", "exam.ignored",
+                            "exam.with_letters", "exam.too_many_entries", "practice.count", "practice.done",
+                            "quiz.score", "quiz.wrong", "marks.files", "teacher.ready"});
     for (const auto add : {add_obstacles, add_origins, add_futures, add_repairs, add_quizzes})
         add(registry);
     registry.source("Typed logs", check_typed_logs);
