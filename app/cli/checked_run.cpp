@@ -98,14 +98,15 @@ std::string describe(const check::Verdict& verdict) {
         violated.push_back(describe_violation(verdict.breaches.front()));
     if (verdict.wrong_answer) violated.push_back(describe_wrong_answer(*verdict.wrong_answer));
     if (!violated.empty()) return fmt::format("violated: {}", fmt::join(violated, "; "));
-    if (verdict.has_judged_nothing())
+    if (verdict.has_judged_nothing()) {
         return "nothing could be judged: the trace has too little reliable data; docs/your-raft.md shows how to write "
                "terms, roles and logs";
+    }
     std::string undecided;
     for (const check::Violation& suspicion : verdict.suspicions) {
-        undecided += fmt::format("{} is undecided at {} ms (node {}, entry {}), where a log may be reported late; ",
-                                 check::id_of(suspicion), file::write_milliseconds(suspicion.at),
-                                 raft::name_of(suspicion.node), suspicion.index);
+        undecided +=
+            fmt::format("{} is undecided at {} ms (node {}), where a line may be late or missing; ",
+                        check::id_of(suspicion), file::write_milliseconds(suspicion.at), raft::name_of(suspicion.node));
     }
     const bool is_linearizable = verdict.linearizability == check::Status::Holds;
     return undecided + describe_held_properties(verdict) +

@@ -402,7 +402,7 @@ void Monitor::check_majority(const Context& context, NodeId id) {
     };
     Index missing = committed_.size();
     if (is_quorum(holders(missing))) return;
-    if (counts_[static_cast<std::size_t>(Property::StoredByMajority)] >= kMaxViolationsPerProperty) return;
+    if (is_settled(Property::StoredByMajority)) return;
     if (may_be_stored_unreported(context.world, missing, committed_.at(missing), holders(missing),
                                  std::bind_front(&Monitor::is_quorum, this)))
         return;
@@ -481,8 +481,7 @@ void Monitor::report_applied(const Context& context, const Node& node, Index ind
 }
 
 [[gnu::cold, gnu::noinline]] void Monitor::report(const Context& context, Violation violation) {
-    std::uint8_t& count = counts_[static_cast<std::size_t>(violation.property)];
-    if (count >= kMaxViolationsPerProperty) return;
+    if (is_settled(violation.property)) return;
     violation.at = context.at;
     violation.event = context.event;
     using detail::Evidence;
@@ -491,9 +490,8 @@ void Monitor::report_applied(const Context& context, const Node& node, Index ind
                                   : Evidence::Conclusive;
     if (evidence == Evidence::Open && std::ranges::count(suspicions_, violation.property, &Violation::property) == 0)
         suspicions_.push_back(violation);
-    if (evidence != Evidence::Conclusive) return;
-    ++count;
-    violations_.push_back(violation);
+    if (evidence != Evidence::Overturned) ++counts_[static_cast<std::size_t>(violation.property)];
+    if (evidence == Evidence::Conclusive) violations_.push_back(violation);
 }
 
 // --- Elected leaders: their votes, and the logs with which they were elected ---
@@ -538,7 +536,7 @@ void Monitor::compare_with_committed(const Context& context, const Node& node, N
         const Entry found = entry_or_none(node.log, index);
         const CommittedLog::FirstCommit first_commit = committed_.first_commit(index);
         if (first_commit.in_term >= node.current_term || may_be_same(found, committed_.at(index))) continue;
-        const std::size_t before = violations_.size();
+        const auto before = counts_;
         report(context, {.property = Property::LeaderCompleteness,
                          .node = node.id,
                          .other = first_commit.node,
@@ -546,7 +544,8 @@ void Monitor::compare_with_committed(const Context& context, const Node& node, N
                          .index = index,
                          .expected = committed_.at(index),
                          .found = found});
-        if (violations_.size() > before) return; // a late line may supply this entry, and not the next
+        // A late line may supply this entry, and not the next.
+        if (counts_ != before || is_settled(Property::LeaderCompleteness)) return;
     }
 }
 

@@ -187,6 +187,9 @@ class Monitor {
     void check_majority(const Context& context, NodeId id);
     void attribute_violations(const sim::TraceEvent& event);
     void report_applied(const Context& context, const raft::Node& node, raft::Index index, const raft::Entry& entry);
+    bool is_settled(Property property) const {
+        return counts_[static_cast<std::size_t>(property)] >= kMaxViolationsPerProperty;
+    }
     bool is_quorum(raft::NodeSet holders) const;
     void report(const Context& context, Violation violation);
 
@@ -213,7 +216,7 @@ class Monitor {
     std::uint64_t next_step_event_ = 0; // the number of that event
     std::uint64_t step_cause_ = 0;
 
-    std::array<std::uint8_t, kPropertyIds.size()> counts_{}; // number of violations of each property
+    std::array<std::uint8_t, kPropertyIds.size()> counts_{}; // violations and suspicions of each property
 };
 
 } // namespace check

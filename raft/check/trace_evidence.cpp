@@ -27,29 +27,24 @@ bool has_expected_entry(const raft::Log& log, const Violation& violation) {
     return violation.index <= log.last_index() && raft::may_be_same(log.at(violation.index), violation.expected);
 }
 
-// The reports of one node's log, divided at a moment.
-class LogReports {
-  public:
-    LogReports(const sim::World& world, NodeId node, sim::Time moment)
-        : all_(world.config.imported->log_reports.at(node)),
-          next_(std::ranges::lower_bound(all_, moment, {}, &sim::LogReport::at)),
-          is_complete_(world.config.imported->complete_until.at(node) >= moment) {}
-
-    // Returns whether the trace shows what the log was at that moment, and not just what it had been.
-    bool is_current() const { return next_ != all_.end() || is_complete_; }
-
-    // These return nullptr if there is no such report. Of several with the same time, they return the last.
-    const sim::LogReport* previous() const { return next_ == all_.begin() ? nullptr : &*std::prev(next_); }
-    const sim::LogReport* next() const {
-        if (next_ == all_.end()) return nullptr;
-        return &*std::prev(std::ranges::upper_bound(all_, next_->at, {}, &sim::LogReport::at));
-    }
-
-  private:
-    const std::vector<sim::LogReport>& all_;
-    std::vector<sim::LogReport>::const_iterator next_;
-    bool is_complete_;
+// What a trace reports of one node's log around an event.
+struct LogReports {
+    const sim::LogReport* previous = nullptr;
+    // That of the event's own line, or else the last of those with the same or the next time.
+    const sim::LogReport* next = nullptr;
+    bool is_current = false; // the trace shows what the log was at the event, and not just what it had been
 };
+
+LogReports reports_around(std::uint64_t event, NodeId node, const sim::World& world) {
+    const std::vector<sim::LogReport>& all = world.config.imported->log_reports.at(node);
+    const auto first = std::ranges::lower_bound(all, world.now, {}, &sim::LogReport::at);
+    const auto before = [&](auto report) { return report == all.begin() ? nullptr : &*std::prev(report); };
+    if (first == all.end())
+        return {before(first), nullptr, world.config.imported->complete_until.at(node) >= world.now};
+    const auto end = std::ranges::upper_bound(all, first->at, {}, &sim::LogReport::at);
+    const auto own = std::ranges::find(first, end, event, &sim::LogReport::first_event);
+    return own != end ? LogReports{before(own), &*own, true} : LogReports{before(first), before(end), true};
+}
 
 // From its candidacy to the end of its leadership, a node neither gains nor loses entries of earlier terms. So any
 // report from that time shows them.
@@ -58,11 +53,11 @@ bool is_from_leadership(const sim::LogReport* report, raft::Term term) {
 }
 
 Evidence weigh_missing_entry(const Violation& violation, const LogReports& reports) {
-    for (const sim::LogReport* report : {reports.previous(), reports.next()}) {
+    for (const sim::LogReport* report : {reports.previous, reports.next}) {
         if (is_from_leadership(report, violation.term))
             return has_expected_entry(report->log, violation) ? Evidence::Overturned : Evidence::Conclusive;
     }
-    return reports.is_current() ? Evidence::Conclusive : Evidence::Open;
+    return reports.is_current ? Evidence::Conclusive : Evidence::Open;
 }
 
 // A log that comes just after the change which needed it is either a late line or a real bug.
@@ -130,8 +125,12 @@ bool may_be_stored_unreported(const sim::World& world, raft::Index index, const 
         const auto* step = std::get_if<sim::ImportedStep>(&event->payload);
         if (step == nullptr) continue;
         const raft::Node& node = trace.states[step->state_index];
-        // A node commits only entries that it has.
-        if (index <= node.log.last_index() ? raft::may_be_same(node.log.at(index), entry) : index <= node.commit_index)
+        // A node commits only entries that it has. In a later term, it may commit another one.
+        const bool commits =
+            index <= node.commit_index && std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+                return server.node.current_term >= node.current_term;
+            });
+        if (index <= node.log.last_index() ? raft::may_be_same(node.log.at(index), entry) : commits)
             holders.insert(event->node);
     }
     return is_quorum(holders);
@@ -140,23 +139,23 @@ bool may_be_stored_unreported(const sim::World& world, raft::Index index, const 
 Evidence detail::weigh(const Violation& violation, const sim::World& world,
                        const std::function<bool(raft::NodeSet)>& is_quorum) {
     if (is_excluded(violation.property, *world.config.imported)) return Evidence::Overturned;
-    const LogReports reports(world, violation.node, world.now);
+    if (world.config.imported->doubtful_events.contains(violation.event)) return Evidence::Open;
+    const LogReports reports = reports_around(violation.event, violation.node, world);
     switch (violation.property) {
         case Property::LeaderCompleteness: return weigh_missing_entry(violation, reports);
         case Property::LeaderAppendOnly:
-            if (violation.expected.term >= violation.term || is_from_leadership(reports.previous(), violation.term))
+            if (violation.expected.term >= violation.term || is_from_leadership(reports.previous, violation.term))
                 return Evidence::Conclusive;
             return weigh_delay(world.now - world.servers[violation.node].role_since);
         case Property::StateMachineSafety:
-            if (const sim::LogReport* next = reports.next();
-                next != nullptr && has_expected_entry(next->log, violation))
+            if (const sim::LogReport* next = reports.next; next != nullptr && has_expected_entry(next->log, violation))
                 return weigh_delay(next->at - world.now);
-            return reports.is_current() ? Evidence::Conclusive : Evidence::Open;
+            return reports.is_current ? Evidence::Conclusive : Evidence::Open;
         case Property::StoredByMajority: {
             raft::NodeSet may_store;
             for (NodeId node = 0; node < world.node_count(); ++node) {
                 if (has_expected_entry(world.servers[node].node.log, violation) ||
-                    !LogReports(world, node, world.now).is_current())
+                    !reports_around(violation.event, node, world).is_current)
                     may_store.insert(node);
             }
             return may_be_stored_unreported(world, violation.index, violation.expected, may_store, is_quorum)

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
@@ -82,6 +83,7 @@ struct LogReport {
     raft::Term term = 0;
     raft::Role role = raft::Role::Follower;
     raft::Log log;
+    std::uint64_t first_event = 0; // the number of the line's first event; 0: it has none
 };
 
 // The clocks of threads or machines differ, so a line may be this much too late or too early.
@@ -108,6 +110,8 @@ struct ImportedTrace {
     std::array<std::vector<LogReport>, raft::kMaxNodes> log_reports; // sorted by time
     // Until when each node's lines are all there, so that its state had not changed unless they say so.
     std::array<Time, raft::kMaxNodes> complete_until{};
+    // The first events of the lines that may be out of order among those of their own node.
+    std::set<std::uint64_t> doubtful_events;
 
     // Returns the input with this event number, which must exist.
     const Input& input_at(std::uint64_t number) const {

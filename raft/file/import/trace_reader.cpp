@@ -236,7 +236,7 @@ TraceReader::TraceReader(const Fields& header, bool reports_applied) {
 // first event.
 void TraceReader::advance_time(const Field& at) {
     if (!at.present()) {
-        now_ += sim::kMillisecond;
+        written_time_ = now_ += sim::kMillisecond;
         return;
     }
     const sim::Time timestamp = read_timestamp(at);
@@ -249,6 +249,7 @@ void TraceReader::advance_time(const Field& at) {
         at.reject("lines in time order: the previous one is at " + write_milliseconds(now_ + *start_time_));
     }
     if (time > sim::kLatest) at.reject("at most " + write_milliseconds(sim::kLatest) + " ms after the first line");
+    written_time_ = time;
     now_ = std::max(now_, time);
 }
 
@@ -353,16 +354,30 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     const raft::Node before = node.node();
     std::vector<sim::ImportedStep::ReportedEvent> node_events = node.apply_line(line, event_kind, nodes_, cluster_);
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
+    const std::uint64_t first_event = node_events.empty() ? 0 : event_count_ + 1;
+    note_order(id, line, first_event);
     if (line["term"].present()) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
     trace_.complete_until.at(id) = std::max(trace_.complete_until.at(id), now_ - sim::kMaxClockSkew);
-    if (line["log"].present() || changes_log(event_kind))
-        trace_.log_reports.at(id).push_back({now_, node.node().current_term, node.node().role, node.node().log});
+    if (line["log"].present() || changes_log(event_kind)) {
+        trace_.log_reports.at(id).push_back(
+            {now_, node.node().current_term, node.node().role, node.node().log, first_event});
+    }
     if (cluster_.nodes_with_log.contains(id) && trace_.log_known_from.at(id) == sim::kNever)
         backfill_first_log(node.node());
     if (line["log"].present() && node.node().commit_index > node.node().log.last_index())
         trace_.short_logs.emplace_back(now_, id);
     if (node_events.empty() && node.node() == before) return;
     add_step(id, line, std::move(node_events));
+}
+
+// A node's threads may write their lines in the wrong order, and a term may follow the role or vote that it belongs to.
+void TraceReader::note_order(raft::NodeId node, const Fields& line, std::uint64_t first_event) {
+    PreviousLine& previous = previous_lines_.at(node);
+    if (written_time_ < previous.time) trace_.doubtful_events.insert(first_event);
+    const bool is_bare_term = line["term"].present() && !line["role"].present() && !line["event"].present();
+    if (written_time_ == previous.time && is_bare_term && first_event != 0)
+        trace_.doubtful_events.insert(previous.event_without_term);
+    previous = {std::max(written_time_, previous.time), line["term"].present() ? 0 : first_event};
 }
 
 // This says nothing about the node's state, which may stay unknown.

@@ -55,12 +55,18 @@ class TraceReader {
     void read_timer(const Fields& line);
     void add_input(const sim::Input& input, const Fields& line);
     void read_node_event(const std::string& kind, const Fields& line);
+    void note_order(raft::NodeId node, const Fields& line, std::uint64_t first_event);
     void set_silent(raft::NodeId node, bool is_silent, const Fields& line);
     void add(raft::NodeId node, const Fields& line, auto payload);
     void backfill_first_log(const raft::Node& node);
     void add_step(raft::NodeId node, const Fields& line, std::vector<sim::ImportedStep::ReportedEvent> node_events);
     void guess_input_groups();
     bool values_are_known() const;
+
+    struct PreviousLine {
+        sim::Time time = 0;                   // as written
+        std::uint64_t event_without_term = 0; // its first event, if it has no term
+    };
 
     TraceCluster cluster_;
     std::vector<TraceNode> nodes_;
@@ -70,6 +76,8 @@ class TraceReader {
     TraceMessages messages_;
     sim::ImportedTrace trace_;
     std::optional<sim::Time> start_time_; // the start time on the trace's clock
+    std::array<PreviousLine, raft::kMaxNodes> previous_lines_{};
+    sim::Time written_time_ = 0; // of the present line; it may be before now_
     sim::Time now_ = 0;
     std::uint64_t event_count_ = 0;                        // the number of simulator events so far
     std::map<std::uint64_t, std::uint64_t> event_numbers_; // maps the file's event numbers to the simulator's

@@ -32,6 +32,7 @@ TEST(LateLines, commit_lacks_a_majority_only_if_the_followers_report_afterwards)
     };
     EXPECT_EQ(with(""), Unknown);
     EXPECT_EQ(with(R"({"at": 20, "node": "C", "commit": 1})"), Holds);
+    EXPECT_EQ(with(R"({"at": 20, "node": "C", "term": 3, "commit": 1})"), Unknown);
     EXPECT_EQ(with(R"({"at": 20, "node": "C", "log": []})"), Unknown);
     EXPECT_EQ(with(R"({"at": 20, "node": "C", "log": []} {"at": 20, "node": "B", "log": [1]})"), Violated);
     EXPECT_EQ(with(R"({"at": 20, "node": "C", "event": "kill"} {"at": 2000, "node": "B", "term": 3})"), Violated);
@@ -49,6 +50,29 @@ TEST(LateLines, leader_is_judged_by_a_log_of_its_own_term) {
     EXPECT_EQ(
         with(Property::LeaderAppendOnly, R"({"at": 30, "node": "B", "log": [1]} {"at": 35, "node": "B", "log": [2]})"),
         Violated);
+}
+
+TEST(LateLines, may_have_a_term) {
+    constexpr std::string_view kNewTerm = R"({"at": 30, "node": "B", "term": 3})";
+    EXPECT_EQ(status_after(Property::TermsOnlyGrow, {kNewTerm, R"({"at": 29, "node": "B", "term": 2})"}), Unknown);
+    EXPECT_EQ(status_after(Property::TermsOnlyGrow, {kNewTerm, R"({"at": 30, "node": "B", "term": 2})"}), Violated);
+    EXPECT_EQ(status_after(Property::ElectionSafety, {R"({"at": 30, "node": "B", "role": "leader"})", kNewTerm}),
+              Unknown);
+    EXPECT_EQ(status_after(Property::ElectionSafety, {R"({"at": 29, "node": "B", "role": "leader"})", kNewTerm}),
+              Violated);
+}
+
+TEST(LateLines, cannot_overturn_a_line_that_has_its_own_log) {
+    constexpr std::string_view kRepaired = R"({"at": 30, "node": "B", "log": [2]})";
+    for (const Property property :
+         {Property::StateMachineSafety, Property::LeaderCompleteness, Property::LeaderAppendOnly}) {
+        EXPECT_EQ(
+            status_after(property, {kCommitted,
+                                    R"({"at": 30, "node": "B", "term": 3, "role": "leader", "commit": 1, "log": [1]})",
+                                    kRepaired}),
+            Violated)
+            << id_of(property);
+    }
 }
 
 TEST(LateLines, follower_may_report_its_commit_before_the_entry) {
