@@ -179,9 +179,10 @@ class TablePainter {
     void draw_node(const LogRow& row, float y) {
         Scene& scene = table_.scene;
         const Theme& theme = canvas_.theme(row.is_dimmed);
-        if (!row.label.empty())
+        if (!row.label.empty()) {
             return write_centered(scene, {entries_x_ - kTextGap * em_, y}, row.label,
                                   {em_, Weight::SemiBold, Align::Right, theme.text});
+        }
         const Point center{table_.bounds.x + role_width_ + radius_, y};
         const Target target = NodeTarget{row.node.node};
         if (row.node_has_halo || (row.has_halo && columns_.columns.empty()))

@@ -119,9 +119,10 @@ void RunLayout::lay_out_above() {
     if (comparison_ || !above_.empty()) return;
     // While presenting, the nodes need the hint's space, and the lecturer says what to look for.
     std::string hint(!style_.presenting && size_.y > style_.em * kMinHeightForHint ? context_.scenario_hint : "");
-    if (!sim::Capabilities(context_.world).can_simulate() && !context_.view_state.hint_closed)
+    if (!sim::Capabilities(context_.world).can_simulate() && !context_.view_state.hint_closed) {
         hint = trace_notes_text(context_.world, context_.session.history().verdict(context_.session.now()),
                                 style_.catalog);
+    }
     if (!hint.empty()) {
         above_.push_back(make_strip("###look_for", plan_scenario_hint(style_, hint, width), theme.sunken, Edge::Bottom,
                                     [this](const auto& plan) { scenario_hint(style_, plan, actions_); }));

@@ -68,7 +68,7 @@ std::optional<std::int64_t> take_named_number(std::string_view& text, std::initi
         skip_punctuation(rest);
         const std::string_view digits = rest.substr(0, rest.find_first_not_of("0123456789"));
         std::int32_t number = 0;
-        if (!read_number(digits, number)) continue;
+        if (!read_number(digits, number) || rest.substr(digits.size()).starts_with("ms")) continue;
         text = rest.substr(digits.size());
         return number;
     }
@@ -269,6 +269,8 @@ class DslogsConverter {
         note_doubts(understood, lines.size());
         note_choice(test, tests.size());
         result_.note_skipped_lines(lines.size() - understood + test.other_lines);
+        if (const std::string count = std::to_string(only_terms_); only_terms_ > 0)
+            result_.add_note({"only_terms", "lines of which only the term was understood: " + count, {count}});
         if (understood > 0) return std::move(result_);
         return Problem{"line 1",
                        "no line describes a server's state or action in a known form, expected one of those "
@@ -298,10 +300,11 @@ class DslogsConverter {
                               "lines with a lower term than their server had reached are left out, since a killed "
                               "instance may print on; at most election_safety is judged"});
         }
-        if (lowers_commit_)
+        if (lowers_commit_) {
             result_.add_note(
                 {"commit_decreases",
                  "a commit index decreases; its highest value is kept, since restarts may not be printed"});
+        }
         const bool is_unusable = is_mostly_skipped || led_terms_.empty();
         result_.source.doubts_leaders = is_unusable || !names_leaders_; // a killed instance is cut off, and cannot win
         result_.source.doubts_states = is_unusable || has_old_instance_;
@@ -378,8 +381,10 @@ class DslogsConverter {
         if (vote && accept_vote(server, *vote, state)) state["voted_for"] = *vote < 0 ? Json() : Json(*vote);
         extract_log(line.text, server, state);
         const bool has_commit = extract_commit(text, server, state);
+        const bool has_only_term = state.size() == 1 && state.contains("term") && !has_commit;
         if (!state.empty()) events_.push_back(std::move(state));
         extract_message(text, line);
+        if (has_only_term && events_.size() == 1) ++only_terms_;
         return !events_.empty() || has_commit;
     }
 
@@ -391,6 +396,14 @@ class DslogsConverter {
         return true;
     }
 
+    // Returns false for "failed to become leader", and for "reply -> leader S0".
+    static bool is_stated(const std::string& phrase, const LineText& text) {
+        constexpr std::array kQualifiers{"not ",  "n't ",     "to ",  "before ", "else ",
+                                         "from ", "without ", "may ", "can ",    "will "};
+        return text.contains(phrase) && !text.number_after(phrase + " s") &&
+               std::ranges::none_of(kQualifiers, [&](const char* word) { return text.contains(word + phrase); });
+    }
+
     static std::string_view role_in(const LineText& text, const DslogsLine& line) {
         const auto subject = text.number_after("s");
         const std::string other =
@@ -400,7 +413,7 @@ class DslogsConverter {
             for (const std::string_view verb : {"converting to ", "converted to ", "convert to ", "becoming ",
                                                 "becomes ", "became ", "become ", "-> "}) {
                 const std::string phrase = std::string(verb) + std::string(role);
-                if (text.contains(phrase) && !text.contains_any({"not " + phrase, "n't " + phrase})) return role;
+                if (is_stated(phrase, text)) return role;
             }
         }
         const bool campaigns =
@@ -542,6 +555,7 @@ class DslogsConverter {
     }
 
     std::size_t nodes_ = 0;
+    std::size_t only_terms_ = 0; // lines of which nothing else was understood
     bool has_dummies_ = false;
     bool names_leaders_ = false; // some line says that its server becomes leader
     bool has_old_instance_ = false;

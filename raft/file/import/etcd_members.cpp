@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <set>
+#include <span>
 #include <tuple>
 #include <utility>
 
@@ -24,6 +25,26 @@ std::pair<raft::Term, int> position_in_terms(const EtcdServerLine& line) {
                                                            : 1};
 }
 
+// `sort` leaves the lines that have the same time in any order. Their terms show the right one, unless a restart has
+// undone a term.
+void sort_by_terms(std::span<RaftLine> tie) {
+    const auto has_term = [](const RaftLine& next) {
+        return next.line.kind != Kind::UsesMembers && next.line.kind != Kind::LosesQuorum;
+    };
+    std::vector<raft::Term> terms;
+    for (const RaftLine& next : tie) {
+        // A new process logs its term just before it says that it starts.
+        const bool starts_in_order = next.line.kind == Kind::Starts && !terms.empty() && terms.back() == next.line.term;
+        if (!next.line.time) return;
+        if (starts_in_order && next.line.term > 0) terms.clear();
+        if (has_term(next)) terms.push_back(next.line.term);
+    }
+    if (std::ranges::is_sorted(terms)) return;
+    std::ranges::stable_sort(tie, {}, [&](const RaftLine& next) {
+        return std::tuple(!has_term(next), position_in_terms(next.line), next.line.kind != Kind::BecomesFollower);
+    });
+}
+
 // Log viewers export the newest line first. Some of them keep the order of lines that have the same time.
 bool put_oldest_first(RaftLines& lines) {
     const auto direction = [](auto from, auto to) { return from < to ? 1 : to < from ? -1 : 0; };
@@ -39,11 +60,12 @@ bool put_oldest_first(RaftLines& lines) {
             of_ties += direction(position_in_terms(previous->line), position_in_terms(next.line));
         previous = &next;
     }
-    for (auto tie = lines.begin(); of_ties < 0 && tie != lines.end();) {
+    for (auto tie = lines.begin(); tie != lines.end();) {
         const auto end = std::find_if(tie, lines.end(), [&](const RaftLine& line) { return line.time != tie->time; });
-        std::reverse(std::exchange(tie, end), end);
+        if (of_ties < 0) std::reverse(tie, end);
+        sort_by_terms({std::exchange(tie, end), end});
     }
-    return of_times < 0 || of_ties < 0;
+    return of_times < 0 || (of_times == 0 && of_ties < 0);
 }
 
 // Files overlap, or a journal has each line twice. Returns whether a line is repeated that a member writes only once.
@@ -144,7 +166,9 @@ void infer_authors(std::vector<EtcdProcessLine>& lines, const std::vector<Signed
     for (std::size_t i = 0; i < neighbors.size(); ++i) {
         const bool returns =
             !authors.insert(neighbors[i].author).second && neighbors[i].author != neighbors[i - 1].author;
-        if (returns && std::abs(neighbors[i].time - neighbors[i - 1].time) <= sim::kSecond) ++turns;
+        const bool follows_single_line = i == 1 && authors.size() == 2;
+        if ((returns || follows_single_line) && std::abs(neighbors[i].time - neighbors[i - 1].time) <= sim::kSecond)
+            ++turns;
     }
     if (neighbors.empty() || turns > 0) return;
     for (std::size_t i = 0; i < lines.size(); ++i) {

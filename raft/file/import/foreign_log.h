@@ -33,7 +33,7 @@ bool looks_like_run(std::string_view text);
 struct Conversion {
     std::string events;
     std::vector<std::string> notes; // for the user: what was left out
-    sim::TraceSource source = {};   // with the same notes; convert() writes it into the first line of `events`
+    sim::TraceSource source = {};   // with the same notes; see "conversion" in docs/events.md
 
     // Does nothing if there is a note with this id.
     void add_note(sim::TraceSource::Note note);

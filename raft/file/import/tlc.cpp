@@ -293,9 +293,10 @@ class TlcConverter {
             previous_ = &state;
             now_ += kStepMs;
         }
-        if (lowers_commit_)
+        if (lowers_commit_) {
             result_.add_note(
                 {"commit_decreases", "a commitIndex decreases without a restart; its highest value is kept"});
+        }
         return std::move(result_);
     }
 

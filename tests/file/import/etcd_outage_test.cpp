@@ -90,6 +90,12 @@ TEST_P(EtcdOutages, mean_the_same_if_they_come_twice) {
     EXPECT_EQ(events_in(converted(log + log)), events_in(converted(log)));
 }
 
+TEST_P(EtcdOutages, raise_no_alarm_if_they_are_sorted_as_text) {
+    std::vector<std::string_view> lines = split_at(log, '\n');
+    std::ranges::sort(lines);
+    EXPECT_THAT(violations_in(converted(joined(lines))), testing::IsEmpty());
+}
+
 INSTANTIATE_TEST_SUITE_P(Logger, EtcdOutages, testing::Values("json", "text"),
                          [](const auto& test) { return test.param; });
 

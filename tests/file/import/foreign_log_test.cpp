@@ -134,6 +134,15 @@ TEST(Dslogs, prefix_may_have_the_term_before_a_vote) {
                 IsEmpty());
 }
 
+TEST(Dslogs, mention_of_a_leader_is_no_election) {
+    for (const std::string text :
+         {"failed to become leader", "needs 2 votes before becoming leader", "reply --> leader S0"}) {
+        const std::string log = "001000 LEAD S0 T1 becomes leader\n002000 INFO S1 T1 " + text;
+        EXPECT_THAT(violations_in(converted(log)), IsEmpty()) << text;
+        EXPECT_THAT(conversion_of(log).notes, ElementsAre("lines of which only the term was understood: 1"));
+    }
+}
+
 TEST(Dslogs, accuse_nobody_if_most_lines_are_skipped) {
     const std::string two_leaders = "001000 LEAD S0 T1 becomes leader\n002000 LEAD S1 T1 becomes leader\n";
     const std::string other = "003000 INFO S2 ponders\n";
