@@ -21,8 +21,7 @@ constexpr std::string_view kIndexWords = "index indexes indices idx logindex slo
 constexpr std::string_view kCurrentTermWords = "@ currentterm current_term 当前任期";
 constexpr std::string_view kStateWords =
     "commit committed commitindex commit_index lastapplied votedfor voted_for vote nextindex matchindex role state";
-constexpr std::string_view kCaptionWords =
-    "figure fig table question q1 q2 q3 q4 q5 q6 q7 q8 q9 problem exercise 图 表 问题";
+constexpr std::string_view kCaptionWords = "figure fig table question problem exercise 图 表 题 问题";
 
 std::size_t count_of(Tokens tokens, auto kind_or_words) {
     return static_cast<std::size_t>(
@@ -155,7 +154,7 @@ void take_ending(TypedRow& row, const CellStyle& style) {
     for (std::size_t at = 0; at < cells.size(); at += std::max<std::size_t>(group_size(cells.subspan(at)), 1)) {
         const Tokens rest = cells.subspan(at);
         const Token& first = rest.front();
-        const bool is_comment = first.is("# // % down crashed offline") ||
+        const bool is_comment = first.is("# // %") || (at > 0 && first.is("down crashed offline")) ||
                                 (first.is("<- <--") && at > 0 && !cells[at - 1].is(Word) && !peek(rest, 1).is(Number));
         const bool is_aside = first.is(Open) && peek(rest, 1).is(Word) && !style.brackets_words;
         const bool is_name =
@@ -224,11 +223,17 @@ std::optional<LogsProblem> take_label_numbers(Rows& rows) {
     return std::nullopt;
 }
 
+// "Figure", "Q3" or "图7".
+bool begins_caption(const Token& word) {
+    const Token stem{.text = word.text.substr(0, word.text.find_first_of("0123456789"))};
+    return stem.is(kCaptionWords) || (stem.is("q") && word.text.size() > 1);
+}
+
 bool names_node(const TypedRow& row) {
     const Token& first = peek(row.label, 0);
     const bool is_numbered =
         first.is(kNodeWords) && (row.label.size() > 1 ? !row.label[1].is(kIndexWords) : !row.cells.empty());
-    return row.label.size() <= 3 && !first.is(kCaptionWords) &&
+    return row.label.size() <= 3 && !begins_caption(first) &&
            (row.is_list_item || is_numbered || first.is(Number) || is_node_name(first) ||
             is_node_name(peek(row.label, 1)) || first.is(kRoleWords));
 }
@@ -270,7 +275,7 @@ std::optional<bool> is_caption(const TypedRow& row, std::span<const TypedRow> ot
     const bool has_text = count_of(row.cells, Word) > 0;
     if (has_adjacent_numbers(row.cells) || names_node(row) || (row.has_colon && !row.cells.empty() && !has_text))
         return false;
-    if (row.label[0].is(kCaptionWords) || row.label.size() > 3 || row.tokens.back().is("?")) return true;
+    if (begins_caption(row.label[0]) || row.label.size() > 3 || row.tokens.back().is("?")) return true;
     // "Bob" and "new 1" are logs among others whose labels are written like theirs.
     const bool is_like_others = std::ranges::any_of(others, [&](const TypedRow& other) {
         const bool is_alike = !other.label.empty() && !other.is_list_item && other.has_colon == row.has_colon;
@@ -354,6 +359,19 @@ std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
     return std::nullopt;
 }
 
+// Returns a problem if a row among the logs is not the log of one node.
+std::optional<LogsProblem> find_other_meaning(const TypedRow& row, std::size_t number) {
+    using Kind = LogsProblem::Kind;
+    if (names_several_nodes(row.label)) return LogsProblem{Kind::SeveralLogs, number, text_of(row.tokens)};
+    if (count_of(row.label, kIndexWords) + count_of(row.label, kStateWords) > 0)
+        return LogsProblem{Kind::NotATerm, number, text_of(row.label)};
+    if (!row.cells.empty() || row.has_colon || count_of(row.tokens, "@") > 0) return std::nullopt;
+    // A bare label is an empty log. But "leader for term 8" and "currentTerm = 4" are about another row.
+    const bool is_label =
+        (names_node(row) || row.label.size() == 1) && !(row.current_term && peek(row.label, 0).is(kRoleWords));
+    return is_label ? std::nullopt : std::optional(LogsProblem{Kind::NotATerm, number, text_of(row.tokens)});
+}
+
 } // namespace
 
 std::variant<TypedTable, LogsProblem> table_of(const std::vector<std::vector<Token>>& rows) {
@@ -368,14 +386,7 @@ std::variant<TypedTable, LogsProblem> table_of(const std::vector<std::vector<Tok
     if (const auto problem = take_label_numbers(table.logs)) return *problem;
     join_labels_above(table.logs);
     for (std::size_t i = 0; i < table.logs.size(); ++i) {
-        const TypedRow& row = table.logs[i];
-        const bool is_text =
-            row.cells.empty() && !row.current_term && !row.has_colon && !names_node(row) && row.label.size() != 1;
-        if (names_several_nodes(row.label))
-            return LogsProblem{LogsProblem::Kind::SeveralLogs, i + 1, text_of(row.tokens)};
-        const bool is_state = count_of(row.label, kIndexWords) + count_of(row.label, kStateWords) > 0;
-        if (is_text || is_state)
-            return LogsProblem{LogsProblem::Kind::NotATerm, i + 1, text_of(is_text ? row.tokens : row.label)};
+        if (const auto problem = find_other_meaning(table.logs[i], i + 1)) return *problem;
     }
     return table;
 }
