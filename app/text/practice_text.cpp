@@ -102,8 +102,9 @@ std::string ignored_text(const practice::TypedLogs& typed, const Catalog& catalo
 std::string letters_text(const Labels& labels, const Catalog& catalog) {
     std::string pairs;
     for (raft::NodeId node = 0; node < labels.size(); ++node) {
-        pairs +=
-            std::string(node == 0 ? "" : catalog.get("exam.comma")) + render::node_name(node) + " = " + labels[node];
+        if (labels[node].empty()) continue;
+        pairs += std::string(pairs.empty() ? "" : catalog.get("exam.comma")) + render::node_name(node) + " = " +
+                 labels[node];
     }
     return pairs;
 }

@@ -4,6 +4,7 @@
 
 #include <chrono>
 
+#include "app/text/practice_text.h"
 #include "app/text/short_text.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/capabilities.h"
@@ -37,12 +38,10 @@ std::string name_in_trace(const sim::World& world, raft::NodeId node) {
 }
 
 std::string trace_names_text(const sim::World& world, const render::Catalog& catalog) {
-    std::string text;
-    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
-        if (const std::string name = name_in_trace(world, node); !name.empty())
-            text += std::string(text.empty() ? "" : catalog.get("exam.comma")) + render::node_name(node) + " = " + name;
-    }
-    return text;
+    practice::Labels names(world.servers.size());
+    for (raft::NodeId node = 0; node < world.node_count(); ++node)
+        names[node] = name_in_trace(world, node);
+    return letters_text(names, catalog);
 }
 
 std::string trace_notes_text(const sim::World& world, const check::Verdict& verdict, const render::Catalog& catalog) {

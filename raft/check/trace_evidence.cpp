@@ -30,7 +30,8 @@ bool has_expected_entry(const raft::Log& log, const Violation& violation) {
 // What a trace reports of one node's log around an event.
 struct LogReports {
     const sim::LogReport* previous = nullptr;
-    // That of the event's own line, or else the last of those with the same or the next time.
+    // The report in the event's own line. If it has none, the last report of the first moment that has any, from now
+    // on.
     const sim::LogReport* next = nullptr;
     bool is_current = false; // the trace shows what the log was at the event, and not just what it had been
 };

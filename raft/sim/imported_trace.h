@@ -77,7 +77,7 @@ struct MinorityLeader {
     std::uint8_t votes = 0;
 };
 
-// A line that gave a node's log or changed it.
+// A node's state after a line of the trace that lists its log or changes it.
 struct LogReport {
     Time at = 0;
     raft::Term term = 0;
@@ -108,7 +108,7 @@ struct ImportedTrace {
     TraceSource source;
     std::array<Time, raft::kMaxNodes> term_known_from{};             // a line may give a role without a term
     std::array<std::vector<LogReport>, raft::kMaxNodes> log_reports; // sorted by time
-    // Until when each node's lines are all there, so that its state had not changed unless they say so.
+    // For each node, the time up to which none of its lines can be late or missing.
     std::array<Time, raft::kMaxNodes> complete_until{};
     // The first events of the lines that may be out of order among those of their own node.
     std::set<std::uint64_t> doubtful_events;

@@ -17,8 +17,8 @@ struct TraceSource {
         std::vector<std::string> values = {};
     };
 
-    std::vector<std::string> labels =
-        {}; // by node: what people call it. It may have fewer elements than there are nodes
+    // What people call each node. There may be fewer labels than nodes.
+    std::vector<std::string> labels = {};
     // What the log's own clock showed at time 0, in microseconds since it showed the start of 1970.
     std::optional<Time> clock_start = {};
     // What the converter could only guess. No property that depends on it is judged.

@@ -278,7 +278,7 @@ class DslogsConverter {
     }
 
   private:
-    // Skipped lines may hold the very change that makes the others right.
+    // Decides what may be judged. A skipped line could explain what looks like a violation in the others.
     void note_doubts(std::size_t understood, std::size_t total) {
         const std::string advice =
             ", so the picture may be wrong and no property is judged; the recipe for the MIT labs in docs/your-raft.md "

@@ -56,7 +56,7 @@ struct Member {
         return end && *end <= time + kMaxShutdown && !campaigns_after(time);
     }
 
-    // Returns whether it has begun to shut down, and has not started again.
+    // Returns whether the member has begun to shut down, and has not started again.
     bool is_down_at(Time time) const {
         const auto next = shutdowns.upper_bound(time);
         return next != shutdowns.begin() && first_after(starts, std::prev(next)->first) > time;
@@ -127,8 +127,8 @@ class AbsenceFinder {
         if (line.kind == ProcessKind::PublishesName) ids_[line.subject] = line.author;
     }
 
-    // Such a line has no id. Its name or its place suggests the author, unless that member goes on to campaign.
-    // Otherwise the author is the only member whose log ends. Returns nullptr if it stays unknown.
+    // A line about a shutdown has no member id. Its author is the member that it names or in whose log it stands,
+    // unless that member campaigns afterwards. Otherwise it is the only member whose log ends then, or nullptr.
     Member* author_of_shutdown(const EtcdProcessLine& line) {
         const Time time = *line.time;
         const auto likely = members_.find(ids_.contains(line.subject) ? ids_[line.subject] : line.author);
@@ -178,7 +178,7 @@ class AbsenceFinder {
             for (auto& [id, member] : members_) {
                 const auto later = member.terms.upper_bound(time + kTolerance);
                 if (later == member.terms.begin() || std::prev(later)->second >= line.term) continue;
-                // One that is cut off keeps writing about its own elections.
+                // A member that is only cut off keeps logging its own elections, so it has no long gap.
                 const Time last = *last_until(member.lines, time + kTolerance);
                 if (first_after(member.lines, last) - last > 3 * kTolerance)
                     member.missed.insert(std::max(last, campaign.value_or(time)));

@@ -74,7 +74,7 @@ bool remove_repeats(RaftLines& lines) {
     bool is_copied = false;
     std::erase_if(lines, [&](const RaftLine& next) {
         const EtcdServerLine& line = next.line;
-        // A configuration may return within one second.
+        // The key in `seen` lacks the voters, and the same voters may rightly occur twice in one second.
         if (line.kind == Kind::UsesMembers ||
             seen.emplace(next.time, line.kind, line.term, line.is_pre_vote, line.peer).second)
             return false;

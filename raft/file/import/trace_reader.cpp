@@ -380,7 +380,7 @@ void TraceReader::note_order(raft::NodeId node, const Fields& line, std::uint64_
     previous = {std::max(written_time_, previous.time), line["term"].present() ? 0 : first_event};
 }
 
-// This says nothing about the node's state, which may stay unknown.
+// Records that the node falls silent or is heard again. Unlike add_step(), it does not mark the state as known.
 void TraceReader::set_silent(raft::NodeId node, bool is_silent, const Fields& line) {
     if (stopped_.at(node) || std::exchange(silent_.at(node), is_silent) == is_silent) return;
     trace_.states.push_back(nodes_[node].node());

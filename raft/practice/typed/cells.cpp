@@ -129,7 +129,7 @@ std::optional<LogsProblem> find_other_notation(const Grid& grid, const Cell& mod
     return std::nullopt;
 }
 
-// Where entries are aligned with their indexes, spaces can leave a hole.
+// If every entry stands directly below an index, an index with only spaces below it is a missing entry.
 std::optional<LogsProblem> find_hole_below(Tokens indexes, const Grid& grid) {
     const auto column_of = [](const Cell& cell) { return cell.tokens[0].column; };
     const auto is_aligned = [&](const std::vector<Cell>& row) {

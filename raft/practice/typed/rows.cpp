@@ -39,7 +39,7 @@ std::vector<Token> take(std::vector<Token>& tokens, std::size_t begin, std::size
 
 // --- The parts of a row ---
 
-// What some row does several times is the notation of the cells, and so it is no label or remark in any row.
+// A pattern that repeats within a row is the notation of the cells. No row then takes it for a label or a remark.
 struct CellStyle {
     bool names_terms = false;    // "term 1, term 2"
     bool prefixes_terms = false; // "T1 T2"

@@ -98,7 +98,7 @@ Token first_token(std::string_view text) {
     return token(is_one_of(first, "-_") && !precedes_digit ? Blank : Symbol, 1);
 }
 
-// Column separators are still tokens here, because some of them may separate logs.
+// Keeps "|" and ";" as tokens, since it is decided only later whether they separate columns or logs.
 Row tokens_of(std::string_view line) {
     Row row;
     Gap gap = Gap::None;

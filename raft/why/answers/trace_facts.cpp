@@ -42,9 +42,9 @@ struct IsReported {
         });
     }
     bool operator()(const VotesFor& claim) const {
-        if (refusal_of(world, claim.node, claim.candidate)) return true;
-        return known.knows_state(claim.node) && known.knows(sim::Detail::VotedFor) &&
-               vote_request_of(world, claim.candidate).has_value();
+        const bool knows_vote = known.knows_state(claim.node) && known.knows(sim::Detail::VotedFor);
+        return (knows_vote && vote_request_of(world, claim.candidate)) ||
+               refusal_of(world, claim.node, claim.candidate);
     }
     bool operator()(const HasLeadersLog& claim) const {
         const auto leader = sim::leader_even_if_paused(world);
