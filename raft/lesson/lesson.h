@@ -68,6 +68,8 @@ struct Question {
     friend bool operator==(const Question&, const Question&) = default;
 };
 
+inline constexpr int kMaxPoints = 100;
+
 struct Step {
     std::string id; // unique in the lesson; lower-case letters, digits and dashes
     Texts text;     // one to three sentences
@@ -89,6 +91,7 @@ struct Step {
     std::vector<Condition> expect; // claims that the text makes; they must hold at the end of the step
     std::optional<Question> question;
     std::optional<Task> task; // if one step has a task, all must have one
+    int points = 1;           // what the task is worth in homework, from 0 to kMaxPoints
 
     friend bool operator==(const Step&, const Step&) = default;
 };
@@ -124,16 +127,34 @@ struct Chapter {
 inline constexpr std::array<std::string_view, 6> kTopics{"elections", "log",     "clients",
                                                          "failures",  "members", "safety"};
 
+// What students type to choose their variant of homework.
+enum class SignIn : std::uint8_t { NameOrNumber, Name, Number };
+// In the order of SignIn. Files and translations use them.
+inline constexpr std::array<std::string_view, 3> kSignInNames{"name_or_number", "name", "number"};
+
+struct HomeworkSettings {
+    // At most one of these two is set. It becomes practice::Assignment::fingerprint.
+    std::string id;
+    std::string fingerprint; // pins the one that was computed for a file without an id
+
+    SignIn sign_in = SignIn::NameOrNumber;
+    bool is_for_students = false; // the program neither marks nor edits with this copy
+
+    friend bool operator==(const HomeworkSettings&, const HomeworkSettings&) = default;
+};
+
 struct Lesson {
     std::vector<std::string> languages; // "en", "zh" …; the first one is used if a text has no translation
     Texts title;
-    Texts about;                       // one sentence for the menu of lessons
+    Texts about;                       // one sentence for the menu of lessons, or the instructions of homework
     std::string topic;                 // one of kTopics, or empty
     std::int64_t order = 0;            // position among the lessons of its topic
     std::vector<Texts> misconceptions; // common mistakes that the lesson corrects, each a sentence
     bool is_homework = false;          // of a lesson of tasks; see practice::Assignment
     std::vector<Chapter> chapters;
     bool has_symbols = false; // the nodes, entries and terms that its texts name are drawn as small pictures
+    HomeworkSettings homework = {};
+    std::string source = {}; // only of a lesson of tasks: its file as strict JSON with normalized keys
 
     friend bool operator==(const Lesson&, const Lesson&) = default;
 };

@@ -126,10 +126,11 @@ std::vector<std::string> read_parts(const Field& field, const PartNames& parts) 
 Step read_step(const Field& field, const StepContext& context, bool dims_by_default) {
     const Fields fields(field);
     fields.allow_only({"id", "world", "text", "point", "dim_rest", "log_view", "camera", "speed", "inputs", "until",
-                       "waits_for", "goes_on", "show", "hide", "expect", "ask", "task"});
+                       "waits_for", "goes_on", "show", "hide", "expect", "ask", "task", "points"});
     Step step;
     step.id = read_id(fields["id"]);
     if (fields["task"].present()) step.task = read_task(fields["task"], context.nodes, context.languages);
+    if (fields["points"].present()) step.points = static_cast<int>(fields["points"].integer(0, kMaxPoints));
     if (!step.task || fields["text"].present()) step.text = read_texts(fields["text"], context.languages);
     for_each_element(fields["point"], "a list of pointers", [&](const Field& pointer) {
         step.pointers.push_back(read_pointer(pointer, context.nodes, context.parts));
@@ -226,6 +227,35 @@ void read_misconceptions(const Field& field, Lesson& lesson) {
         lesson.misconceptions.push_back(read_texts(field.element(i), lesson.languages));
 }
 
+HomeworkSettings read_homework_settings(const Fields& fields) {
+    HomeworkSettings settings;
+    if (fields["id"].present()) settings.id = read_id(fields["id"]);
+    if (const Field fingerprint = fields["fingerprint"]; fingerprint.present()) {
+        settings.fingerprint = std::to_string(fingerprint.unsigned_integer(0));
+        if (!settings.id.empty()) fingerprint.reject("no fingerprint in an assignment with an id");
+    }
+    if (fields["sign_in"].present()) {
+        const std::string name = read_name(fields["sign_in"], kSignInNames);
+        settings.sign_in = raft::value_named<SignIn>(kSignInNames, name).value_or(SignIn::NameOrNumber);
+    }
+    settings.is_for_students = fields["for_students"].present() && fields["for_students"].boolean();
+    return settings;
+}
+
+// A key of one letter is the name of a node, and keeps its case.
+file::JsonValue with_normalized_keys(file::JsonValue json) {
+    if (auto* list = std::get_if<file::JsonValue::List>(&json.value)) {
+        for (file::JsonValue& element : *list)
+            element = with_normalized_keys(std::move(element));
+    } else if (auto* object = std::get_if<file::JsonValue::Object>(&json.value)) {
+        for (auto& [key, value] : *object) {
+            if (key.size() > 1) key = file::normalize_name(key);
+            value = with_normalized_keys(std::move(value));
+        }
+    }
+    return json;
+}
+
 void check_format(const Field& format, FirstProblem& problem) {
     if (format.integer(1, 1'000'000) > file::kLessonFormat) {
         problem.add(format.path(),
@@ -247,7 +277,7 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     const Fields fields(Field(&root, "", problem));
     check_format(fields["raftarium"], problem);
     fields.allow_only({"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "homework",
-                       "dim_rest", "symbols", "chapters"});
+                       "dim_rest", "symbols", "id", "fingerprint", "sign_in", "for_students", "chapters"});
     Lesson lesson;
     read_languages(fields["languages"], lesson.languages);
     lesson.title = read_texts(fields["title"], lesson.languages);
@@ -257,6 +287,7 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     if (fields["order"].present()) lesson.order = fields["order"].integer(0, 1'000'000);
 
     if (fields["homework"].present()) lesson.is_homework = fields["homework"].boolean();
+    lesson.homework = read_homework_settings(fields);
     if (fields["symbols"].present()) lesson.has_symbols = fields["symbols"].boolean();
     const bool dims_by_default = fields["dim_rest"].present() && fields["dim_rest"].boolean();
     const Field chapters = fields["chapters"];
@@ -270,6 +301,7 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
         chapter_ids.add(Fields(chapters.element(i))["id"], lesson.chapters.back().id);
     }
     if (problem.found()) return *problem.get();
+    if (lesson.chapters.front().steps.front().task) lesson.source = file::compact_json(with_normalized_keys(root));
     return lesson;
 }
 
