@@ -1,11 +1,14 @@
 #include "raft/practice/assignment.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "raft/explore/tables.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/attempt.h"
 #include "raft/practice/question_cases.h"
+#include "raft/practice/student_names.h"
+#include "raft/practice/task_mark.h"
 
 namespace practice {
 namespace {
@@ -38,27 +41,25 @@ std::optional<std::string> defect_of(const Exercise& exercise, const lesson::Cha
            ", the moves of the explorer's solution";
 }
 
-Mark mark_challenge(const Exercise& exercise, const lesson::Challenge& challenge, const Answer& answer) {
-    Attempt attempt(challenge, exercise.setup);
-    bool is_named = challenge.suspects.empty();
-    // Older hand-ins may go on after a stale read, which did not solve a challenge that starts with logs.
-    const bool may_go_on = challenge.goals.empty() && !exercise.setup.config.disks.empty() &&
-                           exercise.setup.config.options.mistakes.contains(raft::Mistake::LeaderReadsLocally);
-    const std::optional<std::size_t> line = read_line(challenge, answer.front());
-    for (const std::string& move : std::span(answer).subspan(line ? 1 : 0)) {
-        const auto suspect = std::ranges::find(challenge.suspects, move, write_suspect);
-        if (attempt.is_solved() && suspect != challenge.suspects.end() && &move == &answer.back()) {
-            is_named = exercise.setup.config.options.mistakes.contains(*suspect);
-        } else if (!attempt.play(move) && !(may_go_on && attempt.is_solved())) {
-            return {.has_illegal_move = true};
-        }
-    }
-    // Provoking a hidden mistake and naming it, or its line, are worth half each.
-    if (!challenge.code.empty()) {
-        return {.score = (line == challenge.wrong_line ? 0.5 : 0) + (attempt.is_solved() ? 0.5 : 0),
-                .move_count = attempt.move_count()};
-    }
-    return {.score = !attempt.is_solved() ? 0 : is_named ? 1 : 0.5, .move_count = attempt.move_count()};
+// Returns what decides the mark of a task that the file spells out. Conditions have no writer, so it is taken from the
+// source; nlohmann::json sorts the keys.
+std::string definition_of(nlohmann::json& chapter, std::size_t step, std::size_t first_step_of_world) {
+    nlohmann::json& task = chapter["beats"][step]["task"];
+    std::string text = (first_step_of_world == 0 ? chapter : chapter["beats"][first_step_of_world])["world"].dump();
+    for (const char* key : {"moves", "suspects", "wrong_line", "node", "messages"})
+        text += task[key].dump();
+    return task["goals"].empty() ? text : text + task["goals"].back()["when"].dump();
+}
+
+// Hand-ins store digests, so this must never change.
+std::string digest_of(const lesson::Step& step, std::string_view definition) {
+    if (const auto* shipped = std::get_if<lesson::ShippedTask>(&step.task->what)) definition = shipped->id;
+    if (const auto* kind = std::get_if<lesson::QuestionKind>(&step.task->what))
+        definition = lesson::kQuestionKinds[static_cast<std::size_t>(*kind)];
+    std::uint64_t hash = hash_of_text(hash_of_text(0, step.id), definition);
+    for (const std::string& id : step.task->cases)
+        hash = hash_of_text(hash, id);
+    return std::to_string(hash % 10'000'000);
 }
 
 } // namespace
@@ -76,7 +77,13 @@ bool has_tasks(const lesson::Lesson& lesson) {
 }
 
 std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& lesson, std::span<const Exercise> shipped) {
-    Assignment assignment{.title = lesson.title, .is_homework = lesson.is_homework};
+    Assignment assignment{.title = lesson.title,
+                          .is_homework = lesson.is_homework,
+                          .settings = lesson.homework,
+                          .instructions = lesson.about,
+                          .source = lesson.source};
+    const bool has_digests = lesson.is_homework && !lesson.source.empty();
+    nlohmann::json source = has_digests ? nlohmann::json::parse(lesson.source) : nlohmann::json();
     std::uint64_t hash = hash_of_text(0, lesson.title.in({}));
     for (std::size_t c = 0; c < lesson.chapters.size(); ++c) {
         const lesson::Chapter& chapter = lesson.chapters[c];
@@ -98,13 +105,18 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
             }
             exercise.id = step.id;
             exercise.chapter_title = chapter.title;
+            exercise.points = step.points;
+            if (has_digests)
+                exercise.digest =
+                    digest_of(step, definition_of(source["chapters"][c], s, std::prev(episode)->first_step));
             hash = hash_of_text(hash, step.id);
             for (const std::string& id : step.task->cases)
                 hash = hash_of_text(hash, id);
             assignment.exercises.push_back(std::move(exercise));
         }
     }
-    assignment.fingerprint = std::to_string(hash % 1'000'000'000'000);
+    assignment.fingerprint = lesson.homework.id.empty() ? lesson.homework.fingerprint : lesson.homework.id;
+    if (assignment.fingerprint.empty()) assignment.fingerprint = std::to_string(hash % 1'000'000'000'000);
     return assignment;
 }
 
@@ -142,6 +154,10 @@ std::string normalized_student(std::string_view name) {
     return normalized;
 }
 
+std::string variant_name(const Assignment& assignment, std::string_view student) {
+    return assignment.settings.id.empty() ? normalized_student(student) : detail::folded_name(student);
+}
+
 std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student) {
     return quizzes_of(assignment, exercise, student, 0);
 }
@@ -155,20 +171,13 @@ std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exerc
     const std::vector<std::string>& cases = exercise.task.cases;
     // The fingerprint of the shipped challenges changes when one is added, and a stored try must outlast that.
     std::uint64_t seed = cases.empty() || assignment.is_homework ? hash_of_text(0, assignment.fingerprint) : restarts;
-    seed = hash_of_text(hash_of_text(seed, exercise.id), normalized_student(student));
+    seed = hash_of_text(hash_of_text(seed, exercise.id), variant_name(assignment, student));
     return cases.empty() ? generate_quizzes(*kind, seed) : quizzes_of_cases(cases, seed);
 }
 
 Mark mark(const Assignment& assignment, const Exercise& exercise, std::string_view student, const Answer& answer) {
-    if (answer.empty()) return {};
-    if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what))
-        return mark_challenge(exercise, *challenge, answer);
-    const std::vector<Quiz> quizzes = quizzes_of(assignment, exercise, student);
-    if (answer.size() > quizzes.size()) return {.has_illegal_move = true};
-    double correct = 0;
-    for (std::size_t i = 0; i < answer.size(); ++i)
-        correct += answer[i] == quizzes[i].correct ? 1 : 0;
-    return {.score = correct / static_cast<double>(quizzes.size())};
+    const detail::TaskMark result = detail::mark_task(assignment, exercise, student, answer);
+    return {result.score, result.outcome == detail::TaskOutcome::Illegal, result.move_count};
 }
 
 } // namespace practice

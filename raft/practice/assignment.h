@@ -20,13 +20,21 @@ struct Exercise {
     lesson::Texts text;
     lesson::WorldSetup setup;
     lesson::Texts chapter_title;
+    int points = 1;
+    // Only in homework: a hash of the id and of everything that decides a mark, but not of texts or points.
+    std::string digest = {};
 };
 
 struct Assignment {
     lesson::Texts title;
     bool is_homework = false; // each student gets a variant without feedback, and hands in the answers
     std::vector<Exercise> exercises;
-    std::string fingerprint; // a hash of the title and the exercises' ids and cases, which each hand-in repeats
+    // Seeds the variants, and each hand-in repeats it. Unless the settings give it, it is a hash of the title and the
+    // exercises' ids and cases.
+    std::string fingerprint;
+    lesson::HomeworkSettings settings = {};
+    lesson::Texts instructions = {};
+    std::string source = {}; // see lesson::Lesson::source
 };
 
 // Variants and hand-ins depend on this hash, so it must never change.
@@ -50,8 +58,12 @@ std::string write_suspect(raft::Mistake mistake);
 std::string write_line(std::size_t line);
 std::optional<std::size_t> read_line(const lesson::Challenge& challenge, std::string_view text);
 
-// Returns the form in which names are compared: letter case and spacing do not matter.
+// Removes spaces, and converts ASCII letters to lower case.
 std::string normalized_student(std::string_view name);
+
+// Returns the form of the name that chooses the variant. Spacing and letter case do not matter; in an assignment
+// without an id, that holds only for ASCII letters, because its variants must not change.
+std::string variant_name(const Assignment& assignment, std::string_view student);
 
 // Returns the student's variant of an exercise; empty for a challenge.
 std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student);

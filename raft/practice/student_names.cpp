@@ -1,0 +1,71 @@
+#include "raft/practice/student_names.h"
+
+#include <algorithm>
+#include <array>
+
+#include "raft/core/utf8.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/practice/assignment.h"
+
+namespace practice::detail {
+namespace {
+
+struct Capitals {
+    char32_t first;
+    char32_t last;
+    char32_t first_folded; // if it is `first + 1`, capitals and small letters alternate
+};
+
+// From Unicode's CaseFolding.txt, except that the Turkish İ and ı both fold to i.
+constexpr auto kCapitals = std::to_array<Capitals>({
+    {U'À', U'Ö', U'à'},  {U'Ø', U'Þ', U'ø'}, {U'Ā', U'Į', U'ā'}, {U'İ', U'İ', U'i'}, {U'ı', U'ı', U'i'},
+    {U'Ĳ', U'Ķ', U'ĳ'},  {U'Ĺ', U'Ň', U'ĺ'}, {U'Ŋ', U'Ŷ', U'ŋ'}, {U'Ÿ', U'Ÿ', U'ÿ'}, {U'Ź', U'Ž', U'ź'},
+    {U'Ə', U'Ə', U'ə'},  {U'Ơ', U'Ơ', U'ơ'}, {U'Ư', U'Ư', U'ư'}, {U'Ǎ', U'Ǜ', U'ǎ'}, {U'Ǹ', U'Ȟ', U'ǹ'},
+    {U'Ά', U'Ά', U'ά'},  {U'Έ', U'Ί', U'έ'}, {U'Ό', U'Ό', U'ό'}, {U'Ύ', U'Ώ', U'ύ'}, {U'Α', U'Ϋ', U'α'},
+    {U'ς', U'ς', U'σ'},  {U'Ѐ', U'Џ', U'ѐ'}, {U'А', U'Я', U'а'}, {U'Ҋ', U'Ҿ', U'ҋ'}, {U'Ӂ', U'Ӎ', U'ӂ'},
+    {U'Ӑ', U'Ԯ', U'ӑ'}, {U'Ա', U'Ֆ', U'ա'}, {U'Ḁ', U'Ẕ', U'ḁ'}, {U'ẞ', U'ẞ', U'ß'}, {U'Ạ', U'Ỿ', U'ạ'},
+});
+
+char32_t folded(char32_t code) {
+    for (const auto& [first, last, first_folded] : kCapitals) {
+        if (code < first || code > last) continue;
+        const bool is_small = first_folded == first + 1 && (code - first) % 2 == 1;
+        return is_small ? code : first_folded + (code - first);
+    }
+    return code;
+}
+
+std::string without_punctuation(std::string_view name) {
+    std::string text = file::normalize_text(name);
+    std::ranges::replace_if(
+        text, [](char c) { return std::string_view(",.-_'()").find(c) != std::string_view::npos; }, ' ');
+    return text;
+}
+
+bool has_words_of(std::string_view name, std::string_view other) {
+    const std::string letters = folded_name(without_punctuation(name));
+    const std::string words = without_punctuation(other);
+    return std::ranges::all_of(file::split_at(words, ' '), [&](std::string_view word) {
+        return letters.find(folded_name(word)) != std::string::npos;
+    });
+}
+
+} // namespace
+
+std::string folded_name(std::string_view name) {
+    const std::string normalized = normalized_student(name);
+    std::string result;
+    for (std::string_view rest = normalized; !rest.empty();) {
+        const raft::Character next = raft::first_character(rest);
+        const char32_t code = folded(next.code);
+        code == U'ß' ? void(result += "ss") : raft::append_character(result, code);
+        rest.remove_prefix(next.bytes);
+    }
+    return result;
+}
+
+bool names_agree(std::string_view a, std::string_view b) {
+    return has_words_of(a, b) || has_words_of(b, a);
+}
+
+} // namespace practice::detail

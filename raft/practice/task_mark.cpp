@@ -1,0 +1,87 @@
+#include "raft/practice/task_mark.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "raft/practice/attempt.h"
+
+namespace practice::detail {
+namespace {
+
+using enum WrongAnswer::Kind;
+
+TaskMark with_outcome(TaskMark mark) {
+    mark.outcome = mark.score >= 1 ? TaskOutcome::Right : mark.score > 0 ? TaskOutcome::Partial : TaskOutcome::Wrong;
+    return mark;
+}
+
+TaskMark mark_challenge(const Exercise& exercise, const lesson::Challenge& challenge, const Answer& answer) {
+    TaskMark mark;
+    Attempt attempt(challenge, exercise.setup);
+    bool is_named = challenge.suspects.empty();
+    // Older hand-ins may go on after a stale read, which did not solve a challenge that starts with logs.
+    const bool may_go_on = challenge.goals.empty() && !exercise.setup.config.disks.empty() &&
+                           exercise.setup.config.options.mistakes.contains(raft::Mistake::LeaderReadsLocally);
+    const std::optional<std::size_t> line = read_line(challenge, answer.front());
+    if (line && line != challenge.wrong_line) mark.wrong.push_back({Line, static_cast<int>(*line)});
+    for (const std::string& move : std::span(answer).subspan(line ? 1 : 0)) {
+        const auto suspect = std::ranges::find(challenge.suspects, move, write_suspect);
+        if (attempt.is_solved() && suspect != challenge.suspects.end() && &move == &answer.back()) {
+            is_named = exercise.setup.config.options.mistakes.contains(*suspect);
+            if (!is_named) mark.wrong.push_back({Suspect, static_cast<int>(*suspect)});
+        } else if (!attempt.play(move) && !(may_go_on && attempt.is_solved())) {
+            return {TaskOutcome::Illegal};
+        }
+    }
+    if (!attempt.is_solved()) mark.wrong.push_back({Unsolved});
+    // Provoking a hidden mistake and naming it, or its line, are worth half each.
+    const bool is_found = challenge.code.empty() ? attempt.is_solved() && is_named : line == challenge.wrong_line;
+    mark.score = (attempt.is_solved() ? 0.5 : 0) + (is_found ? 0.5 : 0);
+    mark.move_count = attempt.move_count();
+    return with_outcome(std::move(mark));
+}
+
+WrongAnswer wrong_answer(const Quiz& quiz, const std::string& given) {
+    if (given == "yes" || given == "no") return {given == "yes" ? Yes : No};
+    if (quiz.kind == Quiz::Kind::Electable)
+        return {given.find_first_not_of(quiz.correct) == std::string::npos ? MissingNode : ExtraNode};
+    const int difference = std::stoi(given) - std::stoi(quiz.correct);
+    return {difference > 0 ? TooHigh : TooLow, std::abs(difference)};
+}
+
+TaskMark mark_questions(const std::vector<Quiz>& quizzes, const Answer& answer) {
+    if (answer.size() > quizzes.size()) return {TaskOutcome::Illegal};
+    // Deselecting every node of a set leaves an empty word.
+    if (std::ranges::all_of(answer, &std::string::empty)) return {};
+    TaskMark mark;
+    for (std::size_t i = 0; i < answer.size(); ++i) {
+        if (answer[i] == quizzes[i].correct) {
+            ++mark.score;
+        } else if (is_offered(quizzes[i], answer[i])) {
+            mark.wrong.push_back(wrong_answer(quizzes[i], answer[i]));
+            if (quizzes.size() > 1) mark.wrong.back().question = i + 1;
+        }
+    }
+    mark.score /= static_cast<double>(quizzes.size());
+    return with_outcome(std::move(mark));
+}
+
+} // namespace
+
+TaskMark mark_task(const Assignment& assignment, const Exercise& exercise, std::string_view student,
+                   const Answer& answer) {
+    if (answer.empty()) return {};
+    if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what))
+        return mark_challenge(exercise, *challenge, answer);
+    return mark_questions(quizzes_of(assignment, exercise, student), answer);
+}
+
+bool is_offered(const Quiz& quiz, const std::string& given) {
+    if (quiz.kind != Quiz::Kind::Electable) return std::ranges::count(quiz.choices, given) > 0;
+    std::string_view rest = given;
+    for (const std::string& node : quiz.choices)
+        rest.remove_prefix(rest.starts_with(node) ? node.size() : 0);
+    return !given.empty() && rest.empty();
+}
+
+} // namespace practice::detail
