@@ -7,67 +7,125 @@
 #include "raft/file/text/base64.h"
 #include "raft/file/text/field.h"
 #include "raft/file/text/json_writer.h"
+#include "raft/file/text/text_encoding.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/practice/class_marks.h"
 
 namespace practice {
 namespace {
 
-using Status = MarkRow::Status;
-
 constexpr std::string_view kMarker = "raftarium-answers:";
 constexpr std::string_view kVersion = "1:";
 constexpr std::size_t kChecksumDigits = 6;
+constexpr std::size_t kMaxLineBytes = std::size_t{1} << 20U;
 
 std::string checksum_of(std::string_view json) {
     return std::to_string(1'000'000 + hash_of_text(0, json) % 1'000'000).substr(1);
 }
 
-std::string without_spaces_and_tags(std::string_view text) {
-    std::string plain;
-    bool is_in_tag = false;
-    for (const char c : text) {
-        // Mail quotes lines with ">".
-        if (c == '<' || c == '>') {
-            is_in_tag = c == '<';
-        } else if (!is_in_tag && static_cast<unsigned char>(c) > ' ') {
-            plain += c;
-        }
+// --- Cleaning ---
+
+// Appends the character if it may be part of a hand-in.
+void append_cleaned(std::string& text, char32_t code) {
+    const char c = code >= U'‐' && code <= U'–' ? '-' : code == U'。' ? '.' : file::to_ascii(code);
+    const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    if (is_letter || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == ':' || c == '.') text += c;
+    if (code == U'—') text += "--"; // undoes autocorrection
+}
+
+// Returns the tag, entity or escape sequence at the start of the text as the character that it stands for, or else the
+// first character.
+raft::Character next_character(std::string_view text) {
+    if (text.front() == '<') {
+        const std::size_t end = text.find_first_of("<>", 1);
+        if (end == std::string_view::npos || text[end] == '<') return {' ', 1};
+        const std::string_view tag = text.substr(0, end + 1);
+        if (tag.find("answers:") != std::string_view::npos) return {' ', 1};
+        return {tag == "<w:noBreakHyphen/>" ? U'-' : U' ', tag.size()};
     }
-    return plain;
+    if (const raft::Character entity = file::detail::first_entity(text); entity.bytes > 0) return entity;
+    if (text.front() == '\\' || text.front() == '%' || text.front() == '=') {
+        // From JSON, RTF, URLs and quoted-printable mail.
+        for (const std::string_view space : {"\\n", "\\r", "\\par", "\\line", "%0A", "%0D", "%20", "=20", "=C2=A0"}) {
+            if (text.starts_with(space)) return {' ', space.size()};
+        }
+        if (text.substr(1, 2) == "3A" || text.substr(1, 2) == "3a") return {':', 3};
+    }
+    return raft::first_character(text);
+}
+
+std::string cleaned(std::string_view text) {
+    std::string result;
+    while (!text.empty()) {
+        const raft::Character next = next_character(text);
+        append_cleaned(result, next.code);
+        text.remove_prefix(next.bytes);
+    }
+    return result;
+}
+
+// Returns what follows each marker in a cleaned text. A marker that has changed its case or lost its hyphen counts only
+// before the version, because "Raftarium answers:" may be prose.
+std::vector<std::string_view> payloads_in(std::string_view text) {
+    std::vector<std::string_view> payloads;
+    for (std::size_t colon = text.find(':'); colon != std::string_view::npos; colon = text.find(':', colon + 1)) {
+        const std::string_view before = text.substr(0, colon + 1);
+        const std::string_view after = text.substr(colon + 1);
+        if (!before.ends_with(kMarker)) {
+            if (!after.starts_with(kVersion)) continue;
+            std::string marker = file::normalize_name(before.substr(colon - std::min(colon, 2 * kMarker.size())));
+            std::erase(marker, '-');
+            if (!marker.ends_with("raftariumanswers:")) continue;
+        }
+        payloads.push_back(after.substr(0, after.find_first_of(".:", kVersion.size())));
+    }
+    return payloads;
+}
+
+// --- Reading ---
+
+// The final dot may be lost, so the checksum decides where the JSON ends.
+std::optional<std::string> checked_json(std::string base64) {
+    base64.resize(std::min(base64.size(), kMaxLineBytes));
+    base64.append(4 - base64.size() % 4, 'A');
+    const std::string bytes = file::decode_base64url(base64).value_or("");
+    // Only the name can have a brace before the last one.
+    std::size_t end = bytes.find('}', kChecksumDigits);
+    for (std::size_t tries = 0; tries <= kMaxNameBytes && end != std::string::npos; ++tries) {
+        std::string json = bytes.substr(kChecksumDigits, end + 1 - kChecksumDigits);
+        if (bytes.starts_with(checksum_of(json))) return json;
+        end = bytes.find('}', end + 1);
+    }
+    return std::nullopt;
+}
+
+Answer texts_in(const file::Field& list) {
+    Answer texts;
+    for (std::size_t i = 0; i < list.list("a list").size(); ++i)
+        texts.push_back(list.element(i).text("a text"));
+    return texts;
 }
 
 std::optional<HandIn> read_payload(std::string_view payload) {
-    const auto bytes =
-        payload.starts_with(kVersion) ? file::decode_base64url(payload.substr(kVersion.size())) : std::nullopt;
-    if (!bytes || bytes->size() < kChecksumDigits) return std::nullopt;
-    const std::string_view json = std::string_view(*bytes).substr(kChecksumDigits);
-    const auto parsed = file::parse_json(json);
+    if (!payload.starts_with(kVersion)) return std::nullopt;
+    std::string base64(payload.substr(kVersion.size()));
+    std::optional<std::string> json = checked_json(base64);
+    // Hyphenation adds hyphens, and most lines have none of their own.
+    if (!json && std::erase(base64, '-') > 0) json = checked_json(base64);
+    const auto parsed = file::parse_json(json.value_or(""));
     const auto* root = std::get_if<file::JsonValue>(&parsed);
-    if (root == nullptr || !bytes->starts_with(checksum_of(json))) return std::nullopt;
+    if (root == nullptr) return std::nullopt;
 
     file::FirstProblem problem;
     const file::Fields fields(file::Field(root, "", problem));
     HandIn hand_in{fields["student"].text("a name"), fields["assignment"].text("a fingerprint"), {}};
     for (std::size_t i = 0; i < fields["answers"].list("a list").size(); ++i) {
-        const file::Field list = fields["answers"].element(i);
-        Answer words;
-        for (std::size_t word = 0; word < list.list("a list").size(); ++word)
-            words.push_back(list.element(word).text("a text"));
+        const Answer words = texts_in(fields["answers"].element(i));
         if (!words.empty()) hand_in.answers[words.front()].assign(words.begin() + 1, words.end());
     }
+    if (fields["tasks"].present()) hand_in.digests = texts_in(fields["tasks"]);
     const bool has_name = !normalized_student(hand_in.student).empty() && hand_in.student.size() <= kMaxNameBytes;
     return has_name && !problem.found() ? std::optional(std::move(hand_in)) : std::nullopt;
-}
-
-MarkRow mark_hand_in(const Assignment& assignment, const HandIn& hand_in, const std::string& file) {
-    MarkRow row{hand_in.student, file};
-    for (const Exercise& exercise : assignment.exercises) {
-        const auto answer = hand_in.answers.find(exercise.id);
-        const Mark result =
-            answer == hand_in.answers.end() ? Mark{} : mark(assignment, exercise, hand_in.student, answer->second);
-        if (result.has_illegal_move) row.status = Status::IllegalMove;
-        row.percents.push_back(static_cast<int>(std::lround(100 * result.score)));
-    }
-    return row;
 }
 
 } // namespace
@@ -80,54 +138,40 @@ std::string write_hand_in(const HandIn& hand_in) {
             words.push_back(word);
         if (!answer.empty()) answers.push_back(std::move(words));
     }
-    const std::string json =
-        file::Json{{"student", hand_in.student}, {"assignment", hand_in.fingerprint}, {"answers", answers}}.dump(
-            -1, ' ', false, file::Json::error_handler_t::replace);
+    file::Json root{{"student", hand_in.student}, {"assignment", hand_in.fingerprint}, {"answers", answers}};
+    if (!hand_in.digests.empty()) root["tasks"] = hand_in.digests;
+    const std::string json = root.dump(-1, ' ', false, file::Json::error_handler_t::replace);
     return std::string(kMarker) + std::string(kVersion) + file::encode_base64url(checksum_of(json) + json) + '.';
 }
 
 bool contains_hand_in(std::string_view text) {
-    return text.find(kMarker) != std::string_view::npos;
+    return !payloads_in(cleaned(text)).empty();
 }
 
 std::vector<std::optional<HandIn>> read_hand_ins(std::string_view text) {
     std::vector<std::optional<HandIn>> hand_ins;
-    for (std::size_t at = text.find(kMarker); at != std::string_view::npos;) {
-        const std::size_t begin = at + kMarker.size();
-        at = text.find(kMarker, begin);
-        const std::string rest = without_spaces_and_tags(text.substr(begin, at - begin));
-        hand_ins.push_back(read_payload(std::string_view(rest).substr(0, rest.find('.'))));
-    }
+    const std::string clean = cleaned(text);
+    for (const std::string_view payload : payloads_in(clean))
+        hand_ins.push_back(read_payload(payload));
     return hand_ins;
 }
 
 std::vector<MarkRow> mark_all(const Assignment& assignment, std::span<const Submission> submissions) {
-    std::vector<MarkRow> rows;
-    std::map<std::string, std::vector<Answers>> by_student;
-    for (const auto& [file, text] : submissions) {
-        if (!contains_hand_in(text))
-            rows.push_back({"", file, text.starts_with("PK\3\4") ? Status::Archive : Status::NoAnswers});
-        for (const std::optional<HandIn>& hand_in : read_hand_ins(text)) {
-            if (!hand_in || hand_in->fingerprint != assignment.fingerprint) {
-                rows.push_back({hand_in ? hand_in->student : "", file, hand_in ? Status::Foreign : Status::Damaged});
-                continue;
-            }
-            std::vector<Answers>& earlier = by_student[normalized_student(hand_in->student)];
-            if (std::ranges::count(earlier, hand_in->answers) > 0) {
-                rows.push_back({hand_in->student, file, Status::Duplicate});
-                continue;
-            }
-            earlier.push_back(hand_in->answers);
-            rows.push_back(mark_hand_in(assignment, *hand_in, file));
-        }
+    std::vector<detail::Row> rows;
+    for (const auto& [file, text] : submissions)
+        detail::add_rows({.file = file}, text, rows);
+    for (detail::Row& row : rows)
+        detail::mark_row(assignment, row);
+    detail::compare_rows(rows);
+    std::vector<MarkRow> result;
+    for (const detail::Row& row : rows) {
+        MarkRow& added = result.emplace_back(MarkRow{row.hand_in.student, row.file, MarkRow::Status::Foreign});
+        if (row.status == detail::Status::TaskChanged) continue;
+        added.status = static_cast<MarkRow::Status>(row.status);
+        for (const detail::TaskMark& task : row.tasks)
+            added.percents.push_back(static_cast<int>(std::lround(100 * task.score)));
     }
-    for (MarkRow& row : rows) {
-        if (row.status == Status::Marked && by_student[normalized_student(row.student)].size() > 1)
-            row.status = Status::Resubmitted;
-    }
-    std::ranges::stable_sort(
-        rows, {}, [](const MarkRow& row) { return std::pair(row.student.empty(), normalized_student(row.student)); });
-    return rows;
+    return result;
 }
 
 } // namespace practice

@@ -16,6 +16,7 @@ struct HandIn {
     std::string student;
     std::string fingerprint; // of the assignment
     Answers answers;
+    std::vector<std::string> digests = {}; // of the exercises in the student's copy; older hand-ins have none
     friend bool operator==(const HandIn&, const HandIn&) = default;
 };
 
@@ -24,8 +25,8 @@ std::string write_hand_in(const HandIn& hand_in);
 
 bool contains_hand_in(std::string_view text);
 
-// Finds all such lines in any text, even if mail has wrapped them or a web page has put tags into them. A damaged one
-// is nullopt.
+// Finds all such lines in any text, even if mail, a word processor or a web page has wrapped, quoted or escaped them. A
+// damaged one is nullopt.
 std::vector<std::optional<HandIn>> read_hand_ins(std::string_view text);
 
 struct Submission {
@@ -57,6 +58,7 @@ inline constexpr std::array<std::string_view, 8> kMarkStatusNames{
     "marked", "illegal_move", "resubmitted", "duplicate", "foreign", "damaged", "archive", "no_answers"};
 
 // Returns a row for each hand-in and for each file without one, sorted by student; rows without a student come last.
+// It knows neither accounts nor weights, and reports a hand-in with a changed task as Foreign.
 std::vector<MarkRow> mark_all(const Assignment& assignment, std::span<const Submission> submissions);
 
 } // namespace practice

@@ -8,6 +8,7 @@
 
 #include "raft/lesson/lesson_json.h"
 #include "raft/practice/attempt.h"
+#include "raft/practice/class_marks.h"
 #include "raft/practice/hand_in.h"
 
 namespace practice {
@@ -116,6 +117,82 @@ TEST(HandIn, survives_mail_and_web_pages_but_not_a_changed_character) {
         changed[at] = changed[at] == 'A' ? 'B' : 'A';
         EXPECT_EQ(read_hand_ins(changed), std::vector<std::optional<HandIn>>(1)) << at;
     }
+}
+
+std::string replaced(std::string text, std::string_view from, std::string_view to) {
+    for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
+        text.replace(at, from.size(), to);
+    return text;
+}
+
+TEST(HandIn, is_read_in_the_forms_that_other_programs_give_it) {
+    const HandIn original = perfect_work(homework(), ">>> ??? }");
+    const std::string line = write_hand_in(original);
+    const std::string without_dot = line.substr(0, line.size() - 1);
+    std::vector<std::string> forms{"R" + line.substr(1),
+                                   without_dot,
+                                   without_dot + "。",
+                                   without_dot + "\nBest regards",
+                                   "I <3 it. My Raftarium answers: " + line,
+                                   '<' + line + '>',
+                                   "<input value=\"" + line + "\">",
+                                   replaced(line, "raftarium-", "raftarium"),
+                                   replaced(line, "_", "\\_")};
+    for (const char* hyphen : {"-\n", "‑", "–", "&#8209;", "</span>-<span class=GramE>", "<w:noBreakHyphen/>"})
+        forms.push_back(replaced(line, "-", hyphen));
+    for (const char* colon : {"：", " : ", "%3A", "&#x3a;"})
+        forms.push_back(replaced(line, ":", colon));
+    for (const char* gap : {"\u00AD", "&shy;", "\u200B", "\u00A0", "&nbsp;<br>", "\n&gt; ", "=\r\n", "\\n", "\\par\n"})
+        forms.push_back(replaced(replaced(line, "J", std::string(gap) + 'J'), "swers", gap + std::string("swers")));
+    for (const std::string& form : forms)
+        EXPECT_EQ(read_hand_ins(form), std::vector{std::optional(original)}) << form;
+    EXPECT_TRUE(read_hand_ins(write_hand_in({"1", "2", {}}).insert(30, "-\n")).at(0));
+}
+
+TEST(Variant, ignores_the_case_of_other_alphabets_unless_that_would_change_an_older_assignment) {
+    Assignment assignment = homework();
+    EXPECT_EQ(variant_name(assignment, "É И"), "ÉИ");
+    assignment.settings.id = "new";
+    EXPECT_EQ(variant_name(assignment, "É И Ł Σ Ệ SS"), variant_name(assignment, "éиłςệß"));
+    EXPECT_NE(variant_name(assignment, "é"), variant_name(assignment, "e"));
+}
+
+TEST(Marks, report_a_task_that_has_changed_but_not_a_new_text_or_par) {
+    const std::string steps =
+        challenge(R"({"leader": "B"})", 3) + R"(, {"id": "who", "task": {"question": "electable"}})";
+    const auto total_after = [&](std::string_view from, std::string_view to) {
+        const Assignment given = homework();
+        detail::Row row{.hand_in = perfect_work(given, "1")};
+        row.hand_in.digests = {given.exercises[0].digest, given.exercises[1].digest};
+        row.hand_in = read_hand_ins(write_hand_in(row.hand_in)).at(0).value();
+        const auto edited = std::get<Assignment>(read_assignment(replaced(steps, from, to)));
+        mark_row(edited, row);
+        EXPECT_EQ(row.status, total_points(edited, row) ? detail::Status::Marked : detail::Status::TaskChanged);
+        return total_points(edited, row);
+    };
+    EXPECT_EQ(total_after("electable", "repair"), std::nullopt);
+    EXPECT_EQ(total_after(R"("B")", R"("C")"), std::nullopt);
+    EXPECT_EQ(total_after("timeout", "write"), std::nullopt);
+    EXPECT_EQ(total_after(R"("electable"})", R"("repair"}, "points": 0)"), 100);
+    EXPECT_EQ(total_after(R"("G")", R"("Goal")"), 200);
+    EXPECT_EQ(total_after(R"("par": 3)", R"("Par": 4)"), 200);
+}
+
+TEST(Marks, name_the_commonest_error_across_variants_and_leave_different_totals_to_the_teacher) {
+    const Assignment assignment = homework();
+    std::vector<detail::Row> rows;
+    for (const char* student : {"1", "2", "3", "4"})
+        rows.push_back({.hand_in = perfect_work(assignment, student)});
+    rows[0].hand_in.answers["who"] = {""};
+    rows[1].hand_in.answers["who"] = rows[2].hand_in.answers["who"] = {"ABCDE"};
+    for (detail::Row& row : rows)
+        mark_row(assignment, row);
+    const detail::TaskSummary summary = detail::summarize_task(rows, 1);
+    EXPECT_EQ(summary.commonest.kind, detail::WrongAnswer::Kind::ExtraNode);
+    EXPECT_EQ(summary.commonest_rows, (std::vector<std::size_t>{1, 2}));
+    EXPECT_EQ(rows[0].tasks[1].outcome, detail::TaskOutcome::Unanswered);
+    EXPECT_NE(detail::deciding_row(assignment, std::vector<const detail::Row*>{&rows[1], &rows[2]}), nullptr);
+    EXPECT_EQ(detail::deciding_row(assignment, std::vector<const detail::Row*>{&rows[2], &rows[3]}), nullptr);
 }
 
 TEST(Marks, come_from_playing_the_answers_again) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
@@ -354,11 +355,8 @@ std::string location_at_end_of(std::string_view before) {
 }
 
 Problem encoding_problem(std::string_view text, std::size_t invalid_at) {
-    const std::string_view before = text.substr(0, invalid_at);
-    // A few lines are enough to guess the encoding.
-    constexpr std::size_t kSampleSize = 4096;
-    const std::string likely = likely_encodings(text.substr(before.rfind('\n') + 1, kSampleSize));
-    return {location_at_end_of(before),
+    const std::string likely = detail::guess_encodings(text);
+    return {location_at_end_of(text.substr(0, invalid_at)),
             (likely.empty() ? "is not UTF-8" : "is not UTF-8 but probably " + likely) +
                 ", expected UTF-8: save the file again with the encoding UTF-8, which editors offer under \"Save as\""};
 }
@@ -381,6 +379,29 @@ std::variant<std::string, Problem> decode_text(std::string bytes) {
     if (invalid_at < bytes.size()) return encoding_problem(bytes, invalid_at);
     strip_prose(bytes);
     return bytes;
+}
+
+std::string detail::guess_encodings(std::string_view bytes) {
+    // A few lines are enough.
+    constexpr std::size_t kSampleSize = 4096;
+    return likely_encodings(bytes.substr(bytes.rfind('\n', first_invalid_byte(bytes)) + 1, kSampleSize));
+}
+
+raft::Character detail::first_entity(std::string_view text) {
+    constexpr std::size_t kMaxLength = 10;
+    constexpr auto kNames = std::to_array<std::pair<std::string_view, char32_t>>(
+        {{"amp", '&'}, {"lt", '<'}, {"gt", '>'}, {"quot", '"'}, {"apos", '\''}, {"ndash", U'–'}, {"mdash", U'—'}});
+    const std::size_t end = text.starts_with('&') ? text.substr(0, kMaxLength).find(';') : std::string_view::npos;
+    if (end == std::string_view::npos) return {};
+    const std::string_view name = text.substr(1, end - 1);
+    std::uint32_t code = ' ';
+    const bool is_hex = name.starts_with("#x") || name.starts_with("#X");
+    if (name.starts_with('#'))
+        std::from_chars(name.data() + (is_hex ? 2 : 1), name.data() + name.size(), code, is_hex ? 16 : 10);
+    for (const auto& [known, character] : kNames) {
+        if (name == known) code = character;
+    }
+    return {code, end + 1};
 }
 
 } // namespace file

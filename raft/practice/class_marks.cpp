@@ -1,0 +1,224 @@
+#include "raft/practice/class_marks.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <tuple>
+
+#include "raft/practice/student_names.h"
+
+namespace practice::detail {
+namespace {
+
+bool has_digit(std::string_view text) {
+    return text.find_first_of("0123456789") != std::string_view::npos;
+}
+
+bool may_differ_only_in_title(const Assignment& assignment, const HandIn& hand_in) {
+    const auto is_known = [&](const auto& answer) {
+        return std::ranges::count(assignment.exercises, answer.first, &Exercise::id) > 0;
+    };
+    const bool is_computed = hand_in.fingerprint.find_first_not_of("0123456789") == std::string::npos;
+    return assignment.settings.id.empty() && is_computed && !hand_in.answers.empty() &&
+           std::ranges::all_of(hand_in.answers, is_known);
+}
+
+// The same for hand-ins with the same name and answers.
+std::string contents_of(const Row& row) {
+    return write_hand_in({normalized_student(row.hand_in.student), "", row.hand_in.answers, row.hand_in.digests});
+}
+
+// Calls `visit` with the rows that have points, grouped by a key.
+void for_each_group(std::vector<Row>& rows, std::string (*key_of)(const Row&), void (*visit)(std::span<Row* const>)) {
+    std::map<std::string, std::vector<Row*>> groups;
+    for (Row& row : rows) {
+        if (!row.tasks.empty()) groups[key_of(row)].push_back(&row);
+    }
+    for (const auto& [key, group] : groups)
+        visit(group);
+}
+
+void compare_own_rows(std::span<Row* const> rows) {
+    std::set<std::string> seen;
+    for (Row* row : rows) {
+        if (seen.insert(contents_of(*row)).second) continue;
+        row->status = Status::Duplicate;
+        row->tasks.clear();
+    }
+    for (Row* row : rows) {
+        if (row->status == Status::Marked && seen.size() > 1) row->status = Status::Resubmitted;
+    }
+}
+
+template <Flag kFlag>
+void flag_if_several_students(std::span<Row* const> rows) {
+    const Row& first = *rows.front();
+    const auto is_of_another = [&](const Row* row) {
+        return row->identity() != first.identity() && !(row->is_group && row->path == first.path);
+    };
+    const auto other = std::ranges::find_if(rows, is_of_another);
+    if (other == rows.end()) return;
+    for (Row* row : rows) {
+        if (!row->other_file.empty()) continue;
+        row->flags.insert(kFlag);
+        row->other_file = (is_of_another(row) ? first : **other).place();
+    }
+}
+
+// Beside an account's hand-in, a covering note or a second copy needs no row. Each response to a form keeps its own.
+std::vector<Row*> rows_to_keep(std::vector<Row>& rows) {
+    const auto is_optional = [](const Row& row) {
+        return !row.account.id.empty() && row.line == 0 &&
+               (row.status == Status::NoAnswers || row.status == Status::Duplicate);
+    };
+    std::vector<Row*> kept;
+    std::set<std::string> students;
+    for (Row& row : rows) {
+        if (is_optional(row) || row.is_folder) continue;
+        kept.push_back(&row);
+        students.insert(row.identity());
+    }
+    for (const bool is_folder : {false, true}) {
+        for (Row& row : rows) {
+            if (row.is_folder == is_folder && is_optional(row) && students.insert(row.identity()).second)
+                kept.push_back(&row);
+        }
+    }
+    return kept;
+}
+
+} // namespace
+
+const std::string& Row::student() const {
+    if (has_hand_in() && !flags.contains(Flag::OtherName) && !is_group) return hand_in.student;
+    return account.name.empty() ? account.id : account.name;
+}
+
+std::string Row::identity() const {
+    return account.id.empty() ? folded_name(student()) : account.platform + ' ' + account.id;
+}
+
+const Answer& Row::answer_to(const Exercise& exercise) const {
+    static const Answer kNone;
+    const auto answer = hand_in.answers.find(exercise.id);
+    return answer == hand_in.answers.end() ? kNone : answer->second;
+}
+
+void add_rows(const Row& origin, std::string_view text, std::vector<Row>& rows) {
+    const std::vector<std::optional<HandIn>> hand_ins = read_hand_ins(text);
+    for (const std::optional<HandIn>& hand_in : hand_ins) {
+        rows.emplace_back(origin).status = hand_in ? Status::Marked : Status::Damaged;
+        if (hand_in) rows.back().hand_in = *hand_in;
+    }
+    if (!hand_ins.empty()) return;
+    constexpr std::array kSignatures{"PK\3\4", "Rar!\x1A", "7z\xBC\xAF", "\x1F\x8B"};
+    const bool is_archive =
+        std::ranges::any_of(kSignatures, [&](const char* start) { return text.starts_with(start); });
+    rows.emplace_back(origin).status = is_archive ? Status::Archive : Status::NoAnswers;
+}
+
+bool had_exercise(const std::vector<std::string>& digests, const Exercise& exercise) {
+    return digests.empty() || std::ranges::count(digests, exercise.digest) > 0;
+}
+
+void mark_row(const Assignment& assignment, Row& row) {
+    if (!row.has_hand_in()) return;
+    row.tasks.clear();
+    row.flags.clear();
+    if (row.hand_in.fingerprint != assignment.fingerprint) {
+        row.status = Status::Foreign;
+        if (may_differ_only_in_title(assignment, row.hand_in)) row.flags.insert(Flag::SameTasks);
+        return;
+    }
+    row.status = Status::Marked;
+    for (const Exercise& exercise : assignment.exercises) {
+        row.tasks.push_back(had_exercise(row.hand_in.digests, exercise)
+                                ? mark_task(assignment, exercise, row.hand_in.student, row.answer_to(exercise))
+                                : TaskMark{TaskOutcome::Changed});
+        if (exercise.points == 0) continue;
+        if (row.tasks.back().outcome == TaskOutcome::Changed) row.status = Status::TaskChanged;
+        if (row.tasks.back().outcome == TaskOutcome::Illegal && row.status == Status::Marked)
+            row.status = Status::IllegalMove;
+    }
+}
+
+bool has_other_name(const Row& row) {
+    if (!row.has_hand_in() || row.is_group) return false;
+    const Account& account = row.account;
+    const std::string typed = folded_name(row.hand_in.student);
+    const std::string email = folded_name(account.email);
+    if (typed == email || email.starts_with(typed + '@')) return false;
+    if (!account.name.empty() && names_agree(row.hand_in.student, account.name)) return false;
+    if (!has_digit(typed)) return !account.name.empty();
+    return account.number.empty() ? has_digit(account.name) : !names_agree(typed, account.number);
+}
+
+void compare_rows(std::vector<Row>& rows) {
+    for (Row& row : rows) {
+        if (has_other_name(row)) row.flags.insert(Flag::OtherName);
+    }
+    for_each_group(
+        rows, [](const Row& row) { return row.identity(); }, compare_own_rows);
+    for_each_group(rows, contents_of, flag_if_several_students<Flag::Alike>);
+    for_each_group(
+        rows, [](const Row& row) { return folded_name(row.hand_in.student); },
+        flag_if_several_students<Flag::SameName>);
+    // Rows without a student come last, and those of one student keep their order.
+    std::set<std::tuple<bool, std::string, Row*>> order;
+    for (Row* row : rows_to_keep(rows))
+        order.emplace(row->student().empty(), normalized_student(row->student()), row);
+    std::vector<Row> sorted;
+    sorted.reserve(order.size());
+    for (const auto& entry : order)
+        sorted.push_back(std::move(*std::get<Row*>(entry)));
+    rows = std::move(sorted);
+}
+
+int points_of(const Exercise& exercise, const TaskMark& mark) {
+    return static_cast<int>(std::lround(100 * exercise.points * mark.score));
+}
+
+std::optional<int> total_points(const Assignment& assignment, const Row& row) {
+    if (row.tasks.empty() || row.status == Status::TaskChanged) return std::nullopt;
+    int sum = 0;
+    for (std::size_t i = 0; i < row.tasks.size(); ++i)
+        sum += points_of(assignment.exercises[i], row.tasks[i]);
+    return sum;
+}
+
+int max_points(const Assignment& assignment) {
+    int sum = 0;
+    for (const Exercise& exercise : assignment.exercises)
+        sum += 100 * exercise.points;
+    return sum;
+}
+
+const Row* deciding_row(const Assignment& assignment, std::span<const Row* const> rows) {
+    const Row* found = nullptr;
+    for (const Row* row : rows) {
+        if (!total_points(assignment, *row)) continue;
+        if (found != nullptr && total_points(assignment, *found) != total_points(assignment, *row)) return nullptr;
+        found = row;
+    }
+    return found;
+}
+
+TaskSummary summarize_task(std::span<const Row> rows, std::size_t task) {
+    TaskSummary summary;
+    std::map<WrongAnswer, std::vector<std::size_t>> rows_by_answer;
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        if (rows[row].tasks.empty()) continue;
+        const TaskMark& mark = rows[row].tasks[task];
+        ++summary.outcomes[static_cast<std::size_t>(mark.outcome)];
+        for (const WrongAnswer& wrong : mark.wrong)
+            rows_by_answer[wrong].push_back(row);
+    }
+    for (auto& [wrong, its_rows] : rows_by_answer) {
+        if (its_rows.size() <= summary.commonest_rows.size()) continue;
+        summary.commonest = wrong;
+        summary.commonest_rows = std::move(its_rows);
+    }
+    return summary;
+}
+
+} // namespace practice::detail

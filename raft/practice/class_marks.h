@@ -1,0 +1,108 @@
+// The marks of a class: a row for each hand-in, and for everything that should have been one.
+#pragma once
+
+#include <optional>
+#include <set>
+
+#include "raft/practice/hand_in.h"
+#include "raft/practice/task_mark.h"
+
+namespace practice::detail {
+
+// Who has handed in, according to a learning platform. Each text may be empty.
+struct Account {
+    std::string platform = {};
+    std::string id = {}; // unique on the platform
+    std::string name = {};
+    std::string number = {}; // the student number
+    std::string email = {};
+};
+
+// The first eight are those of MarkRow::Status.
+enum class Status : std::uint8_t {
+    Marked,
+    IllegalMove,
+    Resubmitted,
+    Duplicate,
+    Foreign,
+    Damaged,
+    Archive, // of a kind that is not read
+    NoAnswers,
+    TaskChanged, // marked, except for a task that counts
+    Unreadable,
+    TooLarge,
+    Missing, // the gradebook lists the student, but nothing was handed in
+};
+// In the order of Status. JSON and translations use them.
+inline constexpr std::array<std::string_view, 12> kStatusNames{
+    "marked",  "illegal_move", "resubmitted",  "duplicate",  "foreign",   "damaged",
+    "archive", "no_answers",   "task_changed", "unreadable", "too_large", "missing"};
+
+// A flag costs no points.
+enum class Flag : std::uint8_t {
+    Alike,     // another account has handed in the same name and answers
+    SameName,  // another account has handed in the same name, with other answers
+    OtherName, // the typed name is not the account's
+    NotListed, // in the gradebook
+    SameTasks, // a foreign hand-in fits the tasks, so perhaps only the title was edited
+};
+// In the order of Flag.
+inline constexpr std::array<std::string_view, 5> kFlagNames{"alike", "same_name", "other_name", "not_listed",
+                                                            "same_tasks"};
+
+struct Row {
+    std::string file = {};  // for display
+    std::string path = {};  // the same with the folders above what the teacher has chosen
+    std::size_t line = 0;   // from 1, for a response to a form
+    bool is_folder = false; // the row only keeps a student with an empty folder from vanishing
+    bool is_group = false;  // the platform lists several students for the file
+    Account account = {};
+    HandIn hand_in = {};
+    Status status = Status::NoAnswers;
+    std::set<Flag> flags = {};
+    std::string other_file = {};      // for Alike and SameName
+    std::vector<TaskMark> tasks = {}; // by exercise; empty if the row has no points
+
+    std::string place() const { return line == 0 ? file : file + ':' + std::to_string(line); }
+    bool has_hand_in() const { return !hand_in.student.empty(); }
+    // The typed name, unless there is none or it is not the account's. It may be empty.
+    const std::string& student() const;
+    // The same for all rows of one student; empty if the student is unknown.
+    std::string identity() const;
+    const Answer& answer_to(const Exercise& exercise) const;
+    bool needs_attention() const { return !flags.empty() || (status != Status::Marked && status != Status::Duplicate); }
+};
+
+// Adds a copy of `origin` for each hand-in in the text, or one if it has none.
+void add_rows(const Row& origin, std::string_view text, std::vector<Row>& rows);
+
+// Returns whether a copy with these digests had the exercise as it is now. Without digests, that is assumed.
+bool had_exercise(const std::vector<std::string>& digests, const Exercise& exercise);
+
+// Marks the row's hand-in, if it has one, and replaces any earlier marks.
+void mark_row(const Assignment& assignment, Row& row);
+
+// Returns false also if the account has nothing to compare the typed name or number with.
+bool has_other_name(const Row& row);
+
+// Finds duplicates and copies among marked rows, removes an account's superfluous files, and sorts by student.
+void compare_rows(std::vector<Row>& rows);
+
+// Points are counted in hundredths.
+int points_of(const Exercise& exercise, const TaskMark& mark);
+int max_points(const Assignment& assignment);
+// Returns nullopt if the row has no points, or a task that counts has changed.
+std::optional<int> total_points(const Assignment& assignment, const Row& row);
+
+// Returns the row that gives the grade, among those of one student. Returns nullptr if none has a total, or if their
+// totals differ.
+const Row* deciding_row(const Assignment& assignment, std::span<const Row* const> rows);
+
+struct TaskSummary {
+    std::array<std::size_t, kOutcomeNames.size()> outcomes{}; // the number of rows with each
+    WrongAnswer commonest;
+    std::vector<std::size_t> commonest_rows; // empty if no answer is wrong
+};
+TaskSummary summarize_task(std::span<const Row> rows, std::size_t task);
+
+} // namespace practice::detail
