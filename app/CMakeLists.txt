@@ -23,6 +23,7 @@ endif()
 list(TRANSFORM desktop_os REPLACE ".+" "os/desktop/\\0.cpp")
 if(EMSCRIPTEN)
   list(FILTER model EXCLUDE REGEX "/io/base64_zlib\\.cpp$") # the browser's own: platform/web/packed.cpp
+  list(FILTER os EXCLUDE REGEX "/posix_code_pages\\.cpp$") # the browser's own: platform/web/script.cpp
 endif()
 
 # These are not compiled in groups, because the macros of a system's headers would reach the other sources.
@@ -31,9 +32,11 @@ target_link_libraries(app_os PUBLIC raftarium_options ${RAFTARIUM_FMT_TARGET})
 if(WIN32)
   target_link_libraries(app_os PRIVATE raft_core)
   target_link_options(app_os INTERFACE -Wl,--wrap=mbrtowc,--undefined=__wrap_mbrtowc) # os/windows_paths.cpp
+elseif(APPLE)
+  target_link_libraries(app_os PRIVATE iconv)
 endif()
 raftarium_library(app_model SOURCES ${model}
-  LINKS app_os render_scene raft_practice raft_lab nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
+  LINKS app_os render_scene raft_practice raft_lab minizip nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET})
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint
   PRECOMPILE <app/ui/shared/style.h> <app/ui/shared/panel_context.h>)
 raftarium_keep_small(app_model app_ui)

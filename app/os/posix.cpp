@@ -125,6 +125,14 @@ std::optional<FileStatus> status_of(const std::string& path) {
     return ::stat(path.c_str(), &status) == 0 ? std::optional(to_file_status(status)) : std::nullopt;
 }
 
+std::optional<std::vector<std::string>> list_folder(const std::string& path) {
+    std::vector<std::string> names;
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error))
+        names.push_back(entry->path().filename().string());
+    return error ? std::nullopt : std::optional(std::move(names));
+}
+
 bool create_private_folder(const std::filesystem::path& folder) {
     return ::mkdir(folder.c_str(), S_IRWXU) == 0;
 }

@@ -54,6 +54,12 @@ void write_standard_error(std::string_view text);
 // Writes the line to standard error, or shows it in a message box if the program has none.
 void report_fatal_error(const std::string& line);
 
+// --- Text ---
+
+// Converts from a Windows code page, such as 936 for GBK. Returns nullopt if the bytes are invalid in it, or the system
+// lacks it.
+std::optional<std::string> from_code_page(std::string bytes, int code_page);
+
 // --- Files ---
 
 // Two of them are equal as long as no program has changed or replaced the file.
@@ -71,6 +77,10 @@ struct FileStatus {
 };
 
 std::optional<FileStatus> status_of(const std::string& path);
+
+// Returns the names in a folder, unsorted, or nullopt unless all can be read. Unlike std::filesystem, it accepts paths
+// of more than 260 characters on Windows.
+std::optional<std::vector<std::string>> list_folder(const std::string& path);
 
 // Creates a folder that only the user may access.
 bool create_private_folder(const std::filesystem::path& folder);

@@ -77,6 +77,22 @@ std::string to_utf8(std::wstring_view wide) {
     return utf8;
 }
 
+std::wstring to_wide_path(const std::string& path) {
+    const std::wstring wide = to_wide(path);
+    std::wstring full(kMaxPathLength, 0);
+    full.resize(GetFullPathNameW(wide.c_str(), kMaxPathLength, full.data(), nullptr));
+    if (full.size() < MAX_PATH || full.starts_with(LR"(\\?\)")) return wide;
+    return full.starts_with(LR"(\\)") ? LR"(\\?\UNC)" + full.substr(1) : LR"(\\?\)" + full;
+}
+
+std::optional<std::string> from_code_page(std::string bytes, int code_page) {
+    std::wstring wide(bytes.size(), 0);
+    const auto size = static_cast<int>(bytes.size());
+    wide.resize(static_cast<std::size_t>(MultiByteToWideChar(static_cast<UINT>(code_page), MB_ERR_INVALID_CHARS,
+                                                             bytes.data(), size, wide.data(), size)));
+    return wide.empty() && size > 0 ? std::nullopt : std::optional(to_utf8(wide));
+}
+
 bool check(bool succeeded) {
     if (succeeded) return true;
     switch (GetLastError()) {
@@ -104,7 +120,7 @@ bool check(bool succeeded) {
 File open_file(const std::string& path, DWORD access, DWORD disposition) {
     // Without this flag, a folder cannot be opened to learn that it is one.
     File file =
-        to_file(CreateFileW(to_wide(path).c_str(), access, FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE,
+        to_file(CreateFileW(to_wide_path(path).c_str(), access, FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE,
                             nullptr, disposition, FILE_FLAG_BACKUP_SEMANTICS, nullptr));
     check(file.is_open());
     return file;
@@ -187,6 +203,19 @@ void report_fatal_error(const std::string& line) {
 std::optional<FileStatus> status_of(const std::string& path) {
     const File file = open_file(path, FILE_READ_ATTRIBUTES, OPEN_EXISTING);
     return file.is_open() ? file.status() : std::nullopt;
+}
+
+std::optional<std::vector<std::string>> list_folder(const std::string& path) {
+    WIN32_FIND_DATAW entry{};
+    HANDLE search = FindFirstFileW(to_wide_path(path + "/*").c_str(), &entry);
+    if (!check(search != INVALID_HANDLE_VALUE)) return std::nullopt;
+    std::vector<std::string> names;
+    do {
+        if (std::string name = to_utf8(entry.cFileName); name != "." && name != "..") names.push_back(std::move(name));
+    } while (FindNextFileW(search, &entry));
+    const bool is_complete = check(GetLastError() == ERROR_NO_MORE_FILES);
+    FindClose(search);
+    return is_complete ? std::optional(std::move(names)) : std::nullopt;
 }
 
 bool create_private_folder(const std::filesystem::path& folder) {

@@ -18,6 +18,9 @@ namespace app::os {
 std::wstring to_wide(std::string_view utf8);
 std::string to_utf8(std::wstring_view wide);
 
+// Like to_wide, but gives a long path the prefix without which Windows refuses it.
+std::wstring to_wide_path(const std::string& path);
+
 // Translates GetLastError() into errno unless `succeeded`, which it returns.
 bool check(bool succeeded);
 

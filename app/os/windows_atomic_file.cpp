@@ -22,7 +22,7 @@ bool AtomicFile::replace_target() {
     // Virus scanners and the search indexer keep new files open for a moment.
     constexpr int kTries = 60;
     constexpr DWORD kPauseMilliseconds = 20;
-    for (int tries = 1; !check(MoveFileExW(to_wide(temporary_).c_str(), to_wide(target_).c_str(),
+    for (int tries = 1; !check(MoveFileExW(to_wide_path(temporary_).c_str(), to_wide_path(target_).c_str(),
                                            MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH));
          ++tries) {
         if (tries == kTries) return false;

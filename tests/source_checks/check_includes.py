@@ -52,6 +52,7 @@ LIBRARIES = {
     "glad": ["app/platform", "app/os"],
     "png.h": ["render/paint"],
     "stb": ["render/paint"],
+    "minizip": ["app/io"],
     "zlib.h": ["app/io"],
     "emscripten.h": ["app/platform/web"],
     "emscripten": ["app/platform/web"],

@@ -99,8 +99,9 @@ bool add_filter(sd_bus_message* message, const FileDialogRequest& request) {
     const char* const kind = request.file_type_name.c_str();
     // In the filters, 0 marks a pattern for file names.
     if (request.dialog == Dialog::Open) {
-        return add_option(message, "filters", kType, 2, kind, 6, 0U, "*.json", 0U, "*.jsonl", 0U, "*.ndjson", 0U,
-                          "*.log", 0U, "*.out", 0U, "*.txt", "*", 1, 0U, "*");
+        return add_option(message, "filters", kType, 2, kind, 10, 0U, "*.json", 0U, "*.jsonl", 0U, "*.ndjson", 0U,
+                          "*.log", 0U, "*.out", 0U, "*.txt", 0U, "*.zip", 0U, "*.csv", 0U, "*.xlsx", 0U, "*.docx", "*",
+                          1, 0U, "*");
     }
     if (request.dialog == Dialog::SaveText) return true;
     if (request.dialog == Dialog::Save) return add_option(message, "filters", kType, 1, kind, 1, 0U, "*.json");

@@ -44,7 +44,7 @@ FileDialogAnswer show_dialog(const FileDialogRequest& request) {
     const bool opens = request.dialog == Dialog::Open;
     const bool is_picture = request.dialog == Dialog::Export || request.dialog == Dialog::ExportStage;
     const std::wstring extension = suggestion.extension().wstring();
-    const std::wstring patterns = opens        ? L"*.json;*.jsonl;*.ndjson;*.log;*.out;*.txt"
+    const std::wstring patterns = opens        ? L"*.json;*.jsonl;*.ndjson;*.log;*.out;*.txt;*.zip;*.csv;*.xlsx;*.docx"
                                   : is_picture ? L"*.png;*.svg"
                                                : L'*' + extension;
     const std::wstring name = request.dialog == Dialog::SaveText ? patterns : to_wide(request.file_type_name);

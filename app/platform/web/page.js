@@ -80,15 +80,18 @@ async function upload(file, folder = "/tmp") {
   }
 }
 
-// Passes a dropped folder to the program, with all that is in it. Returns its path there.
+// Passes a dropped folder to the program, with all that is in it. Returns its path there. What the browser cannot read
+// becomes a broken link, which the program reports as unreadable.
 async function upload_folder(folder, path = `/tmp/dropped${++drop_count}/${folder.name}`) {
   raftarium.FS.mkdirTree(path);
+  const unreadable = (name) => raftarium.FS.symlink("/nowhere", path + "/" + name);
   for (const reader = folder.createReader(); ;) {
-    const entries = await new Promise((done) => reader.readEntries(done, () => done([])));
-    if (!entries.length) return path;
+    const entries = await new Promise((done) => reader.readEntries(done, () => done(null)));
+    if (!entries) unreadable("…");
+    if (!entries?.length) return path;
     for (const entry of entries) {
       if (entry.isDirectory) await upload_folder(entry, path + "/" + entry.name);
-      else await new Promise((done) => entry.file((file) => upload(file, path).then(done), done));
+      else if (!await new Promise((done) => entry.file((file) => upload(file, path).then(done), () => done("")))) unreadable(entry.name);
     }
   }
 }
@@ -157,6 +160,14 @@ const services = {
   save,
   films,
   unpacked: new Map(), // unpacked runs of links that the program will read next, by their packed form
+  decode(bytes, code_page) {
+    const label = { 932: "shift_jis", 936: "gbk", 950: "big5" }[code_page] ?? "windows-" + code_page;
+    try {
+      return new TextDecoder(label, { fatal: true }).decode(bytes);
+    } catch {
+      return "";
+    }
+  },
   share: (parameters, run) => setTimeout(share, 0, parameters, run),
   announce: (status, notice) => Object.entries({ live: status, notice }).forEach(([id, text]) => {
     const place = document.getElementById(id);

@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <memory>
 #include <utility>
+#include "app/os/system.h"
 
 #pragma clang diagnostic ignored "-Wextra-semi" // the macro EM_JS ends with a semicolon of its own
 
@@ -28,6 +29,10 @@ EM_JS(char*, raftarium_unpacked, (const char* packed), {
     const copy = _malloc(size);
     stringToUTF8(text, copy, size);
     return copy;
+});
+EM_JS(int, raftarium_decode, (const char* bytes, int size, int code_page, char* out, int capacity), {
+    const text = Module.page.decode(HEAPU8.slice(bytes, bytes + size), code_page);
+    return text ? stringToUTF8(text, out, capacity) : 0;
 });
 EM_JS(void, raftarium_announce, (const char* status, const char* notice),
       { Module.page.announce(UTF8ToString(status), UTF8ToString(notice)); });
@@ -123,3 +128,10 @@ void update_page(int cursor, bool typing, const std::string& title, const std::s
 }
 
 } // namespace app::script
+
+std::optional<std::string> app::os::from_code_page(std::string bytes, int code_page) {
+    std::string text(3 * bytes.size() + 1, '\0');
+    text.resize(static_cast<std::size_t>(raftarium_decode(bytes.data(), static_cast<int>(bytes.size()), code_page,
+                                                          text.data(), static_cast<int>(text.size()))));
+    return text.empty() && !bytes.empty() ? std::nullopt : std::optional(std::move(text));
+}
