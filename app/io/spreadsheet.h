@@ -1,0 +1,44 @@
+// Tables as spreadsheets and forms save them: CSV, and the sheets of an .xlsx file.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace app {
+
+inline constexpr std::size_t kMaxSheetCells = 2'000'000;
+
+// Excel needs it to recognize UTF-8.
+inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+
+struct Sheet {
+    struct Record {
+        std::size_t line = 0; // from 1: the row's number in a spreadsheet
+        std::vector<std::string> cells = {};
+
+        // Returns an empty text beyond the last cell.
+        std::string_view operator[](std::size_t column) const {
+            return column < cells.size() ? std::string_view(cells[column]) : std::string_view();
+        }
+    };
+    std::vector<Record> records; // without empty ones
+    char separator = ',';
+    bool has_byte_order_mark = false;
+    bool is_cut_off = false; // it has more than kMaxSheetCells cells, or more text than kMaxFileSize
+};
+
+// Guesses the encoding, and whether commas, semicolons or tabs separate the cells.
+Sheet read_csv(const std::string& bytes);
+
+// These take the contents of xl/sharedStrings.xml and of xl/worksheets/sheetN.xml.
+std::vector<std::string> read_shared_strings(std::string_view xml);
+Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>& strings);
+
+// Quotes a cell only if it needs that. The result is UTF-8.
+std::string write_csv(const Sheet& sheet);
+
+// Returns a quoted cell that a spreadsheet shows as this text, and takes for neither a formula nor a date.
+std::string csv_text(std::string_view text);
+
+} // namespace app

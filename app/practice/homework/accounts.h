@@ -1,0 +1,29 @@
+// Finds out who has handed in a file, from its path, from a platform's metadata, or from the columns of a form.
+#pragma once
+
+#include <map>
+
+#include "app/io/spreadsheet.h"
+#include "raft/practice/class_marks.h"
+
+namespace app {
+
+using practice::detail::Account;
+using MarkRow = practice::detail::Row;
+using MarkStatus = practice::detail::Status;
+using MarkFlag = practice::detail::Flag;
+
+// Maps the path of a folder to the students who have submitted it.
+using Submitters = std::map<std::string, std::vector<Account>, std::less<>>;
+
+// Reads submission_metadata.yml of an export, or submission_metadata.json of an autograder. The keys are the names of
+// the folders beside that file.
+Submitters read_gradescope_metadata(std::string_view text);
+
+// Returns the author of a record, from the columns that the header calls name, student number or email.
+Account account_in_record(const Sheet::Record& header, const Sheet::Record& record);
+
+// Gives rows the accounts that their paths name. A row of a group is repeated for each member.
+void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters);
+
+} // namespace app
