@@ -1,6 +1,7 @@
 #include "app/practice/quiz_table.h"
 
 #include <algorithm>
+#include "app/text/quiz_text.h"
 
 namespace app {
 namespace {
@@ -128,6 +129,18 @@ TermTable answered_table_of(const Quiz& quiz) {
     if (std::holds_alternative<raft::AppendEntries>(quiz.message.body))
         table.rows.push_back(node_row(quiz.after, "quiz.row_after"));
     return table;
+}
+
+std::string question_as_text(const practice::Quiz& quiz, const render::Catalog& catalog) {
+    std::string text;
+    for (const render::TermTable::Row& row : table_of(quiz).rows) {
+        // The facts describe the message.
+        if (row.note_key != "quiz.row_message")
+            text += raft::name_of(row.node) + (": " + practice::write_terms(row.terms)) + ". ";
+    }
+    for (const std::string& fact : quiz_facts(quiz, catalog))
+        text += fact + ' ';
+    return text + quiz_question(quiz, catalog);
 }
 
 } // namespace app

@@ -14,4 +14,7 @@ render::TermTable table_of(const practice::Quiz& quiz);
 // The same with what decides the answer, or with the result of the node's step.
 render::TermTable answered_table_of(const practice::Quiz& quiz);
 
+// The table, the facts and the question in one line, where no picture can be shown.
+std::string question_as_text(const practice::Quiz& quiz, const render::Catalog& catalog);
+
 } // namespace app

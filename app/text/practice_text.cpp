@@ -251,4 +251,8 @@ std::string exercise_title(const practice::Exercise& exercise, std::string_view 
         catalog.get("quiz.kind_" + std::string(lesson::kQuestionKinds[static_cast<std::size_t>(*kind)])));
 }
 
+std::string worth_text(int points, const Catalog& catalog) {
+    return catalog.fill(points == 1 ? "practice.one_point" : "practice.points", {{"count", std::to_string(points)}});
+}
+
 } // namespace app

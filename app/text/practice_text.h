@@ -49,5 +49,7 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
 
 std::string exercise_title(const practice::Exercise& exercise, std::string_view language,
                            const render::Catalog& catalog);
+// "2 points".
+std::string worth_text(int points, const render::Catalog& catalog);
 
 } // namespace app

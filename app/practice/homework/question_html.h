@@ -1,0 +1,20 @@
+// What worksheets and feedback pages share.
+#pragma once
+
+#include "raft/practice/quiz.h"
+#include "render/term_table.h"
+
+namespace app {
+
+// `title` is plain text, and `css` the rules that are added to the common ones.
+std::string html_document(const std::string& language, std::string_view title, std::string_view css,
+                          const std::string& body);
+
+// The text may have **bold** words and name nodes. An empty one gives no paragraph.
+std::string paragraph_html(std::string_view text, const std::string& css_class = {});
+
+// Has no row for a message, since the facts describe that.
+render::TermTable printed_table_of(const practice::Quiz& quiz);
+std::string table_html(const render::TermTable& table);
+
+} // namespace app

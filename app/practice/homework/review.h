@@ -1,0 +1,54 @@
+// What a teacher and a student are told about a mark. The window and the feedback pages show the same.
+#pragma once
+
+#include "app/practice/homework/accounts.h"
+#include "app/text/languages.h"
+
+namespace app {
+
+using practice::detail::TaskOutcome;
+
+// "0.5" for 50.
+std::string points_text(int hundredths);
+// "0.5 of 2 points".
+std::string score_text(int hundredths, int max_hundredths, const render::Catalog& catalog);
+std::string_view outcome_text(TaskOutcome outcome, const render::Catalog& catalog);
+// "partly right · 0.5 / 1".
+std::string task_result_text(const practice::Exercise& exercise, const practice::detail::TaskMark& mark,
+                             const render::Catalog& catalog);
+std::string wrong_answer_text(const practice::detail::WrongAnswer& wrong, const render::Catalog& catalog);
+// "3. Who can be elected?"
+std::string numbered_title(const practice::Assignment& assignment, std::size_t task, const Language& language);
+
+// The following texts may contain what a student has typed, so they have no markup.
+
+// The student, with the platform's name if a number was typed, or else the file.
+std::string row_title(const MarkRow& row);
+// Empty if the row is simply marked.
+std::string status_text(const MarkRow& row, const render::Catalog& catalog);
+// The status and the flags, in sentences and in a few words. They are for the teacher only.
+std::string note_text(const MarkRow& row, const render::Catalog& catalog);
+std::string short_note_text(const MarkRow& row, const render::Catalog& catalog);
+
+// Its texts have **bold** words.
+struct TaskReview {
+    struct Question {
+        practice::Quiz quiz;
+        TaskOutcome outcome = TaskOutcome::Unanswered;
+        std::string verdict; // the given and the right answer
+        std::string reason;
+        std::string details;
+    };
+    std::vector<std::string> findings;
+    std::vector<Question> questions;
+    std::vector<std::string> moves; // of a challenge, up to the first illegal one
+};
+
+// Requires a row with points. It runs the engine.
+TaskReview review_task(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
+                       const Language& language);
+
+// As plain text, for Gradescope and for screen readers.
+std::string review_text(const TaskReview& review, const render::Catalog& catalog);
+
+} // namespace app
