@@ -1,8 +1,7 @@
-// Assignments as files: reading them, writing them from a teacher's choices, and the files of their hand-ins and marks.
+// Assignments as files: reading them, and writing a challenge from a teacher's choices.
 #pragma once
 
 #include <filesystem>
-#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -10,6 +9,7 @@
 #include "app/actions/practice_action.h"
 #include "app/text/languages.h"
 #include "raft/file/scenario/scenario.h"
+#include "raft/file/text/json_writer.h"
 #include "raft/practice/hand_in.h"
 
 namespace app {
@@ -25,12 +25,19 @@ LoadedAssignment load_challenges(const std::filesystem::path& assets);
 
 // Resolves the lesson's references to the shipped challenges.
 LoadedAssignment assignment_of(const lesson::Lesson& lesson, const std::filesystem::path& assets);
+LoadedAssignment read_assignment(std::string_view text, const practice::Assignment& shipped);
 
 // --- Writing ---
 
-// Returns the lesson file of a homework. It must have at least one task.
-std::string write_assignment(const AssignmentDraft& draft, const practice::Assignment& shipped,
-                             const Language& language);
+struct ExportedText {
+    std::string file_name; // a suggestion
+    std::string text;
+};
+
+// Keeps letters of any script, and leaves out what a file system may forbid.
+std::string file_stem(std::string_view text);
+
+std::string indented_json(const file::Json& json);
 
 struct OfferedGoal {
     lesson::Texts text;
@@ -43,21 +50,5 @@ std::vector<OfferedGoal> offered_goals(const sim::World& world, const Languages&
 // Returns the lesson file of a challenge that begins at the scenario's `until`.
 std::string write_challenge(const ChallengeDraft& draft, const OfferedGoal& goal, file::Scenario start,
                             std::size_t par);
-
-// --- Marking ---
-
-// Reads the file, or all files in the folder and its subfolders except for hidden ones. Their names begin with the last
-// part of `path`. It skips the files in `left_out`, which are the teacher's own.
-std::vector<practice::Submission> read_submissions(const std::string& path, std::span<const std::string> left_out = {});
-
-// Points from 0 to 1 for each task, and their sum. It is UTF-8 with a byte-order mark, which Excel needs.
-std::string marks_csv(const practice::Assignment& assignment, std::span<const practice::MarkRow> rows,
-                      const render::Catalog& catalog);
-std::string marks_json(const practice::Assignment& assignment, std::span<const practice::MarkRow> rows);
-
-// "0.5" for 50.
-std::string points_text(int percent);
-int total_percent(const practice::MarkRow& row);
-std::string_view status_text(const practice::MarkRow& row, const render::Catalog& catalog);
 
 } // namespace app
