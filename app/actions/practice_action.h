@@ -1,18 +1,16 @@
 // The actions of the practice screen. Practice handles them, except for those that need the run or the platform.
 #pragma once
 
-#include <array>
-#include <optional>
-#include <set>
 #include <string>
 #include <variant>
+#include <vector>
 
-#include "raft/lesson/task.h"
+#include "raft/lesson/lesson.h"
 
 namespace app {
 
 // Those from NewAssignment on are for teachers.
-enum class PracticePage : std::uint8_t { Home, Assignment, Task, Logs, NewAssignment, NewChallenge, Marks };
+enum class PracticePage : std::uint8_t { Home, Assignment, Task, Logs, NewAssignment, NewChallenge, Marks, Review };
 
 struct ShowPractice {
     PracticePage page = PracticePage::Home;
@@ -37,7 +35,10 @@ struct AskForHint {};
 struct ContinueTask {}; // Goes on to the next question or task.
 struct WatchAnswer {};  // Plays the run that shows the answer to a question.
 struct SetStudent {
-    std::string name;
+    std::string name; // empty: nobody's work is open
+};
+struct ContinueHomework {
+    std::string fingerprint; // of one in Practice::unfinished_homework()
 };
 
 // --- Logs from a question ---
@@ -61,12 +62,33 @@ struct StartClusterFromLogs {};
 
 // --- For teachers ---
 
+struct DraftTask {
+    std::string id;
+    int points = 1;
+    // These are JSON, so that the editor keeps whatever a teacher has written by hand.
+    std::string step;
+    std::string world = "{}";
+    std::string chapter = {}; // without its world and steps; empty for an added task
+    friend bool operator==(const DraftTask&, const DraftTask&) = default;
+};
+
 struct AssignmentDraft {
-    std::string title;
-    std::set<std::size_t> challenges;                           // indexes of shipped ones
-    std::array<int, lesson::kQuestionKinds.size()> questions{}; // how many of each kind
-    int worksheets = 4;                                         // the number of variants
+    lesson::Texts title;
+    lesson::Texts instructions;
+    lesson::SignIn sign_in = lesson::SignIn::Name;
+    std::vector<DraftTask> tasks;
+    int worksheets = 4; // the number of variants
     friend bool operator==(const AssignmentDraft&, const AssignmentDraft&) = default;
+};
+
+struct EditAssignment {
+    enum class Which : std::uint8_t {
+        New,          // unless the editor has unsaved changes
+        Marked,       // the one whose hand-ins are being marked
+        Copy,         // of the one in the editor, with another id
+        WithChallenge // the one in the editor, with the challenge that is being made
+    };
+    Which which = Which::New;
 };
 
 struct ChallengeDraft {
@@ -78,9 +100,28 @@ struct ChallengeDraft {
 
 struct TryDraft {}; // Opens the assignment or challenge that is being made, as a student sees it.
 struct ClearHandIns {};
+struct ChooseGradeColumn {
+    std::string header; // see Marking::choose_column
+};
+struct ReviewWork {
+    std::size_t row = 0; // of Marking::rows()
+    std::size_t task = 0;
+};
 
 struct ExportPractice {
-    enum class What : std::uint8_t { Draft, HandIn, Marks, Worksheets, Key };
+    enum class What : std::uint8_t {
+        Challenge,
+        TeacherCopy,
+        StudentCopy,
+        Worksheets,
+        Key,
+        HandIn,
+        Marks,
+        MarksWithDecimalComma,
+        Gradebook,
+        Feedback,
+        ReviewedFeedback
+    };
     enum class To : std::uint8_t { File, Clipboard, Link };
     What what{};
     To to = To::File;
@@ -89,6 +130,7 @@ struct ExportPractice {
 using PracticeAction =
     std::variant<ShowPractice, OpenTask, OpenRandomQuestion, GiveAnswer, UndoAnswer, RestartTask, AskForHint,
                  ContinueTask, SetStudent, EditLogs, SelectLogEntry, SelectRepair, WatchLogsRun, StartClusterFromLogs,
-                 AssignmentDraft, ChallengeDraft, TryDraft, ClearHandIns, ExportPractice, WatchAnswer>;
+                 AssignmentDraft, ChallengeDraft, TryDraft, ClearHandIns, ExportPractice, WatchAnswer, ContinueHomework,
+                 EditAssignment, ChooseGradeColumn, ReviewWork>;
 
 } // namespace app

@@ -1,0 +1,50 @@
+// The assignment that a teacher is making or changing, and its file.
+#pragma once
+
+#include "app/practice/assignment_files.h"
+
+namespace app {
+
+class AssignmentEditor {
+  public:
+    // Begins an empty assignment with a new id. `shipped` must outlive the object.
+    explicit AssignmentEditor(const practice::Assignment& shipped);
+
+    const AssignmentDraft& draft() const { return draft_; }
+    // It has an exercise for each task of the draft.
+    const practice::Assignment& assignment() const { return assignment_; }
+    bool is_complete() const;
+    // The teacher's copy.
+    const std::string& text() const { return text_; }
+    bool is_saved() const { return text_ == saved_text_; }
+    // If so, students may already have it.
+    bool was_ever_saved() const { return !saved_text_.empty(); }
+
+    // The assignment keeps its identity, whatever is changed.
+    void open(const practice::Assignment& assignment);
+    void renew_id();
+    void edit(AssignmentDraft draft);
+    void add_tasks_of(const practice::Assignment& other);
+    void note_saved() { saved_text_ = text_; }
+
+  private:
+    const practice::Assignment* shipped_;
+    std::string base_; // JSON: the keys of the file that the draft does not cover
+    AssignmentDraft draft_;
+    practice::Assignment assignment_;
+    std::string text_;
+    std::string saved_text_;
+};
+
+// Returns the file that students get.
+std::string student_copy(const practice::Assignment& assignment);
+
+DraftTask shipped_task(const std::string& id);
+// Chooses the case that is farthest from those that the assignment has. The id names the case, so a hand-in without
+// digests never has an answer to another question under that id.
+DraftTask another_question(const practice::Assignment& assignment, lesson::QuestionKind kind);
+
+// Replaces the text that is shown in this language, also in other languages that have no translation of it.
+lesson::Texts with_text(const lesson::Texts& texts, const std::string& language, const std::string& text);
+
+} // namespace app
