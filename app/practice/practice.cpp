@@ -1,14 +1,11 @@
 #include "app/practice/practice.h"
 
 #include <algorithm>
-#include <cctype>
 #include <random>
 
-#include "app/lesson/lesson_library.h"
-#include "app/practice/worksheet.h"
+#include "app/practice/quiz_table.h"
 #include "app/text/practice_text.h"
 #include "app/text/quiz_text.h"
-#include "raft/file/text/typed_text.h"
 #include "raft/practice/question_cases.h"
 
 namespace app {
@@ -18,27 +15,38 @@ using Source = OpenExercise::Source;
 
 constexpr const char* kRandomWork = "questions"; // the key of its progress
 
-// Keeps letters of any script, and leaves out what a file system may forbid.
-std::string file_stem(std::string_view text) {
-    std::string stem;
-    for (const char c : file::printable(file::normalize_text(text))) {
-        const bool is_kept = static_cast<unsigned char>(c) >= 0x80 || std::isalnum(static_cast<unsigned char>(c)) != 0;
-        if (is_kept || (!stem.empty() && stem.back() != '-')) stem += is_kept ? c : '-';
+std::string spoken_marks(const Practice& practice, const Language& language) {
+    constexpr std::size_t kMaxRows = 50; // the text is composed in each frame
+    const Teaching& teaching = practice.teaching();
+    const auto row_text = [&](const MarkRow& row) {
+        const std::optional<int> total = total_points(*teaching.marking().assignment(), row);
+        return row_title(row) + ": " + (total ? points_text(*total) + ". " : "") + note_text(row, language.catalog) +
+               ' ';
+    };
+    if (practice.page() == PracticePage::Review) {
+        const auto& reviews = teaching.review().by_language;
+        return row_text(teaching.reviewed_row()) +
+               (reviews.empty() ? "" : review_text(reviews.at(language.code), language.catalog));
     }
-    if (stem.ends_with('-')) stem.pop_back();
-    return stem.empty() ? "raftarium" : stem;
+    const std::vector<std::size_t>& order = teaching.marking().results().attention_first;
+    std::string text;
+    for (const std::size_t row : std::span(order).first(std::min(order.size(), kMaxRows)))
+        text += row_text(teaching.marking().rows()[row]);
+    return text;
 }
 
 } // namespace
 
 Practice::Practice(practice::Assignment shipped, std::filesystem::path progress_file, const Languages& languages)
-    : languages_(&languages), shipped_(std::move(shipped)), progress_(std::move(progress_file)) {}
+    : languages_(&languages), shipped_(std::move(shipped)), progress_(std::move(progress_file)) {
+    load_begun_homework();
+}
 
 // The shipped challenges keep their progress when more are added. Students who share a computer each keep their
 // homework.
 std::string Practice::key_of(const practice::Assignment& assignment) const {
     if (&assignment == &shipped_) return "challenges";
-    return assignment.fingerprint + (assignment.is_homework ? ' ' + practice::normalized_student(student()) : "");
+    return assignment.fingerprint + (assignment.is_homework ? ' ' + practice::variant_name(assignment, student_) : "");
 }
 
 bool Practice::needs_student() const {
@@ -49,7 +57,7 @@ const practice::Assignment& Practice::assignment_of_task() const {
     return task_->source == Source::Assignment ? *assignment_ : shipped_;
 }
 
-std::optional<FileProblem> Practice::apply(const PracticeAction& action, const Language& language) {
+std::optional<FileProblem> Practice::apply(const PracticeAction& action) {
     const bool has_task = page_ == PracticePage::Task;
     auto* const challenge = has_task ? std::get_if<ChallengePlayer>(&task_->player) : nullptr;
     bool changes_progress = false;
@@ -79,19 +87,26 @@ std::optional<FileProblem> Practice::apply(const PracticeAction& action, const L
                    },
                    [&](AskForHint) { change_answer(challenge != nullptr, [&] { challenge->ask_for_hint(); }); },
                    [&](const SetStudent& student) {
-                       progress_.student = student.name;
-                       changes_progress = true;
+                       sign_in(student.name);
+                       changes_progress = !student.name.empty();
                    },
                    [&](const EditLogs& edit) { logs_->edit(edit.text); },
                    [&](const SelectLogEntry& entry) { logs_->select(entry); },
                    [&](const SelectRepair& nodes) { logs_->select(nodes); },
-                   [&](const AssignmentDraft& draft) { assignment_draft_ = draft; },
+                   [&](const AssignmentDraft& draft) { teaching_.edit(draft); },
                    [&](const ChallengeDraft& draft) { challenge_maker_->edit(draft); },
-                   [&](TryDraft) { adopt_draft(language); },
-                   [&](ClearHandIns) {
-                       submissions_.clear();
-                       marks_.clear();
+                   [&](TryDraft) { try_draft(); },
+                   [&](const ContinueHomework& homework) {
+                       student_.clear();
+                       open(*find_homework(homework.fingerprint));
                    },
+                   [&](EditAssignment edit) {
+                       edit.which == EditAssignment::Which::WithChallenge ? teaching_.add_tasks_of(challenge_draft())
+                                                                          : teaching_.edit(edit.which);
+                   },
+                   [&](ClearHandIns) { teaching_.change_marking().clear(); },
+                   [&](const ChooseGradeColumn& column) { teaching_.change_marking().choose_column(column.header); },
+                   [&](ReviewWork position) { open_review(position); },
                    [](const auto&) {},
                },
                action);
@@ -104,8 +119,8 @@ void Practice::show(PracticePage page) {
 }
 
 void Practice::open(practice::Assignment assignment) {
+    if (assignment_ && assignment_->source != assignment.source) student_.clear();
     assignment_ = std::move(assignment);
-    are_marks_outdated_ = true;
 }
 
 void Practice::open_task(const practice::Assignment& assignment, std::size_t index, bool restarts) {
@@ -188,6 +203,7 @@ void Practice::record_answer() {
     work.answers[id] = std::visit([](const auto& player) { return practice::Answer(player.answer()); }, task_->player);
     // For homework only the current answer counts, because that is what the student hands in.
     if (task_->is_homework) work.finished.erase(id);
+    work.is_unfinished = task_->is_homework;
     if (const auto* challenge = std::get_if<ChallengePlayer>(&task_->player)) {
         challenge->was_helped() ? void(work.helped.insert(id)) : void(work.helped.erase(id));
         if (!challenge->is_finished()) return;
@@ -198,57 +214,52 @@ void Practice::record_answer() {
         return;
     }
     const auto& quiz = std::get<QuizPlayer>(task_->player);
-    if ((task_->is_homework ? quiz.answer().size() : quiz.right_count()) == quiz.count()) work.finished[id] = 0;
+    const std::size_t answered = quiz.answer().size() - static_cast<std::size_t>(std::ranges::count(quiz.answer(), ""));
+    if ((task_->is_homework ? answered : quiz.right_count()) == quiz.count()) work.finished[id] = 0;
 }
 
 void Practice::make_challenge(file::Scenario start, sim::World world) {
     challenge_maker_.emplace(std::move(start), std::move(world), *languages_);
 }
 
-void Practice::add_submissions(std::vector<practice::Submission> submissions) {
-    for (practice::Submission& added : submissions) {
-        const auto is_same = [&](const practice::Submission& known) {
-            return known.file == added.file && known.text == added.text;
-        };
-        if (std::ranges::none_of(submissions_, is_same)) submissions_.push_back(std::move(added));
-    }
-    are_marks_outdated_ = true;
+practice::Assignment Practice::challenge_draft() const {
+    return std::get<practice::Assignment>(read_assignment(challenge_maker_->lesson_text(), shipped_));
 }
 
-// Returns the text of the draft on this page.
-std::string Practice::adopt_draft(const Language& language) {
-    std::string text = page_ == PracticePage::NewChallenge ? challenge_maker_->lesson_text()
-                                                           : write_assignment(assignment_draft_, shipped_, language);
-    const lesson::Lesson lesson = std::get<LoadedLesson>(read_lesson(text, "-")).lesson;
-    assignment_ = std::get<practice::Assignment>(practice::assignment_of(lesson, shipped_.exercises));
-    are_marks_outdated_ = true;
-    return text;
+void Practice::try_draft() {
+    student_.clear();
+    if (page_ == PracticePage::NewChallenge) return open(challenge_draft());
+    open(std::get<practice::Assignment>(read_assignment(student_copy(teaching_.editor().assignment()), shipped_)));
 }
 
-ExportedText Practice::export_text(ExportPractice::What what, const Language& language) {
-    using enum ExportPractice::What;
-    const bool is_draft = page_ == PracticePage::NewAssignment || page_ == PracticePage::NewChallenge;
-    const std::string draft = is_draft ? adopt_draft(language) : "";
-    const std::string stem = file_stem(assignment_->title.in(language.code));
-    switch (what) {
-        case Draft: return {stem + ".json", draft};
-        case Marks: return {stem + "-marks.csv", marks_csv(*assignment_, marks_, language.catalog)};
-        case Worksheets:
-        case Key:
-            return {stem + (what == Key ? "-key.html" : "-worksheets.html"),
-                    worksheets_html(*assignment_, assignment_draft_.worksheets, what == Key, language)};
-        case HandIn: break;
-    }
-    const std::string line =
-        practice::write_hand_in({student(), assignment_->fingerprint, work_on(*assignment_).answers});
-    return {stem + '-' + file_stem(student()) + ".txt", line + '\n'};
+// The marks may have changed before the user comes back to this page.
+void Practice::open_review(ReviewWork position) {
+    task_.reset();
+    page_ = teaching_.open_review(position) ? PracticePage::Review : PracticePage::Marks;
+    const auto& reviews = teaching_.review().by_language;
+    if (page_ != PracticePage::Review || reviews.empty() || reviews.begin()->second.moves.empty()) return;
+    const practice::Exercise& exercise = teaching_.marking().assignment()->exercises[position.task];
+    ChallengePlayer player(exercise, teaching_.reviewed_row().answer_to(exercise), true, *languages_);
+    if (!player.is_reading_code()) task_ = {Source::Review, position.task, exercise, true, std::move(player)};
+}
+
+const ChallengePlayer* Practice::reviewed_run() const {
+    return page_ == PracticePage::Review && task_ ? &std::get<ChallengePlayer>(task_->player) : nullptr;
+}
+
+std::optional<ExportedText> Practice::export_text(ExportPractice::What what, const Language& language) {
+    if (what == ExportPractice::What::Challenge)
+        return {{file_stem(challenge_draft().title.in(language.code)) + ".json", challenge_maker_->lesson_text()}};
+    if (what == ExportPractice::What::HandIn)
+        return {{file_stem(assignment_->title.in(language.code)) + '-' + file_stem(student_) + ".txt", hand_in_text()}};
+    return teaching_.export_text(what, language);
 }
 
 bool Practice::is_busy() const {
     switch (page_) {
         case PracticePage::Logs: return logs_->is_pending();
         case PracticePage::NewChallenge: return challenge_maker_->status() == ChallengeMaker::Status::Searching;
-        case PracticePage::Marks: return are_marks_outdated_ && assignment_;
+        case PracticePage::Marks: return teaching_.is_busy();
         case PracticePage::Task: {
             const auto* challenge = std::get_if<ChallengePlayer>(&task_->player);
             return challenge != nullptr && challenge->is_searching();
@@ -262,9 +273,7 @@ void Practice::tick(double seconds) {
     if (page_ == PracticePage::Logs) logs_->tick(seconds);
     if (page_ == PracticePage::NewChallenge) challenge_maker_->continue_search();
     if (page_ == PracticePage::Task) std::get<ChallengePlayer>(task_->player).continue_search();
-    if (page_ != PracticePage::Marks) return;
-    marks_ = practice::mark_all(*assignment_, submissions_);
-    are_marks_outdated_ = false;
+    if (page_ == PracticePage::Marks) teaching_.tick();
 }
 
 std::string spoken_text(const Practice& practice, const Language& language) {
@@ -275,16 +284,7 @@ std::string spoken_text(const Practice& practice, const Language& language) {
         return lesson::strip_markup(
             possibility_reason(editor.possibility(), editor.caveats(), editor.logs(), catalog, editor.labels()));
     }
-    if (practice.page() == PracticePage::Marks) {
-        std::string rows;
-        for (const practice::MarkRow& row : practice.marks()) {
-            rows += row.student.empty() ? row.file : row.student;
-            rows.append(": ")
-                .append(row.percents.empty() ? "" : points_text(total_percent(row)) + ". ")
-                .append(status_text(row, catalog));
-        }
-        return rows;
-    }
+    if (practice.page() >= PracticePage::Marks) return spoken_marks(practice, language);
     if (practice.page() != PracticePage::Task) return std::string(catalog.get("practice.title"));
     const practice::Exercise& exercise = practice.task().exercise;
     std::string text;
@@ -298,13 +298,7 @@ std::string spoken_text(const Practice& practice, const Language& language) {
         if (challenge->is_finished() && !(practice.task().is_homework && challenge->hides_mistake()))
             add(exercise.task.why.in(language.code));
     } else if (const auto& quiz = std::get<QuizPlayer>(practice.task().player); quiz.reason().empty()) {
-        for (const render::TermTable::Row& row : quiz.table().rows) {
-            // The facts describe the message.
-            if (row.note_key != "quiz.row_message")
-                add(raft::name_of(row.node) + (": " + practice::write_terms(row.terms)) + '.');
-        }
-        std::ranges::for_each(quiz_facts(quiz.quiz(), catalog), add);
-        add(quiz_question(quiz.quiz(), catalog));
+        add(question_as_text(quiz.quiz(), catalog));
     } else {
         add(catalog.fill(*quiz.given() == quiz.quiz().correct ? "quiz.right" : "quiz.wrong",
                          {{"answer", choice_text(quiz.quiz(), quiz.quiz().correct, catalog)}}));

@@ -9,6 +9,7 @@
 
 #include "app/practice/challenge_maker.h"
 #include "app/practice/challenge_player.h"
+#include "app/practice/homework/teaching.h"
 #include "app/practice/logs_editor.h"
 #include "app/practice/practice_progress.h"
 #include "app/practice/quiz_player.h"
@@ -16,17 +17,12 @@
 namespace app {
 
 struct OpenExercise {
-    enum class Source : std::uint8_t { Shipped, Assignment, Random };
+    enum class Source : std::uint8_t { Shipped, Assignment, Random, Review };
     Source source = Source::Shipped;
     std::size_t index = 0; // in its assignment
     practice::Exercise exercise;
     bool is_homework = false;
     std::variant<ChallengePlayer, QuizPlayer> player;
-};
-
-struct ExportedText {
-    std::string file_name; // a suggestion
-    std::string text;
 };
 
 class Practice {
@@ -38,7 +34,7 @@ class Practice {
     const practice::Assignment& shipped() const { return shipped_; }
     const practice::Assignment* assignment() const { return assignment_ ? &*assignment_ : nullptr; }
     const Work& work_on(const practice::Assignment& assignment) const { return progress_.find(key_of(assignment)); }
-    const std::string& student() const { return progress_.student; }
+    const std::string& student() const { return student_; }
     KindScore random_score(lesson::QuestionKind kind) const;
     // Homework needs a name first, because that chooses the variant.
     bool needs_student() const;
@@ -48,22 +44,34 @@ class Practice {
     const LogsEditor& logs() const { return *logs_; }
     const ChallengeMaker& challenge_maker() const { return *challenge_maker_; }
 
-    const AssignmentDraft& assignment_draft() const { return assignment_draft_; }
-    std::size_t submission_count() const { return submissions_.size(); }
-    // Empty without an assignment.
-    const std::vector<practice::MarkRow>& marks() const { return marks_; }
+    const Teaching& teaching() const { return teaching_; }
+    Teaching& teaching() { return teaching_; }
+    // Returns nullptr unless a student's moves in a challenge are reviewed. task() then describes that challenge.
+    const ChallengePlayer* reviewed_run() const;
 
     // Returns a problem if the progress cannot be saved.
-    std::optional<FileProblem> apply(const PracticeAction& action, const Language& language);
+    std::optional<FileProblem> apply(const PracticeAction& action);
     // Goes to the next question, or to the next task of the assignment. Returns false if there is none.
     bool continue_task();
     // Returns to the question that was shown when the user left the open task.
     void resume(const QuizPlayer& earlier);
     void open(practice::Assignment assignment);
     void make_challenge(file::Scenario start, sim::World world);
-    void add_submissions(std::vector<practice::Submission> submissions);
-    // Exporting an assignment also opens it, so that its hand-ins can be marked.
-    ExportedText export_text(ExportPractice::What what, const Language& language);
+    // See Teaching::export_text.
+    std::optional<ExportedText> export_text(ExportPractice::What what, const Language& language);
+    // Call when any text has been saved or copied.
+    std::optional<FileProblem> note_exported(std::string_view text);
+
+    // --- A student's homework ---
+
+    // The latest first.
+    std::vector<const practice::Assignment*> unfinished_homework() const;
+    // Of the open assignment.
+    std::size_t open_task_count() const;
+    // Finds it in the open assignment and those that were begun on this device.
+    const practice::Assignment* find_homework(const std::string& fingerprint) const;
+    // Opens the hand-in's assignment, which must be found, under its name. Its answers replace those on this device.
+    std::optional<FileProblem> resume(const practice::HandIn& hand_in);
 
     // Returns whether tick has work to do.
     bool is_busy() const;
@@ -78,7 +86,13 @@ class Practice {
                                                const practice::Exercise& exercise, bool restarts);
     void open_random_question(lesson::QuestionKind kind);
     void record_answer();
-    std::string adopt_draft(const Language& language);
+    void open_review(ReviewWork position);
+    practice::Assignment challenge_draft() const;
+    void try_draft();
+    void load_begun_homework();
+    void sign_in(const std::string& name);
+    void drop_outdated_answers();
+    std::string hand_in_text() const;
 
     const Languages* languages_;
     practice::Assignment shipped_;
@@ -87,11 +101,10 @@ class Practice {
     std::optional<practice::Assignment> assignment_;
     std::optional<OpenExercise> task_;
     std::optional<LogsEditor> logs_;
-    AssignmentDraft assignment_draft_;
     std::optional<ChallengeMaker> challenge_maker_;
-    std::vector<practice::Submission> submissions_;
-    std::vector<practice::MarkRow> marks_;
-    bool are_marks_outdated_ = false;
+    Teaching teaching_{shipped_, *languages_};
+    std::string student_; // never stored, because the next user of the computer may be somebody else
+    std::vector<practice::Assignment> begun_homework_; // see PracticeProgress::homework()
 };
 
 // For screen readers: the open task, what the last answer led to, or the marks.

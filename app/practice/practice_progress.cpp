@@ -25,6 +25,14 @@ std::uint32_t count_in(const json& value) {
     return value.is_number_unsigned() ? value.get<std::uint32_t>() : 0;
 }
 
+std::vector<std::string> strings_in(const json& list) {
+    std::vector<std::string> strings;
+    for (const json& element : list) {
+        if (element.is_string()) strings.push_back(element.get<std::string>());
+    }
+    return strings;
+}
+
 void read_questions(const json& object, Work& work) {
     const json restarts = member_of(object, "restarts");
     for (const auto& [id, count] : restarts.items())
@@ -50,11 +58,8 @@ Work read_work(const json& object) {
     Work work;
     read_questions(object, work);
     const json answers = member_of(object, "answers");
-    for (const auto& [id, words] : answers.items()) {
-        for (const json& word : words) {
-            if (word.is_string()) work.answers[id].push_back(word.get<std::string>());
-        }
-    }
+    for (const auto& [id, words] : answers.items())
+        work.answers[id] = strings_in(words);
     const json finished = member_of(object, "finished");
     for (const auto& [id, moves] : finished.items()) {
         if (moves.is_number_unsigned()) work.finished[id] = moves.get<std::size_t>();
@@ -63,9 +68,13 @@ Work read_work(const json& object) {
     for (const auto& [id, rating] : ratings.items()) {
         if (rating.is_number_unsigned() && rating <= json(Rating::AtPar)) work.ratings[id] = rating.get<Rating>();
     }
-    for (const json& id : member_of(object, "helped")) {
-        if (id.is_string()) work.helped.insert(id.get<std::string>());
+    for (const std::string& id : strings_in(member_of(object, "helped")))
+        work.helped.insert(id);
+    const json digests = member_of(object, "tasks");
+    for (const auto& [id, digest] : digests.items()) {
+        if (digest.is_string()) work.digests[id] = digest.get<std::string>();
     }
+    work.is_unfinished = member_of(object, "unfinished") == json(true);
     return work;
 }
 
@@ -81,7 +90,7 @@ Rating Work::rating_of(const practice::Exercise& exercise) const {
 
 PracticeProgress::PracticeProgress(std::filesystem::path file) : file_(std::move(file)) {
     const json root = read_json(file_);
-    if (const json name = member_of(root, "student"); name.is_string()) student = name.get<std::string>();
+    homework_ = strings_in(member_of(root, "homework"));
     const json all = member_of(root, "work");
     for (const auto& [key, work] : all.items())
         work_[key] = read_work(work);
@@ -97,18 +106,36 @@ const Work& PracticeProgress::find(const std::string& key) const {
     return work == work_.end() ? no_work_ : work->second;
 }
 
+void PracticeProgress::set_homework(std::vector<std::string> files) {
+    homework_ = std::move(files);
+    is_homework_edited_ = true;
+}
+
+bool PracticeProgress::is_handed_in(const std::string& key_prefix) const {
+    bool has_answers = false;
+    for (auto work = work_.lower_bound(key_prefix); work != work_.end() && work->first.starts_with(key_prefix);
+         ++work) {
+        if (work->second.is_unfinished) return false;
+        has_answers |= !work->second.answers.empty();
+    }
+    return has_answers;
+}
+
 std::optional<FileProblem> PracticeProgress::save() {
     if (file_.empty()) return std::nullopt;
-    json all = member_of(read_json(file_), "work");
+    const json stored = read_json(file_);
+    json all = member_of(stored, "work");
     if (!all.is_object()) all = json::object();
     for (const auto& [key, work] : work_) {
         if (key != edited_key_ && all.contains(key)) continue;
         all[key] = {
             {"answers", work.answers}, {"finished", work.finished}, {"ratings", work.ratings}, {"helped", work.helped}};
         write_questions(work, all[key]);
+        if (!work.digests.empty()) all[key].update({{"tasks", work.digests}, {"unfinished", work.is_unfinished}});
     }
     edited_key_.clear();
-    const json root{{"student", student}, {"work", all}};
+    const json homework = std::exchange(is_homework_edited_, false) ? json(homework_) : member_of(stored, "homework");
+    const json root{{"homework", homework}, {"work", all}};
     auto problem = write_user_file(file_, root.dump(-1, ' ', false, json::error_handler_t::replace) + '\n');
     return problem && std::exchange(problem_reported_, true) ? std::nullopt : problem;
 }

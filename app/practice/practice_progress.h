@@ -25,6 +25,8 @@ struct Work {
     std::map<std::string, std::size_t, std::less<>> finished;
     std::map<std::string, Rating, std::less<>> ratings; // the best of each challenge
     std::set<std::string> helped; // the challenges in whose current try the student has had a hint
+    std::map<std::string, std::string, std::less<>> digests; // of homework, by task: what its answer is for
+    bool is_unfinished = false; // of homework: it was changed, and not handed in complete since
 
     // None for anything but a solved challenge.
     Rating rating_of(const practice::Exercise& exercise) const;
@@ -43,12 +45,18 @@ class PracticeProgress {
     // only the first problem.
     std::optional<FileProblem> save();
 
-    std::string student; // the name that was typed last
+    // The files of the homework that was begun last, the latest first.
+    const std::vector<std::string>& homework() const { return homework_; }
+    void set_homework(std::vector<std::string> files);
+    // Returns whether some work whose key begins like this has answers, and none is unfinished.
+    bool is_handed_in(const std::string& key_prefix) const;
 
   private:
     std::filesystem::path file_;
     std::map<std::string, Work> work_;
     std::string edited_key_;
+    std::vector<std::string> homework_;
+    bool is_homework_edited_ = false;
     Work no_work_;
     bool problem_reported_ = false;
 };

@@ -59,6 +59,8 @@ Program::Program(Startup startup)
         apply(ContinueLastRun{}); // as after a reload of the web page
     } else if (!startup.page.empty()) {
         open_page(startup.page);
+    } else if (startup.has_hand_ins) {
+        open_hand_ins({&startup.file, 1});
     } else if (startup.experiment) {
         open(std::move(*startup.experiment), startup.file);
     } else if (startup.lesson) {
@@ -189,6 +191,8 @@ void Program::frame(double seconds) {
     Screen& top = *stack_.back().screen;
     advance(elapsed);
     top.tick(style(), elapsed);
+    if (auto feedback = practice_.teaching().take_feedback())
+        apply(OfferTextFile{feedback->file_name, std::move(feedback->text)});
     course_.prepare_picture();
     if (const CourseItem* item = top.item(); item != nullptr && item->kind != ItemKind::Trace) {
         if (const auto problem = lessons_.save_item(item->key(), top.is_finished()))

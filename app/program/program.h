@@ -127,9 +127,13 @@ class Program {
     void open_assignment(const lesson::Lesson& lesson, const std::string& file);
     void show_assignment();
     void go_to_step(std::size_t step); // of the lesson or assignment that was just opened
-    void add_submissions(std::vector<practice::Submission> submissions);
-    bool is_marking() const;
-    // Returns false, and does nothing, if the files are not for marking.
+    bool is_on(PracticePage page) const;
+    void show_page(PracticePage page); // unless it is shown
+    void report_progress_problem(const std::optional<FileProblem>& problem);
+    void resume_homework(const practice::HandIn& hand_in);
+    bool resume_own_hand_in(const Download& found);
+    void paste_hand_ins(std::string_view text);
+    // Returns false, and does nothing, if the files are neither to be marked nor to be resumed.
     bool open_hand_ins(std::span<const std::string> paths);
     void make_challenge();
     void watch_logs_run(LogsRun which);
@@ -173,6 +177,8 @@ class Program {
     OfferTextFile offered_file_;       // waits for its file dialog
     ViewState view_state_;
     Practice practice_;
+    std::optional<practice::HandIn>
+        lone_hand_in_; // that was opened last; the students' copy of its assignment resumes it
     Course course_{assets_, languages_, lessons_, scenarios_, practice_};
     Workspace workspace_{languages_, settings(), scenarios_, lessons_, practice_, course_, autosave_, view_state_};
 

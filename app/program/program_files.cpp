@@ -238,6 +238,7 @@ void Program::save_offered_file(const std::string& path) {
         return show_error(view_state_, "error.save", path + ": " + problem->message);
     view_state_.dialog = Dialog::None;
     show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
+    report_progress_problem(practice_.note_exported(offered_file_.text));
 }
 
 void Program::copy_run() {
@@ -250,8 +251,7 @@ void Program::paste_run() {
     const char* const pasted = ImGui::GetClipboardText();
     const std::string_view text = pasted == nullptr ? "" : pasted;
     if (is_link(text)) return open_link(text);
-    if (practice::contains_hand_in(text))
-        return add_submissions({{std::string(catalog().get("marks.pasted")), std::string(text)}});
+    if (practice::contains_hand_in(text)) return paste_hand_ins(text);
     if (practice() != nullptr && practice()->page() == PracticePage::Logs)
         return handle(PracticeAction(EditLogs{std::string(text)}));
     OpenedFile opened = open_text(text);

@@ -11,6 +11,17 @@
 #include "raft/lesson/lesson_json.h"
 
 namespace app {
+namespace {
+
+bool is_lesson_file(const std::string& path) {
+    constexpr std::size_t kMaxBytes = std::size_t{1} << 20U;
+    const auto status = os::status_of(path);
+    if (!status || status->kind != os::FileStatus::Kind::Regular || status->size > kMaxBytes) return false;
+    const auto text = read_text_file(path);
+    return std::holds_alternative<std::string>(text) && lesson::is_lesson(std::get<std::string>(text));
+}
+
+} // namespace
 
 const Practice* Program::practice() const {
     return !stack_.empty() && dynamic_cast<const PracticeScreen*>(&screen()) != nullptr ? &practice_ : nullptr;
@@ -25,8 +36,17 @@ void Program::handle(const PracticeAction& action) {
                    },
                    [&](const OpenTask&) { push_page(); },
                    [&](const OpenRandomQuestion&) { push_page(); },
+                   [&](ReviewWork) { push_page(); },
+                   [&](EditAssignment) {
+                       practice_.apply(action);
+                       show_page(PracticePage::NewAssignment);
+                   },
+                   [&](const ContinueHomework&) {
+                       practice_.apply(action);
+                       show_assignment();
+                   },
                    [&](TryDraft) {
-                       practice_.apply(action, workspace_.language());
+                       practice_.apply(action);
                        show_assignment();
                        apply(RestartTask{});
                    },
@@ -45,10 +65,7 @@ void Program::handle(const PracticeAction& action) {
                        document().session().set_playing(false);
                    },
                    [&](const ExportPractice& request) { export_practice(request); },
-                   [&](const auto&) {
-                       if (const auto problem = practice_.apply(action, languages_.get(settings().language)))
-                           show_error(view_state_, "error.settings", problem->message);
-                   },
+                   [&](const auto&) { report_progress_problem(practice_.apply(action)); },
                },
                action);
 }
@@ -62,18 +79,35 @@ void Program::open_assignment(const lesson::Lesson& lesson, const std::string& f
                           (file.empty() ? "" : file + ": ") + problem->location + ": " + problem->message);
     }
     view_state_.dialog = Dialog::None;
-    practice_.open(std::get<practice::Assignment>(std::move(assignment)));
-    if (!is_marking()) show_assignment();
+    auto& opened = std::get<practice::Assignment>(assignment);
+    const bool is_for_students = opened.settings.is_for_students;
+    Teaching& teaching = practice_.teaching();
+    // A student may open the hand-in first, and then be asked for its assignment.
+    const bool resumes = is_for_students && is_on(PracticePage::Marks) && lone_hand_in_ &&
+                         lone_hand_in_->fingerprint == opened.fingerprint;
+    if (resumes) {
+        practice_.open(std::move(opened));
+        return resume_homework(*std::exchange(lone_hand_in_, std::nullopt));
+    }
+    if (is_on(PracticePage::Marks) || is_on(PracticePage::NewAssignment)) {
+        if (is_for_students) return show_error(view_state_, "marks.students_copy", "");
+        if (is_on(PracticePage::Marks)) return teaching.mark_with(opened);
+        return opened.is_homework ? teaching.open_in_editor(opened) : teaching.add_tasks_of(opened);
+    }
+    if (opened.is_homework && !is_for_students) {
+        teaching.mark_with(opened);
+        // A file without an identity of its own is the copy of teacher and students alike.
+        if (!opened.settings.id.empty() || !opened.settings.fingerprint.empty())
+            return apply(EditAssignment{EditAssignment::Which::Marked});
+    }
+    apply(SetStudent{});
+    practice_.open(std::move(opened));
+    show_assignment();
 }
 
 void Program::show_assignment() {
     const bool is_single_task = !practice_.assignment()->is_homework && practice_.assignment()->exercises.size() == 1;
     apply(is_single_task ? Action(OpenTask{0, false}) : ShowPractice{PracticePage::Assignment});
-}
-
-void Program::add_submissions(std::vector<practice::Submission> submissions) {
-    if (!is_marking()) apply(ShowPractice{PracticePage::Marks});
-    practice_.add_submissions(std::move(submissions));
 }
 
 void Program::go_to_step(std::size_t step) {
@@ -82,35 +116,66 @@ void Program::go_to_step(std::size_t step) {
         handle(PracticeAction(OpenTask{step, practice_.page() == PracticePage::Home}));
 }
 
-bool Program::is_marking() const {
-    return practice() != nullptr && practice_.page() == PracticePage::Marks;
+bool Program::is_on(PracticePage page) const {
+    return practice() != nullptr && practice_.page() == page;
+}
+
+void Program::show_page(PracticePage page) {
+    if (!is_on(page)) apply(ShowPractice{page});
+}
+
+void Program::report_progress_problem(const std::optional<FileProblem>& problem) {
+    if (problem) show_error(view_state_, "error.settings", problem->message);
+}
+
+void Program::resume_homework(const practice::HandIn& hand_in) {
+    const bool is_shown = is_on(PracticePage::Assignment) && practice_.assignment()->fingerprint == hand_in.fingerprint;
+    const auto problem = practice_.resume(hand_in);
+    if (!is_shown) apply(ShowPractice{PracticePage::Assignment});
+    show_notice(view_state_, {.key = "practice.resumed", .values = {}});
+    report_progress_problem(problem);
+}
+
+// A single hand-in is the user's own, unless the user has the teacher's copy open and is not doing the homework.
+bool Program::resume_own_hand_in(const Download& found) {
+    lone_hand_in_.reset();
+    if (found.rows.size() != 1 || !found.rows.front().has_hand_in()) return false;
+    const practice::HandIn& hand_in = found.rows.front().hand_in;
+    const practice::Assignment* marked = practice_.teaching().marking().assignment();
+    const bool is_student = is_on(PracticePage::Assignment) || is_on(PracticePage::Task);
+    if (!is_student && marked != nullptr && marked->fingerprint == hand_in.fingerprint) return false;
+    if (is_on(PracticePage::Marks) || practice_.find_homework(hand_in.fingerprint) == nullptr) {
+        lone_hand_in_ = hand_in;
+        return false;
+    }
+    resume_homework(hand_in);
+    return true;
 }
 
 bool Program::open_hand_ins(std::span<const std::string> paths) {
-    std::vector<practice::Submission> submissions;
+    std::vector<std::string> others;
     std::optional<std::string> assignment;
     // A student may hand in a lesson too, which must not replace the teacher's.
-    const bool may_have_assignment = paths.size() == 1 || practice_.assignment() == nullptr;
+    const bool may_have_assignment = paths.size() == 1 || practice_.teaching().marking().assignment() == nullptr;
     for (const std::string& path : paths) {
-        std::error_code error;
-        const bool is_file = std::filesystem::is_regular_file(path, error);
-        // Anything else, such as a pipe, can be read only once.
-        if (!is_file && !std::filesystem::is_directory(path, error)) return false;
-        std::vector<practice::Submission> files = read_submissions(path);
-        if (may_have_assignment && !assignment && is_file && lesson::is_lesson(files.front().text)) {
-            assignment = path;
-        } else {
-            std::ranges::move(files, std::back_inserter(submissions));
-        }
+        may_have_assignment && !assignment && is_lesson_file(path) ? void(assignment = path) : others.push_back(path);
     }
-    const auto has_answers = [](const practice::Submission& submission) {
-        return practice::contains_hand_in(submission.text);
-    };
-    if (!is_marking() && std::ranges::none_of(submissions, has_answers)) return false;
+    const Download found = is_on(PracticePage::Marks) ? Download{} : peek(others);
+    if (others.empty() || (!is_on(PracticePage::Marks) && found.rows.empty() && !found.gradebook)) return false;
     view_state_.dialog = Dialog::None;
-    add_submissions(std::move(submissions));
+    if (resume_own_hand_in(found)) return true;
+    show_page(PracticePage::Marks);
+    practice_.teaching().change_marking().add(DownloadReader(others));
     if (assignment) open(*assignment, {});
     return true;
+}
+
+void Program::paste_hand_ins(std::string_view text) {
+    Download pasted;
+    practice::detail::add_rows({.file = std::string(catalog().get("marks.pasted"))}, text, pasted.rows);
+    if (resume_own_hand_in(pasted)) return;
+    show_page(PracticePage::Marks);
+    practice_.teaching().change_marking().add(std::move(pasted));
 }
 
 void Program::make_challenge() {
@@ -130,13 +195,15 @@ void Program::watch_logs_run(LogsRun which) {
 }
 
 void Program::export_practice(const ExportPractice& request) {
-    const ExportedText exported = practice_.export_text(request.what, languages_.get(settings().language));
+    const std::optional<ExportedText> exported = practice_.export_text(request.what, workspace_.language());
+    if (!exported) return;
     switch (request.to) {
-        case ExportPractice::To::File: return apply(OfferTextFile{exported.file_name, exported.text});
-        case ExportPractice::To::Link: return share_({.run = exported.text});
+        case ExportPractice::To::File: return apply(OfferTextFile{exported->file_name, exported->text});
+        case ExportPractice::To::Link: return share_({.run = exported->text});
         case ExportPractice::To::Clipboard:
-            ImGui::SetClipboardText(exported.text.c_str());
-            return show_notice(view_state_, {.key = "practice.copied", .values = {}});
+            ImGui::SetClipboardText(exported->text.c_str());
+            show_notice(view_state_, {.key = "practice.copied", .values = {}});
+            return report_progress_problem(practice_.note_exported(exported->text));
     }
 }
 

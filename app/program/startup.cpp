@@ -8,6 +8,7 @@
 #include "app/io/file_system.h"
 #include "app/lesson/lesson_library.h"
 #include "app/os/system.h"
+#include "app/practice/homework/download_reader.h"
 
 namespace app {
 namespace {
@@ -75,7 +76,8 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     } else {
         path = request.file ? lesson_path(*request.file) : file_of({}, *assets);
         opened = open_file(path);
-        if (const auto* problem = std::get_if<file::Problem>(&opened)) return error_line(path, *problem);
+        const auto* problem = std::get_if<file::Problem>(&opened);
+        if (problem != nullptr && peek({&path, 1}).rows.empty()) return error_line(path, *problem);
     }
     if (request.language) {
         const Language* language = known_languages.find(*request.language);
@@ -100,6 +102,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     startup.is_embedded = request.is_embedded;
     startup.page = std::move(page);
     startup.lab_parameters = std::move(lab_parameters);
+    startup.has_hand_ins = std::holds_alternative<file::Problem>(opened);
     startup.question = question;
     startup.notice = std::move(notice);
     if (auto* scenario = std::get_if<file::Scenario>(&opened)) startup.scenario = std::move(*scenario);

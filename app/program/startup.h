@@ -49,6 +49,8 @@ struct Startup {
     bool is_embedded = false; // in a frame of another web page
     std::string page = {};    // replaces the scenario and the lesson; see ShareLink::page
 
+    bool has_hand_ins = false; // in `file`; they replace the scenario
+
     // Replaces the scenario. Starts at `step`, or where the user left the lesson.
     std::optional<lesson::CompiledLesson> lesson = std::nullopt;
     std::optional<std::size_t> step = std::nullopt;
