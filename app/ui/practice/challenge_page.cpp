@@ -59,6 +59,11 @@ class ChallengePage {
             memory_ = {};
             return draw_column(style_, "###code", kCodeWidth, [this] { draw_code_question(); });
         }
+        if (is_review() && !memory_.reviewed_turn) {
+            memory_.reviewed_turn = player_.turns().size() - 1;
+            memory_.was_finished = player_.is_finished();
+            if (!style_.reduced_motion) memory_.replay_seconds = 0;
+        }
         choose_turn();
         const float height = ImGui::GetContentRegionAvail().y;
         const float moves_height = move_list_height(style_, attempt_) + ImGui::GetFrameHeight() + style_.em * 1.6F;
@@ -68,7 +73,9 @@ class ChallengePage {
     }
 
   private:
-    // The picture shows the last turn, except while a win is replayed.
+    bool is_review() const { return task_.source == OpenExercise::Source::Review; }
+
+    // The picture shows the last turn or the one that a teacher has chosen, except during a replay.
     void choose_turn() {
         const std::vector<Turn>& turns = player_.turns();
         std::optional<double>& seconds = memory_.replay_seconds;
@@ -76,7 +83,7 @@ class ChallengePage {
             seconds =
                 player_.is_finished() && !style_.reduced_motion ? std::optional(-kSecondsBeforeReplay) : std::nullopt;
         }
-        std::size_t turn = turns.size() - 1;
+        std::size_t turn = memory_.reviewed_turn.value_or(turns.size() - 1);
         // The first frame after a pause may be long.
         if (seconds) *seconds += std::min(0.1, static_cast<double>(ImGui::GetIO().DeltaTime));
         if (seconds >= 0.0) {
@@ -108,7 +115,8 @@ class ChallengePage {
     }
 
     Headline current_headline() const {
-        if (!shows_past()) {
+        if (is_review() && memory_.turn == 0) return {context_.text(task_.exercise.text)};
+        if (!shows_past() && !is_review()) {
             Headline headline = headline_of(player_, task_.exercise, style_.languages.get(style_.language));
             if (is_compact_ && memory_.turn == 0 && headline.tone == Headline::Tone::Plain)
                 headline.note = style_.text("practice.next_move");
@@ -136,7 +144,7 @@ class ChallengePage {
         view.paused = true;
         if (!style_.reduced_motion)
             view.gliding = memory_.messages.advance(world, true, static_cast<double>(ImGui::GetIO().DeltaTime));
-        if (!attempt_.is_solved()) view.selected = render::NodeTarget{memory_.node};
+        if (!attempt_.is_solved() && !is_review()) view.selected = render::NodeTarget{memory_.node};
         if (player_.hinted_move()) view.selected = target_of(*player_.hinted_move(), attempt_);
         if (player_.prediction()) view.selected = render::NodeTarget{player_.prediction()->move.move.node};
         return view;
@@ -297,6 +305,7 @@ class ChallengePage {
 
     // Nothing above the moves changes its height, so they stay in their place.
     void draw_panel() const {
+        if (is_review()) return draw_reviewed_moves();
         if (!is_compact_) title_text(style_, exercise_title(task_.exercise, style_.language, style_.catalog));
         if (attempt_.is_solved()) return draw_result();
         if (!is_compact_) {
@@ -315,6 +324,20 @@ class ChallengePage {
         }
         if (is_compact_) draw_flaws();
         if (player_.line()) draw_code(false);
+    }
+
+    void draw_reviewed_moves() const {
+        review_panel(context_);
+        if (player_.line()) draw_code(false);
+        section_heading(style_, style_.text("review.moves"));
+        for (std::size_t turn = 1; turn < player_.turns().size(); ++turn) {
+            if (!list_row(style_, {.id = "turn" + std::to_string(turn),
+                                   .text = context_.text(player_.turns()[turn].text),
+                                   .is_highlighted = turn == memory_.turn}))
+                continue;
+            memory_.reviewed_turn = turn;
+            memory_.replay_seconds.reset();
+        }
     }
 
     void draw_flaws() const {
@@ -387,18 +410,27 @@ class ChallengePage {
         }
     }
 
+    void draw_replay_button() const {
+        ImGui::SameLine();
+        const float width = std::max(button_width(style_, style_.text("practice.replay")),
+                                     button_width(style_, style_.text("practice.skip")));
+        const bool is_replaying = shows_past() && memory_.replay_seconds;
+        const char* key = is_replaying ? "practice.skip" : "practice.replay";
+        if (!ImGui::Button(style_.imgui_label(key, key).c_str(), {width, 0})) return;
+        memory_.replay_seconds = is_replaying ? std::nullopt : std::optional(0.0);
+        if (is_review()) memory_.reviewed_turn = player_.turns().size() - 1;
+    }
+
     void draw_buttons() const {
+        if (is_review()) {
+            review_buttons(context_);
+            return draw_replay_button();
+        }
         action_button(context_, {.key = "menu.undo", .is_enabled = player_.can_undo(), .begins_row = true},
                       UndoAnswer{});
         action_button(context_, {"practice.restart", player_.can_undo()}, RestartTask{});
         if (player_.is_finished()) {
-            std::optional<double>& seconds = memory_.replay_seconds;
-            ImGui::SameLine();
-            const float width = std::max(button_width(style_, style_.text("practice.replay")),
-                                         button_width(style_, style_.text("practice.skip")));
-            const char* key = shows_past() ? "practice.skip" : "practice.replay";
-            if (ImGui::Button(style_.imgui_label(key, key).c_str(), {width, 0}))
-                seconds = shows_past() ? std::nullopt : std::optional(0.0);
+            draw_replay_button();
             return action_button(context_, {.key = "practice.next", .is_primary = true}, ContinueTask{});
         }
         action_button(context_, {"practice.hint", player_.has_more_hints()}, AskForHint{});
