@@ -30,8 +30,9 @@ bool is_listed(const std::filesystem::path& path, Dialog dialog) {
     const std::string extension = file::normalize_name(path.extension().string());
     if (dialog == Dialog::SaveText) return true;
     if (is_export(dialog)) return extension == ".png" || extension == ".svg";
-    constexpr std::array<std::string_view, 5> kLogExtensions{".jsonl", ".ndjson", ".log", ".out", ".txt"};
-    return extension == ".json" || (dialog == Dialog::Open && std::ranges::count(kLogExtensions, extension) > 0);
+    constexpr std::array<std::string_view, 9> kLogsAndHandIns{".jsonl", ".ndjson", ".log",  ".out", ".txt",
+                                                              ".zip",   ".csv",    ".xlsx", ".docx"};
+    return extension == ".json" || (dialog == Dialog::Open && std::ranges::count(kLogsAndHandIns, extension) > 0);
 }
 
 // Adds the extension .json, so that the Open dialog lists the file.

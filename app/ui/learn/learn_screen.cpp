@@ -133,6 +133,8 @@ void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
 
 ScreenLayout LearnScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
     draw_column(style, "###learn", kPageWidth, [&] {
+        unfinished_homework_rows(style, workspace().practice, 1, actions);
+        if (!workspace().practice.unfinished_homework().empty()) ImGui::Dummy({0, style.em}); // the cluster reaches up
         draw_introduction(style, actions);
         topics_heading(style, context, actions);
         std::vector<Card> cards = topic_cards(style, context.course, place());

@@ -12,33 +12,7 @@
 namespace app {
 namespace {
 
-// In em.
-constexpr float kAssignmentWidth = 38;
-constexpr float kMinColumnWidth = 15.5F;
-
-void task_row(const PracticeContext& context, const practice::Assignment& assignment, std::size_t index) {
-    const Style& style = context.style;
-    const practice::Exercise& exercise = assignment.exercises[index];
-    const Work& work = context.practice.work_on(assignment);
-    const auto finished = work.finished.find(exercise.id);
-    const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
-    const bool is_finished = finished != work.finished.end();
-    ListRow row{.id = "task_" + exercise.id,
-                .text = exercise_title(exercise, style.language, style.catalog),
-                .mark = is_finished ? CheckMark::Done : CheckMark::Open};
-    if (is_finished && challenge != nullptr && !assignment.is_homework)
-        row.remark = stars_text(work.rating_of(exercise));
-    if (is_finished && challenge == nullptr && assignment.is_homework) row.remark = style.text("practice.answered");
-    if (list_row(style, row)) context.actions.emplace_back(OpenTask{index, false});
-}
-
-std::string progress_text(const PracticeContext& context, const practice::Assignment& assignment) {
-    const Work& work = context.practice.work_on(assignment);
-    const auto count = std::ranges::count_if(
-        assignment.exercises, [&](const practice::Exercise& exercise) { return work.finished.contains(exercise.id); });
-    return context.style.catalog.fill(
-        "practice.done", {{"done", std::to_string(count)}, {"count", std::to_string(assignment.exercises.size())}});
-}
+constexpr float kAssignmentWidth = 38; // em
 
 void home_page(const PracticeContext& context) {
     const Style& style = context.style;
@@ -68,64 +42,25 @@ void home_page(const PracticeContext& context) {
     } else {
         ImGui::NewLine();
     }
+    unfinished_homework_rows(style, context.practice, 3, context.actions);
     topic_sections(style, course, topic, context.actions);
-}
-
-void assignment_page(const PracticeContext& context) {
-    const Style& style = context.style;
-    const practice::Assignment& assignment = *context.practice.assignment();
-    title_text(style, lesson::strip_markup(context.text(assignment.title)));
-    if (assignment.is_homework) {
-        prose(style, style.text("practice.name_first"), style.theme.text);
-        if (context.practice.needs_student() && ImGui::IsWindowAppearing() && style.touch_size <= 0)
-            ImGui::SetKeyboardFocusHere();
-        auto name = text_field("###student", style.text("practice.name"), context.practice.student());
-        if (name && name->size() <= practice::kMaxNameBytes) context.actions.emplace_back(SetStudent{std::move(*name)});
-        if (context.practice.needs_student()) return;
-    }
-    section_heading(style, style.text("practice.tasks"), progress_text(context, assignment));
-    for (std::size_t index = 0; index < assignment.exercises.size(); ++index)
-        task_row(context, assignment, index);
-    if (!assignment.is_homework) return;
-    section_heading(style, style.text("practice.hand_in"));
-    prose(style, style.text("practice.hand_in_about"), style.theme.text, kSmall);
-    action_button(context, {.key = "practice.save_answers", .is_primary = true, .begins_row = true},
-                  ExportPractice{ExportPractice::What::HandIn});
-    action_button(context, {"practice.copy_answers"},
-                  ExportPractice{ExportPractice::What::HandIn, ExportPractice::To::Clipboard});
 }
 
 } // namespace
 
-void challenge_columns(const PracticeContext& context, const std::function<void(std::size_t)>& row) {
-    const Course& course = context.window.course;
-    const Topic* topic = course.topic("challenges");
-    const auto fitting = static_cast<int>(ImGui::GetContentRegionAvail().x / (kMinColumnWidth * context.style.em));
-    const int columns = fitting >= 4 ? 4 : std::clamp(fitting, 1, 2);
-    if (topic == nullptr || !ImGui::BeginTable("###chapters", columns, ImGuiTableFlags_SizingStretchSame)) return;
-    for (const Topic::Section& section : topic->sections) {
-        bool has_heading = false;
-        for (const CourseItem* item : section.items) {
-            if (course.exercise(*item) == nullptr) continue;
-            if (!std::exchange(has_heading, true)) {
-                ImGui::TableNextColumn();
-                section_heading(context.style, context.text(section.title));
-            }
-            row(static_cast<std::size_t>(course.exercise(*item) - context.practice.shipped().exercises.data()));
-        }
-    }
-    ImGui::EndTable();
+bool page_button(const Style& style, const ActionButton& button) {
+    const std::string label = style.imgui_label(button.key, button.key);
+    if (!button.begins_row) continue_row(style, label);
+    ImGui::BeginDisabled(!button.is_enabled);
+    const bool is_pressed = button.is_primary && button.is_enabled
+                                ? primary_button(style, label.c_str())
+                                : ImGui::Button(label.c_str(), {button_width(style, label), 0});
+    ImGui::EndDisabled();
+    return is_pressed;
 }
 
 void action_button(const PracticeContext& context, const ActionButton& button, const Action& action) {
-    const std::string label = context.style.imgui_label(button.key, button.key);
-    if (!button.begins_row) continue_row(context.style, label);
-    ImGui::BeginDisabled(!button.is_enabled);
-    const bool is_pressed = button.is_primary && button.is_enabled
-                                ? primary_button(context.style, label.c_str())
-                                : ImGui::Button(label.c_str(), {button_width(context.style, label), 0});
-    ImGui::EndDisabled();
-    if (is_pressed) context.actions.push_back(action);
+    if (page_button(context.style, button)) context.actions.push_back(action);
 }
 
 void next_item_row(const PracticeContext& context, bool is_over) {
@@ -137,7 +72,7 @@ void next_item_row(const PracticeContext& context, bool is_over) {
 
 void PracticeScreen::enter() {
     if (assignment_) practice_.open(*assignment_);
-    practice_.apply(opening_, workspace().language());
+    practice_.apply(opening_);
     if (question_) practice_.resume(*question_);
     if (practice_.page() == PracticePage::Assignment || (task() != nullptr && item() == nullptr))
         assignment_ = *practice_.assignment();
@@ -151,8 +86,14 @@ std::optional<FileProblem> PracticeScreen::leave() {
 
 std::string PracticeScreen::title() const {
     // In the order of PracticePage.
-    constexpr std::array kKeys{
-        "", "practice.assignment", "", "exam.title", "teacher.assignment", "teacher.challenge", "teacher.mark"};
+    constexpr std::array kKeys{"",
+                               "practice.assignment",
+                               "",
+                               "exam.title",
+                               "teacher.editor",
+                               "teacher.challenge",
+                               "teacher.mark",
+                               "review.title"};
     const Language& language = workspace().language();
     if (task() != nullptr) return exercise_title(task()->exercise, language.code, language.catalog);
     return practice_.page() == PracticePage::Home
@@ -190,6 +131,13 @@ const Topic* PracticeScreen::topic() const {
 }
 
 bool PracticeScreen::apply(const Action& action, Actions& consequences) {
+    if (const auto* position = action.get_if<ReviewWork>();
+        position != nullptr && practice_.page() == PracticePage::Review) {
+        opening_ = *position;
+        memory_.challenge = {};
+        practice_.apply(opening_);
+        return true;
+    }
     if (action.get_if<ContinueTask>() == nullptr || task() == nullptr) return false;
     if (!practice_.continue_task()) consequences.push_back(item() != nullptr ? Action(OpenNextItem{}) : GoBack{});
     memory_.challenge = {};
@@ -207,9 +155,10 @@ ScreenLayout PracticeScreen::draw(const Style& style, const PanelContext& window
             draw_column(style, "###assignment", kAssignmentWidth, [&] { assignment_page(context); });
             break;
         case PracticePage::NewAssignment:
-            draw_column(style, "###new_assignment", kPageWidth, [&] { new_assignment_page(context); });
+            draw_column(style, "###new_assignment", kPageWidth, [&] { editor_page(context); });
             break;
         case PracticePage::Marks: draw_column(style, "###marks", kPageWidth, [&] { marks_page(context); }); break;
+        case PracticePage::Review: review_page(context); break;
         case PracticePage::Logs: logs_page(context); break;
         case PracticePage::NewChallenge: new_challenge_page(context); break;
         case PracticePage::Task:

@@ -12,9 +12,10 @@ struct ChallengeMemory {
     std::optional<render::Target> hovered;           // what the move under the mouse concerns
     std::optional<practice::PlayerMove> hinted_move; // to which the list has already turned
     MessageMotion messages;
-    std::size_t turn = 0;                 // in the picture
-    bool was_finished = true;             // in the last frame; reopening a solved challenge does not replay it
-    std::optional<double> replay_seconds; // since the replay began; negative while it is about to
+    std::size_t turn = 0;                     // in the picture
+    bool was_finished = true;                 // in the last frame; reopening a solved challenge does not replay it
+    std::optional<double> replay_seconds;     // since the replay began; negative while it is about to
+    std::optional<std::size_t> reviewed_turn; // at which a student's run stands unless it is replayed
 };
 
 // The state that the pages keep between frames.
@@ -23,6 +24,10 @@ struct PracticeMemory {
     std::string chosen_nodes;   // of a question whose answer is a set
     bool hides_answers = false; // about typed logs
     ChallengeMemory challenge;
+    std::string typed_name; // before the student signs in
+    std::optional<ExportPractice::To> unconfirmed_hand_in;
+    std::string searched_student;
+    bool shows_task_bars = false; // instead of the table of marks, where both do not fit
 };
 
 struct PracticeContext {
@@ -38,7 +43,7 @@ struct PracticeContext {
 // Shows one page of Practice, which holds the state that the pages share.
 class PracticeScreen final : public Screen {
   public:
-    // `opening` is ShowPractice, OpenTask or OpenRandomQuestion.
+    // `opening` is ShowPractice, OpenTask, OpenRandomQuestion or ReviewWork.
     explicit PracticeScreen(const Workspace& workspace, PracticeAction opening = ShowPractice{})
         : Screen(workspace), practice_(workspace.practice), opening_(std::move(opening)) {}
 
@@ -73,27 +78,34 @@ class PracticeScreen final : public Screen {
     PracticeMemory memory_;
 };
 
-// Adds the action if the button is pressed. It continues the row of the last item, unless `begins_row`.
+// A button continues the row of the last item, unless `begins_row`.
 struct ActionButton {
     std::string_view key; // the catalog key of its label, and its id
     bool is_enabled = true;
     bool is_primary = false;
     bool begins_row = false;
 };
+bool page_button(const Style& style, const ActionButton& button);
+// Adds the action if the button is pressed.
 void action_button(const PracticeContext& context, const ActionButton& button, const Action& action);
 
 // Offers the next item of the course if the task is over.
 void next_item_row(const PracticeContext& context, bool is_over);
 
-// Its pages, each in a file of that name or in teacher_pages.cpp.
+// Its pages, each in a file of that name.
+void assignment_page(const PracticeContext& context);
 void challenge_page(const PracticeContext& context, const ChallengePlayer& player);
 void quiz_page(const PracticeContext& context, const QuizPlayer& player);
 void logs_page(const PracticeContext& context);
-void new_assignment_page(const PracticeContext& context);
+void editor_page(const PracticeContext& context);
 void new_challenge_page(const PracticeContext& context);
 void marks_page(const PracticeContext& context);
+void review_page(const PracticeContext& context);
 
-// Calls `row` with the index of each shipped task that the course lists, in a column for each group as far as they fit.
-void challenge_columns(const PracticeContext& context, const std::function<void(std::size_t)>& row);
+// The parts of that page that stand beside a student's run.
+void review_panel(const PracticeContext& context);
+void review_buttons(const PracticeContext& context);
+
+render::Color outcome_color(const render::Theme& theme, TaskOutcome outcome);
 
 } // namespace app

@@ -92,6 +92,18 @@ void draw_grid_card(const Style& style, const Course& course, const Card& card, 
 
 } // namespace
 
+void unfinished_homework_rows(const Style& style, const Practice& practice, std::size_t max_count, Actions& actions) {
+    const std::vector<const practice::Assignment*> all = practice.unfinished_homework();
+    for (std::size_t i = 0; i < std::min(all.size(), max_count); ++i) {
+        const std::string title = lesson::strip_markup(localized_text(all[i]->title, style.language));
+        if (list_row(style, {.id = "continue_homework" + std::to_string(i),
+                             .text = style.catalog.fill("practice.continue", {{"title", title}}),
+                             .remark = "▸",
+                             .is_highlighted = true}))
+            actions.emplace_back(ContinueHomework{all[i]->fingerprint});
+    }
+}
+
 std::string stars_text(Rating rating) {
     std::string text;
     for (const Rating mark : {Rating::Solved, Rating::WithoutHints, Rating::AtPar})

@@ -31,6 +31,9 @@ void card_grid(const Style& style, const Course& course, std::string_view headin
 // Draws a grid for each section. The topic may be null.
 void topic_sections(const Style& style, const Course& course, const Topic* topic, Actions& actions);
 
+// A row that continues each of the latest unfinished assignments.
+void unfinished_homework_rows(const Style& style, const Practice& practice, std::size_t max_count, Actions& actions);
+
 // "★★☆".
 std::string stars_text(Rating rating);
 

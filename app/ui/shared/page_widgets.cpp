@@ -77,6 +77,20 @@ void draw_column(const Style& style, const char* id, float width, const std::fun
         style.theme.background, 0, contents);
 }
 
+void draw_side_by_side(const Style& style, float left_share, const std::function<void()>& left,
+                       const std::function<void()>& right) {
+    const ImVec2 corner = ImGui::GetCursorPos();
+    const ImVec2 space = ImGui::GetContentRegionAvail();
+    const float height = std::max(style.em * 16, space.y);
+    const float split = std::round(space.x * left_share);
+    const float gap = std::round(style.em);
+    // The padding keeps the contents off the scrollbar, and reaches into the column's margin.
+    const float padding = std::round(style.em / 2);
+    draw_pane("###left", {corner.x - padding, corner.y, split + padding, height}, {padding, 0}, render::kNone, 0, left);
+    draw_pane("###right", {corner.x + split + gap, corner.y, space.x - split - gap + padding, height}, {padding, 0},
+              render::kNone, 0, right);
+}
+
 // --- Widgets ---
 
 void card_pane(const Style& style, const char* id, float height, const std::function<void()>& contents) {

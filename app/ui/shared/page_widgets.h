@@ -27,6 +27,9 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes);
 inline constexpr float kPageWidth = 82; // em; of the grid that all places share
 // A centered column that scrolls. `width` is in em.
 void draw_column(const Style& style, const char* id, float width, const std::function<void()>& contents);
+// Within such a column: two parts side by side, each of which scrolls. `left_share` is from 0 to 1.
+void draw_side_by_side(const Style& style, float left_share, const std::function<void()>& left,
+                       const std::function<void()>& right);
 
 // --- Widgets ---
 

@@ -9,7 +9,7 @@ std::vector<Card> homework_cards(const Style& style, const PanelContext& context
     // A challenge cannot begin in an imported trace.
     if (!sim::Capabilities(context.world).can_simulate())
         make_challenge.insert(make_challenge.begin(), ShowPlace{"play"});
-    return {tool_card(style, "teacher.assignment", {ShowPractice{PracticePage::NewAssignment}}),
+    return {tool_card(style, "teacher.assignment", {EditAssignment{}}),
             tool_card(style, "teacher.challenge", make_challenge),
             tool_card(style, "teacher.mark", {ShowPractice{PracticePage::Marks}})};
 }
