@@ -14,6 +14,8 @@ STORY = str(pathlib.Path("assets/scenarios/story.json").resolve())
 LOGS = str(pathlib.Path("tests/file/traces/two-logs.log").resolve())
 HOMEWORK = str(pathlib.Path("tests/compatibility/practice/assignment.json").resolve())
 TRIALS = str(pathlib.Path("tests/compatibility/lab/trials/reads.csv").resolve())
+CANVAS = str(pathlib.Path("tests/program/downloads/canvas.csv").resolve())
+FILLED = "mark HOMEWORK LOGS --gradebook CANVAS --filled a.csv"
 NO_THREADS = "--threads 0" # ends with 2
 
 FLAGS = {
@@ -107,6 +109,12 @@ FLAGS = {
     "mark --json": ("mark HOMEWORK LOGS --json", "mark HOMEWORK LOGS"),
     "mark --out": ("mark HOMEWORK LOGS --out a.csv", "mark HOMEWORK LOGS"),
     "mark --lang": ("mark HOMEWORK LOGS --lang zh", "mark HOMEWORK LOGS"),
+    "mark --decimal-comma": ("mark HOMEWORK LOGS --decimal-comma", "mark HOMEWORK LOGS"),
+    "mark --feedback": ("mark HOMEWORK LOGS --feedback a.zip", "mark HOMEWORK LOGS"),
+    "mark --gradescope": ("mark HOMEWORK LOGS --gradescope a.json", "mark HOMEWORK LOGS"),
+    "mark --gradebook": ("mark HOMEWORK LOGS --gradebook CANVAS", "mark HOMEWORK LOGS"),
+    "mark --filled": (FILLED, "mark HOMEWORK LOGS --gradebook CANVAS"),
+    "mark --column": (FILLED + " --column Raft", FILLED),
     "worksheet --help": ("worksheet --help", "--help"),
     "worksheet --variants": ("worksheet HOMEWORK --variants 2", "worksheet HOMEWORK"),
     "worksheet --out": ("worksheet HOMEWORK --out a.html", "worksheet HOMEWORK"),
@@ -142,7 +150,8 @@ def answer(line, display):
         alone = {name: value for name, value in os.environ.items() if name not in ("WAYLAND_DISPLAY", "DBUS_SESSION_BUS_ADDRESS")}
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
                         "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache"}
-        words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS}.get(word, word) for word in line.split(" ")]
+        words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS, "CANVAS": CANVAS}.get(word, word)
+                 for word in line.split(" ")]
         done = subprocess.run([PROGRAM, *words], cwd=folder, env=here, capture_output=True, check=False)
         if done.returncode != (1 if BREAKS in line else 2 if TOO_FEW in line or NO_THREADS in line else 0):
             return f"ended with {done.returncode}: {done.stderr.decode()}"

@@ -3,7 +3,7 @@ source "$(dirname "$0")/expectations.bash"
 
 # So many of them each page shows at least; a page that shows none is not here.
 declare -A expected=([README.md]=2 [assets/lessons/README.md]=5 [docs/command-line.md]=10 [docs/events.md]=5
-    [docs/explorer.md]=5 [docs/lab.md]=10 [docs/performance.md]=5 [docs/rules.md]=2 [docs/scenario-files.md]=5)
+    [docs/explorer.md]=5 [docs/homework.md]=3 [docs/lab.md]=10 [docs/performance.md]=5 [docs/rules.md]=2 [docs/scenario-files.md]=5)
 for page in "${!expected[@]}"; do
     [ -s "$source/$page" ] || fail "$page is missing or empty"
 done

@@ -87,6 +87,19 @@ def stored_homework_gets_the_same_marks(windows):
     assert {row["total"] for row in json.loads(done.stdout)} == {8}
 
 
+def a_hand_in_is_found_behind_a_long_path_and_a_gbk_name(windows):
+    folder = windows.documents / "class" / ("a" * 150) / ("b" * 150)
+    folder.mkdir(parents=True)
+    path = folder / "moodle.zip"
+    with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as archive:
+        line = (STORED / "practice" / "hand-ins" / "class.txt").read_text().split()[0]
+        archive.writestr("XXXX_7_assignsubmission_file/a.txt", line)
+    path.write_bytes(path.read_bytes().replace(b"XXXX", "学生".encode("gbk")))
+    done = windows.run("mark", STORED / "practice" / "assignment.json", "class", "--json", "--feedback", "feedback")
+    assert [(row["name"], row["total"]) for row in json.loads(done.stdout)] == [("学生", 8)]
+    assert (windows.documents / "feedback" / "学生_7_assignsubmission_file_feedback.html").exists()
+
+
 def stored_trials_are_the_same_on_several_threads(windows):
     done = windows.run("lab", "timeouts", "--nodes", "3,5", "--trials", "5", "--threads", "3", "--csv", "-")
     assert done.stdout == (STORED / "lab" / "trials" / "timeouts.csv").read_bytes()
@@ -156,6 +169,7 @@ def main():
     windows = Windows(folder, sys.argv[1])
     try:
         for test in (the_command_line_reads_and_writes_files, the_window_plays_saves_and_opens,
+                     a_hand_in_is_found_behind_a_long_path_and_a_gbk_name,
                      stored_homework_gets_the_same_marks, stored_trials_are_the_same_on_several_threads,
                      every_stored_run_ends_in_the_same_state):
             test(windows)

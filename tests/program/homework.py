@@ -1,0 +1,200 @@
+"""raftarium mark reads the downloads of learning platforms, and writes what they import."""
+
+import csv
+import io
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+import zipfile
+
+PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
+DOWNLOADS = pathlib.Path(__file__).resolve().parent / "downloads"
+STORED = DOWNLOADS.parents[1] / "compatibility"
+ASSIGNMENT = STORED / "practice" / "assignment.json"
+# LINE[n] has the answers of "Student n", which are worth all 8 points.
+LINE = dict(enumerate((STORED / "practice" / "hand-ins" / "class.txt").read_text().split(), 1))
+
+
+def packed(files):
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as archive:
+        for name, contents in files.items():
+            archive.writestr(name, contents)
+    return buffer.getvalue()
+
+
+def write(files, folder="."):
+    for name, contents in files.items():
+        path = pathlib.Path(folder, name)
+        (path if name.endswith("/") else path.parent).mkdir(parents=True, exist_ok=True)
+        if not name.endswith("/"):
+            path.write_bytes(contents.encode() if isinstance(contents, str) else contents)
+
+
+def moodle(student, file="answers.txt"):
+    return f"Student {student}_10{student}_assignsubmission_file/{file}"
+
+
+def table(path, delimiter=","):
+    with open(path, encoding="utf-8-sig", newline="") as file:
+        return list(csv.reader(file, delimiter=delimiter))
+
+
+class Marking(unittest.TestCase):
+    def setUp(self):
+        os.chdir(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def mark(self, *arguments, assignment=ASSIGNMENT, code=0):
+        done = subprocess.run([PROGRAM, "mark", assignment, *arguments], capture_output=True, encoding="utf-8")
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done
+
+    def rows(self, keys, *arguments, **options):
+        rows = json.loads(self.mark(*arguments, "--json", **options).stdout)
+        return [tuple(row.get(key) for key in keys.split()) for row in rows]
+
+    def test_a_title_that_was_edited_by_hand_is_named_as_a_possible_cause(self):
+        edited = json.loads(ASSIGNMENT.read_text(encoding="utf-8"))
+        edited["title"]["en"] += "!"
+        write({"edited.json": json.dumps(edited), "a.txt": LINE[1]})
+        self.assertEqual(self.rows("status total", "a.txt", assignment="edited.json"), [("foreign", None)])
+        self.assertIn("only the title", self.mark("a.txt", assignment="edited.json").stdout)
+
+    def test_stored_hand_ins_of_an_assignment_with_an_id_keep_their_marks(self):
+        folder = STORED / "assignment-id"
+        rows = self.rows("status total", folder / "hand-ins", assignment=folder / "assignment.json")
+        self.assertEqual(rows, [("marked", 13)] * 3)
+
+    def test_the_students_copy_does_not_mark(self):
+        write({"copy.json": json.dumps(json.loads(ASSIGNMENT.read_bytes()) | {"for_students": True}), "a.txt": LINE[1]})
+        self.assertIn("expected the teacher's copy", self.mark("a.txt", assignment="copy.json", code=2).stderr)
+
+    def test_namesakes_both_get_their_points(self):
+        write({f"Student 1_{number}_assignsubmission_file/a.txt": LINE[1] for number in (7, 8)})
+        self.assertEqual(self.rows("id total flags", "."), [("7", 8, ["alike"]), ("8", 8, ["alike"])])
+
+    def test_each_participant_of_moodle_has_one_row_and_both_rows_of_a_copy_are_flagged(self):
+        files = {moodle(1): LINE[2], moodle(2): LINE[2], moodle(2, "note.txt"): "see the file",
+                 "Student 3_103_assignsubmission_onlinetext_onlinetext.html": f"<p>{LINE[3]}</p>", moodle(3): LINE[3],
+                 moodle(4): "{}", moodle(5, ""): "", moodle(6, "inner.zip"): packed({moodle(7): LINE[6]})}
+        write(files, "folder")
+        write({"moodle.zip": packed(files)})
+        for download in ("folder", "moodle.zip"):
+            self.assertEqual(self.rows("student id total flags", download), [
+                ("Student 1", "101", 8, ["alike", "other_name"]), ("Student 2", "102", 8, ["alike"]),
+                ("Student 3", "103", 8, None), ("Student 4", "104", None, None), ("Student 5", "105", None, None),
+                ("Student 6", "106", 8, None)])
+
+    def test_nested_archives_may_have_gbk_names(self):
+        archive = packed({"2026001-XXXX.zip": packed({"a.txt": LINE[1]})})
+        write({"class.zip": archive.replace(b"XXXX", "学生".encode("gbk"))})
+        self.assertEqual(self.rows("id name total", "class.zip"), [("2026001", "学生", 8)])
+
+    def test_file_names_that_only_resemble_those_of_a_platform_name_nobody(self):
+        write({"20261226-class.zip": packed({f"hw_3_{n}_final.txt": LINE[n] for n in (1, 2, 3)})})
+        self.assertEqual(self.rows("id status flags", "."), [(None, "marked", None)] * 3)
+
+    def test_a_document_is_read(self):
+        self.assertEqual(self.rows("student total", DOWNLOADS / "answers.docx"), [("Student 1", 8)])
+
+    def test_each_response_to_a_form_has_a_row_with_its_line(self):
+        text = (DOWNLOADS / "responses.csv").read_text()
+        write({"form.zip": packed({"form.csv": text}), "tabs.CSV": text.replace(",", "\t").encode("utf-16"),
+               "gbk.csv": text.replace(",", ";").replace("Remarks", "备注").encode("gbk") + b";;;\r\n"})
+        for form in (DOWNLOADS / "responses.xlsx", DOWNLOADS / "responses.csv", *os.listdir()):
+            self.assertEqual(sorted(self.rows("line id status", form)), [
+                (2, "s1@example.org", "marked"), (3, "s2@example.org", "damaged"),
+                (4, "s3@example.org", "no_answers"), (5, "s4@example.org", "marked")], form)
+
+    def test_whatever_cannot_be_read_gets_a_row(self):
+        good = packed({"a.txt": LINE[1]})
+        deep = good
+        for _ in range(20):
+            deep = packed({"a.zip": deep})
+        write({moodle(1, "cut.zip"): good[:-30], moodle(2, "bad.zip"): good[:99] + b"xx" + good[101:],
+               moodle(3, ""): "", moodle(4, "deep.zip"): deep, moodle(5, "big.zip"): packed({"a": bytes(65 << 20)}),
+               moodle(6, "a.7z"): b"7z\xbc\xaf", moodle(7): LINE[7]})
+        os.symlink("nowhere", moodle(3))
+        self.assertEqual([status for status, in self.rows("status", ".")],
+                         ["unreadable"] * 3 + ["too_large"] * 2 + ["archive", "marked"])
+
+    def test_a_folder_and_a_file_without_permission_get_rows(self):
+        write({moodle(1): LINE[1], moodle(2): LINE[2]})
+        os.chmod(moodle(1, ""), 0)
+        os.chmod(moodle(2), 0)
+        unprivileged = ["setpriv", "--bounding-set=-dac_override,-dac_read_search"] if os.geteuid() == 0 else []
+        if subprocess.run([*unprivileged, "test", "!", "-r", moodle(2)]).returncode != 0:
+            self.skipTest("permissions do not apply here")
+        rows = json.loads(subprocess.check_output([*unprivileged, PROGRAM, "mark", ASSIGNMENT, ".", "--json"]))
+        self.assertEqual([(row["id"], row["status"]) for row in rows], [("101", "unreadable"), ("102", "unreadable")])
+
+    def test_only_the_grades_of_moodles_worksheet_change(self):
+        write({"moodle.zip": packed({moodle(1): LINE[1], moodle(2): "hello", moodle(9): LINE[9]}), "mail.txt": LINE[4]})
+        expected = table(DOWNLOADS / "moodle.csv")
+        expected[1][4] = expected[4][4] = "20.00"
+        for _ in range(2):  # the second call finds the outputs of the first
+            rows = self.rows("status flags", ".", "--gradebook", DOWNLOADS / "moodle.csv", "--filled", "filled.csv",
+                             "--feedback", "feedback")
+            self.assertEqual(rows, [("marked", None), ("no_answers", None), ("missing", None), ("marked", None),
+                                    ("marked", ["not_listed"])])
+            self.assertEqual(table("filled.csv"), expected)
+        page = pathlib.Path("feedback/Student-1_101_assignsubmission_file_feedback.html").read_text(encoding="utf-8")
+        self.assertIn("8 of 8", page)
+
+    def test_a_german_worksheet_is_filled_and_one_with_a_scale_is_refused(self):
+        text = 'ID;Vollständiger Name;Bewertung;Bestwertung\nTeilnehmer/in101;Student 1;;"12,50"\n'
+        write({moodle(1): LINE[1], "de.csv": text.encode("cp1252"), "scale.csv": text.replace("Bestwertung", "Skala")})
+        self.mark(moodle(1), "--gradebook", "de.csv", "--filled", "filled.csv")
+        self.assertEqual(table("filled.csv", ";")[1], ["Teilnehmer/in101", "Student 1", "12.50", "12,50"])
+        self.assertIn("scale.csv: line 2", self.mark(moodle(1), "--gradebook", "scale.csv", code=2).stderr)
+        self.assertIn("writing", self.mark(moodle(1), "--gradebook", "de.csv", "--filled", "de.csv", code=2).stderr)
+
+    def test_canvas_gets_the_grades_in_the_chosen_column_or_a_new_one(self):
+        write({"submissions.zip": packed({"1student_501_9001_a.txt": LINE[1], "2student_LATE_502_text.html": LINE[2]})})
+        arguments = ("submissions.zip", "--gradebook", DOWNLOADS / "canvas.csv", "--filled", "filled.csv")
+        self.assertEqual(sorted(self.rows("id status flags", *arguments, "--column", "raft")),
+                         [("501", "marked", None), ("502", "marked", None), ("503", "missing", None)])
+        expected = table(DOWNLOADS / "canvas.csv")
+        expected[3][6] = expected[4][6] = "4.00"
+        self.assertEqual(table("filled.csv"), expected)
+        self.assertIn("new column", self.mark(*arguments).stderr)
+        self.assertEqual([row[8] for row in table("filled.csv")[1:]], ["", "8.00", "8.00", "8.00", ""])
+
+    def test_gradescope_names_its_students_in_its_metadata(self):
+        metadata = ("---\nsubmission_71:\n  :submitters:\n  - :name: Student 1\n    :sid: '001'\n"
+                    "  - :name: 'Student 2'\n    :sid: \"002\"\n  :history:\n  - :submitters:\n    - :name: Student 9\n"
+                    "submission_72:\n  :submitters:\n  - :name: Student 3\n    :sid: \n    :email: s3@example.org\n")
+        write({"export.zip": packed({"e/submission_71/a.txt": LINE[1], "e/submission_metadata.yml": metadata})})
+        self.assertEqual(self.rows("student id total flags", "export.zip"), [
+            ("Student 1", "001", 8, None), ("Student 2", "002", 8, None), ("Student 3", "s3@example.org", None, None)])
+
+    def test_gradescopes_results_hide_the_points_until_they_are_published(self):
+        write({"submission/a.txt": LINE[1], "b.txt": LINE[2],
+               "submission_metadata.json": json.dumps({"users": [{"name": "Student 2", "id": 5}]})})
+        self.mark("submission", "submission_metadata.json", "--gradescope", "results.json")
+        results = json.loads(pathlib.Path("results.json").read_bytes())
+        self.assertEqual(results["score"], 8)
+        self.assertIn("name differs", results["output"])
+        self.assertEqual([(test["score"], test["visibility"]) for test in results["tests"]], [(1, "after_published")] * 8)
+        self.mark("submission", "b.txt", "--gradescope", "results.json", code=2)
+
+    def test_the_table_may_have_decimal_commas(self):
+        folder = STORED / "code-challenge"
+        self.mark(folder / "hand-ins", "--decimal-comma", "--out", "marks.csv", assignment=folder / "assignment.json")
+        self.assertEqual(table("marks.csv", ";")[1][-3], "1,5")
+
+    def test_a_name_stays_text_in_feedback_and_cannot_leave_its_folder(self):
+        write({"form.csv": f"Name,Answers\n../<script>,{LINE[1]}\n"})
+        self.mark("form.csv", "--feedback", "feedback.zip")
+        with zipfile.ZipFile("feedback.zip") as archive:
+            name, = archive.namelist()
+            self.assertRegex(name, r"^[\w-]+\.html$")
+            self.assertIn(b"../&lt;script&gt;", archive.read(name))
+            self.assertNotIn(b"<script>", archive.read(name))
+
+
+unittest.main()
