@@ -20,7 +20,7 @@ if(sources)
   target_compile_definitions(raftarium_bench PRIVATE RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
   # The engine alone, so that nothing of the window need be built.
-  list(FILTER sources EXCLUDE REGEX "/(picture_bench|frame_bench|hour_bench|lab_bench|demo_window)\\.cpp$")
+  list(FILTER sources EXCLUDE REGEX "/(picture_bench|frame_bench|hour_bench|lab_bench|homework_bench|demo_window)\\.cpp$")
   add_executable(engine_bench EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(engine_bench PRIVATE raft_explore ${peers} benchmark::benchmark)
 endif()

@@ -4,79 +4,30 @@
 #include <imgui_internal.h>
 
 #include <algorithm>
-#include <array>
 
-#include "app/practice/worksheet.h"
 #include "app/text/practice_text.h"
 #include "app/text/quiz_text.h"
 #include "raft/lesson/compile.h"
-#include "tests/app/interface.h"
+#include "tests/app/practice/practice_helpers.h"
+#include "tests/app/practice/sample_class.h"
 
 namespace app_tests {
 namespace {
 
-using app::PracticePage;
 using testing::HasSubstr;
-using testing::Not;
 
-const app::Practice& practice_of(Interface& ui) {
-    return *ui.program().practice();
-}
-
-const app::ChallengePlayer& challenge_of(Interface& ui) {
-    return std::get<app::ChallengePlayer>(practice_of(ui).task().player);
-}
-
-const app::QuizPlayer& quiz_of(Interface& ui) {
-    return std::get<app::QuizPlayer>(practice_of(ui).task().player);
-}
-
-void wait_until_idle(Interface& ui) {
-    while (practice_of(ui).is_busy())
-        ui.run_frames(1);
-    ui.run_frames();
-}
-
-Setup phone(const std::filesystem::path& folder = {}) {
-    return {.scenario = quiet_scenario(),
-            .size = {393, 660},
-            .folder = folder,
-            .pointing_device = app::PointingDevice::Touch};
-}
-
-void save_as(Interface& ui, std::string_view button, const std::filesystem::path& path) {
-    ui.click(button);
-    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
-    ui.apply(app::SaveTextFile{path.string()});
-    ui.apply(app::DismissNotice{});
-}
-
-const practice::Assignment& shipped() {
-    static const auto kChallenges = std::get<practice::Assignment>(app::load_challenges(assets()));
-    return kChallenges;
-}
+using namespace practice_helpers;
 
 TEST(ShippedChallenges, are_each_solved_at_par_and_not_by_doing_nothing) {
     for (const practice::Exercise& exercise : shipped().exercises) {
         SCOPED_TRACE(exercise.id);
         EXPECT_EQ(practice::mark(shipped(), exercise, "", {}).score, 0);
-        practice::Answer answer;
-        for (const practice::Quiz& quiz : practice::quizzes_of(shipped(), exercise, ""))
-            answer.push_back(quiz.correct);
+        const practice::Mark mark = practice::mark(shipped(), exercise, "", right_answer(shipped(), exercise, ""));
+        EXPECT_EQ(mark.score, 1);
         if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what)) {
-            const practice::Attempt start(*challenge, exercise.setup);
-            EXPECT_FALSE(start.is_solved());
-            const std::optional<practice::Solution> solution = practice::solve(start);
-            ASSERT_TRUE(solution);
-            EXPECT_EQ(solution->move_count, challenge->par);
-            answer = solution->moves;
-            if (!challenge->code.empty()) answer.insert(answer.begin(), practice::write_line(challenge->wrong_line));
-            for (const raft::Mistake suspect : challenge->suspects) {
-                if (exercise.setup.config.options.mistakes.contains(suspect))
-                    answer.push_back(practice::write_suspect(suspect));
-            }
+            EXPECT_FALSE(practice::Attempt(*challenge, exercise.setup).is_solved());
+            EXPECT_EQ(mark.move_count, challenge->par);
         }
-        EXPECT_EQ(practice::mark(shipped(), exercise, "", answer).score, 1);
     }
 }
 
@@ -209,63 +160,6 @@ TEST(TypedLogs, the_bar_for_safe_entries_lies_under_no_other_entry) {
             marked += raft::name_of(entry.node) + std::to_string(entry.index);
     }
     EXPECT_EQ(marked, "A1B1B2C1C2");
-}
-
-TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
-    const TempFolder folder;
-    const std::filesystem::path assignment = folder.path() / "week.json";
-    {
-        Interface teacher;
-        teacher.click("place_teach");
-        teacher.click("teacher.assignment");
-        teacher.type("Week 1");
-        for (const char* control : {"choose_elect-a-leader", "more_quiz.kind_safe"})
-            teacher.click(control);
-        save_as(teacher, "teacher.save", assignment);
-    }
-    std::vector<std::string> dropped{assignment.string()};
-    const std::array names{"=1+1", "007", "学生"};
-    for (std::size_t effort = 0; effort < names.size(); ++effort) {
-        Interface student;
-        student.apply(app::OpenScenario{assignment.string()});
-        EXPECT_FALSE(student.exists("task_safe-1"));
-        student.click("student");
-        student.type(names[effort]);
-        student.click("task_elect-a-leader");
-        student.choose({"timeout A", "deliver 0"});
-        effort > 0 ? student.click("deliver 2") : student.choose({"more 2", "drop 2"});
-        student.click("back");
-        student.click("task_safe-1");
-        const std::string right = quiz_of(student).quiz().correct;
-        student.click("choice_" + std::string(right == "0" ? "1" : "0"));
-        EXPECT_TRUE(quiz_of(student).reason().empty());
-        if (effort > 1) student.click("choice_" + right);
-        student.click("practice.next");
-        dropped.push_back((folder.path() / (std::to_string(effort) + ".txt")).string());
-        save_as(student, "practice.save_answers", dropped.back());
-    }
-    Interface teacher;
-    teacher.apply(app::OpenDropped{dropped});
-    save_as(teacher, "marks.save", folder.path() / "marks.csv");
-    EXPECT_EQ(read_text_file(folder.path() / "marks.csv"),
-              "\xEF\xBB\xBF"
-              R"("student","elect-a-leader","safe-1","total","note","file")"
-              "\r\n"
-              R"("=""007""",1,0,1,"","1.txt")"
-              "\r\n"
-              R"("'=1+1",0,0,0,"","0.txt")"
-              "\r\n"
-              R"("学生",1,1,2,"","2.txt")"
-              "\r\n");
-}
-
-TEST(Homework, worksheets_keep_the_title_as_text_and_only_the_key_has_answers) {
-    practice::Assignment assignment{.exercises = {{.id = "who", .task = {lesson::QuestionKind::Electable}}}};
-    assignment.title.add("en", "<script>");
-    const std::string sheets = app::worksheets_html(assignment, 3, false, languages().get("en"));
-    EXPECT_THAT(sheets, testing::AllOf(HasSubstr("&lt;script&gt; · sheet 3"), Not(HasSubstr("<script>")),
-                                       Not(HasSubstr("can get the votes"))));
-    EXPECT_THAT(app::worksheets_html(assignment, 3, true, languages().get("en")), HasSubstr("can get the votes"));
 }
 
 TEST(NewChallenge, begins_at_the_present_moment_and_has_a_par) {

@@ -66,7 +66,7 @@ TEST(Questions, a_second_try_has_other_answers_and_a_reload_resumes_it) {
     EXPECT_EQ(question_in(ui).right_count(), question_in(ui).count());
 }
 
-TEST(Questions, practice_goes_from_easy_to_hard_keeps_its_score_and_returns_to_a_wrong_case) {
+TEST(Questions, practice_goes_over_easy_and_hard_cases_keeps_its_score_and_returns_to_a_wrong_case) {
     const TempFolder folder;
     std::vector<std::string_view> cases;
     {
@@ -149,13 +149,13 @@ TEST(Questions, the_editor_spreads_them_from_easy_to_hard) {
     Interface ui;
     ui.apply(app::ShowPractice{app::PracticePage::NewAssignment});
     ui.type("Week 1");
-    ui.apply(app::AssignmentDraft{.title = "Week 1", .questions = {2, 0, 3}});
+    ui.choose({"add_possible", "add_possible", "add_safe", "add_safe", "add_safe"});
     ui.click("teacher.try");
     ASSERT_NE(ui.program().practice()->assignment(), nullptr);
     std::vector<std::string> cases;
     for (const practice::Exercise& exercise : ui.program().practice()->assignment()->exercises)
         cases.push_back(exercise.task.cases.at(0));
-    EXPECT_THAT(cases, testing::ElementsAre("log-matching", "election", "on-majority", "with-conflicts", "figure-8"));
+    EXPECT_THAT(cases, testing::ElementsAre("one-leader", "term-order", "with-conflicts", "on-majority", "figure-8"));
 }
 
 } // namespace

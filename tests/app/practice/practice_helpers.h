@@ -1,0 +1,47 @@
+// What the tests of the practice screen and of homework share.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include "tests/app/interface.h"
+
+namespace app_tests::practice_helpers {
+
+inline const app::Practice& practice_of(Interface& ui) {
+    return *ui.program().practice();
+}
+
+inline const app::ChallengePlayer& challenge_of(Interface& ui) {
+    return std::get<app::ChallengePlayer>(practice_of(ui).task().player);
+}
+
+inline const app::QuizPlayer& quiz_of(Interface& ui) {
+    return std::get<app::QuizPlayer>(practice_of(ui).task().player);
+}
+
+inline void wait_until_idle(Interface& ui) {
+    while (practice_of(ui).is_busy())
+        ui.run_frames(1);
+    ui.run_frames();
+}
+
+inline Setup phone(const std::filesystem::path& folder = {}) {
+    return {.scenario = quiet_scenario(),
+            .size = {393, 660},
+            .folder = folder,
+            .pointing_device = app::PointingDevice::Touch};
+}
+
+inline void save_as(Interface& ui, std::string_view button, const std::filesystem::path& path) {
+    ui.click(button);
+    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+    ui.apply(app::SaveTextFile{path.string()});
+    ui.apply(app::DismissNotice{});
+}
+
+inline const practice::Assignment& shipped() {
+    static const auto kChallenges = std::get<practice::Assignment>(app::load_challenges(assets()));
+    return kChallenges;
+}
+
+} // namespace app_tests::practice_helpers
