@@ -223,6 +223,17 @@ picture_exam_logs() {
     save
 }
 
+# The class is generated, with random mistakes.
+picture_marks() {
+    local file
+    open_window '' "$pictures/../../tests/compatibility/assignment-id/assignment.json"
+    for file in moodle.zip worksheet.csv; do
+        xdotool key ctrl+o sleep 1 key ctrl+a type "$pictures/class/$file"
+        press Return
+    done
+    save
+}
+
 picture_lab() {
     open_window '' '#lab=failover&logs=different&election=150-175&keep=election:150-155&keep=election:150-300'
     save
