@@ -72,9 +72,10 @@ int check_outputs(const HomeworkOptions& options) {
         taken.push_back(output);
         const Download earlier = peek({&output, 1});
         // The filled worksheet of an earlier call repeats the online texts.
-        if (earlier.gradebook ? output != options.filled : !earlier.rows.empty())
+        if (earlier.gradebook ? output != options.filled : !earlier.rows.empty()) {
             return report_bad_input(output, "writing",
                                     "holds a student's answers or a gradebook, expected another file");
+        }
     }
     return kExitSuccess;
 }
@@ -90,9 +91,10 @@ int add_gradebook(const HomeworkOptions& options, Marking& marking) {
     }
     if (book->problem()) return report_bad_input(options.gradebook, *book->problem());
     const std::string column = book->find_assignment(options.column);
-    if (column.empty() && !options.column.empty())
+    if (column.empty() && !options.column.empty()) {
         return report_bad_input(options.gradebook, "line 1",
                                 "has no single assignment of that name, expected the one that --column names");
+    }
     marking.add(std::move(reader.download()));
     if (!column.empty()) marking.choose_column(column);
     return kExitSuccess;
@@ -136,7 +138,7 @@ int write_feedback(const std::string& folder, const Marking& marking, const Lang
 int write_gradebook(const std::string& path, const Marking& marking, const Language& language) {
     const int code = write_output(path, marking.filled_gradebook(language.code), kExitSuccess);
     std::vector<std::string> notes{fmt::format(
-        "{} of {} students got a grade; rows of the table that need attention: {}", marking.results().grades.size(),
+        "{} of {} students have a total; rows of the table that need attention: {}", marking.results().grades.size(),
         marking.gradebook()->students().size(), marking.results().attention_count)};
     if (!marking.gradebook()->is_moodle() && marking.column().empty())
         notes.emplace_back("no assignment has this title, so the grades are in a new column; --column chooses another");
@@ -156,9 +158,10 @@ int write_marks(const HomeworkOptions& options, const Marking& marking, const La
 }
 
 int mark(const HomeworkOptions& options, const practice::Assignment& assignment, const Language& language) {
-    if (options.gradebook.empty() && !(options.filled + options.column).empty())
+    if (options.gradebook.empty() && !(options.filled + options.column).empty()) {
         throw OptionError{options.filled.empty() ? "--column" : "--filled",
                           "is given alone, expected it with --gradebook"};
+    }
     std::vector<std::string> inputs = options.files;
     if (!options.gradebook.empty()) inputs.push_back(options.gradebook);
     for (const std::string& path : inputs) {
@@ -167,9 +170,10 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
         show_reading(path);
     }
     if (const int code = check_outputs(options); code != kExitSuccess) return code;
-    if (!options.feedback.empty() && !peek({&options.feedback, 1}).rows.empty())
+    if (!options.feedback.empty() && !peek({&options.feedback, 1}).rows.empty()) {
         return report_bad_input(options.feedback, "writing",
                                 "holds a student's answers, expected a folder or zip file of its own");
+    }
 
     Marking marking;
     // The outputs of an earlier call may be in the same folder.

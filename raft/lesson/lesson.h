@@ -136,6 +136,8 @@ struct HomeworkSettings {
     // At most one of these two is set. It becomes practice::Assignment::fingerprint.
     std::string id;
     std::string fingerprint; // pins the one that was computed for a file without an id
+    // The digests of the tasks when the fingerprint was pinned, for hand-ins that have none.
+    std::vector<std::string> original_tasks;
 
     SignIn sign_in = SignIn::NameOrNumber;
     bool is_for_students = false; // the program neither marks nor edits with this copy

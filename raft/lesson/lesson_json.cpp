@@ -234,6 +234,8 @@ HomeworkSettings read_homework_settings(const Fields& fields) {
         settings.fingerprint = std::to_string(fingerprint.unsigned_integer(0));
         if (!settings.id.empty()) fingerprint.reject("no fingerprint in an assignment with an id");
     }
+    for_each_element(fields["original_tasks"], "a list of digests",
+                     [&](const Field& digest) { settings.original_tasks.push_back(digest.text("a digest")); });
     if (fields["sign_in"].present()) {
         const std::string name = read_name(fields["sign_in"], kSignInNames);
         settings.sign_in = raft::value_named<SignIn>(kSignInNames, name).value_or(SignIn::NameOrNumber);
@@ -277,7 +279,8 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     const Fields fields(Field(&root, "", problem));
     check_format(fields["raftarium"], problem);
     fields.allow_only({"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "homework",
-                       "dim_rest", "symbols", "id", "fingerprint", "sign_in", "for_students", "chapters"});
+                       "dim_rest", "symbols", "id", "fingerprint", "original_tasks", "sign_in", "for_students",
+                       "chapters"});
     Lesson lesson;
     read_languages(fields["languages"], lesson.languages);
     lesson.title = read_texts(fields["title"], lesson.languages);

@@ -106,9 +106,10 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
             exercise.id = step.id;
             exercise.chapter_title = chapter.title;
             exercise.points = step.points;
-            if (has_digests)
+            if (has_digests) {
                 exercise.digest =
                     digest_of(step, definition_of(source["chapters"][c], s, std::prev(episode)->first_step));
+            }
             hash = hash_of_text(hash, step.id);
             for (const std::string& id : step.task->cases)
                 hash = hash_of_text(hash, id);

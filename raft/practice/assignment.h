@@ -35,6 +35,9 @@ struct Assignment {
     lesson::HomeworkSettings settings = {};
     lesson::Texts instructions = {};
     std::string source = {}; // see lesson::Lesson::source
+
+    // If not, editing the file by hand may change the fingerprint.
+    bool has_stored_identity() const { return !settings.id.empty() || !settings.fingerprint.empty(); }
 };
 
 // Variants and hand-ins depend on this hash, so it must never change.

@@ -95,7 +95,7 @@ const std::string& Row::student() const {
 }
 
 std::string Row::identity() const {
-    return account.id.empty() ? folded_name(student()) : account.platform + ' ' + account.id;
+    return account.id.empty() ? folded_name(student()) : account.key();
 }
 
 const Answer& Row::answer_to(const Exercise& exercise) const {
@@ -111,13 +111,15 @@ void add_rows(const Row& origin, std::string_view text, std::vector<Row>& rows) 
         if (hand_in) rows.back().hand_in = *hand_in;
     }
     if (!hand_ins.empty()) return;
-    constexpr std::array kSignatures{"PK\3\4", "Rar!\x1A", "7z\xBC\xAF", "\x1F\x8B"};
+    constexpr std::array kSignatures{"PK\3\4", "Rar!\x1A", "7z\xBC\xAF", "\x1F\x8B", "%PDF"};
     const bool is_archive =
         std::ranges::any_of(kSignatures, [&](const char* start) { return text.starts_with(start); });
     rows.emplace_back(origin).status = is_archive ? Status::Archive : Status::NoAnswers;
 }
 
-bool had_exercise(const std::vector<std::string>& digests, const Exercise& exercise) {
+bool had_exercise(const Assignment& assignment, const HandIn& hand_in, const Exercise& exercise) {
+    const std::vector<std::string>& digests =
+        hand_in.digests.empty() ? assignment.settings.original_tasks : hand_in.digests;
     return digests.empty() || std::ranges::count(digests, exercise.digest) > 0;
 }
 
@@ -132,7 +134,7 @@ void mark_row(const Assignment& assignment, Row& row) {
     }
     row.status = Status::Marked;
     for (const Exercise& exercise : assignment.exercises) {
-        row.tasks.push_back(had_exercise(row.hand_in.digests, exercise)
+        row.tasks.push_back(had_exercise(assignment, row.hand_in, exercise)
                                 ? mark_task(assignment, exercise, row.hand_in.student, row.answer_to(exercise))
                                 : TaskMark{TaskOutcome::Changed});
         if (exercise.points == 0) continue;
@@ -154,9 +156,6 @@ bool has_other_name(const Row& row) {
 }
 
 void compare_rows(std::vector<Row>& rows) {
-    for (Row& row : rows) {
-        if (has_other_name(row)) row.flags.insert(Flag::OtherName);
-    }
     for_each_group(
         rows, [](const Row& row) { return row.identity(); }, compare_own_rows);
     for_each_group(rows, contents_of, flag_if_several_students<Flag::Alike>);

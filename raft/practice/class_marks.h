@@ -16,6 +16,8 @@ struct Account {
     std::string name = {};
     std::string number = {}; // the student number
     std::string email = {};
+
+    std::string key() const { return platform + ' ' + id; }
 };
 
 // The first eight are those of MarkRow::Status.
@@ -26,17 +28,18 @@ enum class Status : std::uint8_t {
     Duplicate,
     Foreign,
     Damaged,
-    Archive, // of a kind that is not read
+    Archive, // or a document, of a kind that is not read
     NoAnswers,
     TaskChanged, // marked, except for a task that counts
     Unreadable,
     TooLarge,
-    Missing, // the gradebook lists the student, but nothing was handed in
+    Missing,    // the gradebook lists the student, but nothing was handed in
+    Superseded, // the teacher has chosen another of the student's hand-ins
 };
 // In the order of Status. JSON and translations use them.
-inline constexpr std::array<std::string_view, 12> kStatusNames{
-    "marked",  "illegal_move", "resubmitted",  "duplicate",  "foreign",   "damaged",
-    "archive", "no_answers",   "task_changed", "unreadable", "too_large", "missing"};
+inline constexpr std::array<std::string_view, 13> kStatusNames{
+    "marked",     "illegal_move", "resubmitted", "duplicate", "foreign", "damaged",   "archive",
+    "no_answers", "task_changed", "unreadable",  "too_large", "missing", "superseded"};
 
 // A flag costs no points.
 enum class Flag : std::uint8_t {
@@ -70,14 +73,17 @@ struct Row {
     // The same for all rows of one student; empty if the student is unknown.
     std::string identity() const;
     const Answer& answer_to(const Exercise& exercise) const;
-    bool needs_attention() const { return !flags.empty() || (status != Status::Marked && status != Status::Duplicate); }
+    bool needs_attention() const {
+        return !flags.empty() ||
+               (status != Status::Marked && status != Status::Duplicate && status != Status::Superseded);
+    }
 };
 
 // Adds a copy of `origin` for each hand-in in the text, or one if it has none.
 void add_rows(const Row& origin, std::string_view text, std::vector<Row>& rows);
 
-// Returns whether a copy with these digests had the exercise as it is now. Without digests, that is assumed.
-bool had_exercise(const std::vector<std::string>& digests, const Exercise& exercise);
+// Returns whether the student's copy had the exercise as it is now. That is assumed if neither side records it.
+bool had_exercise(const Assignment& assignment, const HandIn& hand_in, const Exercise& exercise);
 
 // Marks the row's hand-in, if it has one, and replaces any earlier marks.
 void mark_row(const Assignment& assignment, Row& row);

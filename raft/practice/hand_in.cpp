@@ -46,7 +46,8 @@ raft::Character next_character(std::string_view text) {
     if (const raft::Character entity = file::detail::first_entity(text); entity.bytes > 0) return entity;
     if (text.front() == '\\' || text.front() == '%' || text.front() == '=') {
         // From JSON, RTF, URLs and quoted-printable mail.
-        for (const std::string_view space : {"\\n", "\\r", "\\par", "\\line", "%0A", "%0D", "%20", "=20", "=C2=A0"}) {
+        for (const std::string_view space :
+             {"\\n", "\\r\\n", "\\par", "\\line", "%0A", "%0D", "%20", "=20", "=C2=A0"}) {
             if (text.starts_with(space)) return {' ', space.size()};
         }
         if (text.substr(1, 2) == "3A" || text.substr(1, 2) == "3a") return {':', 3};

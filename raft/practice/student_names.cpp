@@ -35,18 +35,25 @@ char32_t folded(char32_t code) {
     return code;
 }
 
-std::string without_punctuation(std::string_view name) {
-    std::string text = file::normalize_text(name);
-    std::ranges::replace_if(
-        text, [](char c) { return std::string_view(",.-_'()").find(c) != std::string_view::npos; }, ' ');
-    return text;
+// A number is a word of its own, without leading zeros, which spreadsheets drop.
+std::vector<std::string> words_of(std::string_view name) {
+    const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+    std::vector<std::string> words(1);
+    for (const char c : file::normalize_text(name)) {
+        const bool separates = std::string_view(" ,.-_'()").find(c) != std::string_view::npos;
+        if (!words.back().empty() && (separates || is_digit(c) != is_digit(words.back().back()))) words.emplace_back();
+        if (words.back() == "0") words.back().clear();
+        if (!separates) words.back() += c;
+    }
+    std::erase(words, "");
+    std::ranges::transform(words, words.begin(), folded_name);
+    return words;
 }
 
-bool has_words_of(std::string_view name, std::string_view other) {
-    const std::string letters = folded_name(without_punctuation(name));
-    const std::string words = without_punctuation(other);
-    return std::ranges::all_of(file::split_at(words, ' '), [&](std::string_view word) {
-        return letters.find(folded_name(word)) != std::string::npos;
+bool has_words_of(const std::vector<std::string>& name, const std::vector<std::string>& other) {
+    const bool is_joined = name.size() == 1 && other.size() > 1;
+    return std::ranges::all_of(other, [&](const std::string& word) {
+        return is_joined ? name.front().find(word) != std::string::npos : std::ranges::count(name, word) > 0;
     });
 }
 
@@ -65,7 +72,9 @@ std::string folded_name(std::string_view name) {
 }
 
 bool names_agree(std::string_view a, std::string_view b) {
-    return has_words_of(a, b) || has_words_of(b, a);
+    const std::vector<std::string> first = words_of(a);
+    const std::vector<std::string> second = words_of(b);
+    return folded_name(a) == folded_name(b) || has_words_of(first, second) || has_words_of(second, first);
 }
 
 } // namespace practice::detail

@@ -10,7 +10,7 @@ namespace practice::detail {
 // it must never change, which rules out a Unicode library.
 std::string folded_name(std::string_view name);
 
-// Returns whether all words of one name occur in the other, as those of "Given Family" do in "familygiven".
+// Returns whether one name has all words of the other, in any order. They may be joined, as in "familygiven".
 bool names_agree(std::string_view a, std::string_view b);
 
 } // namespace practice::detail

@@ -1,7 +1,7 @@
 // Marks one answer, and says how it is wrong.
 #pragma once
 
-#include <compare>
+#include <tuple>
 #include <vector>
 
 #include "raft/practice/assignment.h"
@@ -27,7 +27,9 @@ struct WrongAnswer {
     int value = 0;            // the difference, the line, or the raft::Mistake
     std::size_t question = 0; // from 1, if the task has several
 
-    friend auto operator<=>(const WrongAnswer&, const WrongAnswer&) = default;
+    friend bool operator<(const WrongAnswer& a, const WrongAnswer& b) {
+        return std::tie(a.kind, a.value, a.question) < std::tie(b.kind, b.value, b.question);
+    }
 };
 
 struct TaskMark {

@@ -68,6 +68,18 @@ class Marking(unittest.TestCase):
         folder = STORED / "assignment-id"
         rows = self.rows("status total", folder / "hand-ins", assignment=folder / "assignment.json")
         self.assertEqual(rows, [("marked", 13)] * 3)
+        older = STORED / "code-challenge" / "hand-ins"
+        self.assertEqual(self.rows("total", older, assignment=folder / "pinned.json"), [(1.5,)])
+
+    def test_a_changed_task_is_reported_and_the_others_keep_their_points(self):
+        folder = STORED / "assignment-id"
+        write({"edited.json": (folder / "assignment.json").read_bytes().replace(b"figure-8", b"on-majority"),
+               "a.txt": (folder / "hand-ins" / "class.txt").read_text().split()[0]})
+        rows = self.rows("status total", "a.txt", "--gradescope", "results.json", assignment="edited.json")
+        self.assertEqual(rows, [("task_changed", None)])
+        results = json.loads(pathlib.Path("results.json").read_bytes())
+        self.assertEqual(results["score"], 12)
+        self.assertIn("has changed", results["output"])
 
     def test_the_students_copy_does_not_mark(self):
         write({"copy.json": json.dumps(json.loads(ASSIGNMENT.read_bytes()) | {"for_students": True}), "a.txt": LINE[1]})
@@ -90,13 +102,23 @@ class Marking(unittest.TestCase):
                 ("Student 6", "106", 8, None)])
 
     def test_nested_archives_may_have_gbk_names(self):
-        archive = packed({"2026001-XXXX.zip": packed({"a.txt": LINE[1]})})
+        archive = packed({"2026001-XXXX Student 1.zip": packed({"a.txt": LINE[1]})})
         write({"class.zip": archive.replace(b"XXXX", "学生".encode("gbk"))})
-        self.assertEqual(self.rows("id name total", "class.zip"), [("2026001", "学生", 8)])
+        self.assertEqual(self.rows("id name total", "class.zip"), [("2026001", "学生 Student 1", 8)])
 
     def test_file_names_that_only_resemble_those_of_a_platform_name_nobody(self):
-        write({"20261226-class.zip": packed({f"hw_3_{n}_final.txt": LINE[n] for n in (1, 2, 3)})})
-        self.assertEqual(self.rows("id status flags", "."), [(None, "marked", None)] * 3)
+        write({"20261226-class.zip": packed({"hw_3_1_a.txt": LINE[1], "hw_3_1_b.txt": LINE[2], "hw_3_1_c.txt": ""})})
+        self.assertEqual(self.rows("id status", "."), [(None, "marked"), (None, "marked"), (None, "no_answers")])
+
+    def test_a_name_that_only_begins_like_the_platforms_differs(self):
+        write({moodle(12): LINE[1]})
+        self.assertEqual(self.rows("student flags", "."), [("Student 12", ["other_name"])])
+
+    def test_only_the_authors_own_columns_name_a_response(self):
+        write({"form.csv": "Week 3\nTutor's name,Partner email,2. Your name,Paste raftarium-answers:1:\n"
+                           f"Student 2,s3@example.org,Student 1,{LINE[1]}\n",
+               "wrapped.csv": f"Hello, here it is\n{LINE[2][:70]}\n{LINE[2][70:]}\n"})
+        self.assertEqual(self.rows("name id total", "."), [("Student 1", None, 8), (None, None, 8)])
 
     def test_a_document_is_read(self):
         self.assertEqual(self.rows("student total", DOWNLOADS / "answers.docx"), [("Student 1", 8)])
@@ -161,6 +183,8 @@ class Marking(unittest.TestCase):
         expected = table(DOWNLOADS / "canvas.csv")
         expected[3][6] = expected[4][6] = "4.00"
         self.assertEqual(table("filled.csv"), expected)
+        self.mark(*arguments, "--column", "Essay (811)")  # from which all are excused
+        self.assertEqual(table("filled.csv"), table(DOWNLOADS / "canvas.csv"))
         self.assertIn("new column", self.mark(*arguments).stderr)
         self.assertEqual([row[8] for row in table("filled.csv")[1:]], ["", "8.00", "8.00", "8.00", ""])
 
@@ -179,7 +203,8 @@ class Marking(unittest.TestCase):
         results = json.loads(pathlib.Path("results.json").read_bytes())
         self.assertEqual(results["score"], 8)
         self.assertIn("name differs", results["output"])
-        self.assertEqual([(test["score"], test["visibility"]) for test in results["tests"]], [(1, "after_published")] * 8)
+        self.assertEqual([(test["score"], test["visibility"]) for test in results["tests"]],
+                         [(1, "after_published")] * 8)
         self.mark("submission", "b.txt", "--gradescope", "results.json", code=2)
 
     def test_the_table_may_have_decimal_commas(self):

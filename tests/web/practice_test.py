@@ -19,7 +19,8 @@ def a_link_opens_a_challenge_and_dropped_homework_gets_the_marks_of_the_desktop(
     files = {"class.txt": "\n".join(lines[1:]).encode(), "assignment.json": (STORED / "assignment.json").read_bytes(),
              "moodle.zip": packed.getvalue().replace(b"XXXX", "学生".encode("gbk"))}
     page.ask("""const dataTransfer = new DataTransfer();
-        for (const [name, bytes] of Object.entries(arguments[0])) dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
+        for (const [name, bytes] of Object.entries(arguments[0]))
+            dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
         dispatchEvent(new DragEvent("drop", { dataTransfer }));""", {name: list(data) for name, data in files.items()})
     page.tells("Student 12")
     page.tells("学生: 8.")

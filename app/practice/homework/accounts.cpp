@@ -64,38 +64,69 @@ std::vector<Account> certain_accounts(std::string_view path, const Submitters& s
     return {};
 }
 
-std::vector<Account> guessed_accounts(const MarkRow& row) {
-    std::vector<Account> accounts;
+struct Guess {
+    Account account;
+    std::string_view folder;
+};
+
+// The outermost comes first.
+std::vector<Guess> guesses_for(const MarkRow& row) {
+    std::vector<Guess> guesses;
+    std::size_t begin = 0;
     for (const std::string_view part : file::split_at(row.file, '/')) {
         const bool is_file = part.find('.') != std::string_view::npos || (!row.is_folder && row.file.ends_with(part));
         for (const auto& account : {canvas_account(part), chaoxing_account(part)}) {
-            if (account && is_file) accounts.push_back(*account);
+            if (account && is_file) guesses.push_back({*account, std::string_view(row.file).substr(0, begin)});
         }
+        begin += part.size() + 1;
     }
-    return accounts;
+    return guesses;
 }
 
-// People also name files like that: "hw_3_2026_final.txt", "20261226-class.zip". A guess is dropped if its id or name
-// turns out to be common to several students.
-class Guesses {
-  public:
-    void add(const Account& account, const std::string& typed) {
-        names_by_id_[account.id].insert(account.name);
-        if (typed.empty()) return;
-        typed_by_id_[account.id].insert(folded_name(typed));
-        if (practice::detail::has_other_name({.account = account, .hand_in = {.student = typed}}))
-            strangers_by_name_[account.name].insert(folded_name(typed));
+// People also name files like that: "hw_3_2026_final.txt", "20261226-class.zip". So a platform's pattern is trusted
+// only in a folder where something confirms it, and no id has two names. Each result is a platform followed by a
+// folder.
+std::set<std::string> trusted_folders(std::span<const MarkRow> rows, const std::set<std::string>& listed) {
+    std::set<std::string> confirmed;
+    std::set<std::string> refuted;
+    std::map<std::string, std::string> names;
+    for (const MarkRow& row : rows) {
+        const auto is_typed = [&](const std::string& text) {
+            return row.has_hand_in() && !text.empty() && practice::detail::names_agree(row.hand_in.student, text);
+        };
+        for (const auto& [account, folder] : guesses_for(row)) {
+            const std::string key = account.platform + std::string(folder);
+            const bool is_canvas_download = account.platform == "canvas" && folder.ends_with("submissions.zip/");
+            if (is_typed(account.name) || is_typed(account.number) || listed.contains(account.key()) ||
+                is_canvas_download)
+                confirmed.insert(key);
+            if (names.emplace(key + account.id, account.name).first->second != account.name) refuted.insert(key);
+        }
     }
+    std::erase_if(confirmed, [&](const std::string& key) { return refuted.contains(key); });
+    return confirmed;
+}
 
-    bool is_plausible(const Account& account) {
-        constexpr std::size_t kMaxTypedNames = 2; // a student may also hand in a friend's file
-        return names_by_id_[account.id].size() == 1 && typed_by_id_[account.id].size() <= kMaxTypedNames &&
-               strangers_by_name_[account.name].size() <= kMaxTypedNames;
+// --- Forms ---
+
+// A header must say nothing else, or "Partner's email" and "Team name" would name the author.
+ColumnKind column_kind(std::string_view header) {
+    std::string title = folded_name(header);
+    title.resize(std::min(title.size(), title.find('(')));
+    std::erase_if(title, [](char c) { return std::string_view("0123456789.:?*-_").find(c) != std::string_view::npos; });
+    for (const std::string_view filler : {"please", "enter", "whatis", "your", "full", "university", "address",
+                                          "adresse", "、", "请输入", "请填写", "您的", "你的", "是", "地址"}) {
+        if (const std::size_t at = title.find(filler); at != std::string::npos) title.erase(at, filler.size());
     }
-
-  private:
-    std::map<std::string, std::set<std::string>> names_by_id_, typed_by_id_, strangers_by_name_;
-};
+    const auto is = [&](std::string_view titles) { return std::ranges::count(file::split_at(titles, ' '), title) > 0; };
+    if (is("email studentemail username sisloginid decourriel direccióndecorreo 邮箱 电子邮箱 电子邮件"))
+        return ColumnKind::Email;
+    if (is("studentid studentnumber studentidnumber studentno idnumber sisuserid sisid matrikelnummer 学号"))
+        return ColumnKind::Number;
+    if (is("firstname lastname surname givenname familyname vorname nachname")) return ColumnKind::PartOfName;
+    if (is("name student studentname vollständigername nomcomplet nombrecompleto 姓名 全名")) return ColumnKind::Name;
+    return ColumnKind::Other;
+}
 
 // --- Gradescope ---
 
@@ -128,9 +159,10 @@ Submitters read_export_metadata(std::string_view yaml) {
         if (parts[0] == "  ") is_in_list = parts[1] == "submitters";
         if (!is_in_list || parts.size() < 3) continue;
         if (parts[0] == "  - ") submitters[folder].emplace_back();
-        if (submitters.contains(folder))
+        if (submitters.contains(folder)) {
             set_field(submitters[folder].back(), parts[1],
                       yaml_scalar(line.substr(parts[0].size() + parts[1].size() + 2)));
+        }
     }
     return submitters;
 }
@@ -149,49 +181,47 @@ Submitters read_gradescope_metadata(std::string_view text) {
     for (auto& [folder, accounts] : submitters) {
         for (Account& account : accounts) {
             account.platform = "gradescope";
-            account.id = !account.number.empty() ? account.number : !account.email.empty() ? account.email : folder;
+            account.id = account.number.empty() ? account.email : account.number;
+            if (account.id.empty()) account.id = folder + ' ' + account.name;
         }
     }
     return submitters;
 }
 
-Account account_in_record(const Sheet::Record& header, const Sheet::Record& record) {
+std::vector<ColumnKind> column_kinds(const Sheet::Record& header) {
+    std::vector<ColumnKind> kinds(header.cells.size());
+    std::ranges::transform(header.cells, kinds.begin(), column_kind);
+    while (!kinds.empty() && kinds.back() == ColumnKind::Other)
+        kinds.pop_back();
+    return kinds;
+}
+
+Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Record& record) {
+    using enum ColumnKind;
     Account account{"form"};
-    for (std::size_t column = 0; column < record.cells.size(); ++column) {
+    for (std::size_t column = 0; column < std::min(columns.size(), record.cells.size()); ++column) {
         const std::string cell = file::normalize_text(record[column]);
         if (cell.empty() || cell.size() > practice::kMaxNameBytes) continue;
-        const std::string title = folded_name(header[column]);
-        const auto says = [&](std::initializer_list<std::string_view> words) {
-            return std::ranges::any_of(words,
-                                       [&](std::string_view word) { return title.find(word) != std::string::npos; });
-        };
-        if (cell.find('@') != std::string::npos && cell.find(' ') == std::string::npos) {
-            if (account.email.empty()) account.email = file::normalize_name(cell);
-        } else if (says({"studentid", "studentn", "idnumber", "sisuserid", "matri", "学号"}) &&
-                   !says({"studentname"})) {
-            if (cell.find_first_of(kDigits) != std::string::npos) account.number = cell;
-        } else if (says({"firstname", "lastname", "surname", "givenname", "familyname", "vorname", "nachname",
-                         "prénom"})) {
+        const ColumnKind kind = columns[column];
+        // Microsoft Forms writes "anonymous" for an unknown address.
+        if (kind == Email && account.email.empty() && cell.find('@') != std::string::npos)
+            account.email = file::normalize_name(cell);
+        if (kind == Number && account.number.empty() && cell.find_first_of(kDigits) != std::string::npos)
+            account.number = cell;
+        if (kind == PartOfName || (kind == Name && account.name.empty()))
             account.name += (account.name.empty() ? "" : " ") + cell;
-        } else if (title == "student" || title.starts_with("nom") ||
-                   (says({"name", "姓名", "全名"}) && !says({"user", "file"}))) {
-            if (account.name.empty()) account.name = cell;
-        }
     }
     account.id = account.email.empty() ? account.number : account.email;
     return account;
 }
 
-void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters) {
-    Guesses guesses;
-    for (const MarkRow& row : rows) {
-        for (const Account& account : guessed_accounts(row))
-            guesses.add(account, row.hand_in.student);
-    }
+void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, const std::set<std::string>& listed) {
+    const std::set<std::string> trusted = trusted_folders(rows, listed);
     for (MarkRow& row : std::exchange(rows, {})) {
         std::vector<Account> accounts = certain_accounts(row.path, submitters);
-        for (const Account& account : guessed_accounts(row)) {
-            if (accounts.empty() && guesses.is_plausible(account)) accounts.push_back(account);
+        for (const auto& [account, folder] : guesses_for(row)) {
+            if (accounts.empty() && trusted.contains(account.platform + std::string(folder)))
+                accounts.push_back(account);
         }
         // A table that one student has uploaded is not a form.
         accounts.empty() ? accounts.push_back(row.account) : void(row.line = 0);

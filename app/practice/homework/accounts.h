@@ -20,10 +20,14 @@ using Submitters = std::map<std::string, std::vector<Account>, std::less<>>;
 // the folders beside that file.
 Submitters read_gradescope_metadata(std::string_view text);
 
-// Returns the author of a record, from the columns that the header calls name, student number or email.
-Account account_in_record(const Sheet::Record& header, const Sheet::Record& record);
+// What a column says about the author of a record.
+enum class ColumnKind : std::uint8_t { Other, Name, PartOfName, Number, Email };
+// The result is empty if no column says anything.
+std::vector<ColumnKind> column_kinds(const Sheet::Record& header);
+Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Record& record);
 
-// Gives rows the accounts that their paths name. A row of a group is repeated for each member.
-void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters);
+// Gives rows the accounts that their paths name. A row of a group is repeated for each member. `listed` has the keys of
+// the gradebook's accounts.
+void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, const std::set<std::string>& listed);
 
 } // namespace app

@@ -105,7 +105,11 @@ void AssignmentEditor::open(const practice::Assignment& assignment) {
     Json base = Json::parse(assignment.source);
     for (const char* key : {"title", "about", "sign_in", "chapters"})
         base.erase(key);
-    if (assignment.settings.id.empty()) base["fingerprint"] = assignment.fingerprint;
+    if (!assignment.has_stored_identity()) {
+        base["fingerprint"] = assignment.fingerprint;
+        for (const practice::Exercise& exercise : assignment.exercises)
+            base["original_tasks"].push_back(exercise.digest);
+    }
     base_ = base.dump();
     edit({assignment.title, assignment.instructions, assignment.settings.sign_in, tasks_in(assignment),
           draft_.worksheets});
@@ -116,6 +120,7 @@ void AssignmentEditor::renew_id() {
     std::random_device random;
     Json base = Json::parse(base_);
     base.erase("fingerprint");
+    base.erase("original_tasks");
     base["id"] = fmt::format("{:08x}-{:08x}", random(), random());
     base_ = base.dump();
     saved_text_.clear();

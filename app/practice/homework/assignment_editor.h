@@ -17,6 +17,7 @@ class AssignmentEditor {
     // The teacher's copy.
     const std::string& text() const { return text_; }
     bool is_saved() const { return text_ == saved_text_; }
+    bool has_unsaved_tasks() const { return !is_saved() && !draft_.tasks.empty(); }
     // If so, students may already have it.
     bool was_ever_saved() const { return !saved_text_.empty(); }
 
@@ -40,8 +41,7 @@ class AssignmentEditor {
 std::string student_copy(const practice::Assignment& assignment);
 
 DraftTask shipped_task(const std::string& id);
-// Chooses the case that is farthest from those that the assignment has. The id names the case, so a hand-in without
-// digests never has an answer to another question under that id.
+// Chooses the case that is farthest from those that the assignment has. The id names the case.
 DraftTask another_question(const practice::Assignment& assignment, lesson::QuestionKind kind);
 
 // Replaces the text that is shown in this language, also in other languages that have no translation of it.

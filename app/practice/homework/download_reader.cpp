@@ -37,12 +37,24 @@ const ZipReader::Entry* find_entry(const ZipReader& archive, std::string_view na
     return found == archive.entries().end() ? nullptr : &*found;
 }
 
+// Returns nullptr unless the archive is a file of OpenDocument or Word.
+const ZipReader::Entry* document_body(const ZipReader& archive) {
+    if (find_entry(archive, "mimetype") != nullptr) return find_entry(archive, "content.xml");
+    const ZipReader::Entry* body = find_entry(archive, "word/document.xml");
+    return body != nullptr ? body : find_entry(archive, "word/document2.xml"); // Word for the web
+}
+
 // A dot ends a hand-in, so none runs on into the next cell.
 std::string text_of(const Sheet::Record& record) {
     std::string text;
     for (const std::string& cell : record.cells)
         text += cell + '.';
     return text;
+}
+
+std::ptrdiff_t whole_hand_ins(std::string_view text) {
+    return std::ranges::count_if(practice::read_hand_ins(text),
+                                 [](const auto& hand_in) { return hand_in.has_value(); });
 }
 
 bool has_hand_in(const Sheet::Record& record) {
@@ -141,11 +153,11 @@ void DownloadReader::read_archive(Item item, ZipStream stream) {
     if (archive.is_damaged()) report(item, MarkStatus::Unreadable);
 
     if (find_entry(archive, "xl/workbook.xml") != nullptr) return read_workbook(item, archive);
-    // Word, Word for the web, and OpenDocument.
-    for (const char* name : {"word/document.xml", "word/document2.xml", "content.xml"}) {
-        const ZipReader::Entry* body = find_entry(archive, name);
-        if (body == nullptr) continue;
-        if (const auto xml = unpack(item, archive, *body)) add_rows(item.row(), *xml, download_.rows);
+    if (const ZipReader::Entry* body = document_body(archive)) {
+        const std::optional<std::string> xml = unpack(item, archive, *body);
+        // Read as a text, an OpenDocument spreadsheet would lose the responses without a hand-in.
+        if (xml && xml->find("<office:spreadsheet") != std::string::npos) return report(item, MarkStatus::Archive);
+        if (xml) add_rows(item.row(), *xml, download_.rows);
         return;
     }
     bool has_files = false;
@@ -179,10 +191,11 @@ void DownloadReader::read_contents(const Item& item, std::string bytes) {
     if (name.starts_with("submission_metadata.") && read_metadata(item, bytes)) return;
     if (name.ends_with(".csv") || name.ends_with(".tsv")) {
         const Sheet sheet = read_csv(bytes);
-        // In a single column, a hand-in may be wrapped over several lines.
-        const bool has_columns =
-            std::ranges::any_of(sheet.records, [](const auto& record) { return record.cells.size() > 1; });
-        if (has_columns && read_sheet(item, sheet)) return;
+        // It is no table if a hand-in is wrapped over several records.
+        std::ptrdiff_t in_records = 0;
+        for (const Sheet::Record& record : sheet.records)
+            in_records += whole_hand_ins(text_of(record));
+        if ((sheet.is_cut_off || in_records >= whole_hand_ins(bytes)) && read_sheet(item, sheet)) return;
     }
     if (bytes.find('\0') != std::string::npos) {
         auto decoded = file::decode_text(bytes); // perhaps UTF-16
@@ -216,10 +229,18 @@ bool DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
         return true;
     }
     if (std::ranges::none_of(sheet.records, has_hand_in)) return sheet.is_cut_off;
-    const Sheet::Record header = has_hand_in(sheet.records.front()) ? Sheet::Record{} : sheet.records.front();
-    for (const Sheet::Record& record : std::span(sheet.records).subspan(header.cells.empty() ? 0 : 1)) {
+    // A title may stand above the header, and the header may quote the marker.
+    const auto is_header = [](const Sheet::Record& record) { return !column_kinds(record).empty(); };
+    const auto first_answer =
+        std::ranges::find_if(sheet.records, [](const auto& record) { return whole_hand_ins(text_of(record)) > 0; });
+    const auto header = std::find_if(sheet.records.begin(), first_answer, is_header);
+    const std::vector<ColumnKind> columns = header == first_answer ? std::vector<ColumnKind>() : column_kinds(*header);
+    const auto first =
+        columns.empty() ? sheet.records.begin() + (has_hand_in(sheet.records.front()) ? 0 : 1) : header + 1;
+    for (const Sheet::Record& record :
+         std::span(sheet.records).subspan(static_cast<std::size_t>(first - sheet.records.begin()))) {
         origin.line = record.line;
-        origin.account = account_in_record(header, record);
+        origin.account = account_in_record(columns, record);
         add_rows(origin, text_of(record), download_.rows);
     }
     return true;

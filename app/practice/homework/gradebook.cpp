@@ -85,18 +85,18 @@ bool Gradebook::read_moodle() {
         id == 0U && maximum != 0U && grade && sheet_.records.size() > 1 && decimal_in(sheet_.records[1][0]) == 0;
     if (!is_moodle_) return false;
     grade_column_ = *grade;
-    Sheet::Record before_grade = sheet_.records.front();
-    before_grade.cells.resize(grade_column_);
+    const std::vector<ColumnKind> columns = column_kinds(sheet_.records.front());
     for (std::size_t i = 1; i < sheet_.records.size(); ++i) {
         const Sheet::Record& record = sheet_.records[i];
-        Account account = account_in_record(before_grade, record);
+        Account account = account_in_record(columns, record);
         account.platform = "moodle";
         account.id = trailing_digits(record[0]);
         if (account.id.empty()) continue;
         students_.push_back({account, i});
-        if (!problem_ && (!maximum || decimal_in(record[*maximum]) <= 0))
+        if (!problem_ && (!maximum || decimal_in(record[*maximum]) <= 0)) {
             problem_ = {fmt::format("line {}", record.line),
                         "has no maximum grade, expected an assignment whose grade type is Point"};
+        }
     }
     // The download then has the ids of groups, which may equal those of other participants.
     if (column_named(sheet_, {"Group", "群组", "小组", "Gruppe", "Groupe", "Grupo"}))
@@ -109,12 +109,11 @@ bool Gradebook::read_canvas() {
     const auto id = column_named(sheet_, {"ID"});
     const auto section = column_named(sheet_, {"Section"});
     if (!id || !section || column_named(sheet_, {"Student", "LastName"}) != 0U) return false;
-    Sheet::Record before_grades = sheet_.records.front();
-    before_grades.cells.resize(*section);
+    const std::vector<ColumnKind> columns = column_kinds(sheet_.records.front());
     for (std::size_t i = 1; i < sheet_.records.size(); ++i) {
         const Sheet::Record& record = sheet_.records[i];
         if (file::is_same_name(record[0], "Points Possible")) points_record_ = i;
-        Account account = account_in_record(before_grades, record);
+        Account account = account_in_record(columns, record);
         account.platform = "canvas";
         account.id = trailing_digits(record[*id]);
         if (!account.id.empty()) students_.push_back({account, i});
@@ -183,7 +182,8 @@ std::string Gradebook::filled(const std::map<std::string, double>& grades, const
     for (const auto& [account, record] : students_) {
         const double maximum =
             decimal_in(is_moodle_ ? sheet_.records[record][column + 1] : sheet_.records[points_record_][column]);
-        if (grades.contains(account.id))
+        const bool is_excused = file::is_same_name(sheet_.records[record][column], "EX");
+        if (grades.contains(account.id) && !is_excused)
             write(record, grades.at(account.id) * (maximum > 0 ? maximum : max_points / 100.0));
     }
     return write_csv(sheet);

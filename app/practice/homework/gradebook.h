@@ -31,8 +31,8 @@ class Gradebook {
     void match(std::vector<MarkRow>& rows) const;
 
     // Returns the CSV with these grades, each from 0 to 1 and keyed by the account's id, scaled to the platform's
-    // maximum. All other cells stay. For Canvas, `header` names the column; if it is new, it is worth `max_points`
-    // hundredths.
+    // maximum. All other cells stay, and so does that of an excused student. For Canvas, `header` names the column; if
+    // it is new, it is worth `max_points` hundredths.
     std::string filled(const std::map<std::string, double>& grades, const std::string& header, int max_points) const;
 
   private:

@@ -3,8 +3,12 @@
 namespace app {
 namespace {
 
-std::string key_of(const MarkRow& row) {
-    return row.path + ':' + std::to_string(row.line) + practice::write_hand_in(row.hand_in);
+std::string hand_in_key(const MarkRow& row) {
+    return row.identity() + practice::write_hand_in(row.hand_in);
+}
+
+std::string origin_key(const MarkRow& row) {
+    return row.path + ':' + std::to_string(row.line) + ':' + hand_in_key(row);
 }
 
 std::vector<std::size_t> by_urgency(std::span<const MarkRow> rows) {
@@ -28,6 +32,7 @@ void Marking::invalidate() {
 }
 
 void Marking::set_assignment(practice::Assignment assignment) {
+    if (assignment_ && assignment_->fingerprint != assignment.fingerprint) column_.reset();
     assignment_ = std::move(assignment);
     marked_count_ = 0;
     invalidate();
@@ -41,9 +46,9 @@ void Marking::add(DownloadReader reader) {
 void Marking::add(Download download) {
     std::set<std::string> known;
     for (const MarkRow& row : received_.rows)
-        known.insert(key_of(row));
+        known.insert(origin_key(row));
     for (MarkRow& row : download.rows) {
-        if (known.empty() || !known.contains(key_of(row))) received_.rows.push_back(std::move(row));
+        if (known.empty() || !known.contains(origin_key(row))) received_.rows.push_back(std::move(row));
     }
     received_.submitters.merge(download.submitters);
     if (download.gradebook) {
@@ -56,6 +61,7 @@ void Marking::add(Download download) {
 void Marking::clear() {
     readers_.clear();
     received_ = {};
+    superseded_.clear();
     marked_count_ = 0;
     invalidate();
 }
@@ -72,12 +78,32 @@ void Marking::step() {
     }
 }
 
+void Marking::choose_hand_in(std::size_t row) {
+    for (const MarkRow& other : rows()) {
+        if (other.identity() == rows()[row].identity()) superseded_.insert(hand_in_key(other));
+    }
+    superseded_.erase(hand_in_key(rows()[row]));
+    invalidate();
+}
+
+void Marking::identify_students(std::vector<MarkRow>& rows) const {
+    std::set<std::string> listed;
+    for (std::size_t i = 0; can_fill_gradebook() && i < gradebook()->students().size(); ++i)
+        listed.insert(gradebook()->students()[i].account.key());
+    assign_accounts(rows, received_.submitters, listed);
+    if (can_fill_gradebook()) gradebook()->match(rows);
+    for (MarkRow& row : rows) {
+        if (has_other_name(row)) row.flags.insert(MarkFlag::OtherName);
+        if (row.tasks.empty() || !superseded_.contains(hand_in_key(row))) continue;
+        row.status = MarkStatus::Superseded;
+        row.tasks.clear();
+    }
+}
+
 void Marking::compare() {
     is_compared_ = true;
     std::vector<MarkRow>& rows = results_.rows = received_.rows;
-    const bool has_list = gradebook() != nullptr && !gradebook()->problem();
-    assign_accounts(rows, received_.submitters);
-    if (has_list) gradebook()->match(rows);
+    identify_students(rows);
     compare_rows(rows);
 
     std::map<std::string, std::size_t> students;
@@ -92,7 +118,7 @@ void Marking::compare() {
     for (std::size_t task = 0; task < assignment_->exercises.size(); ++task)
         results_.tasks.push_back(practice::detail::summarize_task(rows, task));
     const double maximum = practice::detail::max_points(*assignment_);
-    for (std::size_t student = 0; has_list && maximum > 0 && student < students.size(); ++student) {
+    for (std::size_t student = 0; can_fill_gradebook() && maximum > 0 && student < students.size(); ++student) {
         const MarkRow* row = practice::detail::deciding_row(*assignment_, rows_of(student));
         if (row != nullptr && !row->flags.contains(MarkFlag::NotListed))
             results_.grades[row->account.id] = *total_points(*assignment_, *row) / maximum;

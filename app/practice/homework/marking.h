@@ -18,6 +18,8 @@ class Marking {
     void clear();
     // One of Gradebook::assignments(), or an empty string for a new column.
     void choose_column(std::string header) { column_ = std::move(header); }
+    // Lets this row count instead of the other hand-ins of its student.
+    void choose_hand_in(std::size_t row);
 
     bool is_busy() const { return !readers_.empty() || (assignment_ && !is_compared_); }
     // Reads one file, marks one hand-in, or finally compares all.
@@ -27,6 +29,7 @@ class Marking {
 
     const practice::Assignment* assignment() const { return assignment_ ? &*assignment_ : nullptr; }
     const Gradebook* gradebook() const { return received_.gradebook ? &*received_.gradebook : nullptr; }
+    bool can_fill_gradebook() const { return gradebook() != nullptr && !gradebook()->problem(); }
 
     // The results are empty while it is busy, and without an assignment.
     struct Results {
@@ -48,6 +51,7 @@ class Marking {
 
   private:
     void invalidate();
+    void identify_students(std::vector<MarkRow>& rows) const;
     void compare();
 
     std::optional<practice::Assignment> assignment_;
@@ -56,6 +60,7 @@ class Marking {
     std::size_t marked_count_ = 0; // of its rows
     bool is_compared_ = false;
     std::optional<std::string> column_;
+    std::set<std::string> superseded_; // each is a student and a hand-in
     Results results_;
 };
 

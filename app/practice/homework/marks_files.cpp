@@ -87,22 +87,29 @@ std::string gradescope_results(const Marking& marking, const Language& language)
     for (const MarkRow& row : marking.rows())
         rows.push_back(&row);
     const MarkRow* marked = practice::detail::deciding_row(assignment, rows);
-    std::string output(language.catalog.get(marked == nullptr ? "marks.not_received" : "marks.received"));
+    // Gradescope needs a score, so a changed task counts as 0 there, and the output says so.
+    const auto outdated = std::ranges::find(rows, MarkStatus::TaskChanged, &MarkRow::status);
+    const bool is_outdated = marked == nullptr && outdated != rows.end();
+    if (is_outdated) marked = *outdated;
+    std::string output(language.catalog.get(is_outdated         ? "marks.received_outdated"
+                                            : marked == nullptr ? "marks.not_received"
+                                                                : "marks.received"));
     for (const MarkRow* row : rows) {
         if (row->needs_attention()) output += '\n' + row->file + ": " + short_note_text(*row, language.catalog);
     }
-    Json results{{"score", points_json(marked == nullptr ? 0 : total_points(assignment, *marked))},
-                 {"output", output},
-                 {"output_format", "text"},
-                 {"tests", Json::array()}};
+    Json results{{"score", 0}, {"output", output}, {"output_format", "text"}, {"tests", Json::array()}};
+    int total = 0;
     for (std::size_t task = 0; marked != nullptr && task < assignment.exercises.size(); ++task) {
+        const int points = points_of(assignment.exercises[task], marked->tasks[task]);
+        total += points;
         results["tests"].push_back(
             {{"name", numbered_title(assignment, task, language)},
-             {"score", points_json(task_points(assignment, *marked, task).value_or(0))},
+             {"score", points_json(points)},
              {"max_score", assignment.exercises[task].points},
              {"output", review_text(review_task(assignment, *marked, task, language), language.catalog)},
              {"visibility", "after_published"}});
     }
+    results["score"] = points_json(total);
     return indented_json(results);
 }
 
