@@ -37,8 +37,14 @@ struct WatchAnswer {};  // Plays the run that shows the answer to a question.
 struct SetStudent {
     std::string name; // empty: nobody's work is open
 };
+struct ResolveConflicts { // Between the answers on this device and those of an opened hand-in.
+    bool takes_hand_in = false;
+};
 struct ContinueHomework {
     std::string fingerprint; // of one in Practice::unfinished_homework()
+};
+struct DismissHomework { // Stops offering it. The answers stay.
+    std::string fingerprint;
 };
 
 // --- Logs from a question ---
@@ -99,7 +105,9 @@ struct ChallengeDraft {
 };
 
 struct TryDraft {}; // Opens the assignment or challenge that is being made, as a student sees it.
+struct UndoEdit {};
 struct ClearHandIns {};
+struct ChooseHandIn {}; // Lets the reviewed one count.
 struct ChooseGradeColumn {
     std::string header; // see Marking::choose_column
 };
@@ -131,6 +139,7 @@ using PracticeAction =
     std::variant<ShowPractice, OpenTask, OpenRandomQuestion, GiveAnswer, UndoAnswer, RestartTask, AskForHint,
                  ContinueTask, SetStudent, EditLogs, SelectLogEntry, SelectRepair, WatchLogsRun, StartClusterFromLogs,
                  AssignmentDraft, ChallengeDraft, TryDraft, ClearHandIns, ExportPractice, WatchAnswer, ContinueHomework,
-                 EditAssignment, ChooseGradeColumn, ReviewWork>;
+                 EditAssignment, ChooseGradeColumn, ReviewWork, UndoEdit, ChooseHandIn, ResolveConflicts,
+                 DismissHomework>;
 
 } // namespace app

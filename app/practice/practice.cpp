@@ -104,6 +104,20 @@ std::optional<FileProblem> Practice::apply(const PracticeAction& action) {
                        edit.which == EditAssignment::Which::WithChallenge ? teaching_.add_tasks_of(challenge_draft())
                                                                           : teaching_.edit(edit.which);
                    },
+                   [&](ResolveConflicts choice) {
+                       const practice::Answers answers = std::exchange(conflicting_answers_, {});
+                       if (choice.takes_hand_in) adopt_answers(answers);
+                       changes_progress = choice.takes_hand_in;
+                   },
+                   [&](const DismissHomework& homework) {
+                       replace_begun_homework(homework.fingerprint, nullptr);
+                       changes_progress = true;
+                   },
+                   [&](UndoEdit) { teaching_.undo(); },
+                   [&](ChooseHandIn) {
+                       teaching_.change_marking().choose_hand_in(teaching_.review().position.row);
+                       page_ = PracticePage::Marks;
+                   },
                    [&](ClearHandIns) { teaching_.change_marking().clear(); },
                    [&](const ChooseGradeColumn& column) { teaching_.change_marking().choose_column(column.header); },
                    [&](ReviewWork position) { open_review(position); },

@@ -70,8 +70,10 @@ class Practice {
     std::size_t open_task_count() const;
     // Finds it in the open assignment and those that were begun on this device.
     const practice::Assignment* find_homework(const std::string& fingerprint) const;
-    // Opens the hand-in's assignment, which must be found, under its name. Its answers replace those on this device.
+    // Opens the hand-in's assignment, which must be found, under its name. Where this device has other answers, they
+    // stay until ResolveConflicts.
     std::optional<FileProblem> resume(const practice::HandIn& hand_in);
+    std::size_t conflict_count() const { return conflicting_answers_.size(); }
 
     // Returns whether tick has work to do.
     bool is_busy() const;
@@ -90,7 +92,9 @@ class Practice {
     practice::Assignment challenge_draft() const;
     void try_draft();
     void load_begun_homework();
+    void replace_begun_homework(const std::string& fingerprint, const practice::Assignment* latest);
     void sign_in(const std::string& name);
+    void adopt_answers(const practice::Answers& answers);
     void drop_outdated_answers();
     std::string hand_in_text() const;
 
@@ -103,7 +107,8 @@ class Practice {
     std::optional<LogsEditor> logs_;
     std::optional<ChallengeMaker> challenge_maker_;
     Teaching teaching_{shipped_, *languages_};
-    std::string student_; // never stored, because the next user of the computer may be somebody else
+    std::string student_;                   // never stored, because the next user of the computer may be somebody else
+    practice::Answers conflicting_answers_; // of the hand-in that was resumed
     std::vector<practice::Assignment> begun_homework_; // see PracticeProgress::homework()
 };
 

@@ -28,12 +28,18 @@ const practice::Assignment* Practice::find_homework(const std::string& fingerpri
 }
 
 void Practice::sign_in(const std::string& name) {
-    constexpr std::size_t kMaxRemembered = 4;
     student_ = name;
+    conflicting_answers_.clear();
     if (name.empty()) return;
     drop_outdated_answers();
-    std::erase_if(begun_homework_, [&](const auto& begun) { return begun.fingerprint == assignment_->fingerprint; });
-    begun_homework_.insert(begun_homework_.begin(), *assignment_);
+    replace_begun_homework(assignment_->fingerprint, &*assignment_);
+}
+
+// `latest` may be null.
+void Practice::replace_begun_homework(const std::string& fingerprint, const practice::Assignment* latest) {
+    constexpr std::size_t kMaxRemembered = 4;
+    std::erase_if(begun_homework_, [&](const auto& begun) { return begun.fingerprint == fingerprint; });
+    if (latest != nullptr) begun_homework_.insert(begun_homework_.begin(), *latest);
     if (begun_homework_.size() > kMaxRemembered) begun_homework_.pop_back();
     std::vector<std::string> files(begun_homework_.size());
     std::ranges::transform(begun_homework_, files.begin(), &practice::Assignment::source);
@@ -78,17 +84,32 @@ std::optional<FileProblem> Practice::note_exported(std::string_view text) {
 std::optional<FileProblem> Practice::resume(const practice::HandIn& hand_in) {
     open(*find_homework(hand_in.fingerprint));
     sign_in(hand_in.student);
-    for (std::size_t index = 0; index < assignment_->exercises.size(); ++index) {
-        const practice::Exercise& exercise = assignment_->exercises[index];
-        if (!hand_in.answers.contains(exercise.id) || !practice::detail::had_exercise(hand_in.digests, exercise))
+    const practice::Answers& own = work_on(*assignment_).answers;
+    practice::Answers added;
+    for (const practice::Exercise& exercise : assignment_->exercises) {
+        const auto answer = hand_in.answers.find(exercise.id);
+        if (answer == hand_in.answers.end() || !practice::detail::had_exercise(*assignment_, hand_in, exercise))
             continue;
-        progress_.edit(key_of(*assignment_)).answers[exercise.id] = hand_in.answers.at(exercise.id);
+        if (!own.contains(exercise.id) || own.at(exercise.id).empty()) {
+            added.insert(*answer);
+        } else if (own.at(exercise.id) != answer->second) {
+            conflicting_answers_.insert(*answer);
+        }
+    }
+    adopt_answers(added);
+    return progress_.save();
+}
+
+void Practice::adopt_answers(const practice::Answers& answers) {
+    for (std::size_t index = 0; index < assignment_->exercises.size(); ++index) {
+        const std::string& id = assignment_->exercises[index].id;
+        if (!answers.contains(id)) continue;
+        progress_.edit(key_of(*assignment_)).answers[id] = answers.at(id);
         // Only playing the answer shows whether it finishes the task.
         open_task(*assignment_, index);
         record_answer();
     }
     page_ = PracticePage::Assignment;
-    return progress_.save();
 }
 
 } // namespace app

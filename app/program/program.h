@@ -131,7 +131,7 @@ class Program {
     void show_page(PracticePage page); // unless it is shown
     void report_progress_problem(const std::optional<FileProblem>& problem);
     void resume_homework(const practice::HandIn& hand_in);
-    bool resume_own_hand_in(const Download& found);
+    bool resume_lone_hand_in();
     void paste_hand_ins(std::string_view text);
     // Returns false, and does nothing, if the files are neither to be marked nor to be resumed.
     bool open_hand_ins(std::span<const std::string> paths);

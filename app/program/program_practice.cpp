@@ -21,6 +21,14 @@ bool is_lesson_file(const std::string& path) {
     return std::holds_alternative<std::string>(text) && lesson::is_lesson(std::get<std::string>(text));
 }
 
+// Only a teacher has a gradebook, a form, or hand-ins in a folder.
+std::optional<practice::HandIn> lone_hand_in(const Download& found) {
+    if (found.gradebook || found.rows.size() != 1) return std::nullopt;
+    const MarkRow& row = found.rows.front();
+    return row.has_hand_in() && row.line == 0 && row.file.find('/') == std::string::npos ? std::optional(row.hand_in)
+                                                                                         : std::nullopt;
+}
+
 } // namespace
 
 const Practice* Program::practice() const {
@@ -37,6 +45,10 @@ void Program::handle(const PracticeAction& action) {
                    [&](const OpenTask&) { push_page(); },
                    [&](const OpenRandomQuestion&) { push_page(); },
                    [&](ReviewWork) { push_page(); },
+                   [&](ChooseHandIn) {
+                       practice_.apply(action);
+                       apply(GoBack{});
+                   },
                    [&](EditAssignment) {
                        practice_.apply(action);
                        show_page(PracticePage::NewAssignment);
@@ -97,8 +109,7 @@ void Program::open_assignment(const lesson::Lesson& lesson, const std::string& f
     if (opened.is_homework && !is_for_students) {
         teaching.mark_with(opened);
         // A file without an identity of its own is the copy of teacher and students alike.
-        if (!opened.settings.id.empty() || !opened.settings.fingerprint.empty())
-            return apply(EditAssignment{EditAssignment::Which::Marked});
+        if (opened.has_stored_identity()) return apply(EditAssignment{EditAssignment::Which::Marked});
     }
     apply(SetStudent{});
     practice_.open(std::move(opened));
@@ -136,34 +147,31 @@ void Program::resume_homework(const practice::HandIn& hand_in) {
     report_progress_problem(problem);
 }
 
-// A single hand-in is the user's own, unless the user has the teacher's copy open and is not doing the homework.
-bool Program::resume_own_hand_in(const Download& found) {
-    lone_hand_in_.reset();
-    if (found.rows.size() != 1 || !found.rows.front().has_hand_in()) return false;
-    const practice::HandIn& hand_in = found.rows.front().hand_in;
+// The hand-in is the user's own, unless the user has the teacher's copy open and is not doing the homework.
+bool Program::resume_lone_hand_in() {
+    if (!lone_hand_in_ || is_on(PracticePage::Marks) || practice_.find_homework(lone_hand_in_->fingerprint) == nullptr)
+        return false;
     const practice::Assignment* marked = practice_.teaching().marking().assignment();
     const bool is_student = is_on(PracticePage::Assignment) || is_on(PracticePage::Task);
-    if (!is_student && marked != nullptr && marked->fingerprint == hand_in.fingerprint) return false;
-    if (is_on(PracticePage::Marks) || practice_.find_homework(hand_in.fingerprint) == nullptr) {
-        lone_hand_in_ = hand_in;
-        return false;
-    }
-    resume_homework(hand_in);
+    if (!is_student && marked != nullptr && marked->fingerprint == lone_hand_in_->fingerprint) return false;
+    resume_homework(*std::exchange(lone_hand_in_, std::nullopt));
     return true;
 }
 
 bool Program::open_hand_ins(std::span<const std::string> paths) {
     std::vector<std::string> others;
     std::optional<std::string> assignment;
+    const bool has_assignment = practice_.teaching().marking().assignment() != nullptr;
     // A student may hand in a lesson too, which must not replace the teacher's.
-    const bool may_have_assignment = paths.size() == 1 || practice_.teaching().marking().assignment() == nullptr;
+    const bool may_have_assignment = paths.size() == 1 || !has_assignment;
     for (const std::string& path : paths) {
         may_have_assignment && !assignment && is_lesson_file(path) ? void(assignment = path) : others.push_back(path);
     }
-    const Download found = is_on(PracticePage::Marks) ? Download{} : peek(others);
+    const Download found = is_on(PracticePage::Marks) && has_assignment ? Download{} : peek(others);
     if (others.empty() || (!is_on(PracticePage::Marks) && found.rows.empty() && !found.gradebook)) return false;
     view_state_.dialog = Dialog::None;
-    if (resume_own_hand_in(found)) return true;
+    lone_hand_in_ = lone_hand_in(found);
+    if (!assignment && resume_lone_hand_in()) return true;
     show_page(PracticePage::Marks);
     practice_.teaching().change_marking().add(DownloadReader(others));
     if (assignment) open(*assignment, {});
@@ -172,8 +180,11 @@ bool Program::open_hand_ins(std::span<const std::string> paths) {
 
 void Program::paste_hand_ins(std::string_view text) {
     Download pasted;
-    practice::detail::add_rows({.file = std::string(catalog().get("marks.pasted"))}, text, pasted.rows);
-    if (resume_own_hand_in(pasted)) return;
+    practice::detail::add_rows(
+        {.file = std::string(catalog().get("marks.pasted")), .path = std::to_string(practice::hash_of_text(0, text))},
+        text, pasted.rows);
+    lone_hand_in_ = lone_hand_in(pasted);
+    if (resume_lone_hand_in()) return;
     show_page(PracticePage::Marks);
     practice_.teaching().change_marking().add(std::move(pasted));
 }

@@ -94,9 +94,10 @@ ExportedText feedback_page(const Marking& marking, std::size_t student, const La
             body += "<p class=\"wrong\">" +
                     escape_xml((file.empty() ? "" : file + ": ") + status_text(*row, language.catalog)) + "</p>\n";
         }
-        if (const std::optional<int> total = total_points(assignment, *row))
+        if (const std::optional<int> total = total_points(assignment, *row)) {
             body += paragraph_html(
                 "**" + score_text(*total, practice::detail::max_points(assignment), language.catalog) + "**");
+        }
         for (std::size_t task = 0; task < row->tasks.size(); ++task)
             body += reviewed_task_html(assignment, *row, task, language);
     }

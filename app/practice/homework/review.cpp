@@ -45,6 +45,18 @@ TaskReview::Question review_question(const practice::Quiz& quiz, const std::stri
             quiz_reason(quiz, catalog, is_offered ? given : ""), quiz_details(quiz, catalog)};
 }
 
+void review_questions(std::span<const practice::Quiz> quizzes, const practice::Answer& answer, const Catalog& catalog,
+                      TaskReview& review) {
+    std::string lost;
+    for (std::size_t i = 0; i < quizzes.size(); ++i) {
+        review.questions.push_back(review_question(quizzes[i], i < answer.size() ? answer[i] : "", catalog));
+        if (review.questions.back().outcome != TaskOutcome::Right)
+            lost += (lost.empty() ? "" : ", ") + std::to_string(i + 1);
+    }
+    if (quizzes.size() > 1 && !lost.empty())
+        review.findings.push_back(catalog.fill("review.lost_in", {{"numbers", lost}}));
+}
+
 void review_challenge(const practice::Exercise& exercise, std::span<const std::string> answer, const Language& language,
                       TaskReview& review) {
     const Catalog& catalog = language.catalog;
@@ -171,11 +183,8 @@ TaskReview review_task(const practice::Assignment& assignment, const MarkRow& ro
     } else if (std::holds_alternative<lesson::Challenge>(exercise.task.what)) {
         review_challenge(exercise, answer, language, review);
     } else {
-        for (const practice::Quiz& quiz : practice::quizzes_of(assignment, exercise, row.hand_in.student)) {
-            const std::size_t index = review.questions.size();
-            review.questions.push_back(
-                review_question(quiz, index < answer.size() ? answer[index] : "", language.catalog));
-        }
+        review_questions(practice::quizzes_of(assignment, exercise, row.hand_in.student), answer, language.catalog,
+                         review);
     }
     return review;
 }

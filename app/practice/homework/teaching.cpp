@@ -22,24 +22,44 @@ void Teaching::update_marks() {
         change_marking().set_assignment(editor_.assignment());
 }
 
+void Teaching::keep_for_undo() {
+    constexpr std::size_t kMaxUndoSteps = 100;
+    has_replaced_changes_ = false;
+    earlier_editors_.push_back(editor_);
+    if (earlier_editors_.size() > kMaxUndoSteps) earlier_editors_.pop_front();
+}
+
+void Teaching::undo() {
+    has_replaced_changes_ = false;
+    editor_ = std::move(earlier_editors_.back());
+    earlier_editors_.pop_back();
+    update_marks();
+}
+
 void Teaching::open_in_editor(const practice::Assignment& assignment) {
+    if (editor_.has_unsaved_tasks()) keep_for_undo();
+    has_replaced_changes_ = editor_.has_unsaved_tasks();
     editor_.open(assignment);
     update_marks();
 }
 
 void Teaching::edit(EditAssignment::Which which) {
     using enum EditAssignment::Which;
-    if (which == New && (editor_.is_saved() || editor_.draft().tasks.empty())) editor_ = AssignmentEditor(*shipped_);
-    if (which == Marked && !edits_marked_assignment()) editor_.open(*marking_.assignment());
-    if (which == Copy) editor_.renew_id();
+    if (which == New && !editor_.has_unsaved_tasks()) editor_ = AssignmentEditor(*shipped_);
+    if (which == Marked && !edits_marked_assignment()) open_in_editor(*marking_.assignment());
+    if (which != Copy) return;
+    keep_for_undo();
+    editor_.renew_id();
 }
 
 void Teaching::edit(const AssignmentDraft& draft) {
+    if (draft.tasks != editor_.draft().tasks) keep_for_undo();
     editor_.edit(draft);
     update_marks();
 }
 
 void Teaching::add_tasks_of(const practice::Assignment& other) {
+    keep_for_undo();
     editor_.add_tasks_of(other);
     update_marks();
 }
@@ -47,6 +67,9 @@ void Teaching::add_tasks_of(const practice::Assignment& other) {
 void Teaching::note_saved(std::string_view text) {
     if (text != editor_.text()) return;
     editor_.note_saved();
+    // An earlier state would claim to be the saved one.
+    earlier_editors_.clear();
+    has_replaced_changes_ = false;
     update_marks();
 }
 
@@ -59,17 +82,21 @@ Marking& Teaching::change_marking() {
 
 void Teaching::mark_with(const practice::Assignment& assignment) {
     change_marking().set_assignment(assignment);
-    if (edits_marked_assignment()) editor_.open(assignment);
+    if (edits_marked_assignment()) open_in_editor(assignment);
 }
 
 bool Teaching::open_review(ReviewWork position) {
     if (position.row >= marking_.rows().size() || position.task >= marking_.assignment()->exercises.size())
         return false;
-    review_ = {position, {}};
+    const auto& students = marking_.results().students;
+    const auto student =
+        std::ranges::find_if(students, [&](const auto& rows) { return std::ranges::count(rows, position.row) > 0; });
+    review_ = {position, static_cast<std::size_t>(student - students.begin()), {}};
     if (reviewed_row().tasks.empty()) return true;
-    for (const Language& language : languages_->all())
+    for (const Language& language : languages_->all()) {
         review_.by_language[language.code] =
             review_task(*marking_.assignment(), reviewed_row(), position.task, language);
+    }
     return true;
 }
 
@@ -94,12 +121,7 @@ std::optional<ExportedText> Teaching::export_text(ExportPractice::What what, con
             return {{marked_stem(language) + "-marks.csv", marks_csv(marking_, language.catalog, what != What::Marks)}};
         case What::Gradebook:
             return {{marked_stem(language) + "-grades.csv", marking_.filled_gradebook(language.code)}};
-        case What::ReviewedFeedback: {
-            const auto& students = marking_.results().students;
-            const auto student = std::ranges::find_if(
-                students, [&](const auto& rows) { return std::ranges::count(rows, review_.position.row) > 0; });
-            return feedback_page(marking_, static_cast<std::size_t>(student - students.begin()), language);
-        }
+        case What::ReviewedFeedback: return feedback_page(marking_, review_.student, language);
         case What::Feedback: feedback_.emplace(language); break;
         case What::Challenge:
         case What::HandIn: break; // Practice exports these

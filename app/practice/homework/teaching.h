@@ -23,6 +23,11 @@ class Teaching {
     void edit(EditAssignment::Which which);
     void edit(const AssignmentDraft& draft);
     void add_tasks_of(const practice::Assignment& other);
+    // Undoes a change of the tasks, or the opening of another assignment, back to the last save.
+    bool can_undo() const { return !earlier_editors_.empty(); }
+    void undo();
+    // Returns whether opening an assignment has just replaced unsaved changes.
+    bool has_replaced_changes() const { return has_replaced_changes_; }
     // Call when any text has been saved.
     void note_saved(std::string_view text);
 
@@ -35,6 +40,7 @@ class Teaching {
 
     struct Review {
         ReviewWork position;
+        std::size_t student = 0; // see Marking::rows_of; only if the row has a student
         std::map<std::string, TaskReview, std::less<>> by_language; // empty if the row has no points
     };
     // Returns false if the marks have no such row or task.
@@ -62,6 +68,7 @@ class Teaching {
         explicit FeedbackJob(const Language& its_language) : language(&its_language) {}
     };
 
+    void keep_for_undo();
     void update_marks();
     void write_next_feedback();
     std::string marked_stem(const Language& language) const;
@@ -69,6 +76,8 @@ class Teaching {
     const practice::Assignment* shipped_;
     const Languages* languages_;
     AssignmentEditor editor_;
+    std::deque<AssignmentEditor> earlier_editors_;
+    bool has_replaced_changes_ = false;
     Marking marking_;
     Review review_;
     std::optional<FeedbackJob> feedback_;

@@ -226,9 +226,10 @@ std::string worksheets_html(const practice::Assignment& assignment, int variants
         body += sheet_html(title, sheet, columns_of(blocks_of(assignment, tasks, is_key, language)), is_key, catalog);
         answers += answer_row(sheet, tasks, catalog);
     }
-    if (is_key)
+    if (is_key) {
         body.insert(0, page_html(title, catalog.get("sheet.all_answers"), "",
                                  answer_table(answers, variants, tasks.size(), catalog)));
+    }
     return html_document(language.code, title, kWorksheetCss, body);
 }
 

@@ -21,12 +21,14 @@ void task_row(const PracticeContext& context, const practice::Assignment& assign
     const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
     const bool is_finished = finished != work.finished.end();
     ListRow row{.id = "task_" + exercise.id,
-                .text = exercise_title(exercise, style.language, style.catalog),
+                .text = numbered_title(assignment, index, style.languages.get(style.language)),
                 .mark = is_finished ? CheckMark::Done : CheckMark::Open};
     if (is_finished && challenge != nullptr && !assignment.is_homework)
         row.remark = stars_text(work.rating_of(exercise));
     const auto is_weighted = [](const practice::Exercise& other) { return other.points != 1; };
     if (is_finished && challenge == nullptr && assignment.is_homework) row.remark = style.text("practice.answered");
+    if (!is_finished && work.answers.contains(exercise.id) && !work.answers.at(exercise.id).empty())
+        row.remark = style.text("practice.begun");
     if (assignment.is_homework && std::ranges::any_of(assignment.exercises, is_weighted))
         row.remark += (row.remark.empty() ? "" : " · ") + worth_text(exercise.points, style.catalog);
     if (list_row(style, row)) context.actions.emplace_back(OpenTask{index, false});
@@ -55,6 +57,18 @@ void sign_in_form(const PracticeContext& context, lesson::SignIn kind) {
     action_button(context, {"practice.resume"}, ShowDialog{Dialog::Open});
 }
 
+void conflict_question(const PracticeContext& context) {
+    const Style& style = context.style;
+    tinted_box(style, style.theme.candidate, [&] {
+        prose(style,
+              style.catalog.fill("practice.conflicts", {{"count", std::to_string(context.practice.conflict_count())}}),
+              style.theme.text);
+        action_button(context, {.key = "practice.keep_own", .is_primary = true, .begins_row = true},
+                      ResolveConflicts{false});
+        action_button(context, {.key = "practice.take_opened", .is_primary = true}, ResolveConflicts{true});
+    });
+}
+
 void hand_in_section(const PracticeContext& context) {
     using To = ExportPractice::To;
     const Style& style = context.style;
@@ -76,9 +90,10 @@ void hand_in_section(const PracticeContext& context) {
             wanted = To::File;
         if (page_button(style, {"practice.copy_answers"})) wanted = To::Clipboard;
     }
-    if (wanted && is_confirmed)
+    if (wanted && is_confirmed) {
         context.actions.emplace_back(
             ExportPractice{ExportPractice::What::HandIn, *std::exchange(wanted, std::nullopt)});
+    }
 }
 
 } // namespace
@@ -99,6 +114,7 @@ void assignment_page(const PracticeContext& context) {
         text_colored(ellipsize(file::printable(context.practice.student()), ImGui::GetContentRegionAvail().x),
                      style.theme.text);
         action_button(context, {"practice.sign_out"}, SetStudent{});
+        if (context.practice.conflict_count() > 0) conflict_question(context);
     }
     const std::size_t count = assignment.exercises.size();
     section_heading(

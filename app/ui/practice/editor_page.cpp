@@ -64,6 +64,7 @@ class EditorPage {
 
     void draw() {
         draw_buttons();
+        ImGui::Spacing();
         if (ImGui::GetContentRegionAvail().x < style_.em * 56) {
             draw_form();
             draw_offer();
@@ -86,9 +87,10 @@ class EditorPage {
                        .begins_row = true},
                       ExportPractice{What::TeacherCopy});
         action_button(context_, {"teacher.save_students", is_saved, true}, ExportPractice{What::StudentCopy});
-        if (context_.window.can_share)
+        if (context_.window.can_share) {
             action_button(context_, {"teacher.share_students", is_saved},
                           ExportPractice{What::StudentCopy, ExportPractice::To::Link});
+        }
         action_button(context_, {"teacher.try", editor_.is_complete()}, TryDraft{});
         action_button(context_, {"teacher.to_marks", teaching.edits_marked_assignment()},
                       ShowPractice{PracticePage::Marks});
@@ -96,6 +98,9 @@ class EditorPage {
         action_button(context_, {"teacher.copy", editor_.was_ever_saved()},
                       EditAssignment{EditAssignment::Which::Copy});
         item_tooltip(style_, style_.text("teacher.copy.about"));
+        action_button(context_, {"menu.undo", teaching.can_undo()}, UndoEdit{});
+        if (teaching.has_replaced_changes())
+            return prose(style_, style_.text("teacher.replaced"), style_.theme.trouble_text, kSmall);
         const bool has_changes = editor_.was_ever_saved() && !is_saved;
         prose(style_,
               style_.text(has_changes ? "teacher.unsaved"

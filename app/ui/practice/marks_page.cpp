@@ -36,9 +36,10 @@ class MarksPage {
             return ImGui::ProgressBar(teaching_.progress(), {-1, std::round(style_.em * 0.4F)}, "");
         }
         if (marking_.rows().empty()) return;
-        if (ImGui::GetContentRegionAvail().x >= style_.em * 56)
+        if (ImGui::GetContentRegionAvail().x >= style_.em * 56) {
             return draw_side_by_side(
                 style_, 0.28F, [this] { draw_tasks(); }, [this] { draw_students(); });
+        }
         bool& shows_tasks = context_.memory.shows_task_bars;
         if (segment_button(style_, style_.imgui_label("marks.students", "students"), !shows_tasks)) shows_tasks = false;
         ImGui::SameLine();
@@ -51,9 +52,7 @@ class MarksPage {
         return style_.catalog.fill(key, {{"count", std::to_string(count)}, {"part", std::to_string(part)}});
     }
 
-    bool can_fill_gradebook() const {
-        return marking_.gradebook() != nullptr && !marking_.gradebook()->problem() && !marking_.rows().empty();
-    }
+    bool can_fill_gradebook() const { return marking_.can_fill_gradebook() && !marking_.rows().empty(); }
 
     // --- Inputs and outputs ---
 
@@ -101,6 +100,7 @@ class MarksPage {
 
     void draw_buttons() const {
         const bool has_marks = !marking_.rows().empty();
+        ImGui::Spacing();
         if (page_button(style_, {.key = "marks.save",
                                  .is_enabled = has_marks && !teaching_.is_busy(),
                                  .is_primary = true,
@@ -180,7 +180,9 @@ class MarksPage {
             counts += (counts.empty() ? "" : " · ") + std::to_string(summary.outcomes[i]) + ' ' +
                       std::string(outcome_text(static_cast<TaskOutcome>(i), style_.catalog));
         }
-        item_tooltip(style_, counts);
+        // The texts have the tooltips of the glossary.
+        if (ImGui::IsMouseHoveringRect({corner.x, bar_top}, {corner.x + width, bar_bottom}))
+            item_tooltip(style_, counts);
         const std::string share = assignment_->exercises[task].points == 0
                                       ? worth_text(0, style_.catalog)
                                       : counted("marks.right_of", total, summary.outcomes.front());
@@ -239,7 +241,7 @@ class MarksPage {
     void draw_header(std::size_t tasks, float width) const {
         const std::string total =
             style_.catalog.fill("marks.total_of", {{"count", points_text(practice::detail::max_points(*assignment_))}});
-        const float task_width = std::max(std::round(text_width("0.00") + 6), style_.touch_size);
+        const float task_width = std::max(std::round(text_width("0.00") + style_.em * 0.7F), style_.touch_size);
         const float total_width = std::round(text_width(total) + style_.em);
         const float rest = width - total_width - static_cast<float>(tasks) * (task_width + 2) - style_.em * 2;
         const float text_column = std::round(std::clamp(rest / 2, style_.em * 9, style_.em * 18));

@@ -73,6 +73,11 @@ void next_item_row(const PracticeContext& context, bool is_over) {
 void PracticeScreen::enter() {
     if (assignment_) practice_.open(*assignment_);
     practice_.apply(opening_);
+    if (practice_.page() == PracticePage::Review) {
+        const std::string student = practice_.teaching().reviewed_row().identity();
+        if (!reviewed_student_) reviewed_student_ = student;
+        if (reviewed_student_ != student) practice_.apply(ShowPractice{PracticePage::Marks});
+    }
     if (question_) practice_.resume(*question_);
     if (practice_.page() == PracticePage::Assignment || (task() != nullptr && item() == nullptr))
         assignment_ = *practice_.assignment();

@@ -75,6 +75,7 @@ class PracticeScreen final : public Screen {
     PracticeAction opening_;                         // leads to this page again when the user comes back
     std::optional<practice::Assignment> assignment_; // that the page belongs to; another may be opened meanwhile
     std::optional<QuizPlayer> question_;             // that was shown when the user left
+    std::optional<std::string> reviewed_student_;    // more hand-ins may give that row to another
     PracticeMemory memory_;
 };
 

@@ -45,10 +45,11 @@ void draw_review(const PracticeContext& context, const TaskReview& review) {
     for (const std::string& finding : review.findings)
         prose(style, finding, style.theme.text);
     for (std::size_t i = 0; i < review.questions.size(); ++i) {
-        if (review.questions.size() > 1)
+        if (review.questions.size() > 1) {
             section_heading(style,
                             style.catalog.fill("quiz.number", {{"number", std::to_string(i + 1)},
                                                                {"count", std::to_string(review.questions.size())}}));
+        }
         ImGui::PushID(static_cast<int>(i));
         draw_reviewed_question(style, review.questions[i]);
         ImGui::PopID();
@@ -70,7 +71,11 @@ void draw_student(const PracticeContext& context) {
         if (const std::string note = note_text(row, style.catalog); !note.empty())
             tinted_box(style, style.theme.trouble, [&] { text_wrapped(note, style.theme.trouble_text); });
     }
-    constexpr std::array kSigns{"✓", "~", "✗", "✗", "–", "?"}; // in the order of TaskOutcome
+    const auto has_points = [&](const MarkRow* other) { return other != &row && !other->tasks.empty(); };
+    if ((!row.tasks.empty() || row.status == MarkStatus::Superseded) &&
+        std::ranges::any_of(teaching.marking().rows_of(teaching.review().student), has_points))
+        action_button(context, {.key = "review.choose", .is_primary = true, .begins_row = true}, ChooseHandIn{});
+    constexpr std::array kSigns{"✓", "±", "✗", "✗", "–", "?"}; // in the order of TaskOutcome
     const ReviewWork position = teaching.review().position;
     for (std::size_t task = 0; task < row.tasks.size(); ++task) {
         const TaskOutcome outcome = row.tasks[task].outcome;

@@ -94,13 +94,19 @@ void draw_grid_card(const Style& style, const Course& course, const Card& card, 
 
 void unfinished_homework_rows(const Style& style, const Practice& practice, std::size_t max_count, Actions& actions) {
     const std::vector<const practice::Assignment*> all = practice.unfinished_homework();
+    const float size = ImGui::GetFrameHeight();
     for (std::size_t i = 0; i < std::min(all.size(), max_count); ++i) {
         const std::string title = lesson::strip_markup(localized_text(all[i]->title, style.language));
         if (list_row(style, {.id = "continue_homework" + std::to_string(i),
                              .text = style.catalog.fill("practice.continue", {{"title", title}}),
                              .remark = "▸",
-                             .is_highlighted = true}))
+                             .is_highlighted = true,
+                             .reserved_width = size + ImGui::GetStyle().ItemSpacing.x}))
             actions.emplace_back(ContinueHomework{all[i]->fingerprint});
+        ImGui::SameLine();
+        if (icon_button(style, ("###dismiss_homework" + std::to_string(i)).c_str(), Icon::Close, {size, size}))
+            actions.emplace_back(DismissHomework{all[i]->fingerprint});
+        item_tooltip(style, style.text("practice.dismiss"));
     }
 }
 

@@ -134,10 +134,42 @@ TEST(Homework, nine_questions_take_one_leaf_with_the_name_and_number_on_both_sid
         EXPECT_EQ(occurrences(sheets, "<section>"), 4U);
         EXPECT_EQ(occurrences(sheets, "sheet 2</h1>Name:"), 2U);
     }
+    std::string row = "<tr><th>2</th>";
+    for (practice::Exercise& exercise : assignment.exercises) {
+        exercise.task = {lesson::QuestionKind::Electable};
+        row += "<td>" + right_answer(assignment, exercise, "worksheet 2").front() + "</td>";
+    }
     const std::string key = app::worksheets_html(assignment, 2, true, languages().get("en"));
-    const std::string first_answer = right_answer(assignment, assignment.exercises[4], "worksheet 2").front();
-    EXPECT_EQ(occurrences(key.substr(0, key.find("</section>")), "<td>"), 18U);
-    EXPECT_THAT(key.substr(0, key.find("</section>")), HasSubstr("<td>" + first_answer + "</td>"));
+    EXPECT_THAT(key.substr(0, key.find("</section>")), HasSubstr(row));
+}
+
+TEST(Homework, a_task_added_after_older_hand_ins_is_reported_and_undo_brings_back_replaced_changes) {
+    Interface ui;
+    ui.apply(app::OpenDropped{{stored_file("code-challenge/assignment.json"), stored_file("code-challenge/hand-ins")}});
+    ui.choose({"marks.edit", "add_safe"});
+    ui.apply(app::OpenScenario{teacher_copy()});
+    ui.choose({"menu.undo", "teacher.to_marks"});
+    EXPECT_THAT(totals_of(ui), testing::ElementsAre(std::nullopt));
+    ui.choose({"marks.edit", "menu.undo", "teacher.to_marks"});
+    EXPECT_THAT(totals_of(ui), testing::ElementsAre(150));
+}
+
+TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
+    const practice::Assignment assignment = assignment_in(teacher_copy());
+    Interface ui;
+    ui.apply(app::OpenDropped{{teacher_copy(), stored_file("../program/downloads/moodle.csv")}});
+    open_as_file(ui, "a.txt",
+                 practice::write_hand_in({"Student 1", assignment.fingerprint, {}}) +
+                     practice::write_hand_in(perfect_hand_in(assignment, "Student 1")));
+    const auto grade = [&] {
+        wait_until_idle(ui);
+        return std::string(app::read_csv(practice_of(ui).teaching().marking().filled_gradebook("en")).records[1][4]);
+    };
+    EXPECT_EQ(grade(), "");
+    ui.choose({"row0_student", "review.choose"});
+    EXPECT_EQ(grade(), "0.00");
+    ui.choose({"row1_student", "review.choose"});
+    EXPECT_EQ(grade(), "20.00");
 }
 
 TEST(Homework, keeps_its_hand_ins_when_the_editor_changes_title_order_and_points) {
@@ -226,10 +258,19 @@ TEST(Homework, is_offered_at_the_next_start_but_opens_only_with_the_name) {
     sign_in(ui, "élève и");
     EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"yes"});
 
+    open_as_file(
+        ui, "a.txt",
+        practice::write_hand_in({"Élève И", practice_of(ui).assignment()->fingerprint, {{"possible", {"no"}}}}));
+    EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"yes"}) << "the file may be the older one";
+    ui.click("practice.take_opened");
+    EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"no"});
+
     std::string corrected = app::student_copy(assignment_in(teacher_copy()));
     open_as_file(ui, "week.json", corrected.replace(corrected.find("one-leader"), 10, "term-order"));
     sign_in(ui, "élève и");
     EXPECT_TRUE(open_answers(ui).empty()) << "the answer was to another question";
+    ui.choose({"place_learn", "dismiss_homework0"});
+    EXPECT_FALSE(ui.exists("continue_homework0"));
 }
 
 TEST(Homework, resumes_from_a_hand_in_on_another_computer_and_shows_no_points) {

@@ -343,7 +343,7 @@ void add_quizzes(Registry& registry) {
 
 const Registration kPractice([](Registry& registry) {
     registry.texts_without_placeholders(
-        {"practice.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "sheet.*", "hands.*"});
+        {"practice.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "review.*", "sheet.*", "hands.*"});
     // Questions, goals, and frames around other texts.
     registry.labels({"exam.loss_question", "quiz.accept", "quiz.commit", "quiz.repair", "quiz.truncate", "quiz.vote",
                      "quiz.decided_by", "goal.commit", "goal.leader", "goal.lose_entry", "practice.try_move",
@@ -354,14 +354,33 @@ const Registration kPractice([](Registry& registry) {
                             "exam.other_notation", "exam.other_columns", "exam.late_start", "exam.ignored",
                             "exam.with_letters", "exam.too_many_entries", "practice.count", "practice.done",
                             "quiz.score", "quiz.wrong", "marks.files", "teacher.ready"});
-    // About hand-ins and marks, not about a cluster; the tests of homework check them.
-    registry.general_texts(
-        {"marks.assignment_unsaved", "marks.task_changed",  "marks.alike",         "marks.same_name",
-         "marks.other_name",         "marks.moodle",        "marks.canvas",        "marks.column",
-         "marks.attention",          "marks.commonest",     "marks.right_of",      "review.score",
-         "review.no_answer",         "review.right_answer", "review.wrong_answer", "review.idea",
-         "review.too_high",          "review.too_low",      "review.line",         "review.in_question",
-         "practice.points",          "practice.continue",   "practice.still_open", "teacher.variants"});
+    // About hand-ins and marks, not about a cluster.
+    registry.general_texts({"marks.assignment_unsaved",
+                            "marks.task_changed",
+                            "marks.alike",
+                            "marks.same_name",
+                            "marks.other_name",
+                            "marks.moodle",
+                            "marks.canvas",
+                            "marks.column",
+                            "marks.attention",
+                            "marks.commonest",
+                            "marks.right_of",
+                            "review.score",
+                            "review.no_answer",
+                            "review.right_answer",
+                            "review.wrong_answer",
+                            "review.idea",
+                            "review.lost_in",
+                            "practice.conflicts",
+                            "review.too_high",
+                            "review.too_low",
+                            "review.line",
+                            "review.in_question",
+                            "practice.points",
+                            "practice.continue",
+                            "practice.still_open",
+                            "teacher.variants"});
     for (const auto add : {add_obstacles, add_origins, add_futures, add_repairs, add_quizzes})
         add(registry);
     registry.source("Typed logs", check_typed_logs);
