@@ -123,7 +123,7 @@ void Program::show_assignment() {
 
 void Program::go_to_step(std::size_t step) {
     if (practice() == nullptr) return apply(GoToStep{step});
-    if (practice_.page() != PracticePage::Task)
+    if (is_on(PracticePage::Home) || is_on(PracticePage::Assignment))
         handle(PracticeAction(OpenTask{step, practice_.page() == PracticePage::Home}));
 }
 
@@ -165,7 +165,11 @@ bool Program::open_hand_ins(std::span<const std::string> paths) {
     // A student may hand in a lesson too, which must not replace the teacher's.
     const bool may_have_assignment = paths.size() == 1 || !has_assignment;
     for (const std::string& path : paths) {
-        may_have_assignment && !assignment && is_lesson_file(path) ? void(assignment = path) : others.push_back(path);
+        if (may_have_assignment && !assignment && is_lesson_file(path)) {
+            assignment = path;
+        } else {
+            others.push_back(path);
+        }
     }
     const Download found = is_on(PracticePage::Marks) && has_assignment ? Download{} : peek(others);
     if (others.empty() || (!is_on(PracticePage::Marks) && found.rows.empty() && !found.gradebook)) return false;

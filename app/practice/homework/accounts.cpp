@@ -132,8 +132,8 @@ ColumnKind column_kind(std::string_view header) {
 
 std::string yaml_scalar(std::string_view text) {
     std::string value = file::normalize_text(text);
-    const auto json = nlohmann::json::parse(value, nullptr, false);
-    if (json.is_string()) return json.get<std::string>();
+    const auto parsed = nlohmann::json::parse(value, nullptr, false);
+    if (parsed.is_string()) return parsed.get<std::string>();
     if (value.size() < 2 || !value.starts_with('\'')) return value;
     value = value.substr(1, value.size() - 2);
     for (std::size_t at = value.find("''"); at != std::string::npos; at = value.find("''", at + 1))
@@ -170,9 +170,9 @@ Submitters read_export_metadata(std::string_view yaml) {
 } // namespace
 
 Submitters read_gradescope_metadata(std::string_view text) {
-    const auto json = nlohmann::json::parse(text, nullptr, false);
-    Submitters submitters = json.is_object() ? Submitters() : read_export_metadata(text);
-    for (const auto& user : json.contains("users") ? json["users"] : nlohmann::json()) {
+    const auto parsed = nlohmann::json::parse(text, nullptr, false);
+    Submitters submitters = parsed.is_object() ? Submitters() : read_export_metadata(text);
+    for (const auto& user : parsed.contains("users") ? parsed["users"] : nlohmann::json()) {
         Account& account = submitters["submission"].emplace_back();
         for (const auto& [key, value] : user.items()) {
             if (value.is_string()) set_field(account, key, value.get<std::string>());
