@@ -20,7 +20,7 @@
 namespace app {
 namespace {
 
-// Frames to draw after the last event, because Dear ImGui needs several until its layout is stable.
+// Frames to draw after the last event or change, because Dear ImGui needs several until its layout is stable.
 constexpr int kFramesToSettle = 6;
 constexpr double kFrameTime = 1.0 / 60;
 // Seconds after which a frame is painted even if more input is waiting.
@@ -73,7 +73,8 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
         const bool typing = ImGui::GetIO().WantTextInput;
         // Nothing needs to move while the window is minimised.
         const double seconds_until_change = minimized ? kMaxSleep : std::min(program.seconds_until_change(), kMaxSleep);
-        const bool sleeps = seconds_until_change > 0 && frames_left <= 0 && !program.has_pending_input();
+        if (seconds_until_change <= 0 || program.has_pending_input()) frames_left = kFramesToSettle;
+        const bool sleeps = frames_left <= 0;
         if (sleeps) {
             window.wait(std::min({seconds_until_change, typing ? kTextCursorBlink : seconds_until_change,
                                   file_dialog.waits() ? kDialogPollInterval : seconds_until_change}));

@@ -18,7 +18,7 @@
 namespace app {
 namespace {
 
-// Frames to draw after the last event, because Dear ImGui needs several until its layout is stable.
+// Frames to draw after the last event or change, because Dear ImGui needs several until its layout is stable.
 constexpr int kFramesToSettle = 6;
 // The longest sleep, in seconds. Even if nothing moves, the page draws occasionally.
 constexpr double kMaxSleep = 60;
@@ -174,8 +174,8 @@ double Page::frame(double now, int width, int height, float scale) {
         elapsed = 0;
     }
     const bool typing = ImGui::GetIO().WantTextInput;
-    const bool moving = program_.seconds_until_change() <= 0 || program_.has_pending_input();
-    if (moving || frames_left_ > 0 || typing) {
+    if (program_.seconds_until_change() <= 0 || program_.has_pending_input()) wake();
+    if (frames_left_ > 0 || typing) {
         draw(since_last, elapsed, width, height, scale);
         --frames_left_;
         update_page();
