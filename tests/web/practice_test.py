@@ -9,6 +9,13 @@ from promise import test
 STORED = pathlib.Path(__file__).resolve().parents[1] / "compatibility" / "practice"
 
 
+def drop(page, files):
+    page.ask("""const dataTransfer = new DataTransfer();
+        for (const [name, bytes] of Object.entries(arguments[0]))
+            dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
+        dispatchEvent(new DragEvent("drop", { dataTransfer }));""", {name: list(data) for name, data in files.items()})
+
+
 @test(link="#challenge=elect-a-leader&lang=en")
 def a_link_opens_a_challenge_and_dropped_homework_gets_the_marks_of_the_desktop(page):
     page.tells("You are the network")
@@ -18,10 +25,21 @@ def a_link_opens_a_challenge_and_dropped_homework_gets_the_marks_of_the_desktop(
         archive.writestr("XXXX_7_assignsubmission_file/a.txt", lines[0])
     files = {"class.txt": "\n".join(lines[1:]).encode(), "assignment.json": (STORED / "assignment.json").read_bytes(),
              "moodle.zip": packed.getvalue().replace(b"XXXX", "学生".encode("gbk"))}
-    page.ask("""const dataTransfer = new DataTransfer();
-        for (const [name, bytes] of Object.entries(arguments[0]))
-            dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
-        dispatchEvent(new DragEvent("drop", { dataTransfer }));""", {name: list(data) for name, data in files.items()})
+    drop(page, files)
     page.tells("Student 12")
     page.tells("学生: 8.")
     assert page.told().count(": 8.") == 12
+
+
+@test(size=(393, 660), link="#place=teach&lang=en", touch=True)
+def a_finger_reaches_the_last_mark_as_soon_as_marking_has_ended(page):
+    line = (STORED / "hand-ins" / "class.txt").read_bytes().split()[0]
+    files = {f"Student {number}_{number}_assignsubmission_file_a.txt": line for number in range(10, 41)}
+    drop(page, files | {"assignment.json": (STORED / "assignment.json").read_bytes()})
+    page.tells("Student 10")
+    page.rests()
+    page.swipe((200, 560), (200, -5000))
+    page.swipe((300, 560), (-5000, 560))
+    page.tap((340, 620))
+    page.tells("grant its vote?")  # the last task
+    assert page.told().startswith("Student 40")

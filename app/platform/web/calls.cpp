@@ -75,10 +75,10 @@ EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
            ImGui::GetIO().WantTextInput;
 }
 
-// Called when a touch that began at (x, y) has moved down by `delta_y` pixels. Returns true if this only scrolls.
-EMSCRIPTEN_KEEPALIVE bool raftarium_scroll(Page* page, float x, float y, float delta_y) {
+// Called when a touch that began at (x, y) has moved; see scroll_by_touch.
+EMSCRIPTEN_KEEPALIVE bool raftarium_scroll(Page* page, float x, float y, bool is_vertical, float delta) {
     page->wake();
-    return app::scroll_by_touch({x, y}, delta_y);
+    return app::scroll_by_touch({x, y}, is_vertical, delta);
 }
 
 // Sets whether the device is mainly used by touch.

@@ -19,6 +19,7 @@ function listen_to_fingers() {
     }, { passive: false });
   }
   let resting = 0, rested = false, in_menu = false, touched = 0, began = null, pressed = false, scrolls = false, turning = 0, distance = 0, middle = [0, 0];
+  let is_vertical = false; // a swipe that scrolls keeps its first direction
   const both = () => {
     const [a, b] = [...fingers.values()];
     return { distance: Math.hypot(a[0] - b[0], a[1] - b[1]), middle: [(a[0] + b[0]) / 2, (a[1] + b[1]) / 2] };
@@ -75,9 +76,10 @@ function listen_to_fingers() {
       const moved = pressed || scrolls || Math.hypot(now[0] - began[0], now[1] - began[1]) >= kStill * devicePixelRatio;
       if (!moved) return;
       clearTimeout(resting);
-      const along = Math.abs(now[1] - began[1]) > Math.abs(now[0] - began[0]);
-      if (along && !pressed && !scrolls && belongs_to_page(began)) return void (began = null);
-      if (!pressed && (scrolls || along)) scrolls = Boolean(call("scroll", page, ...began, now[1] - before[1])) || scrolls;
+      if (!scrolls) is_vertical = Math.abs(now[1] - began[1]) > Math.abs(now[0] - began[0]);
+      if (is_vertical && !pressed && !scrolls && belongs_to_page(began)) return void (began = null);
+      const delta = is_vertical ? now[1] - before[1] : now[0] - before[0];
+      if (!pressed) scrolls = Boolean(call("scroll", page, ...began, is_vertical, delta)) || scrolls;
       if (scrolls) return wake();
       if (!pressed) press(0, began);
       pressed = true;

@@ -91,18 +91,25 @@ bool consumes_scroll(const ViewState& view_state, ImVec2 at, float delta_y) {
     return false;
 }
 
-bool scroll_by_touch(ImVec2 at, float delta_y) {
+bool scroll_by_touch(ImVec2 at, bool is_vertical, float delta) {
     ImGuiWindow* window = nullptr;
     ImGui::FindHoveredWindowEx(at, false, &window, nullptr);
     if (window == nullptr || !ImGui::IsWindowContentHoverable(window, 0)) return false; // covered by a dialog or menu
     const bool in_menu = (window->Flags & ImGuiWindowFlags_Popup) != 0 && (window->Flags & ImGuiWindowFlags_Modal) == 0;
-    while (window != nullptr && !has_scroll_bar(*window))
-        window = (window->Flags & ImGuiWindowFlags_ChildWindow) != 0 ? window->ParentWindow : nullptr;
-    if (window == nullptr) return in_menu; // a swipe in a menu does not choose an entry
-    // Several moves may arrive before the next frame applies the first one.
-    const float current_y = window->ScrollTarget.y < FLT_MAX ? window->ScrollTarget.y : window->Scroll.y;
-    ImGui::SetScrollY(window, std::clamp(current_y - delta_y, 0.0F, window->ScrollMax.y));
-    return true;
+    bool is_consumed = in_menu && is_vertical; // a swipe along a menu does not choose an entry
+    const std::size_t axis = is_vertical ? 1 : 0;
+    for (; window != nullptr; window = window->ParentWindow) {
+        if (is_vertical ? has_scroll_bar(*window) : window->ScrollbarX && window->InnerRect.Contains(at)) {
+            // Several moves may arrive before the next frame applies the first one.
+            const float from = window->ScrollTarget[axis] < FLT_MAX ? window->ScrollTarget[axis] : window->Scroll[axis];
+            const float to = std::clamp(from - delta, 0.0F, window->ScrollMax[axis]);
+            is_vertical ? ImGui::SetScrollY(window, to) : ImGui::SetScrollX(window, to);
+            delta -= from - to;
+            is_consumed = true;
+        }
+        if ((window->Flags & ImGuiWindowFlags_ChildWindow) == 0) break;
+    }
+    return is_consumed;
 }
 
 void watch_controls() {

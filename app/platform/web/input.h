@@ -19,9 +19,9 @@ ImGuiKey key_of(std::string_view code);
 // scrolls. The sign of `delta_y` gives the direction, positive for down; 0 means either.
 bool consumes_scroll(const ViewState& view_state, ImVec2 at, float delta_y);
 
-// Scrolls the window at `at` to follow a touch that moved down by `delta_y` pixels. Returns true if the movement has no
-// other effect, which is always the case in a menu, even if nothing scrolls.
-bool scroll_by_touch(ImVec2 at, float delta_y);
+// Scrolls the window at `at` to follow a touch that moved down or right by `delta` pixels. At its end, the parent
+// window scrolls on. Returns true if the movement has no other effect, even if nothing scrolls.
+bool scroll_by_touch(ImVec2 at, bool is_vertical, float delta);
 
 // Call once. Makes Dear ImGui report the labels of its controls.
 void watch_controls();
