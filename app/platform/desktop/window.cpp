@@ -124,14 +124,14 @@ std::optional<WindowGeometry> restored_placement(WindowGeometry saved, std::span
 }
 
 WindowGeometry fitted_placement(WindowGeometry window, const WindowFrame& frame, const ScreenArea& screen) {
-    const ScreenArea room{screen.x + frame.left, screen.y + frame.top, screen.width - frame.left - frame.right,
-                          screen.height - frame.top - frame.bottom};
-    if (room.width <= 0 || room.height <= 0) return window; // the desktop does not tell its size
-    if (window.width > room.width || window.height > room.height) window.maximized = true;
-    window.width = std::min(window.width, room.width);
-    window.height = std::min(window.height, room.height);
-    window.x = std::clamp(window.x, room.x, room.x + room.width - window.width);
-    window.y = std::clamp(window.y, room.y, room.y + room.height - window.height);
+    const ScreenArea space{screen.x + frame.left, screen.y + frame.top, screen.width - frame.left - frame.right,
+                           screen.height - frame.top - frame.bottom};
+    if (space.width <= 0 || space.height <= 0) return window; // the desktop does not report its size
+    if (window.width > space.width || window.height > space.height) window.maximized = true;
+    window.width = std::min(window.width, space.width);
+    window.height = std::min(window.height, space.height);
+    window.x = std::clamp(window.x, space.x, space.x + space.width - window.width);
+    window.y = std::clamp(window.y, space.y, space.y + space.height - window.height);
     return window;
 }
 
@@ -147,7 +147,7 @@ std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOpti
     glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
     glfwWindowHintString(kWaylandAppIdHint, kAppId);
     const auto placement = visible_placement(options.placement);
-    glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE); // until it is in its place
+    glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE); // show() positions it first
     const auto [width, height] = placement ? std::pair{placement->width, placement->height} : size_on_screen(options);
     if (placement)
         glfwWindowHint(GLFW_SCALE_TO_MONITOR, GLFW_FALSE); // its size was measured with the scale of its screen
@@ -173,24 +173,24 @@ std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOpti
 }
 
 void Window::show(const std::optional<WindowGeometry>& saved) {
-    WindowGeometry place = saved.value_or(placement());
-    if (saved) glfwSetWindowPos(window_, place.x, place.y); // the frame depends on the screen's scale
+    WindowGeometry geometry = saved.value_or(placement());
+    if (saved) glfwSetWindowPos(window_, geometry.x, geometry.y); // the frame depends on the screen's scale
     WindowFrame frame;
     glfwGetWindowFrameSize(window_, &frame.left, &frame.top, &frame.right, &frame.bottom);
-    GLFWmonitor* const monitor = saved ? monitor_of(place) : glfwGetPrimaryMonitor();
+    GLFWmonitor* const monitor = saved ? monitor_of(geometry) : glfwGetPrimaryMonitor();
     const ScreenArea screen = monitor == nullptr ? ScreenArea{} : area_of(monitor);
     if (!saved) {
-        place.x = screen.x + (screen.width - place.width) / 2;
-        place.y = screen.y + (screen.height - place.height) / 2;
+        geometry.x = screen.x + (screen.width - geometry.width) / 2;
+        geometry.y = screen.y + (screen.height - geometry.height) / 2;
     }
     // The user's own placement stays, unless the bottom of the window could not be brought into view.
-    if (!saved || frame.top + place.height > screen.height) place = fitted_placement(place, frame, screen);
-    normal_placement_ = place;
-    glfwSetWindowPos(window_, place.x, place.y);
-    glfwSetWindowSize(window_, place.width, place.height);
+    if (!saved || frame.top + geometry.height > screen.height) geometry = fitted_placement(geometry, frame, screen);
+    normal_placement_ = geometry;
+    glfwSetWindowPos(window_, geometry.x, geometry.y);
+    glfwSetWindowSize(window_, geometry.width, geometry.height);
     glfwShowWindow(window_);
-    if (place.maximized) glfwMaximizeWindow(window_);
-    if (place.full_screen) toggle_full_screen();
+    if (geometry.maximized) glfwMaximizeWindow(window_);
+    if (geometry.full_screen) toggle_full_screen();
 }
 
 Window::~Window() {
