@@ -1,6 +1,9 @@
 // Each shipped experiment agrees with a source other than our engine, and with what its texts say.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <cmath>
+
 #include "tests/lab/experiments.h"
 
 namespace lab_tests {

@@ -199,6 +199,6 @@ TEST_P(Explanations, match_the_golden_file_of_each_scenario) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Shipped, Explanations, testing::ValuesIn(app_tests::shipped_names("scenarios")),
-                         [](const auto& info) { return app_tests::test_name(info.param); });
+                         [](const auto& test) { return app_tests::test_name(test.param); });
 
 } // namespace

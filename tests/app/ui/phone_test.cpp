@@ -76,7 +76,9 @@ TEST(Phone, notices_do_not_cover_nodes) {
             const ImRect node{at.x - area.radius, at.y - area.radius, at.x + area.radius, at.y + area.radius};
             EXPECT_FALSE(notice->Rect().Overlaps(node)) << context;
         }
-        if (ui.exists("send")) EXPECT_GT(ui.rect_of("send").value().y, notice->Rect().Max.y) << context;
+        if (ui.exists("send")) {
+            EXPECT_GT(ui.rect_of("send").value().y, notice->Rect().Max.y) << context;
+        }
     };
     for (const ImVec2 size : {ImVec2{393, 660}, ImVec2{412, 785}}) {
         for (const char* language : {"en", "zh"}) {
@@ -220,7 +222,9 @@ TEST(Phone, last_step_hides_the_timeline_and_fits_the_explore_button) {
             EXPECT_LE(ui.rect_of("lesson_next").value().right(), card.right()) << describe(size);
             EXPECT_LE(explore->right(), back->x) << describe(size);
             EXPECT_GE(explore->x, card.x) << describe(size);
-            if (const auto dot = ui.rect_of("beat4")) EXPECT_LE(dot->right(), explore->x) << describe(size);
+            if (const auto dot = ui.rect_of("beat4")) {
+                EXPECT_LE(dot->right(), explore->x) << describe(size);
+            }
         }
     }
 }
@@ -238,7 +242,9 @@ TEST(Phone, paused_lesson_hint_is_not_cut_to_a_fragment) {
         });
         EXPECT_NE(text.find("Lesson paused."), std::string::npos) << describe(size);
         const std::size_t hint = text.find("Tr"); // "Try anything, then go back."
-        if (hint != std::string::npos) EXPECT_GT(text.find("…", hint), hint + 8) << describe(size);
+        if (hint != std::string::npos) {
+            EXPECT_GT(text.find("…", hint), hint + 8) << describe(size);
+        }
     }
 }
 

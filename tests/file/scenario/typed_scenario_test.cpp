@@ -57,7 +57,7 @@ constexpr Variation kVariations[] = {
 };
 
 INSTANTIATE_TEST_SUITE_P(Forms, TypedScenario, testing::ValuesIn(kVariations),
-                         [](const auto& info) { return std::string(info.param.name); });
+                         [](const auto& test) { return std::string(test.param.name); });
 
 TEST(TypedJson, leaves_strings_unchanged) {
     constexpr std::string_view kName = "a,] #b //c \u201Cd\u201D \uFF25 ";

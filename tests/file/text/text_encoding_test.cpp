@@ -67,7 +67,7 @@ INSTANTIATE_TEST_SUITE_P(
         EncodedText{"Windows-1252 or Windows-1250", "Premi\xE8re"}, EncodedText{"Windows-1251", "\xD1\xE5\xF2\xFC"},
         EncodedText{"GBK", "\xCD\xF8\xC2\xE7\xB7\xD6\xC7\xF8"}, EncodedText{"Big5", "\xBA\xF4\xB8\xF4\xA4\xC0\xB3\xCE"},
         EncodedText{"Shift-JIS", "\x83\x8A\x81\x5B\x83\x5F\x81\x5B"}, EncodedText{"GBK or EUC-KR", "\xBA\xD0\xC7\xD2"}),
-    [](const auto& info) { return "encoding_" + std::to_string(info.index); });
+    [](const auto& test) { return "encoding_" + std::to_string(test.index); });
 
 TEST(OldEncoding, is_named_for_a_single_character_in_utf8_text) {
     EXPECT_NE(decoded("{\"Gr\u00F6\xDF"

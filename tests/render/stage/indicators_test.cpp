@@ -153,7 +153,9 @@ TEST(NodeNumbers, touch_neither_the_border_nor_each_other) {
                     boxes.push_back(box);
                 }
                 EXPECT_GE(boxes.size(), 2U);
-                if (value == 123'456 && area == kArea) EXPECT_TRUE(has_text(scene, "123456"));
+                if (value == 123'456 && area == kArea) {
+                    EXPECT_TRUE(has_text(scene, "123456"));
+                }
                 for (std::size_t i = 0; i < boxes.size(); ++i) {
                     for (std::size_t j = 0; j < i; ++j) {
                         const bool apart = boxes[i].right() <= boxes[j].x || boxes[j].right() <= boxes[i].x ||

@@ -75,7 +75,9 @@ TEST(SnapshotCauses, name_the_snapshot_that_was_sent_to_this_node) {
         if (!event.record.is(NodeEventKind::InstallsSnapshot)) continue;
         ++installed;
         why::each_cause(run, {{0, event.record.at}, event.number()}, 0, [&](const history::RecordedEvent& cause, auto) {
-            if (cause.record.is(NodeEventKind::SendsSnapshot)) EXPECT_EQ(cause.record.peer, event.record.node);
+            if (cause.record.is(NodeEventKind::SendsSnapshot)) {
+                EXPECT_EQ(cause.record.peer, event.record.node);
+            }
         });
     }
     EXPECT_EQ(installed, 2);
