@@ -14,34 +14,32 @@ std::string text_of(const Notice& notice, const render::Catalog& catalog) {
 
 namespace {
 
-// Stores `value` in `result` if its type belongs to the group. Returns whether it did.
-template <class... Ts>
-bool extract(const std::any& value, Action::Any& result, const std::variant<Ts...>* /*group*/) {
-    const auto try_store = [&]<class T>(const T* action) {
-        if (action != nullptr) result.emplace<std::variant<Ts...>>(std::in_place_type<T>, *action);
-        return action != nullptr;
-    };
-    return (try_store(std::any_cast<Ts>(&value)) || ...);
-}
-
-template <class T>
-bool extract(const std::any& value, Action::Any& result, const T* /*alone*/) {
-    const auto* action = std::any_cast<T>(&value);
-    if (action != nullptr) result = *action;
-    return action != nullptr;
-}
-
-template <class... Groups>
-Action::Any to_variant(const std::any& value, const std::variant<Groups...>* /*all*/) {
-    Action::Any result;
-    (extract(value, result, static_cast<const Groups*>(nullptr)) || ...);
-    return result;
+// Constructs the result in place, because moving or assigning a large variant is slow to compile.
+template <class Group, std::size_t Index = 0>
+std::optional<Group> extract(const std::any& value) {
+    if constexpr (Index == std::variant_size_v<Group>) {
+        return std::nullopt;
+    } else {
+        const auto* action = std::any_cast<std::variant_alternative_t<Index, Group>>(&value);
+        if (action == nullptr) return extract<Group, Index + 1>(value);
+        return std::optional<Group>(std::in_place, std::in_place_index<Index>, *action);
+    }
 }
 
 } // namespace
 
-Action::Any Action::value() const {
-    return to_variant(value_, static_cast<const Any*>(nullptr));
+template <class Group>
+std::optional<Group> Action::as() const {
+    return extract<Group>(value_);
 }
+
+template std::optional<SessionAction> Action::as() const;
+template std::optional<ViewAction> Action::as() const;
+template std::optional<LessonAction> Action::as() const;
+template std::optional<SettingsAction> Action::as() const;
+template std::optional<FileAction> Action::as() const;
+template std::optional<PracticeAction> Action::as() const;
+template std::optional<NavigationAction> Action::as() const;
+template std::optional<WindowAction> Action::as() const;
 
 } // namespace app

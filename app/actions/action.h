@@ -507,16 +507,18 @@ struct CreateSituation {
 // panels and tests can create actions without instantiating the group variants.
 class Action {
   public:
-    using Any = std::variant<ScreenAction, SessionAction, ViewAction, LessonAction, SettingsAction, FileAction,
-                             PracticeAction, NavigationAction, WindowAction, CreateSituation>;
-
     template <class T, class = std::enable_if_t<!std::is_same_v<std::remove_cvref_t<T>, Action>>>
     Action(T&& action) // NOLINT(google-explicit-constructor): every action converts
         : value_(std::forward<T>(action)) {
-        static_assert(is_one_of<std::remove_cvref_t<T>>(static_cast<const Any*>(nullptr)), "expected an action");
+        static_assert(kIsInAny<std::remove_cvref_t<T>, ScreenAction, SessionAction, ViewAction, LessonAction,
+                               SettingsAction, FileAction, PracticeAction, NavigationAction, WindowAction,
+                               CreateSituation>,
+                      "expected an action");
     }
 
-    Any value() const;
+    // Returns a copy of the action if it belongs to `Group`, which is one of the variants above.
+    template <class Group>
+    std::optional<Group> as() const;
     // Returns nullptr if it is another action.
     template <class T>
     const T* get_if() const {
@@ -529,9 +531,7 @@ class Action {
     template <class T, class... Ts>
     struct IsIn<T, std::variant<Ts...>> : std::bool_constant<(std::is_same_v<T, Ts> || ...)> {};
     template <class T, class... Groups>
-    static constexpr bool is_one_of(const std::variant<Groups...>* /*all*/) {
-        return (IsIn<T, Groups>::value || ...);
-    }
+    static constexpr bool kIsInAny = (IsIn<T, Groups>::value || ...);
 
     std::any value_;
 };

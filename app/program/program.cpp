@@ -256,10 +256,18 @@ std::optional<FileProblem> Program::close() {
 
 void Program::apply(const Action& action) {
     Actions consequences;
-    if (stack_.empty() || !stack_.back().screen->apply(action, consequences))
-        std::visit([this](const auto& group) { this->handle(group); }, action.value());
+    if (stack_.empty() || !stack_.back().screen->apply(action, consequences)) dispatch(action);
     for (const Action& consequence : consequences)
         apply(consequence);
+}
+
+void Program::dispatch(const Action& action) {
+    if (const auto on_view = action.as<ViewAction>()) return handle(*on_view);
+    if (const auto on_settings = action.as<SettingsAction>()) return handle(*on_settings);
+    if (const auto on_file = action.as<FileAction>()) return handle(*on_file);
+    if (const auto on_practice = action.as<PracticeAction>()) return handle(*on_practice);
+    if (const auto on_navigation = action.as<NavigationAction>()) return handle(*on_navigation);
+    if (const auto on_window = action.as<WindowAction>()) window_actions_.push_back(*on_window);
 }
 
 std::vector<WindowAction> Program::take_window_actions() {

@@ -88,15 +88,13 @@ class Program {
     ShareLink link() const { return screen().link(); }
 
   private:
-    // Actions of a screen mean nothing while another one is shown.
-    template <class Other>
-    void handle(const Other& /*action*/) {}
+    // Passes the action to the handler of its group. Actions of a screen mean nothing while another one is shown.
+    void dispatch(const Action& action);
     void handle(const NavigationAction& action);
     void handle(const ViewAction& action);
     void handle(const SettingsAction& action);
     void handle(const FileAction& action);
     void handle(const PracticeAction& action);
-    void handle(const WindowAction& action) { window_actions_.push_back(action); }
 
     void push(std::shared_ptr<Screen> screen);
     // Keeps the first `count` entries of the stack, and then adds `added` unless it is null.

@@ -47,7 +47,7 @@ void add_commands(const Style& style, const PanelContext& context, std::vector<P
         const std::string prefix = group.label.empty() ? "" : group.label.substr(0, group.label.find("###")) + " ";
         for (const MenuRow& row : group.rows) {
             const std::size_t id = row.label.find("###");
-            const bool is_setting = std::holds_alternative<SettingsAction>(row.action.value());
+            const bool is_setting = row.action.as<SettingsAction>().has_value();
             const Outcome outcome{is_setting ? Actions{row.action} : Actions{ShowRun{}, row.action}};
             if (row.enabled)
                 entries.push_back({row.label.substr(id + 3), prefix + row.label.substr(0, id), "", outcome});

@@ -285,16 +285,15 @@ void RunScreen::idle(double seconds) {
 }
 
 bool RunScreen::apply(const Action& action, Actions& consequences) {
-    const Action::Any any = action.value();
-    if (const auto* on_session = std::get_if<SessionAction>(&any)) {
+    if (const auto on_session = action.as<SessionAction>()) {
         handle(*on_session);
-    } else if (const auto* situation = std::get_if<CreateSituation>(&any)) {
+    } else if (const auto* situation = action.get_if<CreateSituation>()) {
         handle(*situation);
-    } else if (const auto* on_lesson = std::get_if<LessonAction>(&any)) {
+    } else if (const auto on_lesson = action.as<LessonAction>()) {
         lesson() != nullptr ? handle(*on_lesson) : handle_after_lesson(*on_lesson, consequences);
     } else {
-        const auto* on_view = std::get_if<ViewAction>(&any);
-        const auto implied = on_view == nullptr ? std::nullopt : document_.as_lesson_action(*on_view);
+        const auto on_view = action.as<ViewAction>();
+        const auto implied = on_view ? document_.as_lesson_action(*on_view) : std::nullopt;
         if (implied) handle(*implied);
         // A click that answers a question does not select anything.
         return implied && std::holds_alternative<ChooseAnswer>(*implied);
