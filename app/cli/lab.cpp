@@ -1,5 +1,6 @@
 // `raftarium lab`: plays the trials of an experiment on all cores, and writes statistics, plots, CSV or a single run.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <atomic>
 #include <future>
