@@ -12,12 +12,12 @@ namespace render {
 namespace {
 
 // In em.
-constexpr float kRowHeight = 1.55F;
-constexpr float kMargin = 0.35F;     // margin above and below all lines
-constexpr float kBendRadius = 0.45F; // radius of the bend where a line forks from its parent
-constexpr float kTextGap = 0.45F;    // distance between text and lines or dots
+constexpr float kBranchRowHeight = 1.55F;
+constexpr float kVerticalMargin = 0.35F; // margin above and below all lines
+constexpr float kBendRadius = 0.45F;     // radius of the bend where a line forks from its parent
+constexpr float kLabelGap = 0.45F;       // distance between text and lines or dots
 
-struct Strip {
+struct BranchStrip {
     Scene& scene;
     const Theme& theme;
     const BranchDiagramOptions& options;
@@ -40,12 +40,12 @@ struct Strip {
 };
 
 // The x coordinate after the bend, where the line's own row begins.
-float row_start_x(const Strip& strip, const BranchLine& line) {
+float row_start_x(const BranchStrip& strip, const BranchLine& line) {
     return line.parent ? strip.x(line.fork_time) + strip.em * kBendRadius : strip.left;
 }
 
 // Draws the connection from the parent's line to this branch's row.
-void draw_connection(const Strip& strip, std::size_t i, const BranchLine& line) {
+void draw_connection(const BranchStrip& strip, std::size_t i, const BranchLine& line) {
     const float x = strip.x(line.fork_time);
     const float y = strip.y(i);
     const float bend = strip.em * kBendRadius;
@@ -57,7 +57,7 @@ void draw_connection(const Strip& strip, std::size_t i, const BranchLine& line) 
 }
 
 // Draws the line up to its last simulated time. For the current branch, the part after the current time is dashed.
-void draw_line(const Strip& strip, std::size_t i, const BranchLine& line) {
+void draw_line(const BranchStrip& strip, std::size_t i, const BranchLine& line) {
     const float y = strip.y(i);
     const float start_x = row_start_x(strip, line);
     const float known_x = std::max(start_x, strip.x(line.known_until));
@@ -80,7 +80,7 @@ void draw_line(const Strip& strip, std::size_t i, const BranchLine& line) {
 }
 
 // Draws a circle at each fork.
-void draw_forks(const Strip& strip, std::span<const BranchLine> lines) {
+void draw_forks(const BranchStrip& strip, std::span<const BranchLine> lines) {
     for (const BranchLine& line : lines) {
         if (!line.parent || !strip.is_visible(line.fork_time)) continue;
         strip.scene.shapes.emplace_back(Circle{.center = {strip.x(line.fork_time), strip.y(*line.parent)},
@@ -91,7 +91,7 @@ void draw_forks(const Strip& strip, std::span<const BranchLine> lines) {
 }
 
 // The x coordinates of all dots in a line's row, sorted: the forks of its children, and its end.
-std::vector<float> dot_positions(const Strip& strip, std::span<const BranchLine> lines, std::size_t i) {
+std::vector<float> dot_positions(const BranchStrip& strip, std::span<const BranchLine> lines, std::size_t i) {
     const BranchLine& line = lines[i];
     std::vector<float> dots{
         std::max(row_start_x(strip, line), strip.x(line.is_current ? strip.options.now : line.known_until))};
@@ -103,9 +103,9 @@ std::vector<float> dot_positions(const Strip& strip, std::span<const BranchLine>
 }
 
 // The leftmost x coordinate in the row at which a label of this width covers no dot.
-std::optional<float> find_label_x(const Strip& strip, const BranchLine& line, const std::vector<float>& dots,
+std::optional<float> find_label_x(const BranchStrip& strip, const BranchLine& line, const std::vector<float>& dots,
                                   float width) {
-    const float text_gap = strip.em * kTextGap;
+    const float text_gap = strip.em * kLabelGap;
     // A line without a parent has no bend before its label.
     float x = row_start_x(strip, line) + (line.parent ? text_gap : strip.em * 0.3F);
     for (const float dot : dots) {
@@ -117,7 +117,7 @@ std::optional<float> find_label_x(const Strip& strip, const BranchLine& line, co
 
 // Writes the name and the outcome on the line. The outcome is omitted if it would push the label further right than the
 // name alone. A name that does not fit goes to the left of the line's start.
-void draw_label(const Strip& strip, std::span<const BranchLine> lines, std::size_t i) {
+void draw_branch_label(const BranchStrip& strip, std::span<const BranchLine> lines, std::size_t i) {
     const BranchLine& line = lines[i];
     const float em = strip.em;
     const Weight weight = line.is_current ? Weight::Bold : Weight::SemiBold;
@@ -129,9 +129,9 @@ void draw_label(const Strip& strip, std::span<const BranchLine> lines, std::size
     auto x = find_label_x(strip, line, dots, name_width);
     const bool with_outcome = !line.outcome.empty() && x && x == find_label_x(strip, line, dots, full_width);
     const float width = with_outcome ? full_width : name_width;
-    if (!x && line.parent) x = strip.x(line.fork_time) - em * kTextGap - width;
+    if (!x && line.parent) x = strip.x(line.fork_time) - em * kLabelGap - width;
     if (!x || *x < strip.left)
-        x = std::max(strip.left, std::min(row_start_x(strip, line) + em * kTextGap, strip.right - width));
+        x = std::max(strip.left, std::min(row_start_x(strip, line) + em * kLabelGap, strip.right - width));
     const Rect row = branch_row_rect(strip.options.area, i, em);
     const Rect background{*x - em * 0.3F, row.y + em * 0.15F, width + em * 0.6F, row.height - em * 0.3F};
     strip.scene.shapes.emplace_back(Box{.rect = background, .fill = strip.theme.background, .stroke = {}});
@@ -147,23 +147,24 @@ void draw_label(const Strip& strip, std::span<const BranchLine> lines, std::size
 } // namespace
 
 float branch_diagram_height(std::size_t line_count, float em) {
-    return em * (2 * kMargin + kRowHeight * static_cast<float>(line_count));
+    return em * (2 * kVerticalMargin + kBranchRowHeight * static_cast<float>(line_count));
 }
 
 Rect branch_row_rect(const Rect& area, std::size_t line, float em) {
-    return {area.x, area.y + em * (kMargin + kRowHeight * static_cast<float>(line)), area.width, em * kRowHeight};
+    return {area.x, area.y + em * (kVerticalMargin + kBranchRowHeight * static_cast<float>(line)), area.width,
+            em * kBranchRowHeight};
 }
 
 Scene branch_diagram_scene(std::span<const BranchLine> lines, const View& view, const BranchDiagramOptions& options) {
     Scene scene{.area = options.area, .shapes = {}, .hits = {}, .halos = {}};
     const Rect lanes = lanes_area(options.area, view.font_size);
-    const Strip strip{.scene = scene,
-                      .theme = *view.theme,
-                      .options = options,
-                      .em = view.font_size,
-                      .left = std::max(lanes.x, options.area.x + options.title_width),
-                      .right = lanes.right(),
-                      .lanes = lanes};
+    const BranchStrip strip{.scene = scene,
+                            .theme = *view.theme,
+                            .options = options,
+                            .em = view.font_size,
+                            .left = std::max(lanes.x, options.area.x + options.title_width),
+                            .right = lanes.right(),
+                            .lanes = lanes};
     // Draw the current branch last, on top of the others.
     for (const bool is_current : {false, true}) {
         for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -174,7 +175,7 @@ Scene branch_diagram_scene(std::span<const BranchLine> lines, const View& view, 
     }
     draw_forks(strip, lines);
     for (std::size_t i = 0; i < lines.size(); ++i)
-        draw_label(strip, lines, i);
+        draw_branch_label(strip, lines, i);
     return scene;
 }
 

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t kNodes = 5;
 
-void draw_node(Scene& scene, const Theme& theme, DisplayedRole role, Point center, float radius) {
+void draw_icon_node(Scene& scene, const Theme& theme, DisplayedRole role, Point center, float radius) {
     const RoleColors colors = colors_of(theme, role);
     const float width = radius * (role == DisplayedRole::Leader ? 0.24F : 0.17F);
     scene.shapes.emplace_back(Circle{
@@ -43,9 +43,9 @@ Scene icon(const Theme& theme, float size) {
     for (std::size_t i = 1; i < kNodes; ++i) {
         scene.shapes.emplace_back(
             Circle{.center = between(centers[0], centers[i], 0.58F), .radius = size * 0.032F, .fill = theme.leader});
-        draw_node(scene, theme, DisplayedRole::Follower, centers[i], size * 0.095F);
+        draw_icon_node(scene, theme, DisplayedRole::Follower, centers[i], size * 0.095F);
     }
-    draw_node(scene, theme, DisplayedRole::Leader, centers[0], size * 0.145F);
+    draw_icon_node(scene, theme, DisplayedRole::Leader, centers[0], size * 0.145F);
     return scene;
 }
 

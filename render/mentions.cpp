@@ -14,7 +14,7 @@ constexpr std::array<std::pair<std::string_view, Mention::Kind>, 5> kWordsBefore
      {"任期 ", Mention::Kind::Term},
      {"SET ", Mention::Kind::Entry},
      {"ADD ", Mention::Kind::Entry}}};
-constexpr std::string_view kDigits = "0123456789";
+constexpr std::string_view kDecimalDigits = "0123456789";
 
 // These follow a subject, and never an article.
 constexpr std::string_view kAfterSubject =
@@ -78,7 +78,7 @@ Mention mention_at(std::string_view text, std::size_t at, int nodes) {
         if (text[at] != word[0] || !text.substr(at).starts_with(word)) continue;
         std::size_t first = at + word.size();
         if (kind == Mention::Kind::Entry && text.substr(first).starts_with('-')) ++first;
-        const std::size_t end = std::min(text.find_first_not_of(kDigits, first), text.size());
+        const std::size_t end = std::min(text.find_first_not_of(kDecimalDigits, first), text.size());
         // A range such as "term 2–4", or a rounded number such as 9.22e18, gets no symbol.
         const bool continues = is_word_character(text, end) || text.substr(end).starts_with("–") ||
                                (text.substr(end).starts_with('.') && is_word_character(text, end + 1));

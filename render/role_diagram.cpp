@@ -24,7 +24,7 @@ constexpr float kTokenPitch = 1.62F;        // distance between tokens
 constexpr float kPadding = 0.2F;            // around the tokens
 constexpr float kTransitionSpacing = 1.45F; // distance between the backward transitions, below the states
 constexpr float kStoppedHeight = 1.95F;     // height of the strip of stopped processes
-constexpr float kMinGap = 1.2F;             // between two states
+constexpr float kMinStateGap = 1.2F;        // between two states
 constexpr float kMinStateWidth = 5.4F;      // wide enough for the state's name
 constexpr float kLineWidth = 0.09F;
 
@@ -40,10 +40,10 @@ Columns columns_of(int nodes, float width, float em) {
     const auto width_for = [&](int tokens) { return em * (kTokenPitch * static_cast<float>(tokens) + 2 * kPadding); };
     Columns columns;
     while (columns.tokens_per_row < std::min(nodes, 4) &&
-           3 * width_for(columns.tokens_per_row + 1) + 2 * em * kMinGap <= width)
+           3 * width_for(columns.tokens_per_row + 1) + 2 * em * kMinStateGap <= width)
         ++columns.tokens_per_row;
     columns.width = std::min(std::max(width_for(columns.tokens_per_row) + em * 0.9F, em * kMinStateWidth),
-                             (width - 2 * em * kMinGap) / 3);
+                             (width - 2 * em * kMinStateGap) / 3);
     columns.gap = (width - 3 * columns.width) / 2;
     columns.rows = (nodes + columns.tokens_per_row - 1) / columns.tokens_per_row;
     return columns;
@@ -261,7 +261,7 @@ void draw_trail(const Diagram& diagram, raft::NodeId node, Point to) {
     }
 }
 
-Stroke border_of(const Diagram& diagram, DisplayedRole role) {
+Stroke state_border(const Diagram& diagram, DisplayedRole role) {
     const Color color = colors_of(diagram.theme, role).line;
     switch (role) {
         case DisplayedRole::Follower: return {color, diagram.em(0.11F)};
@@ -287,7 +287,7 @@ void draw_token(const Diagram& diagram, raft::NodeId node, Point center) {
                                    .stroke = {faded(theme.text, selected ? 1 : 0.55F), diagram.em(0.1F)}});
     }
     shapes.emplace_back(Circle{center, radius, theme.surface, {}});
-    shapes.emplace_back(Circle{center, radius - diagram.em(0.1F), kNone, border_of(diagram, role)});
+    shapes.emplace_back(Circle{center, radius - diagram.em(0.1F), kNone, state_border(diagram, role)});
     const float size = crisp_size(diagram.em(kSmallText));
     write(diagram.scene, {center.x, center.y + 0.5F * kCapHeight * size}, node_name(node),
           {diagram.em(kSmallText), Weight::Bold, Align::Center,

@@ -59,7 +59,7 @@ namespace {
 
 constexpr float kLineHeight = 1.5F; // distance between lines, in em
 
-Weight weight_of(bool strong) {
+Weight font_weight(bool strong) {
     return strong ? Weight::SemiBold : Weight::Regular;
 }
 
@@ -120,7 +120,7 @@ std::string_view trim_trailing_spaces(std::string_view text) {
     return text;
 }
 
-void add(Word& word, const TextRun& piece) {
+void add_piece(Word& word, const TextRun& piece) {
     if (!word.pieces.empty() && continues(word.pieces.back(), piece)) {
         word.pieces.back().text = joined(word.pieces.back().text, piece.text);
     } else {
@@ -128,7 +128,7 @@ void add(Word& word, const TextRun& piece) {
     }
 }
 
-void measure(Word& word, const Measure& width_of) {
+void measure_word(Word& word, const Measure& width_of) {
     for (const TextRun& piece : word.pieces) {
         word.trimmed_width = word.full_width + width_of({trim_trailing_spaces(piece.text), piece.strong, piece.symbol});
         word.full_width += width_of(piece);
@@ -141,7 +141,7 @@ void add_characters(std::vector<Word>& words, const Word& word, const Measure& w
     for (const TextRun& piece : word.pieces) {
         for (TextRun rest = piece; !rest.text.empty();) {
             Word character{.pieces = {take_first(rest)}, .starts_line = std::exchange(first, false)};
-            measure(character, width_of);
+            measure_word(character, width_of);
             words.push_back(std::move(character));
         }
     }
@@ -153,7 +153,7 @@ std::vector<Word> split_words(const std::vector<TextRun>& runs, float width, con
     Word word;
     const auto end_word = [&] {
         if (word.pieces.empty()) return;
-        measure(word, width_of);
+        measure_word(word, width_of);
         if (word.trimmed_width > width) {
             add_characters(words, word, width_of);
         } else {
@@ -167,7 +167,7 @@ std::vector<Word> split_words(const std::vector<TextRun>& runs, float width, con
         for (TextRun rest = run; !rest.text.empty();) {
             const Character next = first_character(rest.text);
             if (before != 0 && may_break(last_non_space, before, next.code)) end_word();
-            add(word, take_first(rest));
+            add_piece(word, take_first(rest));
             before = next.code;
             if (before != U' ') last_non_space = before;
         }
@@ -274,8 +274,9 @@ class LineBuilder {
 
 Paragraph layout_paragraph(const std::vector<TextRun>& runs, float size, float width) {
     const float crisp = crisp_size(size);
-    return layout_paragraph(runs, size, width,
-                            [crisp](const TextRun& run) { return text_width(run.text, crisp, weight_of(run.strong)); });
+    return layout_paragraph(runs, size, width, [crisp](const TextRun& run) {
+        return text_width(run.text, crisp, font_weight(run.strong));
+    });
 }
 
 Paragraph layout_paragraph(const std::vector<TextRun>& runs, float size, float width, const Measure& width_of) {
@@ -309,7 +310,7 @@ void write(Scene& scene, const Paragraph& paragraph, Point corner, Color color) 
         const Point at{std::round(corner.x + piece.x),
                        std::round(corner.y + baseline + static_cast<float>(piece.line) * paragraph.pitch)};
         write(scene, at, std::string(trim_trailing_spaces(piece.text)),
-              {paragraph.size, weight_of(piece.strong), Align::Left, color});
+              {paragraph.size, font_weight(piece.strong), Align::Left, color});
     }
 }
 

@@ -104,7 +104,7 @@ void search(explore::Explorer& explorer, std::optional<std::uint64_t> seconds) {
     std::signal(SIGINT, previous_handler);
 }
 
-std::string report_of(const explore::Explorer& explorer, const render::Catalog& catalog) {
+std::string search_report(const explore::Explorer& explorer, const render::Catalog& catalog) {
     std::string report;
     if (explorer.finding()) {
         const explore::Story story = explore::story_of(explorer.finding()->scenario);
@@ -140,7 +140,7 @@ int explore_cluster(const ExploreOptions& options) {
         const int written = write_output(options.out, file::write_scenario(explorer.finding()->scenario), code);
         if (written != code || options.out == "-") return written;
     }
-    return print(report_of(explorer, catalog), code);
+    return print(search_report(explorer, catalog), code);
 }
 
 } // namespace

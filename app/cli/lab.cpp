@@ -240,7 +240,7 @@ int write_results(const LabOptions& options, const lab::Experiment& experiment, 
 }
 
 // Finds out before the work begins whether its results can be written.
-int check_outputs(const LabOptions& options, const std::string& experiment_file) {
+int check_lab_outputs(const LabOptions& options, const std::string& experiment_file) {
     if (!options.out.empty() && !options.trial) as_picture_name({"--out", options.out});
     if (options.trial && (has_extension(options.out, ".svg") || has_extension(options.out, ".png")))
         Argument{"--out", options.out}.reject("the name of a scenario, such as run.json, with --trial");
@@ -280,7 +280,7 @@ int run_lab(const LabOptions& options, const PngPainter& paint_png) {
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
     const auto& experiment = std::get<lab::Experiment>(loaded);
     if (options.prints_file) return print(experiment.text, kExitSuccess);
-    if (const int code = check_outputs(options, path); code != kExitSuccess) return code;
+    if (const int code = check_lab_outputs(options, path); code != kExitSuccess) return code;
     return options.trial ? write_trial(options, experiment, language)
                          : write_results(options, experiment, language, paint_png);
 }

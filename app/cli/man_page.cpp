@@ -36,7 +36,7 @@ std::vector<const CLI::App*> visible_commands(const CLI::App& app) {
     return app.get_subcommands([](const CLI::App* command) { return !command->get_group().empty(); });
 }
 
-std::string name_of(const CLI::Option& option) {
+std::string option_name(const CLI::Option& option) {
     if (option.get_positional()) return option.get_name(true);
     const std::string names = option.get_name(false, true);
     return option.get_type_size() > 0 ? names + ' ' + option.get_type_name() : names;
@@ -45,7 +45,7 @@ std::string name_of(const CLI::Option& option) {
 std::string options_of(const CLI::App& command) {
     std::string text;
     for (const CLI::Option* option : visible_options(command)) {
-        text += fmt::format(".TP\n.B {}\n{}\n", escape(name_of(*option)), escape(option->get_description()));
+        text += fmt::format(".TP\n.B {}\n{}\n", escape(option_name(*option)), escape(option->get_description()));
     }
     return text;
 }

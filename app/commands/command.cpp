@@ -209,7 +209,7 @@ Outcome bookmark(const CommandState& state) {
     return {{SetBookmark{now, exists ? std::nullopt : std::optional(seconds_text(now))}}};
 }
 
-Outcome compare(const CommandState& state) {
+Outcome compare_branches(const CommandState& state) {
     if (state.view_state.compared_branch) return {{Compare{}}};
     if (state.lesson_in_control()) return unavailable("keys.why_compare_led");
     const auto other = default_comparison_branch(state.session);
@@ -329,7 +329,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo, WorksOnPages},
     {Command::Redo, {"Ctrl Y", "Ctrl Shift Z"}, "keys.redo", "menu.redo", redo},
     {Command::NextBranch, {"F"}, "keys.next_future", "", next_branch},
-    {Command::Compare, {"="}, "keys.compare", "", compare},
+    {Command::Compare, {"="}, "keys.compare", "", compare_branches},
     {Command::Open, {"Ctrl O"}, "keys.open", "menu.open", open_or_close<Dialog::Open>, WorksOnPages},
     {Command::Save, {"Ctrl S"}, "keys.save", "menu.save", always<Save>},
     {Command::SaveAs, {"Ctrl Shift S"}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},

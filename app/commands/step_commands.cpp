@@ -70,7 +70,7 @@ Outcome trigger_if_any(const ManualMode& manual, std::size_t index, const ViewSt
 }
 
 // When the list shows every message, each event is a row.
-Action step(const ViewState& view_state, bool forward) {
+Action step_action(const ViewState& view_state, bool forward) {
     if (!view_state.minor_events) return StepToRow{forward, view_state.expanded};
     if (forward) return StepToNextEvent{};
     return StepToPreviousEvent{};
@@ -94,11 +94,11 @@ Outcome next_event(const CommandState& state) {
     const auto manual = manual_mode(state);
     if (manual && session.waits_for_user()) return trigger_if_any(*manual, 0, state.view_state);
     const bool has_more = session.has_input_after(session.now()) || sim::next_due(state.world) != sim::kNever;
-    return has_more ? Outcome{{step(state.view_state, true)}} : unavailable("keys.why_quiet");
+    return has_more ? Outcome{{step_action(state.view_state, true)}} : unavailable("keys.why_quiet");
 }
 
 Outcome previous_event(const CommandState& state) {
-    return state.session.now() > 0 ? Outcome{{step(state.view_state, false)}} : unavailable("keys.why_start");
+    return state.session.now() > 0 ? Outcome{{step_action(state.view_state, false)}} : unavailable("keys.why_start");
 }
 
 Outcome step_to(StepKind kind, const CommandState& state, bool forward) {

@@ -75,7 +75,7 @@ std::optional<file::Scenario> read_complete(std::string_view text) {
     return std::nullopt;
 }
 
-std::filesystem::path path_of(const std::filesystem::path& autosave, int age) {
+std::filesystem::path autosave_path(const std::filesystem::path& autosave, int age) {
     if (age == 0) return autosave;
     std::filesystem::path path = autosave;
     return path.replace_extension("." + std::to_string(age) + autosave.extension().string());
@@ -235,7 +235,7 @@ bool AutosaveFile::write_at(std::size_t offset, std::string_view bytes) {
 std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool include_autosave) {
     std::vector<EarlierRun> runs;
     for (int age = include_autosave ? 0 : 1; age <= kMaxEarlierRuns && !autosave.empty(); ++age) {
-        const std::string path = path_of(autosave, age).string();
+        const std::string path = autosave_path(autosave, age).string();
         if (const auto status = os::status_of(path))
             runs.push_back({path, local_time(static_cast<std::time_t>(status->seconds))});
     }
@@ -250,10 +250,10 @@ void set_aside(const std::filesystem::path& autosave) {
     // Find the first free number, then move the newer files up by one.
     int free_age = 1;
     std::error_code error;
-    while (free_age < kMaxEarlierRuns && std::filesystem::exists(path_of(autosave, free_age), error))
+    while (free_age < kMaxEarlierRuns && std::filesystem::exists(autosave_path(autosave, free_age), error))
         ++free_age;
     for (int age = free_age; age > 0; --age) {
-        std::filesystem::rename(path_of(autosave, age - 1), path_of(autosave, age), error);
+        std::filesystem::rename(autosave_path(autosave, age - 1), autosave_path(autosave, age), error);
         if (error) return;
     }
 }

@@ -151,7 +151,7 @@ nlohmann::json parse_settings(std::string_view text) {
     return nlohmann::json::parse(file::tidy_json(text), nullptr, false, true);
 }
 
-std::string settings_text(const nlohmann::ordered_json& root) {
+std::string settings_file_text(const nlohmann::ordered_json& root) {
     return root.dump(2) + "\n";
 }
 
@@ -205,7 +205,7 @@ Settings read_settings(std::string_view json, const Settings& defaults, const La
 }
 
 std::string write_settings(const Settings& settings) {
-    return settings_text(json_of(settings));
+    return settings_file_text(json_of(settings));
 }
 
 std::string SettingsFile::text_to_save() const {
@@ -221,7 +221,7 @@ std::string SettingsFile::text_to_save() const {
             root.erase(name);
         }
     }
-    return settings_text(root);
+    return settings_file_text(root);
 }
 
 std::optional<FileProblem> SettingsFile::apply(const SettingsAction& action, const Languages& languages) {

@@ -57,7 +57,7 @@ std::variant<std::string, FileProblem> read_rest(const os::File& file, std::stri
     }
 }
 
-std::variant<std::string, file::Problem> text_of(std::variant<std::string, FileProblem> bytes) {
+std::variant<std::string, file::Problem> decoded_text(std::variant<std::string, FileProblem> bytes) {
     if (const auto* problem = std::get_if<FileProblem>(&bytes)) return file::Problem{"reading", problem->message};
     return file::decode_text(std::get<std::string>(std::move(bytes)));
 }
@@ -138,12 +138,12 @@ std::optional<FileProblem> write_user_file(const std::filesystem::path& path, st
 }
 
 std::variant<std::string, file::Problem> read_text_file(const std::string& path) {
-    return text_of(read_whole_file(path));
+    return decoded_text(read_whole_file(path));
 }
 
 std::variant<std::string, file::Problem> read_text_file_or_line(const std::string& path,
                                                                 const std::function<bool(std::string_view)>& suffices) {
-    return text_of(read_whole_file_or_line(path, suffices));
+    return decoded_text(read_whole_file_or_line(path, suffices));
 }
 
 } // namespace app

@@ -13,8 +13,8 @@ using lab::Setting;
 // A map, so that a preset is applied before the settings that override it.
 using SettingValues = std::map<Setting, lab::Value>;
 
-std::string assignments(const lab::Settings& settings, const std::vector<Setting>& listed, char equals,
-                        char separator) {
+std::string setting_assignments(const lab::Settings& settings, const std::vector<Setting>& listed, char equals,
+                                char separator) {
     std::string text;
     for (const Setting setting : listed) {
         if (!text.empty()) text += separator;
@@ -23,7 +23,7 @@ std::string assignments(const lab::Settings& settings, const std::vector<Setting
     return text;
 }
 
-bool read_assignment(std::string_view text, char equals, SettingValues& values) {
+bool read_setting(std::string_view text, char equals, SettingValues& values) {
     const std::vector<std::string_view> sides = file::split_at(text, equals);
     const auto setting = sides.size() == 2 ? lab::find_setting(sides.front()) : std::nullopt;
     const auto value = setting ? lab::parse_value(*setting, sides.back()) : std::nullopt;
@@ -87,9 +87,9 @@ std::string view_parameters(const lab::Experiment& experiment, const LabView& vi
         const std::vector<Setting> different = lab::differences(settings, base);
         return different.empty() ? std::vector{Setting::Nodes} : different;
     };
-    std::string text = assignments(view.settings, changes(view.settings, experiment.settings), '=', '&');
+    std::string text = setting_assignments(view.settings, changes(view.settings, experiment.settings), '=', '&');
     for (const lab::Settings& curve : view.kept)
-        text += "&keep=" + assignments(curve, changes(curve, view.settings), ':', ',');
+        text += "&keep=" + setting_assignments(curve, changes(curve, view.settings), ':', ',');
     if (view.sweep != experiment.sweep)
         text.append("&sweep=").append(view.sweep ? lab::info(*view.sweep).name : "none");
     if (view.trials != experiment.trials) text += "&trials=" + std::to_string(view.trials);
@@ -105,7 +105,7 @@ LabView read_view(const lab::Experiment& experiment, std::string_view parameters
         const std::string parameter = file::normalize_name(typed);
         const std::string value = parameter.substr(parameter.find('=') + 1);
         SettingValues curve;
-        const auto is_assignment = [&](std::string_view part) { return read_assignment(part, ':', curve); };
+        const auto is_assignment = [&](std::string_view part) { return read_setting(part, ':', curve); };
         if (parameter.starts_with("keep=") && std::ranges::all_of(file::split_at(value, ','), is_assignment)) {
             kept.push_back(curve);
         } else if (parameter.starts_with("sweep=") && (value == "none" || lab::find_setting(value))) {
@@ -114,7 +114,7 @@ LabView read_view(const lab::Experiment& experiment, std::string_view parameters
             view.trials = trial_count_in(value);
         } else if (parameter.starts_with("trial=") && trial_count_in(value) > 0) {
             view.trial = trial_count_in(value);
-        } else if (!read_assignment(parameter, '=', values)) {
+        } else if (!read_setting(parameter, '=', values)) {
             ignored.emplace_back(typed);
         }
     }
@@ -127,7 +127,7 @@ LabView read_view(const lab::Experiment& experiment, std::string_view parameters
 std::string link_to_measure(std::string_view experiment_id, const lab::Settings& cluster) {
     std::vector<Setting> listed;
     std::ranges::copy_if(lab::kSettings, std::back_inserter(listed), lab::describes_cluster);
-    return "#lab=" + std::string(experiment_id) + '&' + assignments(cluster, listed, '=', '&');
+    return "#lab=" + std::string(experiment_id) + '&' + setting_assignments(cluster, listed, '=', '&');
 }
 
 // The loss is the one that all links have at least.

@@ -74,7 +74,7 @@ class LessonBuilder {
     sim::Time now_ = 0;
 };
 
-std::string title_of(const explore::Flaws& flaws, const Catalog& catalog) {
+std::string counterexample_title(const explore::Flaws& flaws, const Catalog& catalog) {
     if (flaws.size() == 1) return flaw_title(flaws.front(), catalog);
     return catalog.fill("break.title_of_several", {{"count", std::to_string(flaws.size())}});
 }
@@ -151,7 +151,8 @@ lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, con
     const explore::Flaws flaws = explore::flaws_of(scenario.config, scenario.inputs);
     const explore::Story story = explore::story_of(scenario);
     LessonBuilder builder(languages);
-    builder.lesson().lesson.title = builder.texts([&](const Catalog& catalog) { return title_of(flaws, catalog); });
+    builder.lesson().lesson.title =
+        builder.texts([&](const Catalog& catalog) { return counterexample_title(flaws, catalog); });
     add_flawed_chapter(builder, scenario, story, flaws, explorer);
     add_correct_chapter(builder, scenario, story, flaws);
     return std::move(builder.lesson());

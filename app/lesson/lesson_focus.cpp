@@ -110,7 +110,7 @@ std::optional<render::Narration> narration_of(const lesson::CompiledLesson& less
     return narration;
 }
 
-void add_choices(LessonFocus& focus, const lesson::Question& question) {
+void add_choice_targets(LessonFocus& focus, const lesson::Question& question) {
     for (const lesson::Choice& choice : question.choices) {
         if (choice.kind == lesson::Choice::Kind::Node)
             focus.pointed_spots.emplace_back(render::Target(render::NodeTarget{choice.node}));
@@ -162,7 +162,7 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
 
 LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world) {
     LessonFocus focus = visible_parts(lesson, lesson.steps[step]);
-    add_choices(focus, *lesson.step(step).question);
+    add_choice_targets(focus, *lesson.step(step).question);
     add_logs(focus, lesson.step(step), world);
     focus.narration = narration_of(lesson, step, lesson.step(step).question->text, world);
     return focus;

@@ -38,7 +38,7 @@ std::optional<file::Problem> translate(lesson::Lesson& lesson, const std::filesy
     return problem ? std::optional(in_file(*problem)) : std::nullopt;
 }
 
-constexpr std::size_t kMaxSteps = 100'000; // a higher count means that the file is damaged
+constexpr std::size_t kMaxStoredSteps = 100'000; // a higher count means that the file is damaged
 
 LessonPosition parse_position(const nlohmann::json& json) {
     LessonPosition position;
@@ -47,7 +47,7 @@ LessonPosition parse_position(const nlohmann::json& json) {
     const auto seen = json.find("seen");
     if (seen == json.end() || !seen->is_object()) return position;
     for (const auto& [chapter, count] : seen->items()) {
-        if (count.is_number_unsigned()) position.seen[chapter] = std::min(count.get<std::size_t>(), kMaxSteps);
+        if (count.is_number_unsigned()) position.seen[chapter] = std::min(count.get<std::size_t>(), kMaxStoredSteps);
     }
     return position;
 }
@@ -58,7 +58,7 @@ std::filesystem::path file_of_lesson(const std::filesystem::path& assets, std::s
     return assets / "lessons" / (std::string(name) + ".json");
 }
 
-LibraryLesson summarize(const std::filesystem::path& path, const lesson::Lesson& lesson) {
+LibraryLesson summarize_lesson(const std::filesystem::path& path, const lesson::Lesson& lesson) {
     LibraryLesson summary{path.string(), lesson.title, lesson.about, lesson.topic, lesson.order, {}, {}};
     for (const lesson::Chapter& chapter : lesson.chapters) {
         summary.chapters.push_back({chapter.id, chapter.steps.size()});
@@ -173,7 +173,7 @@ const LibraryLesson* LessonLibrary::find(std::string_view name) const {
     if (std::error_code error; is_new && std::filesystem::is_regular_file(path_of(name), error)) {
         const auto loaded = load_lesson(path_of(name));
         if (const auto* found = std::get_if<LoadedLesson>(&loaded))
-            entry->second = summarize(path_of(name), found->lesson);
+            entry->second = summarize_lesson(path_of(name), found->lesson);
     }
     return entry->second ? &*entry->second : nullptr;
 }

@@ -20,7 +20,7 @@ namespace {
 using render::escape_xml;
 
 constexpr render::Rect kPictureRect{0, 0, 860, 480};
-constexpr float kFontSize = 15;
+constexpr float kHandoutFontSize = 15;
 
 constexpr std::string_view kHead = R"(<!doctype html>
 <html lang="{language}">
@@ -49,7 +49,7 @@ std::string picture_of(const history::History& history, const sim::World& world,
     render::View view;
     view.theme = &render::light_theme();
     view.catalog = &catalog;
-    view.font_size = kFontSize;
+    view.font_size = kHandoutFontSize;
     view.speed = speed_of(step);
     view.paused = true;
     view.seconds_paused = render::kLongestEffect;
@@ -78,8 +78,8 @@ std::string question_of(const lesson::CompiledLesson& lesson, std::size_t step, 
     return html + "</ol>";
 }
 
-std::string answer_of(const lesson::CompiledLesson& lesson, const lesson::Answer& answer, const Language& language,
-                      const sim::World& world) {
+std::string answer_html(const lesson::CompiledLesson& lesson, const lesson::Answer& answer, const Language& language,
+                        const sim::World& world) {
     const lesson::PrintLabels labels = print_labels(language);
     return "<p>" + label_html(labels.answer) +
            escape_xml(lesson::choice_text(lesson, answer.asked_at, answer.correct, labels, language.code)) + " – " +
@@ -133,7 +133,7 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
         previous_picture = std::move(picture);
         html += "<figcaption><p>" + sentence_html(lesson, step.text, language, after) + "</p>";
         for (const lesson::Answer& answer : lesson::answers_at(lesson, i))
-            html += answer_of(lesson, answer, language, after);
+            html += answer_html(lesson, answer, language, after);
         if (!lesson_url.empty()) {
             html += "<small><a href=\"" + escape_xml(lesson_url + "&beat=" + step.id + "&lang=" + code) + "\">" +
                     escape_xml(language.catalog.get("lesson.play_here")) + "</a></small>";

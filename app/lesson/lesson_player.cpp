@@ -16,7 +16,7 @@ bool is_undo_or_redo(const SessionAction& action) {
            std::holds_alternative<Redo>(action);
 }
 
-constexpr double kNever = std::numeric_limits<double>::infinity();
+constexpr double kInfiniteSeconds = std::numeric_limits<double>::infinity();
 
 // If a state was visible for less than this, a key press cannot have been a reaction to it.
 constexpr double kMinVisibleSeconds = 0.1;
@@ -73,7 +73,7 @@ void LessonPlayer::show(Session& session, std::size_t step, Phase phase) {
     step_ = step;
     phase_ = phase;
     visible_seconds_ = 0;
-    since_automatic_change_ = kNever;
+    since_automatic_change_ = kInfiniteSeconds;
     if (episode_ != next.episode) {
         show_episode(session, next.episode, at);
     } else {
@@ -118,7 +118,7 @@ void LessonPlayer::go_to(Session& session, std::size_t step, const LessonOptions
 void LessonPlayer::proceed(Session& session, const LessonOptions& options) {
     if (taken_over()) return return_to_lesson(session);
     if (changed_just_now()) {
-        since_automatic_change_ = kNever; // only once: a second press is meant for the current state
+        since_automatic_change_ = kInfiniteSeconds; // only once: a second press is meant for the current state
         return;
     }
     switch (phase_) {
@@ -162,7 +162,7 @@ void LessonPlayer::take_over(Session& session) {
 void LessonPlayer::return_to_lesson(Session& session) {
     if (!return_point_) return;
     const ReturnPoint before = *std::exchange(return_point_, std::nullopt);
-    since_automatic_change_ = kNever;
+    since_automatic_change_ = kInfiniteSeconds;
     if (!session.undo_history().empty()) user_branch_ = UserBranch{*episode_, session.position()};
     if (episode_ != compiled_step().episode) show_episode(session, compiled_step().episode, before.position.at);
     session.show(before.position);

@@ -21,12 +21,12 @@ void add_paragraphs(CardBody& body, const lesson::Texts& texts, const CardLangua
 }
 
 // A question with its compiled step, which holds the log entries that the user chooses from.
-struct Question {
+struct QuestionContext {
     const lesson::Question& definition;
     const lesson::CompiledStep& compiled;
 };
 
-Question question_at(const lesson::CompiledLesson& lesson, std::size_t step) {
+QuestionContext question_at(const lesson::CompiledLesson& lesson, std::size_t step) {
     return {*lesson.step(step).question, lesson.steps[step]};
 }
 
@@ -38,7 +38,7 @@ std::string name_of_entry(const lesson::Choice& choice, const std::optional<raft
     return catalog.fill("lesson.entry", {{"node", node}, {"index", index}, {"op", command_text(*command)}});
 }
 
-std::string choice_name(const Question& question, std::size_t number, const render::Catalog& catalog,
+std::string choice_name(const QuestionContext& question, std::size_t number, const render::Catalog& catalog,
                         const CardLanguages& languages) {
     const lesson::Choice& choice = question.definition.choices[number];
     switch (choice.kind) {
@@ -52,7 +52,8 @@ std::string choice_name(const Question& question, std::size_t number, const rend
     return localized_text(choice.text, languages.first);
 }
 
-CardBody question_body(const Question& question, const render::Catalog& catalog, const CardLanguages& languages) {
+CardBody question_body(const QuestionContext& question, const render::Catalog& catalog,
+                       const CardLanguages& languages) {
     CardBody body;
     add_paragraphs(body, question.definition.text, languages);
     for (std::size_t i = 0; i < question.definition.choices.size(); ++i) {
@@ -64,8 +65,8 @@ CardBody question_body(const Question& question, const render::Catalog& catalog,
     return body;
 }
 
-std::string outcome_text(const Question& question, std::optional<std::size_t> chosen, std::size_t correct,
-                         const render::Catalog& catalog, const CardLanguages& languages) {
+std::string answer_outcome_text(const QuestionContext& question, std::optional<std::size_t> chosen, std::size_t correct,
+                                const render::Catalog& catalog, const CardLanguages& languages) {
     const std::string correct_name = choice_name(question, correct, catalog, languages);
     if (!chosen) return catalog.fill("lesson.outcome", {{"right", correct_name}});
     const std::string chosen_name = choice_name(question, *chosen, catalog, languages);
@@ -73,9 +74,9 @@ std::string outcome_text(const Question& question, std::optional<std::size_t> ch
     return catalog.fill("lesson.outcome_other", {{"choice", chosen_name}, {"right", correct_name}});
 }
 
-void add_outcome(CardBody& body, const Question& question, std::optional<std::size_t> chosen, std::size_t correct,
-                 const render::Catalog& catalog, const CardLanguages& languages) {
-    const std::string outcome = outcome_text(question, chosen, correct, catalog, languages);
+void add_outcome(CardBody& body, const QuestionContext& question, std::optional<std::size_t> chosen,
+                 std::size_t correct, const render::Catalog& catalog, const CardLanguages& languages) {
+    const std::string outcome = answer_outcome_text(question, chosen, correct, catalog, languages);
     const std::size_t index = body.paragraphs.size();
     add_paragraphs(body, question.definition.explanation, languages);
     if (body.paragraphs.size() == index) body.paragraphs.push_back({"", false, false});
@@ -84,7 +85,7 @@ void add_outcome(CardBody& body, const Question& question, std::optional<std::si
     explanation = "**" + outcome + "**" + (spaced ? " " : "") + explanation;
 }
 
-void add_choice(CardBody& body, const Question& question, std::size_t chosen, const render::Catalog& catalog,
+void add_choice(CardBody& body, const QuestionContext& question, std::size_t chosen, const render::Catalog& catalog,
                 const CardLanguages& languages) {
     body.paragraphs.push_back(
         {catalog.fill("lesson.you_said", {{"choice", choice_name(question, chosen, catalog, languages)}}), true,
@@ -92,7 +93,7 @@ void add_choice(CardBody& body, const Question& question, std::size_t chosen, co
 }
 
 // The choice with the longest name, other than `excluded`.
-std::size_t longest_choice(const Question& question, std::size_t excluded, const render::Catalog& catalog,
+std::size_t longest_choice(const QuestionContext& question, std::size_t excluded, const render::Catalog& catalog,
                            const CardLanguages& languages) {
     const std::size_t choices = question.definition.choices.size();
     std::size_t longest = excluded == 0 && choices > 1 ? 1 : 0;
@@ -152,7 +153,7 @@ std::vector<CardBody> all_bodies(const lesson::CompiledLesson& lesson, const ren
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
         const auto& compiled_question = lesson.steps[step].question;
         if (!compiled_question) continue;
-        const Question question = question_at(lesson, step);
+        const QuestionContext question = question_at(lesson, step);
         bodies.push_back(question_body(question, catalog, languages));
         CardBody decided = bodies[compiled_question->decided_at];
         add_outcome(decided, question, longest_choice(question, compiled_question->correct, catalog, languages),

@@ -11,7 +11,7 @@
 namespace app {
 namespace {
 
-bool contains(const sim::InputSequence& inputs, const sim::TimedInput& input) {
+bool has_input(const sim::InputSequence& inputs, const sim::TimedInput& input) {
     for (std::size_t i = inputs.count_until(input.at); i-- > 0 && inputs[i].at == input.at;) {
         if (inputs[i] == input) return true;
     }
@@ -47,7 +47,7 @@ std::string name_by_user_action(const history::Run& run, history::BranchId id, c
         return catalog.fill("futures.nothing_done", {{"time", seconds_text(std::max(branch.forked_at, last))}});
     }
     std::size_t first_new = first;
-    while (first_new < inputs.size() && contains(other, inputs[first_new]))
+    while (first_new < inputs.size() && has_input(other, inputs[first_new]))
         ++first_new;
     const bool omitted = first_new == inputs.size();
     const sim::InputSequence& source = omitted ? other : inputs;

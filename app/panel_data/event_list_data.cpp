@@ -47,7 +47,8 @@ std::vector<std::string> headings_of(const history::History& history, const hist
     return headings;
 }
 
-EventListPlan make_plan(const history::History& history, const EventListView& view, const render::Catalog& catalog) {
+EventListPlan plan_event_list(const history::History& history, const EventListView& view,
+                              const render::Catalog& catalog) {
     EventListPlan plan{.inputs_identity = history.identity(),
                        .rows = view.every_message
                                    ? moments_around(history, view.now, view.limits)
@@ -135,7 +136,7 @@ const EventListData& list_events(EventListCache& cache, const history::History& 
                             view.limits.before,
                             view.limits.after};
     if (std::exchange(cache.planned_for, source) == source) return cache.value();
-    EventListPlan plan = make_plan(history, view, catalog);
+    EventListPlan plan = plan_event_list(history, view, catalog);
     return cache.get(plan, [&] { return build_list(history, plan, catalog); });
 }
 

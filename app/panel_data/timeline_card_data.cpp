@@ -49,7 +49,7 @@ std::vector<render::CausePoint> cause_points(const history::Run& run, const why:
     return std::move(path.points);
 }
 
-using Kind = render::TimelineItem::Kind;
+using TimelineItemKind = render::TimelineItem::Kind;
 using render::Catalog;
 
 constexpr std::size_t kMaxSentences = 4;
@@ -140,34 +140,35 @@ std::uint64_t commit_event_number(const Session& session, const HoveredItem& hov
 
 std::string remark_on(const render::TimelineItem& item, const Catalog& catalog) {
     if (item.merged_count > 0) return catalog.fill("timeline.and_more", {{"count", std::to_string(item.merged_count)}});
-    const bool lasts = item.kind == Kind::PartitionLine || (item.kind == Kind::Commit && item.ended > item.at);
+    const bool lasts =
+        item.kind == TimelineItemKind::PartitionLine || (item.kind == TimelineItemKind::Commit && item.ended > item.at);
     if (!lasts || item.ended == sim::kNever) return {};
-    return catalog.fill(item.kind == Kind::PartitionLine ? "timeline.lasts_until" : "timeline.more_until",
+    return catalog.fill(item.kind == TimelineItemKind::PartitionLine ? "timeline.lasts_until" : "timeline.more_until",
                         {{"time", seconds_text(item.ended)}});
 }
 
-TimelineCard card_of(const Session& session, const TimelineCardKey& key, const Catalog& catalog) {
+TimelineCard make_timeline_card(const Session& session, const TimelineCardKey& key, const Catalog& catalog) {
     const HoveredItem& hovered = key.hovered;
     const render::TimelineItem& item = hovered.item;
     TimelineCard card;
     std::uint64_t number = item.number;
     history::BranchTime last{hovered.branch, item.at};
     switch (item.kind) {
-        case Kind::Message: number = describe_message(card, session, hovered, catalog); break;
-        case Kind::Request:
+        case TimelineItemKind::Message: number = describe_message(card, session, hovered, catalog); break;
+        case TimelineItemKind::Request:
             number = describe_request(card, session, hovered, key.ended, catalog);
             if (key.ended) last.at = item.ended;
             break;
-        case Kind::Bookmark: {
+        case TimelineItemKind::Bookmark: {
             const auto& bookmarks = session.bookmarks();
             const auto found = std::ranges::find(bookmarks, item.at, &sim::Bookmark::at);
             if (found != bookmarks.end()) card.title = found->name;
             card.lines = {{std::string(catalog.get("facts.moment")), seconds_text(item.at)}};
             break;
         }
-        case Kind::Commit: number = commit_event_number(session, hovered); [[fallthrough]];
-        case Kind::PartitionLine:
-        case Kind::Mark: describe_moment(card, session, hovered, catalog); break;
+        case TimelineItemKind::Commit: number = commit_event_number(session, hovered); [[fallthrough]];
+        case TimelineItemKind::PartitionLine:
+        case TimelineItemKind::Mark: describe_moment(card, session, hovered, catalog); break;
     }
     card.remark = remark_on(item, catalog);
     card.causes = cause_points(session.run(), {last, number}, key.earliest);
@@ -182,7 +183,7 @@ const TimelineCard* timeline_card(TimelineCardCache& cache, const Session& sessi
     if (!hovered || !session.run().has(hovered->branch)) return nullptr;
     const TimelineCardKey key{*hovered, session.run().identity(hovered->branch), hovered->item.ended <= session.now(),
                               earliest, std::string(language)};
-    return &cache.get(key, [&] { return card_of(session, key, catalog); });
+    return &cache.get(key, [&] { return make_timeline_card(session, key, catalog); });
 }
 
 } // namespace app

@@ -18,7 +18,7 @@ namespace app {
 namespace {
 
 // The approximate number of what-if events simulated per frame.
-constexpr std::uint64_t kEventsPerFrame = 20'000;
+constexpr std::uint64_t kWhyEventsPerFrame = 20'000;
 
 // While time runs, and until a long trial is complete, an answer plays the run on for only this many events.
 constexpr std::uint64_t kQuickAnswerEvents = 5'000;
@@ -207,12 +207,12 @@ void WhatIfTrials::set_question(const Session& session, std::optional<Question> 
 
 void WhatIfTrials::advance(const Session& session, const render::Catalog& catalog) {
     if (inquiry_) {
-        answer_ = inquiry_->advance(session.run(), kEventsPerFrame);
+        answer_ = inquiry_->advance(session.run(), kWhyEventsPerFrame);
         if (!answer_) return;
         inquiry_.reset();
         what_if_.emplace(session.run(), session.position(), question_->claim, *answer_);
     }
-    if (!what_if_ || !what_if_->advance(session.run(), kEventsPerFrame)) return;
+    if (!what_if_ || !what_if_->advance(session.run(), kWhyEventsPerFrame)) return;
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
     for (const why::Finding& finding : what_if_->findings())
         results_.push_back({finding, finding_text(finding, question_->claim, inputs, session.world(), catalog)});

@@ -19,7 +19,7 @@ namespace {
 
 using file::Json;
 
-Json json_of(const lesson::Texts& texts) {
+Json texts_json(const lesson::Texts& texts) {
     Json object = Json::object();
     for (const auto& [language, text] : texts.all())
         object[language] = text;
@@ -113,21 +113,21 @@ std::string write_challenge(const ChallengeDraft& draft, const OfferedGoal& goal
     lesson::Texts title;
     for (const auto& [language, text] : goal.text.all())
         title.add(language, file::normalize_text(draft.title).empty() ? text : draft.title);
-    Json task{{"title", json_of(title)}, {"moves", Json::array()}, {"par", par}};
+    Json task{{"title", texts_json(title)}, {"moves", Json::array()}, {"par", par}};
     if (!goal.condition.empty())
-        task["goals"] = Json::array({Json{{"when", Json::parse(goal.condition)}, {"text", json_of(goal.text)}}});
+        task["goals"] = Json::array({Json{{"when", Json::parse(goal.condition)}, {"text", texts_json(goal.text)}}});
     for (const auto& [key, is_allowed] : lesson::kMoveKeys) {
         if (draft.moves.*is_allowed) task["moves"].push_back(key);
     }
     // Progress is kept by title and id, so another challenge of the same title needs another id.
     const std::string id =
         fmt::format("challenge-{}", practice::hash_of_text(0, file::one_line(world) + goal.condition) % 1'000'000);
-    Json lesson{{"raftarium", file::kLessonFormat}, {"languages", Json::array()}, {"title", json_of(title)}};
+    Json lesson{{"raftarium", file::kLessonFormat}, {"languages", Json::array()}, {"title", texts_json(title)}};
     for (const auto& [language, text] : title.all())
         lesson["languages"].push_back(language);
     const Json steps = Json::array({Json{{"id", id}, {"task", task}}});
     lesson["chapters"] =
-        Json::array({Json{{"id", "tasks"}, {"title", json_of(title)}, {"world", world}, {"beats", steps}}});
+        Json::array({Json{{"id", "tasks"}, {"title", texts_json(title)}, {"world", world}, {"beats", steps}}});
     return indented_json(lesson);
 }
 

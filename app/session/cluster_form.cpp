@@ -17,14 +17,14 @@ namespace {
 constexpr std::int64_t kMaxInt64 = std::numeric_limits<std::int64_t>::max();
 constexpr std::int64_t kMaxRandomSeed = 9999;
 
-struct Bounds {
+struct FieldBounds {
     bool is_time = true; // a time in ms; otherwise an integer
     std::int64_t min = 0;
     std::int64_t max = 0;
     std::int64_t step = 0;
 };
 
-Bounds bounds_of(ClusterField field) {
+FieldBounds bounds_of(ClusterField field) {
     constexpr sim::Time kMs = sim::kMillisecond;
     switch (field) {
         case ClusterField::ElectionMin:
@@ -41,16 +41,16 @@ Bounds bounds_of(ClusterField field) {
     return {};
 }
 
-std::string format_value(const Bounds& bounds, std::int64_t number) {
+std::string format_value(const FieldBounds& bounds, std::int64_t number) {
     return bounds.is_time ? file::write_milliseconds(number) : std::to_string(number);
 }
 
-struct Number {
+struct FieldValue {
     std::optional<std::int64_t> value;
     bool is_number = true; // true even if it is out of range
 };
 
-Number parse_value(const Bounds& bounds, std::string_view text) {
+FieldValue parse_field(const FieldBounds& bounds, std::string_view text) {
     if (bounds.is_time) {
         const auto parsed = file::parse_milliseconds(text);
         if (const auto* time = std::get_if<sim::Time>(&parsed)) return {.value = *time};
@@ -63,7 +63,7 @@ Number parse_value(const Bounds& bounds, std::string_view text) {
     return {.value = value};
 }
 
-std::vector<std::pair<std::string, std::string>> range_values(const Bounds& bounds, std::string_view text) {
+std::vector<std::pair<std::string, std::string>> range_values(const FieldBounds& bounds, std::string_view text) {
     return {{"text", std::string(text)},
             {"least", format_value(bounds, bounds.min)},
             {"most", format_value(bounds, bounds.max)}};
@@ -75,9 +75,9 @@ class Reader {
     explicit Reader(const ClusterForm& form) : form_(form) {}
 
     std::int64_t number(ClusterField field) {
-        const Bounds bounds = bounds_of(field);
+        const FieldBounds bounds = bounds_of(field);
         const std::string text = file::normalize_text(form_.text(field));
-        const Number number = parse_value(bounds, text);
+        const FieldValue number = parse_field(bounds, text);
         if (number.value && *number.value >= bounds.min && *number.value <= bounds.max) return *number.value;
         std::string key = "setup.out_of_range";
         if (text.empty()) {
@@ -178,8 +178,8 @@ std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& form, c
 }
 
 void step_field(ClusterForm& form, ClusterField field, int direction) {
-    const Bounds bounds = bounds_of(field);
-    const Number current = parse_value(bounds, file::normalize_text(form.text(field)));
+    const FieldBounds bounds = bounds_of(field);
+    const FieldValue current = parse_field(bounds, file::normalize_text(form.text(field)));
     const std::int64_t value = std::clamp(current.value.value_or(bounds.min), bounds.min, bounds.max);
     // Round to the next multiple of the step: from 1 ms to 10 ms, not to 11.
     std::int64_t next = value / bounds.step * bounds.step;
@@ -189,8 +189,8 @@ void step_field(ClusterForm& form, ClusterField field, int direction) {
 }
 
 void randomize_seed(ClusterForm& form) {
-    const Number current =
-        parse_value(bounds_of(ClusterField::Seed), file::normalize_text(form.text(ClusterField::Seed)));
+    const FieldValue current =
+        parse_field(bounds_of(ClusterField::Seed), file::normalize_text(form.text(ClusterField::Seed)));
     const auto old = current.value.value_or(0);
     sim::Random random(static_cast<std::uint64_t>(old));
     std::int64_t next = random.between(1, kMaxRandomSeed);

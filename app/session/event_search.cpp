@@ -147,7 +147,7 @@ EventSearch::Status EventSearch::advance(std::uint64_t events) {
 
 namespace {
 
-constexpr std::int64_t kMaxEntries = 1'000'000; // as in lessons
+constexpr std::int64_t kMaxSearchedIndex = 1'000'000; // as in lessons
 
 lesson::Group group_of(raft::NodeId node) {
     lesson::Group group;
@@ -184,10 +184,11 @@ std::variant<SearchTarget, Notice> read_run_until_form(const RunUntilForm& form,
         case RunUntilForm::Choice::NoLeader: return SearchTarget(no_leader());
         case RunUntilForm::Choice::Committed: {
             const ParsedNumber entry = parse_number(form.entry); // 0 if it is not a number
-            if (entry.value >= 1 && entry.value <= kMaxEntries) {
+            if (entry.value >= 1 && entry.value <= kMaxSearchedIndex) {
                 return SearchTarget(committed_condition(static_cast<raft::Index>(entry.value), nodes));
             }
-            return Notice{.is_error = true, .key = "until.no_entry", .values = {{"most", std::to_string(kMaxEntries)}}};
+            return Notice{
+                .is_error = true, .key = "until.no_entry", .values = {{"most", std::to_string(kMaxSearchedIndex)}}};
         }
         case RunUntilForm::Choice::Value: {
             const ParsedNumber value = parse_number(form.value);

@@ -23,7 +23,7 @@ constexpr std::size_t kMaxCheckpoints = 16;
 // the user can go back to each one.
 constexpr sim::Time kManualStep = 10 * sim::kMillisecond;
 
-history::Run run_of(const file::Scenario& scenario) {
+history::Run run_of_scenario(const file::Scenario& scenario) {
     history::Run run(scenario.config, scenario.inputs);
     for (const file::ScenarioBranch& branch : scenario.branches) {
         if (branch.parent) {
@@ -54,7 +54,7 @@ bool is_annotation(const SessionAction& action) {
 
 Session::Session(const file::Scenario& scenario)
     : name_(scenario.name),
-      run_(run_of(scenario)),
+      run_(run_of_scenario(scenario)),
       branch_(scenario.current_branch),
       world_(run_.at(position())),
       recorded_until_(scenario.until),

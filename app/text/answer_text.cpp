@@ -27,7 +27,7 @@ bool is_about_uncleared_vote(const why::Statement& statement, const sim::World& 
 }
 
 // A rule without a sentence of its own gets the general one, which quotes the rule.
-std::string key_of(std::string_view prefix, const why::Statement& statement, const Catalog& catalog) {
+std::string statement_key(std::string_view prefix, const why::Statement& statement, const Catalog& catalog) {
     const std::string key = std::string(prefix) + std::string(name_of(statement.kind));
     if (statement.kind == Kind::FewCopies && statement.client != 0) return key + ".request";
     if (is_tally(statement) && statement.nodes.empty())
@@ -80,8 +80,8 @@ std::string quorum_text(const why::Statement& tally, const sim::World& world, co
 }
 
 // A statement that quotes a judgement takes its peer, term and index from the facts that the rule examined.
-std::string sentence_of(const why::Statement& statement, const sim::World& world, const Catalog& catalog,
-                        std::string_view prefix = "answer.") {
+std::string statement_sentence(const why::Statement& statement, const sim::World& world, const Catalog& catalog,
+                               std::string_view prefix = "answer.") {
     using raft::Fact;
     const auto fact = [&](Fact first, Fact second, std::uint64_t otherwise) {
         return value_of(statement.judgement, first).value_or(value_of(statement.judgement, second).value_or(otherwise));
@@ -91,7 +91,7 @@ std::string sentence_of(const why::Statement& statement, const sim::World& world
     const std::string text = catalog.fill(
         !trace_key.empty()                          ? trace_key
         : is_about_uncleared_vote(statement, world) ? std::string(prefix) + "holds_vote"
-                                                    : key_of(prefix, statement, catalog),
+                                                    : statement_key(prefix, statement, catalog),
         {{"node", statement.node == raft::kClientSide ? client : node_name(statement.node, catalog)},
          {"nodes", listed_names(statement.nodes, catalog)},
          {"peer", node_name(static_cast<raft::NodeId>(fact(Fact::VotedFor, Fact::Server, statement.peer)), catalog)},
@@ -133,7 +133,7 @@ std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements,
             if (key_in_trace("answer.", other, world, catalog) != key_in_trace("answer.", statement, world, catalog))
                 return false;
             other.nodes = statement.nodes;
-            return sentence_of(other, world, catalog) == sentence_of(statement, world, catalog);
+            return statement_sentence(other, world, catalog) == statement_sentence(statement, world, catalog);
         });
         if (same == joined.end()) {
             joined.push_back(statement);
@@ -144,12 +144,12 @@ std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements,
     std::vector<ReasonText> texts;
     texts.reserve(joined.size());
     for (const why::Statement& statement : joined)
-        texts.push_back({sentence_of(statement, world, catalog), target_of(statement, world)});
+        texts.push_back({statement_sentence(statement, world, catalog), target_of(statement, world)});
     return texts;
 }
 
 std::string because_text(const why::Statement& statement, const sim::World& world, const Catalog& catalog) {
-    return sentence_of(statement, world, catalog, "because.");
+    return statement_sentence(statement, world, catalog, "because.");
 }
 
 std::string idle_input_text(const why::IdleInput& input, const Catalog& catalog) {

@@ -35,7 +35,7 @@ std::string event_key_for_name(std::string_view name) {
 }
 
 // The key of the event's title. Some events have variants.
-std::string key_of(const raft::NodeEvent& event, const Catalog& catalog) {
+std::string node_event_key(const raft::NodeEvent& event, const Catalog& catalog) {
     std::string default_key = event_key(event.kind);
     const bool several = event.first < event.index;
     switch (event.kind) {
@@ -112,7 +112,7 @@ void describe_node_event(Sentence& sentence, const history::Page& page, const hi
     const bool has_command = event.entry.term != 0 || event.entry.command.op == raft::Op::Other;
     sentence.tone = history::importance_of(event.kind).tone;
     const std::string sending_key = key_of_sending(record, nodes);
-    sentence.title = catalog.fill(sending_key.empty() ? key_of(event, catalog) : sending_key,
+    sentence.title = catalog.fill(sending_key.empty() ? node_event_key(event, catalog) : sending_key,
                                   {{"node", node_name(sentence.node, catalog)},
                                    {"peer", node_name(event.peer, catalog)},
                                    {"term", std::to_string(event.term)},

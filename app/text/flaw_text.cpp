@@ -18,7 +18,7 @@ using history::Record;
 using raft::NodeEventKind;
 using render::Catalog;
 
-std::string key_of(const explore::Flaw& flaw) {
+std::string flaw_key(const explore::Flaw& flaw) {
     return "flaw." + std::string(explore::id_of(flaw));
 }
 
@@ -109,7 +109,7 @@ class StepNarrator {
         }
         // Some flaws do their harm beside the event, where no event shows it.
         for (const explore::Flaw& flaw : explore::flaws_of(history_.newest_world().config)) {
-            const std::string key = key_of(flaw) + ".effect";
+            const std::string key = flaw_key(flaw) + ".effect";
             if (catalog_.contains(key)) add(std::string(catalog_.get(key)));
         }
     }
@@ -271,7 +271,7 @@ std::string stall_key(explore::Stall stall) {
 
 std::string flaw_name(const explore::Flaw& flaw, const Catalog& catalog) {
     const auto* rule = std::get_if<raft::Rule>(&flaw);
-    return std::string(catalog.get(rule != nullptr ? rule_key(*rule) : key_of(flaw)));
+    return std::string(catalog.get(rule != nullptr ? rule_key(*rule) : flaw_key(flaw)));
 }
 
 std::string flaw_title(const explore::Flaw& flaw, const Catalog& catalog) {
@@ -295,7 +295,7 @@ FlawCard card_of(const explore::Flaw& flaw, const Catalog& catalog) {
     const auto get = [&](const std::string& key) { return capitalized(std::string(catalog.get(key))); };
     if (const auto* rule = std::get_if<raft::Rule>(&flaw))
         return {"", get(rule_key(*rule) + ".says"), std::string(catalog.get(rule_key(*rule) + ".without"))};
-    return {get(key_of(flaw) + ".does"), get(key_of(flaw) + ".says"), get(key_of(flaw) + ".breaks")};
+    return {get(flaw_key(flaw) + ".does"), get(flaw_key(flaw) + ".says"), get(flaw_key(flaw) + ".breaks")};
 }
 
 std::string card_text(const explore::Flaw& flaw, const Catalog& catalog) {

@@ -9,11 +9,11 @@ namespace app {
 namespace {
 
 std::string run_html(const render::TextRun& run) {
-    using Kind = render::Mention::Kind;
+    using MentionKind = render::Mention::Kind;
     std::string text = render::escape_xml(run.text);
-    if (run.symbol == Kind::None) return text;
-    std::string classes = run.symbol == Kind::Node ? "node" : "plate";
-    if (run.symbol == Kind::Term) classes += " " + term_class(render::Mention{run.symbol, text}.number());
+    if (run.symbol == MentionKind::None) return text;
+    std::string classes = run.symbol == MentionKind::Node ? "node" : "plate";
+    if (run.symbol == MentionKind::Term) classes += " " + term_class(render::Mention{run.symbol, text}.number());
     return "<span class=\"" + classes + "\">" + text + "</span>";
 }
 

@@ -18,7 +18,7 @@
 namespace app {
 namespace {
 
-using Kind = sim::InputGroup::Kind;
+using GroupKind = sim::InputGroup::Kind;
 using render::Catalog;
 
 // Returns whether the input names "the leader" instead of a node. Only the world at that moment knows which node that
@@ -42,7 +42,8 @@ sim::Groups groups_after(const sim::InputSequence& sequence, std::size_t count, 
 }
 
 // Uses the label from the timeline, except for messages, which the timeline identifies only by position.
-std::string label_of(std::span<const sim::Input> group, int nodes, const sim::Groups& after, const Catalog& catalog) {
+std::string group_label(std::span<const sim::Input> group, int nodes, const sim::Groups& after,
+                        const Catalog& catalog) {
     const bool targets_message = std::visit(
         [](const auto& input) {
             return requires {
@@ -54,38 +55,38 @@ std::string label_of(std::span<const sim::Input> group, int nodes, const sim::Gr
     return render::input_group_label(group, nodes, after, catalog);
 }
 
-std::string title_of(const sim::InputGroup& group, std::size_t size, const sim::Groups& after, int nodes,
-                     const Catalog& catalog) {
+std::string group_title(const sim::InputGroup& group, std::size_t size, const sim::Groups& after, int nodes,
+                        const Catalog& catalog) {
     const bool is_single = group.nodes.size() == 1;
     const auto with_nodes = [&](std::string_view key) {
         return catalog.fill(key, {{"nodes", listed_names(group.nodes, catalog)}});
     };
     const auto with_count = [&](std::string_view key) { return catalog.fill(key, {{"count", std::to_string(size)}}); };
     switch (group.kind) {
-        case Kind::Single: return {};
-        case Kind::Split: return catalog.fill("act.splits", {{"groups", render::group_names(after, nodes)}});
-        case Kind::CutLinks: return with_count("act.cuts");
-        case Kind::Rejoin: return with_nodes(is_single ? "act.rejoins" : "act.rejoin");
-        case Kind::RestoreLinks: return with_count("act.mends");
-        case Kind::Kill: return with_nodes("act.kill");
-        case Kind::Restart: return with_nodes("act.restart");
-        case Kind::Resume: return with_nodes("act.resume");
-        case Kind::RestartAndResume: return with_nodes("act.run_again");
-        case Kind::Pause: return with_nodes("act.pause");
-        case Kind::FireTimers: return with_nodes("act.fire");
-        case Kind::TakeSnapshots: return with_nodes("act.snapshots");
-        case Kind::Deliver: return with_count("act.deliver");
-        case Kind::Drop: return with_count("act.drop");
-        case Kind::Delay: return with_count("act.delay");
-        case Kind::Copy: return with_count("act.copy");
-        case Kind::StartLoads: return with_count("act.begin_loads");
-        case Kind::StopLoads: return with_count("act.end_loads");
-        case Kind::SplitVote:
+        case GroupKind::Single: return {};
+        case GroupKind::Split: return catalog.fill("act.splits", {{"groups", render::group_names(after, nodes)}});
+        case GroupKind::CutLinks: return with_count("act.cuts");
+        case GroupKind::Rejoin: return with_nodes(is_single ? "act.rejoins" : "act.rejoin");
+        case GroupKind::RestoreLinks: return with_count("act.mends");
+        case GroupKind::Kill: return with_nodes("act.kill");
+        case GroupKind::Restart: return with_nodes("act.restart");
+        case GroupKind::Resume: return with_nodes("act.resume");
+        case GroupKind::RestartAndResume: return with_nodes("act.run_again");
+        case GroupKind::Pause: return with_nodes("act.pause");
+        case GroupKind::FireTimers: return with_nodes("act.fire");
+        case GroupKind::TakeSnapshots: return with_nodes("act.snapshots");
+        case GroupKind::Deliver: return with_count("act.deliver");
+        case GroupKind::Drop: return with_count("act.drop");
+        case GroupKind::Delay: return with_count("act.delay");
+        case GroupKind::Copy: return with_count("act.copy");
+        case GroupKind::StartLoads: return with_count("act.begin_loads");
+        case GroupKind::StopLoads: return with_count("act.end_loads");
+        case GroupKind::SplitVote:
             if (group.killed == raft::kNobody) return with_nodes("act.split_vote");
             return catalog.fill("act.split_vote_after", {{"nodes", listed_names(group.nodes, catalog)},
                                                          {"killed", node_name(group.killed, catalog)}});
-        case Kind::KillAfterFirstCopy: return with_nodes("act.kill_after_copy");
-        case Kind::TwoChanges: return with_nodes("act.two_changes");
+        case GroupKind::KillAfterFirstCopy: return with_nodes("act.kill_after_copy");
+        case GroupKind::TwoChanges: return with_nodes("act.two_changes");
     }
     return {};
 }
@@ -108,8 +109,8 @@ Sentence sentence_of_group(std::span<const AppliedInput> group, std::span<const 
         if (summary.nodes.contains(node)) sentence.node = node;
     }
     // The node is up until the last input, the kill, so its earlier events are listed first.
-    if (summary.kind == Kind::KillAfterFirstCopy) sentence.number = group.back().sentence.number;
-    sentence.title = title_of(summary, group.size(), after, nodes, catalog);
+    if (summary.kind == GroupKind::KillAfterFirstCopy) sentence.number = group.back().sentence.number;
+    sentence.title = group_title(summary, group.size(), after, nodes, catalog);
     return sentence;
 }
 
@@ -127,7 +128,7 @@ std::string input_group_name(const sim::InputSequence& sequence, std::size_t fir
     // A group whose nodes are not all known is named after its first input.
     if (!sim::is_named_group(inputs) || std::ranges::any_of(inputs, names_the_leader)) inputs.resize(1);
     const sim::Groups after = inputs.size() > 1 ? groups_after(sequence, first + inputs.size(), nodes) : sim::Groups();
-    return label_of(inputs, nodes, after, catalog);
+    return group_label(inputs, nodes, after, catalog);
 }
 
 std::vector<Sentence> input_group_sentences(std::span<const AppliedInput> inputs, int nodes, const Catalog& catalog) {

@@ -53,7 +53,7 @@ std::string election_text(const practice::Leadership& leadership, const Catalog&
     return catalog.fill("story.sentence", {{"what", wins}});
 }
 
-std::string leadership_text(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
+std::string leadership_sentence(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
     std::string text = election_text(leadership, catalog, labels);
     const auto appended = std::ranges::count(leadership.log, leadership.term);
     append(text,
@@ -147,7 +147,7 @@ std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const 
     std::vector<std::string> texts;
     texts.reserve(run.leaderships.size() + 1);
     for (const practice::Leadership& leadership : run.leaderships)
-        texts.push_back(leadership_text(leadership, catalog, {}));
+        texts.push_back(leadership_sentence(leadership, catalog, {}));
     texts.emplace_back(catalog.get("exam.reach_terms"));
     return texts;
 }
@@ -217,7 +217,7 @@ std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::In
 std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog, const Labels& labels) {
     std::string text;
     for (const practice::Leadership& earlier : std::span(loss.leaderships).first(loss.leaderships.size() - 1))
-        append(text, leadership_text(earlier, catalog, labels), catalog);
+        append(text, leadership_sentence(earlier, catalog, labels), catalog);
     append(text, election_text(loss.leaderships.back(), catalog, labels), catalog);
     append(text, catalog.get("exam.overwrites"), catalog);
     return text;

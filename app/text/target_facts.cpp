@@ -26,7 +26,7 @@ namespace {
 using render::Catalog;
 using Lines = std::vector<FactLine>;
 
-void add(Lines& lines, std::string_view name, std::string value, std::string_view meaning = {}) {
+void add_fact(Lines& lines, std::string_view name, std::string value, std::string_view meaning = {}) {
     lines.push_back({std::string(name), std::move(value), std::string(meaning)});
 }
 
@@ -34,7 +34,7 @@ std::string yes_or_no(bool yes, const Catalog& catalog) {
     return std::string(catalog.get(yes ? "app.yes" : "app.no"));
 }
 
-std::string endpoint_name(raft::NodeId node, raft::ClientId client, const Catalog& catalog) {
+std::string party_name(raft::NodeId node, raft::ClientId client, const Catalog& catalog) {
     if (node != raft::kClientSide) return node_name(node, catalog);
     return client_name(client, catalog);
 }
@@ -50,7 +50,7 @@ std::string paper_name(std::string_view name) {
     return text;
 }
 
-std::string entries_text(const raft::LogSlice& entries, const Catalog& catalog) {
+std::string entries_fact(const raft::LogSlice& entries, const Catalog& catalog) {
     constexpr std::size_t kMaxLength = 60;
     if (entries.empty()) return std::string(catalog.get("facts.none"));
     std::string text;
@@ -73,58 +73,58 @@ struct AddField {
         return catalog.get("means." + std::string(body_key) + "." + std::string(name));
     }
     void operator()(std::string_view name, std::uint64_t number) const {
-        add(lines, paper_name(name), std::to_string(number), meaning(name));
+        add_fact(lines, paper_name(name), std::to_string(number), meaning(name));
     }
     void operator()(std::string_view name, bool value) const {
-        add(lines, paper_name(name), yes_or_no(value, catalog), meaning(name));
+        add_fact(lines, paper_name(name), yes_or_no(value, catalog), meaning(name));
     }
     void operator()(std::string_view, const std::optional<raft::Rule>& refused_by) const {
-        if (refused_by) add(lines, catalog.get("facts.refused_by"), citation_of(*refused_by, catalog));
+        if (refused_by) add_fact(lines, catalog.get("facts.refused_by"), citation_of(*refused_by, catalog));
     }
     void operator()(std::string_view, const raft::Snapshot& snapshot) const {
         (*this)("last_included_index", snapshot.last_index());
         (*this)("last_included_term", snapshot.last_term());
-        add(lines, "data", std::to_string(snapshot.machine().value), meaning("data"));
+        add_fact(lines, "data", std::to_string(snapshot.machine().value), meaning("data"));
     }
     void operator()(std::string_view name, const raft::LogSlice& entries) const {
-        add(lines, std::string(name) + "[]", entries_text(entries, catalog), meaning(name));
+        add_fact(lines, std::string(name) + "[]", entries_fact(entries, catalog), meaning(name));
     }
 };
 
-std::string_view key_of(const raft::RequestVote&) {
+std::string_view message_key(const raft::RequestVote&) {
     return "vote";
 }
-std::string_view key_of(const raft::RequestVoteReply&) {
+std::string_view message_key(const raft::RequestVoteReply&) {
     return "vote_reply";
 }
-std::string_view key_of(const raft::RequestPreVote&) {
+std::string_view message_key(const raft::RequestPreVote&) {
     return "pre_vote";
 }
-std::string_view key_of(const raft::RequestPreVoteReply&) {
+std::string_view message_key(const raft::RequestPreVoteReply&) {
     return "pre_vote_reply";
 }
-std::string_view key_of(const raft::AppendEntries&) {
+std::string_view message_key(const raft::AppendEntries&) {
     return "append";
 }
-std::string_view key_of(const raft::AppendEntriesReply&) {
+std::string_view message_key(const raft::AppendEntriesReply&) {
     return "append_reply";
 }
-std::string_view key_of(const raft::TimeoutNow&) {
+std::string_view message_key(const raft::TimeoutNow&) {
     return "timeout_now";
 }
-std::string_view key_of(const raft::InstallSnapshot&) {
+std::string_view message_key(const raft::InstallSnapshot&) {
     return "install";
 }
-std::string_view key_of(const raft::InstallSnapshotReply&) {
+std::string_view message_key(const raft::InstallSnapshotReply&) {
     return "install_reply";
 }
 
 void add_body(Lines& lines, const raft::ClientRequest& request, const Catalog& catalog) {
-    add(lines, catalog.get("facts.request"), std::to_string(request.request), catalog.get("means.request"));
-    add(lines, catalog.get("facts.command"), command_text(request.command));
+    add_fact(lines, catalog.get("facts.request"), std::to_string(request.request), catalog.get("means.request"));
+    add_fact(lines, catalog.get("facts.command"), command_text(request.command));
 }
 
-std::string_view key_of(raft::Outcome outcome) {
+std::string_view message_key(raft::Outcome outcome) {
     switch (outcome) {
         case raft::Outcome::Done: return "facts.outcome_done";
         case raft::Outcome::NotLeader: return "facts.outcome_not_leader";
@@ -135,17 +135,17 @@ std::string_view key_of(raft::Outcome outcome) {
 }
 
 void add_body(Lines& lines, const raft::ClientReply& reply, const Catalog& catalog) {
-    add(lines, catalog.get("facts.request"), std::to_string(reply.request), catalog.get("means.request"));
-    add(lines, catalog.get("facts.outcome"), std::string(catalog.get(key_of(reply.outcome))));
+    add_fact(lines, catalog.get("facts.request"), std::to_string(reply.request), catalog.get("means.request"));
+    add_fact(lines, catalog.get("facts.outcome"), std::string(catalog.get(message_key(reply.outcome))));
     if (reply.outcome == raft::Outcome::Done) {
-        add(lines, catalog.get("facts.result"), std::to_string(reply.result));
+        add_fact(lines, catalog.get("facts.result"), std::to_string(reply.result));
     } else if (reply.outcome != raft::Outcome::TransfersLeadership) {
-        add(lines, catalog.get("facts.leader"), node_name(reply.leader, catalog));
+        add_fact(lines, catalog.get("facts.leader"), node_name(reply.leader, catalog));
     }
 }
 
 void add_body(Lines& lines, const auto& body, const Catalog& catalog) {
-    const AddField add_field{lines, catalog, key_of(body)};
+    const AddField add_field{lines, catalog, message_key(body)};
     each_field(body, [&](std::string_view name, const auto& value) {
         if (is_field_relevant(body, name)) add_field(name, value);
     });
@@ -155,43 +155,45 @@ Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalo
     const sim::Server& server = world.servers[id];
     Lines lines;
     if (const std::string name = name_in_trace(world, id); !name.empty())
-        add(lines, catalog.get("facts.told_name"), name);
+        add_fact(lines, catalog.get("facts.told_name"), name);
     const bool is_known = sim::Capabilities(world).knows_state(id);
     const bool has_term = sim::Capabilities(world).knows_term(id);
     if (server.silent || (!server.up && !sim::Capabilities(world).knows_log(id))) {
-        add(lines, catalog.get("facts.state"),
-            std::string(catalog.get(server.silent ? "trace.silent" : "facts.stopped")));
-        if (has_term) add(lines, catalog.get("facts.term"), std::to_string(server.node.current_term));
+        add_fact(lines, catalog.get("facts.state"),
+                 std::string(catalog.get(server.silent ? "trace.silent" : "facts.stopped")));
+        if (has_term) add_fact(lines, catalog.get("facts.term"), std::to_string(server.node.current_term));
         return lines;
     }
     if (!server.up) {
-        add(lines, catalog.get("facts.state"), std::string(catalog.get("facts.stopped")));
+        add_fact(lines, catalog.get("facts.state"), std::string(catalog.get("facts.stopped")));
         if (!has_term) return lines;
-        add(lines, catalog.get("facts.on_disk"),
-            catalog.fill(server.disk.snapshot ? "facts.disk_with_snapshot" : "facts.disk",
-                         {{"term", std::to_string(server.disk.current_term)},
-                          {"count", std::to_string(sim::count_entries(server.disk.log, server.disk.snapshot))}}));
+        add_fact(lines, catalog.get("facts.on_disk"),
+                 catalog.fill(server.disk.snapshot ? "facts.disk_with_snapshot" : "facts.disk",
+                              {{"term", std::to_string(server.disk.current_term)},
+                               {"count", std::to_string(sim::count_entries(server.disk.log, server.disk.snapshot))}}));
         return lines;
     }
-    if (is_known) add(lines, catalog.get("facts.role"), std::string(catalog.get(render::role_label_key(world, id))));
+    if (is_known)
+        add_fact(lines, catalog.get("facts.role"), std::string(catalog.get(render::role_label_key(world, id))));
     if (is_transferring(server.node)) {
-        add(lines, catalog.get("facts.hands_over_to"), node_name(server.node.transfer.transferee, catalog));
+        add_fact(lines, catalog.get("facts.hands_over_to"), node_name(server.node.transfer.transferee, catalog));
     }
-    if (server.paused) add(lines, catalog.get("facts.state"), std::string(catalog.get("facts.paused")));
-    if (server.clock_percent != 100) add(lines, catalog.get("node.clock"), std::to_string(server.clock_percent) + " %");
-    if (has_term) add(lines, catalog.get("facts.term"), std::to_string(server.node.current_term));
+    if (server.paused) add_fact(lines, catalog.get("facts.state"), std::string(catalog.get("facts.paused")));
+    if (server.clock_percent != 100)
+        add_fact(lines, catalog.get("node.clock"), std::to_string(server.clock_percent) + " %");
+    if (has_term) add_fact(lines, catalog.get("facts.term"), std::to_string(server.node.current_term));
     if (sim::Capabilities(world).knows(sim::Detail::Value, id)) {
-        add(lines, catalog.get("facts.value"), std::to_string(server.node.machine.value));
+        add_fact(lines, catalog.get("facts.value"), std::to_string(server.node.machine.value));
     }
     if (!sim::Capabilities(world).knows_log(id)) return lines;
     const raft::Snapshot& snapshot = server.node.snapshot;
     if (snapshot) {
-        add(lines, catalog.get("facts.snapshot"),
-            render::covered_text(snapshot.last_index()) + ' ' + render::snapshot_text(world, snapshot));
+        add_fact(lines, catalog.get("facts.snapshot"),
+                 render::covered_text(snapshot.last_index()) + ' ' + render::snapshot_text(world, snapshot));
     }
-    add(lines, catalog.get("facts.log_length"), std::to_string(sim::count_entries(server.node.log, snapshot)));
+    add_fact(lines, catalog.get("facts.log_length"), std::to_string(sim::count_entries(server.node.log, snapshot)));
     if (!sim::Capabilities(world).knows(sim::Detail::Commit, id)) return lines;
-    add(lines, catalog.get("facts.commit_index"), std::to_string(server.node.commit_index));
+    add_fact(lines, catalog.get("facts.commit_index"), std::to_string(server.node.commit_index));
     return lines;
 }
 
@@ -205,13 +207,13 @@ Lines link_lines(const render::LinkTarget& link, const sim::World& world, const 
         const sim::Range* link_latency = world.network.latency(from, to);
         const sim::Range& latency = link_latency != nullptr ? *link_latency : world.config.timing.latency;
         if (sim::Capabilities(world).knows_timing()) value += " · " + render::milliseconds(latency);
-        add(lines, node_name(from, catalog) + " → " + node_name(to, catalog), value);
+        add_fact(lines, node_name(from, catalog) + " → " + node_name(to, catalog), value);
     }
     return lines;
 }
 
 // When the message is due, and why it will not be received, if so.
-std::string arrival_text(const sim::InFlight& in_flight, const sim::World& world, const Catalog& catalog) {
+std::string arrival_fact(const sim::InFlight& in_flight, const sim::World& world, const Catalog& catalog) {
     const raft::NodeId to = in_flight.message.to;
     std::string time = seconds_text(in_flight.due);
     if (in_flight.lost)
@@ -227,9 +229,9 @@ Lines message_lines(sim::MessageId id, const sim::World& world, const Catalog& c
     if (found->due != sim::kNever) {
         const raft::NodeId to = found->message.to;
         const bool arrives = !found->lost && (to == raft::kClientSide || world.servers[to].up);
-        add(lines, catalog.get(arrives ? "facts.due" : "facts.lost_at"), arrival_text(*found, world, catalog));
+        add_fact(lines, catalog.get(arrives ? "facts.due" : "facts.lost_at"), arrival_fact(*found, world, catalog));
     }
-    if (found->duplicate) add(lines, catalog.get("facts.copy"), yes_or_no(true, catalog));
+    if (found->duplicate) add_fact(lines, catalog.get("facts.copy"), yes_or_no(true, catalog));
     return lines;
 }
 
@@ -244,15 +246,16 @@ std::string state_text(sim::Client::State state, const Catalog& catalog) {
 }
 
 void add_request_lines(Lines& lines, const sim::Client& client, const Catalog& catalog) {
-    add(lines, catalog.get("facts.command"), command_text(client.command));
-    add(lines, catalog.get("facts.state"), state_text(client.state, catalog));
-    add(lines, catalog.get("facts.meant_for"),
+    add_fact(lines, catalog.get("facts.command"), command_text(client.command));
+    add_fact(lines, catalog.get("facts.state"), state_text(client.state, catalog));
+    add_fact(
+        lines, catalog.get("facts.meant_for"),
         client.pinned_node ? node_name(*client.pinned_node, catalog) : std::string(catalog.get("facts.whoever_leads")));
-    add(lines, catalog.get("facts.asked"), node_name(client.target, catalog));
+    add_fact(lines, catalog.get("facts.asked"), node_name(client.target, catalog));
     if (client.state == sim::Client::State::Done)
-        add(lines, catalog.get("facts.result"), std::to_string(client.result));
+        add_fact(lines, catalog.get("facts.result"), std::to_string(client.result));
     if (client.retries && client.attempts > 1)
-        add(lines, catalog.get("facts.after_silence"), std::to_string(client.attempts - 1));
+        add_fact(lines, catalog.get("facts.after_silence"), std::to_string(client.attempts - 1));
 }
 
 Lines client_lines(raft::ClientId id, const sim::World& world, const Catalog& catalog) {
@@ -263,9 +266,9 @@ Lines client_lines(raft::ClientId id, const sim::World& world, const Catalog& ca
     if (client->request > 0) add_request_lines(lines, *client, catalog);
     if (client->load.is_active()) {
         const std::string rate = std::to_string(client->load.per_second);
-        add(lines, catalog.get("facts.load"), catalog.fill("client.load", {{"rate", rate}}));
+        add_fact(lines, catalog.get("facts.load"), catalog.fill("client.load", {{"rate", rate}}));
     }
-    if (!client->queued.empty()) add(lines, catalog.get("facts.queued"), std::to_string(client->queued.size()));
+    if (!client->queued.empty()) add_fact(lines, catalog.get("facts.queued"), std::to_string(client->queued.size()));
     return lines;
 }
 
@@ -287,12 +290,12 @@ bool is_covered(const render::EntryTarget& target, const sim::World& world) {
 
 Lines snapshot_lines(const sim::World& world, const raft::Snapshot& snapshot, const Catalog& catalog) {
     Lines lines;
-    add(lines, catalog.get("facts.covered"), render::covered_text(snapshot.last_index()));
+    add_fact(lines, catalog.get("facts.covered"), render::covered_text(snapshot.last_index()));
     if (snapshot.last_term() != 0) {
-        add(lines, catalog.get("facts.last_included_term"), std::to_string(snapshot.last_term()));
+        add_fact(lines, catalog.get("facts.last_included_term"), std::to_string(snapshot.last_term()));
     }
     if (sim::Capabilities(world).knows(sim::Detail::Value)) {
-        add(lines, catalog.get("facts.value"), std::to_string(snapshot.machine().value));
+        add_fact(lines, catalog.get("facts.value"), std::to_string(snapshot.machine().value));
     }
     return lines;
 }
@@ -304,17 +307,18 @@ Lines entry_lines(const render::EntryTarget& target, const sim::World& world, co
     if (is_covered(target, world)) return snapshot_lines(world, sim::snapshot_of(server), catalog);
     const raft::Entry& entry = log.at(target.index);
     Lines lines;
-    add(lines, catalog.get("facts.command"), command_text(entry.command));
-    add(lines, catalog.get("facts.index"), std::to_string(target.index));
-    if (entry.term != 0) add(lines, catalog.get("facts.term"), std::to_string(entry.term));
+    add_fact(lines, catalog.get("facts.command"), command_text(entry.command));
+    add_fact(lines, catalog.get("facts.index"), std::to_string(target.index));
+    if (entry.term != 0) add_fact(lines, catalog.get("facts.term"), std::to_string(entry.term));
     if (sim::Capabilities(world).knows_clients()) {
-        add(lines, catalog.get("facts.client"),
-            entry.client == 0 ? std::string(catalog.get("facts.no_client")) : std::to_string(entry.client));
+        add_fact(lines, catalog.get("facts.client"),
+                 entry.client == 0 ? std::string(catalog.get("facts.no_client")) : std::to_string(entry.client));
     }
     const sim::Commitment commitment = sim::Commitments(world).status_of(target.node, target.index);
-    add(lines, catalog.get("facts.committed"), committed_text(commitment, target.node, catalog));
+    add_fact(lines, catalog.get("facts.committed"), committed_text(commitment, target.node, catalog));
     if (!sim::Capabilities(world).knows(sim::Detail::Applied)) return lines;
-    add(lines, catalog.get("facts.applied"), yes_or_no(server.up && target.index <= server.node.last_applied, catalog));
+    add_fact(lines, catalog.get("facts.applied"),
+             yes_or_no(server.up && target.index <= server.node.last_applied, catalog));
     return lines;
 }
 
@@ -335,8 +339,8 @@ std::string title_of(const render::Target& target, const sim::World& world, cons
                 if (found == nullptr) return std::string(catalog.get("facts.message_gone"));
                 const raft::Message& message = found->message;
                 const raft::ClientId client = raft::client_of(message);
-                return std::string(raft::name_of(message.body)) + "  " + endpoint_name(message.from, client, catalog) +
-                       " → " + endpoint_name(message.to, client, catalog);
+                return std::string(raft::name_of(message.body)) + "  " + party_name(message.from, client, catalog) +
+                       " → " + party_name(message.to, client, catalog);
             },
             [&](const render::ClientTarget& t) { return client_name(t.client, catalog); },
             [&](const render::EntryTarget& t) {
@@ -365,23 +369,25 @@ std::vector<FactLine> facts_of(const render::Target& target, const sim::World& w
 
 std::vector<FactLine> message_facts(const sim::InFlight& message, bool is_complete, const Catalog& catalog) {
     Lines lines;
-    if (message.message.term != 0) add(lines, "term", std::to_string(message.message.term), catalog.get("means.term"));
+    if (message.message.term != 0)
+        add_fact(lines, "term", std::to_string(message.message.term), catalog.get("means.term"));
     if (message.message.round != 0) {
-        add(lines, "round", std::to_string(message.message.round), catalog.get("means.round"));
+        add_fact(lines, "round", std::to_string(message.message.round), catalog.get("means.round"));
     }
     if (is_complete) std::visit([&](const auto& body) { add_body(lines, body, catalog); }, message.message.body);
-    add(lines, catalog.get("facts.sent"), seconds_text(message.sent));
+    add_fact(lines, catalog.get("facts.sent"), seconds_text(message.sent));
     return lines;
 }
 
 std::vector<FactLine> operation_facts(const history::Operation& operation, bool has_ended, const Catalog& catalog) {
     const sim::Client::State state = has_ended ? operation.state : sim::Client::State::Waiting;
     Lines lines;
-    add(lines, catalog.get("facts.command"), command_text(operation.command));
-    add(lines, catalog.get("facts.state"), state_text(state, catalog));
-    if (state == sim::Client::State::Done) add(lines, catalog.get("facts.result"), std::to_string(operation.result));
-    add(lines, catalog.get("facts.asked_at"), seconds_text(operation.started));
-    if (has_ended) add(lines, catalog.get("facts.ended_at"), seconds_text(operation.ended));
+    add_fact(lines, catalog.get("facts.command"), command_text(operation.command));
+    add_fact(lines, catalog.get("facts.state"), state_text(state, catalog));
+    if (state == sim::Client::State::Done)
+        add_fact(lines, catalog.get("facts.result"), std::to_string(operation.result));
+    add_fact(lines, catalog.get("facts.asked_at"), seconds_text(operation.started));
+    if (has_ended) add_fact(lines, catalog.get("facts.ended_at"), seconds_text(operation.ended));
     return lines;
 }
 

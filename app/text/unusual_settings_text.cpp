@@ -15,7 +15,7 @@
 namespace app {
 namespace {
 
-std::string_view key_of(const sim::TimingWarning& warning) {
+std::string_view warning_key(const sim::TimingWarning& warning) {
     switch (warning.kind) {
         case sim::TimingWarningKind::NobodyIsElected: return "setup.doubt_nobody";
         case sim::TimingWarningKind::VotesMayBeLate: return "setup.doubt_votes";
@@ -170,8 +170,8 @@ void add_loads(const sim::World& world, const Catalog& catalog, std::vector<std:
 } // namespace
 
 std::string timing_warning_text(const sim::TimingWarning& warning, const render::Catalog& catalog) {
-    return catalog.fill(key_of(warning), {{"takes", render::milliseconds(warning.duration)},
-                                          {"waits", render::milliseconds(warning.timeout)}});
+    return catalog.fill(warning_key(warning), {{"takes", render::milliseconds(warning.duration)},
+                                               {"waits", render::milliseconds(warning.timeout)}});
 }
 
 bool has_link_latencies(const sim::World& world) {

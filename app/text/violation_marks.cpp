@@ -20,7 +20,7 @@ using Targets = std::vector<sim::Target>;
 constexpr std::size_t kMaxWrongAnswers = 64;
 constexpr raft::Index kMaxSearchedEntries = 64;
 
-bool holds(const sim::World& world, raft::NodeId node, raft::Index index, const raft::Entry& entry) {
+bool has_entry(const sim::World& world, raft::NodeId node, raft::Index index, const raft::Entry& entry) {
     const raft::Log& log = sim::log_of(world.servers[node]);
     return index >= 1 && index <= log.last_index() && log.at(index) == entry;
 }
@@ -28,7 +28,7 @@ bool holds(const sim::World& world, raft::NodeId node, raft::Index index, const 
 // The entry if the node still holds it, and the node.
 Targets targets_of(const sim::World& world, raft::NodeId node, raft::Index index, const raft::Entry& entry) {
     if (node >= world.servers.size()) return {};
-    if (!holds(world, node, index, entry)) return {sim::NodeTarget{node}};
+    if (!has_entry(world, node, index, entry)) return {sim::NodeTarget{node}};
     return {sim::EntryTarget{node, index}, sim::NodeTarget{node}};
 }
 
@@ -38,7 +38,7 @@ bool is_about_leader(Property property) {
 
 bool is_visible(const check::Violation& violation, const sim::World& world) {
     if (violation.at >= world.now) return violation.at == world.now;
-    if (!is_about_leader(violation.property)) return holds(world, violation.node, violation.index, violation.found);
+    if (!is_about_leader(violation.property)) return has_entry(world, violation.node, violation.index, violation.found);
     const sim::Server& server = world.servers[violation.node];
     return server.up && server.node.role == raft::Role::Leader && server.node.current_term == violation.term;
 }

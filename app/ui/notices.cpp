@@ -17,7 +17,7 @@ constexpr std::string_view kDismiss = "✕";
 
 // Sizes of the card, in em.
 constexpr float kPaddingX = 1;
-constexpr float kPaddingY = 0.1F;
+constexpr float kNoticePaddingY = 0.1F;
 constexpr float kMargin = 0.15F;         // above the card
 constexpr float kTextPaddingY = 0.36F;   // above and below multi-line text
 constexpr float kSpaceAboveNodes = 0.6F; // space that the stage leaves free anyway
@@ -77,7 +77,7 @@ void draw_progress(const Style& style, float fraction) {
     const ImVec2 size = ImGui::GetWindowSize();
     const float left = corner.x + style.em * kPaddingX;
     const float bar_width = size.x - style.em * 2 * kPaddingX;
-    const float y = corner.y + size.y - style.em * (kPaddingY + kProgressBarHeight) / 2;
+    const float y = corner.y + size.y - style.em * (kNoticePaddingY + kProgressBarHeight) / 2;
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     const float radius = style.em * kProgressBarHeight / 2;
     draw.AddRectFilled({left, y - radius}, {left + bar_width, y + radius}, to_u32(style.theme.muted_text), radius);
@@ -92,7 +92,7 @@ void handle_button(const PanelContext& context, Actions& actions) {
 }
 
 // A single line of text is as tall as the buttons beside it, so that they are aligned.
-float row_height(const Style& style, float text_height) {
+float notice_row_height(const Style& style, float text_height) {
     return std::max(ImGui::GetFrameHeight(), text_height + 2 * std::round(style.em * kTextPaddingY));
 }
 
@@ -114,10 +114,11 @@ void compute_layout(NoticePlan& plan, const Style& style, const PanelContext& co
     for (const std::string_view line : wrapped_lines(plan.text, plan.wrap_width))
         widest = std::max(widest, text_width(line));
     plan.text_height = wrapped_height(plan.text, plan.wrap_width);
-    const float text_row = row_height(style, plan.text_height);
+    const float text_row = notice_row_height(style, plan.text_height);
     const float row = plan.button_below ? std::max(widest, button) : widest + buttons_space;
     plan.card_width = std::ceil(row + dismiss_width + em * 2 * kPaddingX);
-    plan.card_height = std::round(text_row + (plan.button_below ? frame + em * kPaddingY : 0) + em * 2 * kPaddingY);
+    plan.card_height =
+        std::round(text_row + (plan.button_below ? frame + em * kNoticePaddingY : 0) + em * 2 * kNoticePaddingY);
 }
 
 } // namespace
@@ -131,7 +132,7 @@ bool notice_covers_bar(const Style& style) {
 float reserved_notice_height(const Style& style, const PanelContext& context) {
     if (context.lesson_in_control() || context.data.comparison != nullptr || style.touch_size > 0) return 0;
     const TextStyle text_style(style, kSmall);
-    return std::round(ImGui::GetFrameHeight() + style.em * (2 * kPaddingY + kMargin - kSpaceAboveNodes));
+    return std::round(ImGui::GetFrameHeight() + style.em * (2 * kNoticePaddingY + kMargin - kSpaceAboveNodes));
 }
 
 std::optional<NoticePlan> plan_notice(const Style& style, const PanelContext& context, float width) {
@@ -160,9 +161,9 @@ void notice_card(const Style& style, const PanelContext& context, const NoticePl
     if (ImGui::Begin("###notice", nullptr, kFlags)) {
         const TextStyle text_style(style, plan.text_scale);
         const float left = em * kPaddingX;
-        const float padding_y = std::round(em * kPaddingY);
+        const float padding_y = std::round(em * kNoticePaddingY);
         const float frame = ImGui::GetFrameHeight();
-        const float row = row_height(style, plan.text_height);
+        const float row = notice_row_height(style, plan.text_height);
         ImGui::SetCursorPos({left, std::round(padding_y + (row - plan.text_height) / 2)});
         text_wrapped(plan.text, style.theme.surface, plan.wrap_width);
         float right = plan.card_width - left;
@@ -177,9 +178,9 @@ void notice_card(const Style& style, const PanelContext& context, const NoticePl
             right -= em * kButtonGap / 2;
         }
         if (const std::string_view key = button_key(context); !key.empty()) {
-            ImGui::SetCursorPos(
-                {plan.button_below ? left : right - buttons_width(style, context),
-                 std::round(plan.button_below ? padding_y + row + em * kPaddingY : padding_y + (row - frame) / 2)});
+            ImGui::SetCursorPos({plan.button_below ? left : right - buttons_width(style, context),
+                                 std::round(plan.button_below ? padding_y + row + em * kNoticePaddingY
+                                                              : padding_y + (row - frame) / 2)});
             ImGui::PushStyleColor(ImGuiCol_Button, to_u32(style.theme.surface));
             const char* const id = shows_progress(context) ? "stop_here" : "bring_back";
             if (ImGui::Button(style.imgui_label(key, id).c_str())) handle_button(context, actions);

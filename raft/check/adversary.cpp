@@ -43,7 +43,7 @@ enum class Moment : std::uint8_t {
     ReceivesSnapshot, // or a part of it
 };
 
-enum class Fault : std::uint8_t {
+enum class AdversaryFault : std::uint8_t {
     Crash,
     CrashOther,
     Reboot, // a crash with an immediate restart
@@ -70,14 +70,14 @@ enum class Fault : std::uint8_t {
 
 struct Reaction {
     Moment moment;
-    Fault fault;
+    AdversaryFault fault;
     int percent = 0;    // how often the moment triggers the fault
     Time max_delay = 0; // the fault follows up to this much later
 };
 
 // The reactions that suit each focus. A schedule uses about half of them; one that is listed twice is likelier.
 using enum Moment;
-using enum Fault;
+using enum AdversaryFault;
 constexpr std::array kLogReactions{
     Reaction{Tick, Write, 90},
     Reaction{Elected, Write, 90},
@@ -153,7 +153,7 @@ std::vector<Reaction> choose_reactions(Dice& dice, Focus focus) {
     // Arbitrary pairs cover what the tables did not foresee.
     for (int i = dice.between(0, 2); i > 0; --i) {
         chosen.push_back({static_cast<Moment>(dice.between(0, static_cast<int>(ReceivesSnapshot))),
-                          static_cast<Fault>(dice.between(0, static_cast<int>(ReadFromDeposed))),
+                          static_cast<AdversaryFault>(dice.between(0, static_cast<int>(ReadFromDeposed))),
                           dice.between(10, 60)});
     }
     for (Reaction& reaction : chosen)
@@ -225,7 +225,7 @@ class Adversary {
 
   private:
     struct AimedFault {
-        Fault fault;
+        AdversaryFault fault;
         NodeId subject;
     };
 

@@ -42,7 +42,7 @@ void add_pending(Node& node, const PendingRequest& request) {
 }
 
 // Returns the index of the new entry.
-Index append(Node& node, const Entry& entry, Effects& out) {
+Index append_to_leader_log(Node& node, const Entry& entry, Effects& out) {
     node.log.append(entry);
     out.persist = true;
     out.emit_entry(NodeEventKind::AppendsRequest, node.current_term, node.log.last_index(), entry);
@@ -58,7 +58,8 @@ void replicate_if_eager(Node& node, Effects& out) {
 }
 
 void append_request(Node& node, const ClientRequest& request, Effects& out) {
-    const Index index = append(node, {node.current_term, request.command, request.client, request.request}, out);
+    const Index index =
+        append_to_leader_log(node, {node.current_term, request.command, request.client, request.request}, out);
     if (request.client != 0) add_pending(node, {index, request.client, request.request});
     // A node that is not the leader gets here only if AppendOnlyAsLeader is disabled.
     if (node.role == Role::Leader) replicate_new_entry(node, out);
@@ -67,7 +68,7 @@ void append_request(Node& node, const ClientRequest& request, Effects& out) {
 } // namespace
 
 void append_internal(Node& node, const Command& command, Effects& out) {
-    append(node, {node.current_term, command}, out);
+    append_to_leader_log(node, {node.current_term, command}, out);
 }
 
 void replicate_new_entry(Node& node, Effects& out) {
@@ -137,7 +138,7 @@ void append_no_op(Node& node, Effects& out) {
                    {{Fact::CurrentTerm, node.current_term}})) {
         return;
     }
-    const Index index = append(node, {node.current_term, {Op::NoOp, 0}}, out);
+    const Index index = append_to_leader_log(node, {node.current_term, {Op::NoOp, 0}}, out);
     if (!node.options.slow_disk) count_own_log(node, index, out);
 }
 

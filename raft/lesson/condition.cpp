@@ -254,7 +254,7 @@ bool is_event_name(std::string_view name) {
 
 namespace {
 
-std::string number(std::uint64_t n) {
+std::string number_text(std::uint64_t n) {
     return std::to_string(n);
 }
 
@@ -281,8 +281,8 @@ std::string log_text(const raft::Log& log) {
     return '[' + join(entries, ", ") + ']';
 }
 
-std::string entry_text(const raft::Log& log, raft::Index index) {
-    const std::string label = "entry " + number(index);
+std::string log_entry_text(const raft::Log& log, raft::Index index) {
+    const std::string label = "entry " + number_text(index);
     return index > log.last_index() ? "no " + label : label + " \"" + file::write_entry_text(log.at(index)) + '"';
 }
 
@@ -302,17 +302,17 @@ std::string server_text(const NodesAre& condition, const sim::Server& server) {
     if (condition.role || !server.up) parts.push_back(role_text(server));
     if (condition.up && server.up) parts.emplace_back("up");
     if (condition.paused) parts.emplace_back(server.paused ? "paused" : "not paused");
-    if (condition.term) parts.push_back("of term " + number(node.current_term));
+    if (condition.term) parts.push_back("of term " + number_text(node.current_term));
     if (condition.voted_for) parts.push_back(vote_text(node));
     if (condition.value && server.up) parts.push_back("at value " + std::to_string(node.machine.value));
-    if (condition.commit || condition.min_commit) parts.push_back("commit index " + number(node.commit_index));
-    if (condition.min_last_index) parts.push_back("last index " + number(last));
+    if (condition.commit || condition.min_commit) parts.push_back("commit index " + number_text(node.commit_index));
+    if (condition.min_last_index) parts.push_back("last index " + number_text(last));
     if (condition.uncommitted) {
-        parts.push_back(number(last - std::min(node.commit_index, last)) + " uncommitted");
+        parts.push_back(number_text(last - std::min(node.commit_index, last)) + " uncommitted");
     }
-    if (condition.votes) parts.push_back(number(static_cast<std::uint64_t>(node.votes_granted.size())) + " votes");
+    if (condition.votes) parts.push_back(number_text(static_cast<std::uint64_t>(node.votes_granted.size())) + " votes");
     if (condition.log) parts.push_back("log " + log_text(node.log));
-    if (condition.has_entry) parts.push_back(entry_text(node.log, condition.has_entry->index));
+    if (condition.has_entry) parts.push_back(log_entry_text(node.log, condition.has_entry->index));
     return name(node.id) + ": " + (parts.empty() ? "there" : join(parts, ", "));
 }
 
@@ -398,9 +398,9 @@ std::string describe_nodes(const sim::World& world) {
     for (const sim::Server& server : world.servers) {
         std::vector<std::string> parts{role_text(server)};
         if (server.paused) parts.emplace_back("paused");
-        parts.push_back("term " + number(server.node.current_term));
+        parts.push_back("term " + number_text(server.node.current_term));
         parts.push_back("log " + log_text(server.node.log));
-        if (server.up) parts.push_back("commit index " + number(server.node.commit_index));
+        if (server.up) parts.push_back("commit index " + number_text(server.node.commit_index));
         nodes.push_back(name(server.node.id) + ": " + join(parts, ", "));
     }
     return join(nodes, "; ");

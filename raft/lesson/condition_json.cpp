@@ -18,7 +18,7 @@ using file::Fields;
 
 constexpr std::int64_t kMaxEntries = 1'000'000;
 
-constexpr std::array<Keyword<raft::Role>, 3> kRoles{{
+constexpr std::array<Keyword<raft::Role>, 3> kRoleKeywords{{
     {"follower", raft::Role::Follower},
     {"candidate", raft::Role::Candidate},
     {"leader", raft::Role::Leader},
@@ -41,7 +41,7 @@ std::int64_t read_number(const Field& field) {
     return field.integer(std::numeric_limits<std::int64_t>::min(), std::numeric_limits<std::int64_t>::max());
 }
 
-raft::Entry read_entry(const Field& field) {
+raft::Entry read_log_entry(const Field& field) {
     const std::optional<raft::Entry> entry = file::parse_entry(field.text(file::kEntryForm));
     if (!entry) field.reject(file::kEntryForm);
     return entry.value_or(raft::Entry{});
@@ -51,14 +51,14 @@ NodesAre::Log read_log(const Field& field) {
     NodesAre::Log log;
     const std::size_t count = field.list("a list of entries").size();
     for (std::size_t i = 0; i < count; ++i)
-        log.entries.push_back(read_entry(field.element(i)));
+        log.entries.push_back(read_log_entry(field.element(i)));
     return log;
 }
 
 NodesAre::HasEntry read_has_entry(const Field& field) {
     const Fields fields(field);
     fields.allow_only({"index", "entry"});
-    return {static_cast<raft::Index>(fields["index"].integer(1, kMaxEntries)), read_entry(fields["entry"])};
+    return {static_cast<raft::Index>(fields["index"].integer(1, kMaxEntries)), read_log_entry(fields["entry"])};
 }
 
 raft::NodeId read_vote(const Field& field, int nodes) {
@@ -72,7 +72,7 @@ Condition read_nodes_are(const Fields& fields, int nodes) {
     NodesAre condition{.group = read_group(fields["nodes"], nodes, true)};
     if (const Field up = fields["up"]; up.present()) condition.up = up.boolean();
     if (const Field paused = fields["paused"]; paused.present()) condition.paused = paused.boolean();
-    if (const Field role = fields["role"]; role.present()) condition.role = read_keyword(role, kRoles);
+    if (const Field role = fields["role"]; role.present()) condition.role = read_keyword(role, kRoleKeywords);
     if (const Field term = fields["term"]; term.present()) condition.term = term.unsigned_integer(0, sim::kMaxTerm);
     if (const Field vote = fields["voted_for"]; vote.present()) condition.voted_for = read_vote(vote, nodes);
     if (const Field value = fields["value"]; value.present()) condition.value = read_number(value);

@@ -12,7 +12,7 @@ namespace {
 
 using Kind = explore::Move::Kind;
 
-constexpr sim::Time kTimeBetweenMoves = 2 * sim::kMillisecond;
+constexpr sim::Time kMoveInterval = 2 * sim::kMillisecond;
 
 // Makes the moves with which the engine does what a Leadership describes.
 class LeadershipPlayer {
@@ -58,7 +58,7 @@ class LeadershipPlayer {
     const raft::Node& node(NodeId id) const { return player_.world().servers[id].node; }
 
     void move(const explore::Move& move) {
-        player_.wait(kTimeBetweenMoves);
+        player_.wait(kMoveInterval);
         player_.play(move);
     }
 

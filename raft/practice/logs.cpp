@@ -46,16 +46,16 @@ Labels labels_of(const std::vector<detail::TypedRow>& rows) {
 } // namespace
 
 std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text) {
-    using Kind = LogsProblem::Kind;
+    using ProblemKind = LogsProblem::Kind;
     constexpr std::size_t kMaxRows = 100; // with captions
-    if (text.size() > kMaxTextSize) return LogsProblem{Kind::TooLong};
+    if (text.size() > kMaxTextSize) return LogsProblem{ProblemKind::TooLong};
     const auto rows = detail::split_into_rows(text);
-    if (rows.empty()) return LogsProblem{Kind::NoLog};
-    if (rows.size() > kMaxRows) return LogsProblem{Kind::TooManyLogs, raft::kMaxNodes + 1};
+    if (rows.empty()) return LogsProblem{ProblemKind::NoLog};
+    if (rows.size() > kMaxRows) return LogsProblem{ProblemKind::TooManyLogs, raft::kMaxNodes + 1};
     auto divided = detail::table_of(rows);
     if (const auto* problem = std::get_if<LogsProblem>(&divided)) return *problem;
     auto& table = std::get<detail::TypedTable>(divided);
-    if (table.logs.size() > raft::kMaxNodes) return LogsProblem{Kind::TooManyLogs, raft::kMaxNodes + 1};
+    if (table.logs.size() > raft::kMaxNodes) return LogsProblem{ProblemKind::TooManyLogs, raft::kMaxNodes + 1};
 
     std::vector<detail::Tokens> cells(table.logs.size());
     std::ranges::transform(table.logs, cells.begin(), &detail::TypedRow::cells);
@@ -66,7 +66,8 @@ std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text) {
         const detail::TypedRow& row = table.logs[i];
         typed.ignored.insert(typed.ignored.end(), row.remarks.begin(), row.remarks.end());
         if (!row.current_term) continue;
-        if (row.current_term->value() > kMaxTerm) return LogsProblem{Kind::NotATerm, i + 1, row.current_term->text};
+        if (row.current_term->value() > kMaxTerm)
+            return LogsProblem{ProblemKind::NotATerm, i + 1, row.current_term->text};
         typed.logs[i].current_term = row.current_term->value();
     }
     return typed;

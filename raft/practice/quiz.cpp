@@ -13,7 +13,7 @@ namespace {
 using detail::has_conflict;
 using detail::longest;
 using detail::numbers_up_to;
-using Kind = Quiz::Kind;
+using QuizKind = Quiz::Kind;
 
 constexpr int kNodes = 5;
 constexpr int kMaxTries = 300;
@@ -22,13 +22,13 @@ constexpr std::size_t kEffort = 3000;
 // --- What a node does with a message ---
 
 // A step may decide several things. Returns the rule for the one that is asked, unless that is the main one.
-std::optional<raft::Rule> subject_of(Kind kind) {
+std::optional<raft::Rule> subject_of(QuizKind kind) {
     switch (kind) {
-        case Kind::Accept: return raft::Rule::AppendOnlyIfPreviousMatches;
-        case Kind::Truncate:
-        case Kind::Length: return raft::Rule::RemoveConflicts;
-        case Kind::Commit: return raft::Rule::CommitWhatLeaderCommitted;
-        case Kind::Read: return raft::Rule::ReadIndex;
+        case QuizKind::Accept: return raft::Rule::AppendOnlyIfPreviousMatches;
+        case QuizKind::Truncate:
+        case QuizKind::Length: return raft::Rule::RemoveConflicts;
+        case QuizKind::Commit: return raft::Rule::CommitWhatLeaderCommitted;
+        case QuizKind::Read: return raft::Rule::ReadIndex;
         default: return std::nullopt;
     }
 }
@@ -57,29 +57,29 @@ void set_answer(Quiz& quiz, const raft::Effects& effects) {
         std::ranges::find(effects.events, raft::NodeEventKind::RemovesConflict, &raft::NodeEvent::kind);
     const raft::AppendEntries retry = quiz.retry.value_or(raft::AppendEntries());
     switch (quiz.kind) {
-        case Kind::Truncate: return number(removal == effects.events.end() ? 0 : removal->index, last);
-        case Kind::Commit:
+        case QuizKind::Truncate: return number(removal == effects.events.end() ? 0 : removal->index, last);
+        case QuizKind::Commit:
             return number(quiz.after.commit_index, std::max(last, request == nullptr ? 0 : request->leader_commit));
-        case Kind::Length: return number(quiz.after.log.last_index(), std::max<Index>(last, 6));
-        case Kind::Retry: return yes_if(quiz.retry.has_value());
-        case Kind::RetryIndex: return number(retry.prev_log_index, last);
-        case Kind::RetryTerm: return number(retry.prev_log_term, quiz.node.current_term);
-        case Kind::RetryEntries: return number(retry.entries.size(), last);
-        case Kind::Read:
+        case QuizKind::Length: return number(quiz.after.log.last_index(), std::max<Index>(last, 6));
+        case QuizKind::Retry: return yes_if(quiz.retry.has_value());
+        case QuizKind::RetryIndex: return number(retry.prev_log_index, last);
+        case QuizKind::RetryTerm: return number(retry.prev_log_term, quiz.node.current_term);
+        case QuizKind::RetryEntries: return number(retry.entries.size(), last);
+        case QuizKind::Read:
             return yes_if(std::ranges::count(effects.events, raft::NodeEventKind::AnswersRead, &raft::NodeEvent::kind) >
                           0);
-        case Kind::Quorum: return yes_if(quiz.after.commit_index >= quiz.node.configuration_index);
+        case QuizKind::Quorum: return yes_if(quiz.after.commit_index >= quiz.node.configuration_index);
         default: return yes_if(!effects.refusal);
     }
 }
 
 void add_quizzes(raft::Node& node, const raft::Message& message, std::vector<Quiz>& quizzes) {
-    const auto add = [&](Kind kind) { quizzes.push_back(detail::quiz_about(kind, node, message)); };
+    const auto add = [&](QuizKind kind) { quizzes.push_back(detail::quiz_about(kind, node, message)); };
     const auto* request = std::get_if<raft::AppendEntries>(&message.body);
-    add(request == nullptr ? Kind::Vote : Kind::Accept);
+    add(request == nullptr ? QuizKind::Vote : QuizKind::Accept);
     // Whether the next questions are asked must not depend on the answer to the first, or it would reveal that.
-    if (request != nullptr && node.log.last_index() > request->prev_log_index) add(Kind::Truncate);
-    if (request != nullptr && request->leader_commit != node.commit_index) add(Kind::Commit);
+    if (request != nullptr && node.log.last_index() > request->prev_log_index) add(QuizKind::Truncate);
+    if (request != nullptr && request->leader_commit != node.commit_index) add(QuizKind::Commit);
     node = quizzes.back().after;
 }
 
@@ -135,7 +135,7 @@ Candidate possible_question(Generator& generator, bool wants_yes) {
         std::ranges::count_if(logs, forks) < 2 ? Possibility{} : detail::possibility_for_quiz(logs, kEffort);
     const std::optional<bool> answer = possibility.is_possible();
     if (!answer) return {};
-    return {{{.kind = Kind::Possible,
+    return {{{.kind = QuizKind::Possible,
               .choices = {"yes", "no"},
               .correct = *answer ? "yes" : "no",
               .logs = logs,
@@ -147,7 +147,7 @@ Candidate possible_question(Generator& generator, bool wants_yes) {
 Candidate electable_question(Generator& generator) {
     const Logs logs = generator.logs();
     const raft::NodeSet electable = electable_nodes(logs);
-    Candidate candidate{{{.kind = Kind::Electable, .correct = raft::names_of(electable), .logs = logs}}};
+    Candidate candidate{{{.kind = QuizKind::Electable, .correct = raft::names_of(electable), .logs = logs}}};
     for (NodeId node = 0; node < kNodes; ++node) {
         candidate.quizzes[0].choices.emplace_back(1, raft::name_of(node));
         candidate.is_hard |= !electable.contains(node) && logs[node].terms.size() == longest(logs);
@@ -159,7 +159,7 @@ Candidate electable_question(Generator& generator) {
 Candidate safe_question(Generator& generator, bool wants_figure_8) {
     const Logs logs = generator.logs();
     const Index safe = safe_entry_count(logs);
-    Candidate candidate{{{Kind::Safe, numbers_up_to(longest(logs)), std::to_string(safe), logs}}};
+    Candidate candidate{{{QuizKind::Safe, numbers_up_to(longest(logs)), std::to_string(safe), logs}}};
     for (const LogRow& row : logs) {
         const auto has_next = [&](const LogRow& other) { return common_prefix_length(row.terms, other.terms) > safe; };
         candidate.is_hard |= wants_figure_8 ? std::ranges::count_if(logs, has_next) > kNodes / 2
@@ -181,7 +181,7 @@ Candidate repair_question(Generator& generator) {
     const auto follower = static_cast<NodeId>((leader + 1 + generator.below(kNodes - 1)) % kNodes);
     const Terms& terms = logs[follower].terms;
     const Index kept = common_prefix_length(logs[leader].terms, terms);
-    return {{{Kind::Repair, numbers_up_to(terms.size()), std::to_string(kept), logs, leader, follower}},
+    return {{{QuizKind::Repair, numbers_up_to(terms.size()), std::to_string(kept), logs, leader, follower}},
             kept > 0 && kept + 1 < terms.size() && has_conflict(logs[leader].terms, terms)};
 }
 
@@ -248,16 +248,16 @@ std::optional<NodeId> holder_of_next_entry(const Logs& logs, const Terms& safe) 
 
 std::optional<PlayedRun> run_of(const Quiz& quiz) {
     const Logs& logs = quiz.logs;
-    if (quiz.kind == Kind::Safe) {
+    if (quiz.kind == QuizKind::Safe) {
         const Terms safe = safe_entries(logs);
         const std::optional<NodeId> holder = holder_of_next_entry(logs, safe);
         return holder ? run_that_loses(logs, *holder, safe.size() + 1) : std::nullopt;
     }
-    if (quiz.kind == Kind::Repair) {
+    if (quiz.kind == QuizKind::Repair) {
         std::optional<Repair> repair = repair_of(logs, quiz.leader, quiz.follower);
         return repair ? std::optional(std::move(repair->run)) : std::nullopt;
     }
-    if (quiz.kind != Kind::Electable) return quiz.possibility.run;
+    if (quiz.kind != QuizKind::Electable) return quiz.possibility.run;
     // No leader appends an entry, so each election is about the same logs.
     std::vector<Leadership> elections;
     for (NodeId node = 0; node < logs.size(); ++node) {
@@ -293,7 +293,8 @@ bool has_conflict(const Terms& a, const Terms& b) {
     return common_prefix_length(a, b) < std::min(a.size(), b.size());
 }
 
-Quiz quiz_about(Kind kind, const raft::Node& node, const raft::Message& message, std::optional<raft::Rule> subject) {
+Quiz quiz_about(QuizKind kind, const raft::Node& node, const raft::Message& message,
+                std::optional<raft::Rule> subject) {
     Quiz quiz{.kind = kind, .node = node, .message = message, .after = node};
     raft::Effects effects(raft::TraceLevel::Judgements);
     raft::step(quiz.after, raft::Received{message}, effects);

@@ -9,7 +9,7 @@ namespace sim {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-using Kind = InputGroup::Kind;
+using GroupKind = InputGroup::Kind;
 using Inputs = std::span<const Input>;
 
 template <class InputType>
@@ -133,7 +133,7 @@ bool can_be_counted(Inputs inputs) {
 
 } // namespace
 
-Kind group_kind_of(const Input& input) {
+GroupKind group_kind_of(const Input& input) {
     return traits_of(input).group_kind;
 }
 
@@ -143,9 +143,9 @@ std::size_t size_of_situation(Inputs inputs) {
 
 bool is_named_group(Inputs inputs) {
     if (inputs.size() < 2 || size_of_situation(inputs) == inputs.size()) return true;
-    const Kind kind = group_kind_of(inputs.front());
+    const GroupKind kind = group_kind_of(inputs.front());
     const auto is_same_kind = [&](const Input& input) { return group_kind_of(input) == kind; };
-    return kind != Kind::Single && std::ranges::all_of(inputs, is_same_kind) && can_be_counted(inputs);
+    return kind != GroupKind::Single && std::ranges::all_of(inputs, is_same_kind) && can_be_counted(inputs);
 }
 
 InputGroup input_group_of(Inputs inputs, int nodes, const Groups& groups_after) {
@@ -153,26 +153,26 @@ InputGroup input_group_of(Inputs inputs, int nodes, const Groups& groups_after) 
     if (inputs.size() < 2 || !is_named_group(inputs)) return group;
     group.kind = group_kind_of(inputs.front());
     if (size_of_split_vote(inputs) == inputs.size()) {
-        group.kind = Kind::SplitVote;
+        group.kind = GroupKind::SplitVote;
         if (const auto* kill = std::get_if<Kill>(&inputs.front())) {
             group.killed = kill->node;
             inputs = inputs.subspan(1);
         }
     } else if (size_of_kill_after_copy(inputs) == inputs.size()) {
-        group.kind = Kind::KillAfterFirstCopy;
+        group.kind = GroupKind::KillAfterFirstCopy;
         inputs = inputs.last(1);
     } else if (size_of_two_changes(inputs) == inputs.size()) {
-        group.kind = Kind::TwoChanges; // `nodes` becomes the two leaders, as the inputs name no other node
-    } else if (group.kind == Kind::RestartAndResume) {
-        group.kind = all_are<Restart>(inputs)  ? Kind::Restart
-                     : all_are<Resume>(inputs) ? Kind::Resume
-                                               : Kind::RestartAndResume;
-    } else if (group.kind == Kind::RestoreLinks) {
+        group.kind = GroupKind::TwoChanges; // `nodes` becomes the two leaders, as the inputs name no other node
+    } else if (group.kind == GroupKind::RestartAndResume) {
+        group.kind = all_are<Restart>(inputs)  ? GroupKind::Restart
+                     : all_are<Resume>(inputs) ? GroupKind::Resume
+                                               : GroupKind::RestartAndResume;
+    } else if (group.kind == GroupKind::RestoreLinks) {
         group.nodes = rejoining_nodes(inputs, nodes);
-        if (!group.nodes.empty()) group.kind = Kind::Rejoin;
+        if (!group.nodes.empty()) group.kind = GroupKind::Rejoin;
         return group;
-    } else if (group.kind == Kind::CutLinks && is_split(inputs, groups_after)) {
-        group.kind = Kind::Split;
+    } else if (group.kind == GroupKind::CutLinks && is_split(inputs, groups_after)) {
+        group.kind = GroupKind::Split;
         return group;
     }
     for (const Input& input : inputs)

@@ -89,7 +89,7 @@ bool has_later_term(const World& world, raft::Term term) {
 }
 
 // Returns whether some node is a candidate in this term.
-bool has_candidate(const World& world, raft::Term term) {
+bool has_candidate_in_term(const World& world, raft::Term term) {
     return std::ranges::any_of(world.servers, [&](const Server& server) {
         return server.up && server.node.current_term == term && server.node.role == raft::Role::Candidate;
     });
@@ -113,7 +113,7 @@ bool ends_without_leader(World world, raft::Term term) {
         const auto* acted = std::get_if<NodeActed>(&event.payload);
         if (acted != nullptr && acted->event.kind == raft::NodeEventKind::BecomesLeader) elected = true;
     };
-    for (int i = 0; i < kMaxElectionSteps && !elected && has_candidate(world, term); ++i) {
+    for (int i = 0; i < kMaxElectionSteps && !elected && has_candidate_in_term(world, term); ++i) {
         if (next_due(world) != kNever) {
             advance(world, next_due(world), listener);
             continue;

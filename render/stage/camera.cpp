@@ -11,7 +11,7 @@ namespace render {
 
 namespace {
 
-constexpr float kMargin = 1.6F; // in em, around the nodes to zoom in on
+constexpr float kZoomMargin = 1.6F; // in em, around the nodes to zoom in on
 constexpr float kMaxZoom = 2;
 constexpr float kMinUsefulZoom = 1.2F; // below this zoom factor, the whole stage stays visible
 
@@ -32,7 +32,7 @@ Viewport viewport_around(raft::NodeSet nodes, const StageLayout& layout, Rect ar
         has_node = true;
     }
     if (!has_node) return {area.center(), 1};
-    const float margin = 2 * kMargin * layout.em;
+    const float margin = 2 * kZoomMargin * layout.em;
     const float fitting_zoom = std::min(area.width / (bounds.width + margin), area.height / (bounds.height + margin));
     if (fitting_zoom < kMinUsefulZoom) return {area.center(), 1};
     const float zoom = std::min(fitting_zoom, kMaxZoom);

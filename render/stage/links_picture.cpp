@@ -11,7 +11,7 @@ namespace render {
 
 namespace {
 
-constexpr float kHalf = 0.5F;
+constexpr float kMidpoint = 0.5F;
 
 // The ends of a link at the nodes' rings. If the rings overlap, they are nearer to the centres.
 struct LinkEnds {
@@ -28,7 +28,7 @@ LinkEnds link_ends(const StageLayout& layout, raft::NodeId from, raft::NodeId to
 }
 
 // Returns the fraction of the segment a–b at which the segment c–d crosses it, or nullopt if they do not cross.
-std::optional<float> crossing(Point a, Point b, Point c, Point d) {
+std::optional<float> crossing_fraction(Point a, Point b, Point c, Point d) {
     const Point u = b - a;
     const Point v = d - c;
     const float determinant = u.x * v.y - u.y * v.x;
@@ -43,7 +43,7 @@ std::optional<float> crossing(Point a, Point b, Point c, Point d) {
 std::optional<float> partition_crossing(const LinkEnds& link, const std::vector<std::vector<Point>>& partition_lines) {
     for (const std::vector<Point>& partition_line : partition_lines) {
         for (std::size_t i = 1; i < partition_line.size(); ++i) {
-            if (const auto fraction = crossing(link.from, link.to, partition_line[i - 1], partition_line[i]))
+            if (const auto fraction = crossing_fraction(link.from, link.to, partition_line[i - 1], partition_line[i]))
                 return fraction;
         }
     }
@@ -129,7 +129,7 @@ const Theme& theme_of(const StageCanvas& canvas, const LinkTarget& link) {
 
 CutPositions::CutPositions() {
     for (auto& row : fractions_)
-        row.fill(kHalf);
+        row.fill(kMidpoint);
 }
 
 CutPositions::CutPositions(const StageLayout& layout, const Groups& groups,

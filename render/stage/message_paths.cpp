@@ -45,8 +45,8 @@ struct Clearance {
     bool avoids_labels = true;
 };
 
-bool is_clear(const LinkPath& path, raft::NodeId from, raft::NodeId to, const StageLayout& layout,
-              Clearance clearance) {
+bool is_path_clear(const LinkPath& path, raft::NodeId from, raft::NodeId to, const StageLayout& layout,
+                   Clearance clearance) {
     constexpr int kSamples = 16;
     const float message_radius = kLinkMessageRadius * layout.em;
     for (std::size_t node = 0; node < layout.nodes.size(); ++node) {
@@ -73,7 +73,7 @@ LinkPath avoid_nodes(LinkPath path, raft::NodeId from, raft::NodeId to, const St
         for (int step = 1; step <= kMaxBulgeSteps; ++step) {
             for (const float side : {1.0F, -1.0F}) {
                 path.bulge = right * (side * kBulgeStep * static_cast<float>(step) * layout.em);
-                if (is_clear(path, from, to, layout, clearance)) return path;
+                if (is_path_clear(path, from, to, layout, clearance)) return path;
             }
         }
     }

@@ -21,7 +21,7 @@ namespace {
 constexpr float kCaptionMargin = 0.4F; // around the caption
 constexpr float kPadding = 0.5F;       // inside it
 constexpr float kIndent = 1.8F;        // of a fact, after its number
-constexpr float kRowGap = 0.2F;
+constexpr float kFactRowGap = 0.2F;
 constexpr float kTitleGap = 1.2F;       // between the title and facts beside it
 constexpr float kMinWidthBeside = 24;   // of facts beside the title; with less they are below it
 constexpr float kMaxHeightShare = 0.3F; // of the stage
@@ -67,9 +67,9 @@ std::optional<CaptionLayout> layout_caption(const View& view, Rect area) {
         }
         const float height = text.height();
         layout.facts.emplace_back(next, std::move(text));
-        next.y += height + kRowGap * em;
+        next.y += height + kFactRowGap * em;
     }
-    const float height = std::max(next.y - kRowGap * em, title_height);
+    const float height = std::max(next.y - kFactRowGap * em, title_height);
     const Point corner{area.center().x - width / 2, area.bottom() - (kCaptionMargin + kPadding) * em - height};
     layout.box = grown({corner.x - kPadding * em, corner.y, width + 2 * kPadding * em, height}, kPadding * em);
     if (area.bottom() - layout.box.y > kMaxHeightShare * area.height) return std::nullopt;
@@ -94,7 +94,7 @@ void draw_caption(Scene& scene, const View& view, const CaptionLayout& layout) {
 }
 
 // A node has several hit areas; its disc is preferred to its label.
-const HitArea* hit_area_of(const Scene& scene, const ViolationMarks::Fact& fact) {
+const HitArea* hit_area_of_fact(const Scene& scene, const ViolationMarks::Fact& fact) {
     for (const Target& target : fact.targets) {
         const HitArea* found = nullptr;
         for (const HitArea& hit : scene.hits) {
@@ -164,7 +164,7 @@ void draw_violation(Scene& scene, const View& view, Rect area) {
     }
     const HitArea* previous = nullptr;
     for (std::size_t i = 0; i < view.violation.facts.size(); ++i) {
-        const HitArea* item = hit_area_of(scene, view.violation.facts[i]);
+        const HitArea* item = hit_area_of_fact(scene, view.violation.facts[i]);
         if (item == nullptr) continue;
         Point center = draw_outline(scene, view, *item);
         if (std::exchange(previous, item) == item) center.y += 1.5F * em;

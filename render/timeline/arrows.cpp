@@ -160,7 +160,7 @@ Color color_of(const TimelineCanvas& canvas, MessageCategory category) {
     return kNone;
 }
 
-void draw_bar(const TimelineCanvas& canvas, float left, float right, float top, float bottom, Color color) {
+void draw_message_bar(const TimelineCanvas& canvas, float left, float right, float top, float bottom, Color color) {
     canvas.scene.shapes.emplace_back(
         Box{.rect = {left, top, right - left, bottom - top}, .rounding = 0, .fill = color, .stroke = {}});
 }
@@ -201,8 +201,9 @@ void MessageTicks::draw(const MessageArrow& arrow) {
     const float y = canvas_.y_of(node);
     const float half = half_height(canvas_, category);
     // Ticks of clients are only above the lane.
-    draw_bar(canvas_, x - width / 2, x + width / 2, y - half, category == MessageCategory::Client ? y : y + half,
-             faded(color_of(canvas_, category), is_dimmed ? kDimmedTickOpacity : 1));
+    draw_message_bar(canvas_, x - width / 2, x + width / 2, y - half,
+                     category == MessageCategory::Client ? y : y + half,
+                     faded(color_of(canvas_, category), is_dimmed ? kDimmedTickOpacity : 1));
 }
 
 // --- Density bands ---
@@ -260,8 +261,8 @@ class Band {
             draw_around(canvas, y, max_half_height * fraction_of(level_.entries), faded(leader, 2 * kBandOpacity));
         if (level_.lost > 0) {
             const float edge = y + 0.46F * canvas.pitch();
-            draw_bar(canvas, left_, right_, edge - 0.4F * max_half_height * fraction_of(level_.lost), edge,
-                     faded(canvas.theme.trouble, is_dimmed ? kDimmedTickOpacity : 1));
+            draw_message_bar(canvas, left_, right_, edge - 0.4F * max_half_height * fraction_of(level_.lost), edge,
+                             faded(canvas.theme.trouble, is_dimmed ? kDimmedTickOpacity : 1));
         }
         level_ = {};
     }
@@ -269,7 +270,7 @@ class Band {
   private:
     static float fraction_of(int steps) { return static_cast<float>(steps) / kSteps; }
     void draw_around(const TimelineCanvas& canvas, float y, float half, Color color) const {
-        draw_bar(canvas, left_, right_, y - half, y + half, color);
+        draw_message_bar(canvas, left_, right_, y - half, y + half, color);
     }
 
     float left_ = 0;
@@ -329,7 +330,7 @@ void draw_density(const TimelineCanvas& canvas) {
 constexpr float kMinCrossDistance = 2;
 constexpr float kSeparateCrossDistance = 3;
 
-bool is_visible(const TimelineCanvas& canvas, const MessageArrow& arrow) {
+bool is_arrow_visible(const TimelineCanvas& canvas, const MessageArrow& arrow) {
     return arrow.sent <= canvas.timeline.to && arrow.sent <= canvas.to && arrow.ended >= canvas.from;
 }
 
@@ -344,7 +345,7 @@ constexpr ArrowStyle kHighlighted{1, 0.2F, 0.75F};
 constexpr float kDimmedOpacity = 0.16F; // opacity of dimmed messages
 
 // True if the message is hovered or selected, on the stage or on the timeline.
-bool is_highlighted(const TimelineCanvas& canvas, const MessageArrow& arrow) {
+bool is_arrow_highlighted(const TimelineCanvas& canvas, const MessageArrow& arrow) {
     const Target target = MessageTarget{arrow.id};
     return canvas.view.hovered == target || canvas.view.selected == target;
 }
@@ -432,8 +433,8 @@ std::vector<Loss> draw_arrows(const TimelineCanvas& canvas) {
     std::vector<const MessageArrow*> highlighted;
     for (const MessageArrow& arrow : canvas.timeline.messages.arrows) {
         const bool fits = rounds.fits(arrow); // must also be called for messages before the visible part
-        if (!is_visible(canvas, arrow)) continue;
-        if (is_highlighted(canvas, arrow)) {
+        if (!is_arrow_visible(canvas, arrow)) continue;
+        if (is_arrow_highlighted(canvas, arrow)) {
             highlighted.push_back(&arrow); // drawn as an arrow even if its round does not fit
             continue;
         }

@@ -9,8 +9,8 @@ namespace {
 constexpr float kBandHeight = 0.8F; // relative to the distance between lanes
 
 // Draws a band from one lane to another, which may be the same.
-void draw_band(const TimelineCanvas& canvas, sim::Time from, sim::Time to, raft::NodeId node, raft::NodeId other,
-               Color fill, Stroke stroke = {}) {
+void draw_lease_band(const TimelineCanvas& canvas, sim::Time from, sim::Time to, raft::NodeId node, raft::NodeId other,
+                     Color fill, Stroke stroke = {}) {
     const float left = canvas.clamped_x(from);
     const float right = canvas.clamped_x(to);
     if (right <= left) return;
@@ -32,11 +32,11 @@ void draw_leases_of(const TimelineCanvas& canvas, raft::NodeId node) {
         const bool overlaps = lease->succeeded_at < to;
         if (!overlaps && canvas.width_of(to - drawn_until) < 1) continue; // at most one band for each pixel
         drawn_until = to;
-        draw_band(canvas, lease->from, std::min(to, lease->succeeded_at), node, node, faded(theme.leader, 0.28F));
+        draw_lease_band(canvas, lease->from, std::min(to, lease->succeeded_at), node, node, faded(theme.leader, 0.28F));
         if (!overlaps) continue;
-        draw_band(canvas, lease->succeeded_at, to, node, lease->successor, faded(theme.trouble, 0.12F),
-                  {theme.trouble, canvas.em(0.08F)});
-        draw_band(canvas, lease->succeeded_at, to, node, node, faded(theme.trouble, 0.35F));
+        draw_lease_band(canvas, lease->succeeded_at, to, node, lease->successor, faded(theme.trouble, 0.12F),
+                        {theme.trouble, canvas.em(0.08F)});
+        draw_lease_band(canvas, lease->succeeded_at, to, node, node, faded(theme.trouble, 0.35F));
     }
 }
 

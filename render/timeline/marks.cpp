@@ -27,7 +27,7 @@ namespace {
 constexpr float kLabelGap = 0.35F; // em from a mark's line to its label, and from a label to another line
 
 // The x coordinate after a label from which lines are allowed again.
-float end_of(const TimelineCanvas& canvas, const Rect& label) {
+float end_of_label(const TimelineCanvas& canvas, const Rect& label) {
     return label.right() + canvas.em(kLabelGap);
 }
 
@@ -94,13 +94,13 @@ bool LabelPlacer::conflict(const Label& a, const Label& b) const {
     if (a.row != b.row) {
         const Label& above = a.row > b.row ? a : b;
         const Label& below = a.row > b.row ? b : a;
-        return above.stem > below.box.x - canvas_.em(0.12F) && above.stem < end_of(canvas_, below.box);
+        return above.stem > below.box.x - canvas_.em(0.12F) && above.stem < end_of_label(canvas_, below.box);
     }
     const Label& first = a.box.x < b.box.x ? a : b;
     const Label& second = a.box.x < b.box.x ? b : a;
     // Without a line between them, two labels need more distance.
     const float gap = canvas_.em(!first.on_left && second.on_left ? 2 * kLabelGap : kLabelGap);
-    return second.box.x - gap < end_of(canvas_, first.box);
+    return second.box.x - gap < end_of_label(canvas_, first.box);
 }
 
 // Moves the label that conflicts with `labels_[placed]`, which in turn may move another, up to `depth` labels. Returns
@@ -168,7 +168,7 @@ struct ToneColors {
     Color text_color;
 };
 
-ToneColors colors_of(const Theme& theme, InputTone tone) {
+ToneColors colors_of_tone(const Theme& theme, InputTone tone) {
     switch (tone) {
         case InputTone::Client: return {theme.client, theme.client_text};
         case InputTone::Timer: return {theme.candidate, theme.candidate_text};
@@ -224,7 +224,7 @@ MarkStyle input_style(const TimelineCanvas& canvas, const MarkGroup& group) {
         .number = last.number,
         .target = request != nullptr ? Target{ClientTarget{request->client}} : target_of(style.nodes, group.at)};
     const InputTone tone = tone_of(last.input);
-    const ToneColors colors = colors_of(canvas.theme, tone);
+    const ToneColors colors = colors_of_tone(canvas.theme, tone);
     style.line = colors.line;
     style.text_color = colors.text_color;
     if (tone == InputTone::Client) style.nodes = {};
@@ -463,7 +463,7 @@ void draw_mark(const TimelineCanvas& canvas, const MarkStyle& style, const std::
 float top_of_line(const TimelineCanvas& canvas, float x, const std::vector<Rect>& labels) {
     float top = canvas.lanes.y;
     for (const Rect& other : labels) {
-        if (x > other.x - canvas.em(0.12F) && x < end_of(canvas, other)) top = std::max(top, other.bottom());
+        if (x > other.x - canvas.em(0.12F) && x < end_of_label(canvas, other)) top = std::max(top, other.bottom());
     }
     return top;
 }

@@ -16,20 +16,20 @@ namespace {
 
 using namespace render;
 
-constexpr float kTolerance = 0.75F; // in pixels; a smaller overlap is invisible
+constexpr float kOverhangTolerance = 0.75F; // in pixels; a smaller overlap is invisible
 
 bool overlap_visibly(const Rect& a, const Rect& b) {
-    return a.x + kTolerance < b.right() && b.x + kTolerance < a.right() && a.y + kTolerance < b.bottom() &&
-           b.y + kTolerance < a.bottom();
+    return a.x + kOverhangTolerance < b.right() && b.x + kOverhangTolerance < a.right() &&
+           a.y + kOverhangTolerance < b.bottom() && b.y + kOverhangTolerance < a.bottom();
 }
 
-bool contains(const Rect& outer, const Rect& inner) {
-    return inner.x >= outer.x - kTolerance && inner.y >= outer.y - kTolerance &&
-           inner.right() <= outer.right() + kTolerance && inner.bottom() <= outer.bottom() + kTolerance;
+bool encloses(const Rect& outer, const Rect& inner) {
+    return inner.x >= outer.x - kOverhangTolerance && inner.y >= outer.y - kOverhangTolerance &&
+           inner.right() <= outer.right() + kOverhangTolerance && inner.bottom() <= outer.bottom() + kOverhangTolerance;
 }
 
 bool in_disc(const Circle& disc, Point p) {
-    return std::hypot(p.x - disc.center.x, p.y - disc.center.y) <= disc.radius + kTolerance;
+    return std::hypot(p.x - disc.center.x, p.y - disc.center.y) <= disc.radius + kOverhangTolerance;
 }
 
 bool is_opaque(Color color) {
@@ -43,7 +43,7 @@ void expect_inside_its_background(const Scene& scene, std::size_t index) {
     for (std::size_t i = index; i-- > 0;) {
         if (const auto* box = std::get_if<Box>(&scene.shapes[i])) {
             if (!is_opaque(box->fill) || !box->rect.contains(bounds.center())) continue;
-            EXPECT_TRUE(contains(box->rect, bounds)) << "\"" << text.text << "\" reaches out of its box";
+            EXPECT_TRUE(encloses(box->rect, bounds)) << "\"" << text.text << "\" reaches out of its box";
             return;
         }
         if (const auto* disc = std::get_if<Circle>(&scene.shapes[i])) {
@@ -57,7 +57,7 @@ void expect_inside_its_background(const Scene& scene, std::size_t index) {
 }
 
 bool covers(const Shape& shape, const Rect& bounds) {
-    if (const auto* box = std::get_if<Box>(&shape)) return is_opaque(box->fill) && contains(box->rect, bounds);
+    if (const auto* box = std::get_if<Box>(&shape)) return is_opaque(box->fill) && encloses(box->rect, bounds);
     const auto* disc = std::get_if<Circle>(&shape);
     return disc != nullptr && is_opaque(disc->fill) && in_disc(*disc, {bounds.x, bounds.center().y}) &&
            in_disc(*disc, {bounds.right(), bounds.center().y});
@@ -75,7 +75,7 @@ bool is_on_link(const Scene& scene, const Rect& bounds, float radius) {
 float message_radius_at(const Scene& scene, Point middle) {
     for (const HitArea& area : scene.hits) {
         const Point offset = area.a - middle;
-        if (std::holds_alternative<MessageTarget>(area.target) && std::hypot(offset.x, offset.y) < kTolerance)
+        if (std::holds_alternative<MessageTarget>(area.target) && std::hypot(offset.x, offset.y) < kOverhangTolerance)
             return area.radius;
     }
     return 0;
@@ -104,7 +104,7 @@ void expect_not_painted_over(const Scene& scene, std::size_t index) {
 bool is_strike(const Scene& scene, const Line& line, const Rect& bounds) {
     return std::ranges::any_of(scene.struck, [&](const Rect& struck) {
         return struck.contains(bounds.center()) &&
-               distance(struck.center(), between(line.from, line.to, 0.5F)) < kTolerance;
+               distance(struck.center(), between(line.from, line.to, 0.5F)) < kOverhangTolerance;
     });
 }
 
@@ -112,8 +112,8 @@ bool is_strike(const Scene& scene, const Line& line, const Rect& bounds) {
 void expect_no_line_through(const Scene& scene, std::size_t index) {
     const auto& text = std::get<Text>(scene.shapes[index]);
     const Rect full_bounds = glyph_bounds(text);
-    const Rect bounds{full_bounds.x + kTolerance, full_bounds.y + kTolerance, full_bounds.width - 2 * kTolerance,
-                      full_bounds.height - 2 * kTolerance};
+    const Rect bounds{full_bounds.x + kOverhangTolerance, full_bounds.y + kOverhangTolerance,
+                      full_bounds.width - 2 * kOverhangTolerance, full_bounds.height - 2 * kOverhangTolerance};
     std::size_t background_index = 0;
     for (std::size_t i = 0; i < index; ++i) {
         if (covers(scene.shapes[i], full_bounds)) background_index = i;
@@ -158,7 +158,7 @@ void expect_clear_of_messages(const Scene& scene, std::size_t index) {
         if (is_on_link(scene, bounds, area.radius)) continue;
         const float x = std::max({bounds.x - area.a.x, area.a.x - bounds.right(), 0.0F});
         const float y = std::max({bounds.y - area.a.y, area.a.y - bounds.bottom(), 0.0F});
-        EXPECT_GT(std::hypot(x, y), kTolerance) << "a message lies on \"" << text.text << "\"";
+        EXPECT_GT(std::hypot(x, y), kOverhangTolerance) << "a message lies on \"" << text.text << "\"";
     }
 }
 
@@ -196,7 +196,7 @@ void expect_contrast(const Scene& scene, std::size_t index, const Theme& theme) 
     }
 }
 
-std::vector<Color> colors_of(const Shape& shape) {
+std::vector<Color> shape_colors(const Shape& shape) {
     if (const auto* line = std::get_if<Line>(&shape)) return {line->stroke.color};
     if (const auto* line = std::get_if<Polyline>(&shape)) return {line->stroke.color};
     if (const auto* arc = std::get_if<Arc>(&shape)) return {arc->stroke.color};
@@ -210,7 +210,7 @@ std::vector<Color> colors_of(const Shape& shape) {
 void expect_colors(const Scene& scene, const Theme& theme) {
     const ColorNames names(theme);
     for (const Shape& shape : scene.shapes) {
-        for (const Color color : colors_of(shape)) {
+        for (const Color color : shape_colors(shape)) {
             EXPECT_TRUE(color.a == 0 || names.find(color))
                 << "colour is not in the theme: " << int{color.r} << ' ' << int{color.g} << ' ' << int{color.b};
         }
@@ -228,7 +228,8 @@ bool is_carried(const Scene& scene, const Text& text) {
     const Point middle = glyph_bounds(text).center();
     return text.align == Align::Center && std::ranges::any_of(scene.hits, [&](const HitArea& area) {
                return std::holds_alternative<MessageTarget>(area.target) &&
-                      std::abs(area.a.y - middle.y) < kTolerance && std::abs(area.a.x - middle.x) < area.aim_radius;
+                      std::abs(area.a.y - middle.y) < kOverhangTolerance &&
+                      std::abs(area.a.x - middle.x) < area.aim_radius;
            });
 }
 
@@ -237,7 +238,7 @@ void expect_readable(const Scene& scene, const Theme& theme) {
     for (std::size_t i = 0; i < scene.shapes.size(); ++i) {
         const auto* text = std::get_if<Text>(&scene.shapes[i]);
         if (text == nullptr || text->text.empty()) continue;
-        EXPECT_TRUE(contains(scene.area, glyph_bounds(*text))) << "\"" << text->text << "\" is clipped";
+        EXPECT_TRUE(encloses(scene.area, glyph_bounds(*text))) << "\"" << text->text << "\" is clipped";
         for (const char* prefix : {"stage.", "message.", "timeline.", "picture."})
             EXPECT_EQ(text->text.find(prefix), std::string::npos) << text->text << " is not in the catalogue";
         EXPECT_EQ(text->text.find('{'), std::string::npos) << text->text;

@@ -19,7 +19,7 @@ constexpr std::uint64_t kMaxNestedBytes = std::uint64_t{256} << 20U;
 constexpr int kMaxNesting = 16;
 
 // macOS adds the folder __MACOSX to the archives that it packs, and Office a lock file beside an open document.
-bool is_hidden(std::string_view path) {
+bool is_hidden_path(std::string_view path) {
     return std::ranges::any_of(file::split_at(path, '/'), [](std::string_view name) {
         return (name.starts_with('.') && name != "." && name != "..") || name == "__MACOSX" || name.starts_with("~$");
     });
@@ -45,7 +45,7 @@ const ZipReader::Entry* document_body(const ZipReader& archive) {
 }
 
 // A dot ends a hand-in, so none runs on into the next cell.
-std::string text_of(const Sheet::Record& record) {
+std::string record_text(const Sheet::Record& record) {
     std::string text;
     for (const std::string& cell : record.cells)
         text += cell + '.';
@@ -58,7 +58,7 @@ std::ptrdiff_t whole_hand_ins(std::string_view text) {
 }
 
 bool has_hand_in(const Sheet::Record& record) {
-    return practice::contains_hand_in(text_of(record));
+    return practice::contains_hand_in(record_text(record));
 }
 
 } // namespace
@@ -93,7 +93,7 @@ void DownloadReader::read_next() {
     const Item item = std::move(pending_.back());
     pending_.pop_back();
     if (!item.archive) return read_from_disk(item);
-    if (item.entry->name.ends_with('/') || is_hidden(item.entry->name)) return note_folder(item);
+    if (item.entry->name.ends_with('/') || is_hidden_path(item.entry->name)) return note_folder(item);
     if (auto bytes = unpack(item, *item.archive, *item.entry)) read_contents(item, std::move(*bytes));
 }
 
@@ -125,7 +125,7 @@ void DownloadReader::read_folder(const Item& item) {
     std::optional<std::vector<std::string>> names = os::list_folder(item.path);
     if (!names) return report(item, MarkStatus::Unreadable);
     if (item.depth >= kMaxNesting || !budget_.take({.files = names->size()})) return report(item, MarkStatus::TooLarge);
-    std::erase_if(*names, is_hidden);
+    std::erase_if(*names, is_hidden_path);
     if (names->empty()) note_folder(item);
     std::ranges::sort(*names, std::greater());
     for (const std::string& name : *names)
@@ -162,7 +162,7 @@ void DownloadReader::read_archive(Item item, ZipStream stream) {
     }
     bool has_files = false;
     for (auto entry = archive.entries().rbegin(); entry != archive.entries().rend(); ++entry) {
-        has_files |= !entry->name.ends_with('/') && !is_hidden(entry->name);
+        has_files |= !entry->name.ends_with('/') && !is_hidden_path(entry->name);
         if (!entry->name.starts_with("__MACOSX/")) pending_.emplace_back(item.child(entry->name)).entry = &*entry;
     }
     if (!has_files && !archive.is_damaged()) report(item, MarkStatus::NoAnswers);
@@ -194,7 +194,7 @@ void DownloadReader::read_contents(const Item& item, std::string bytes) {
         // It is no table if a hand-in is wrapped over several records.
         std::ptrdiff_t in_records = 0;
         for (const Sheet::Record& record : sheet.records)
-            in_records += whole_hand_ins(text_of(record));
+            in_records += whole_hand_ins(record_text(record));
         if ((sheet.is_cut_off || in_records >= whole_hand_ins(bytes)) && read_sheet(item, sheet)) return;
     }
     if (bytes.find('\0') != std::string::npos) {
@@ -223,7 +223,8 @@ bool DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
         // Moodle's worksheet includes what was handed in as online text.
         for (const auto& [account, record] : book->students()) {
             origin.account = account;
-            if (has_hand_in(sheet.records[record])) add_rows(origin, text_of(sheet.records[record]), download_.rows);
+            if (has_hand_in(sheet.records[record]))
+                add_rows(origin, record_text(sheet.records[record]), download_.rows);
         }
         download_.gradebook = std::move(book);
         return true;
@@ -232,7 +233,7 @@ bool DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
     // A title may stand above the header, and the header may quote the marker.
     const auto is_header = [](const Sheet::Record& record) { return !column_kinds(record).empty(); };
     const auto first_answer =
-        std::ranges::find_if(sheet.records, [](const auto& record) { return whole_hand_ins(text_of(record)) > 0; });
+        std::ranges::find_if(sheet.records, [](const auto& record) { return whole_hand_ins(record_text(record)) > 0; });
     const auto header = std::find_if(sheet.records.begin(), first_answer, is_header);
     const std::vector<ColumnKind> columns = header == first_answer ? std::vector<ColumnKind>() : column_kinds(*header);
     const auto first =
@@ -241,7 +242,7 @@ bool DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
          std::span(sheet.records).subspan(static_cast<std::size_t>(first - sheet.records.begin()))) {
         origin.line = record.line;
         origin.account = account_in_record(columns, record);
-        add_rows(origin, text_of(record), download_.rows);
+        add_rows(origin, record_text(record), download_.rows);
     }
     return true;
 }

@@ -18,11 +18,11 @@ using render::Catalog;
 
 constexpr std::size_t kMaxShownBytes = 300;
 
-std::string key_of(MarkStatus status) {
+std::string status_key(MarkStatus status) {
     return "marks." + std::string(practice::detail::kStatusNames[static_cast<std::size_t>(status)]);
 }
 
-std::string key_of(MarkFlag flag) {
+std::string status_key(MarkFlag flag) {
     return "marks." + std::string(practice::detail::kFlagNames[static_cast<std::size_t>(flag)]);
 }
 
@@ -149,7 +149,7 @@ std::string status_text(const MarkRow& row, const Catalog& catalog) {
         if (row.tasks[i].outcome == TaskOutcome::Changed)
             changed += (changed.empty() ? "" : ", ") + std::to_string(i + 1);
     }
-    return catalog.fill(key_of(row.status), {{"tasks", changed}});
+    return catalog.fill(status_key(row.status), {{"tasks", changed}});
 }
 
 std::string note_text(const MarkRow& row, const Catalog& catalog) {
@@ -157,16 +157,16 @@ std::string note_text(const MarkRow& row, const Catalog& catalog) {
     if (row.status == MarkStatus::TaskChanged) note.append(" ").append(catalog.get("marks.restore_task"));
     for (const MarkFlag flag : row.flags) {
         note += note.empty() ? "" : " ";
-        note += catalog.fill(key_of(flag), {{"file", file::printable(row.other_file, kMaxShownBytes)},
-                                            {"typed", file::printable(row.hand_in.student, kMaxShownBytes)}});
+        note += catalog.fill(status_key(flag), {{"file", file::printable(row.other_file, kMaxShownBytes)},
+                                                {"typed", file::printable(row.hand_in.student, kMaxShownBytes)}});
     }
     return note;
 }
 
 std::string short_note_text(const MarkRow& row, const Catalog& catalog) {
-    std::string note(row.status == MarkStatus::Marked ? "" : catalog.get(key_of(row.status) + ".short"));
+    std::string note(row.status == MarkStatus::Marked ? "" : catalog.get(status_key(row.status) + ".short"));
     for (const MarkFlag flag : row.flags)
-        note.append(note.empty() ? "" : " · ").append(catalog.get(key_of(flag) + ".short"));
+        note.append(note.empty() ? "" : " · ").append(catalog.get(status_key(flag) + ".short"));
     return note;
 }
 

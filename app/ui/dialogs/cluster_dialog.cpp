@@ -60,7 +60,7 @@ void field_label(const Style& style, std::string_view key) {
 }
 
 // A number field with two buttons that change it by one step. A narrow dialog has no space for the buttons.
-bool number_field(const Style& style, ClusterForm& form, ClusterField field, const char* id, bool invalid) {
+bool cluster_number_field(const Style& style, ClusterForm& form, ClusterField field, const char* id, bool invalid) {
     ImGui::SetNextItemWidth(style.em * kFieldWidth);
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, invalid ? std::max(1.0F, 0.09F * style.em) : 0);
     ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.trouble_text));
@@ -230,7 +230,8 @@ bool ClusterDialog::draw_fields(const Style& style) {
     const auto* problem = std::get_if<ClusterFormProblem>(&before);
     bool entered = false;
     const auto field = [&](ClusterField form_field, const char* id) {
-        entered |= number_field(style, form_, form_field, id, problem != nullptr && problem->field == form_field);
+        entered |=
+            cluster_number_field(style, form_, form_field, id, problem != nullptr && problem->field == form_field);
     };
     const auto range = [&](std::string_view key, ClusterField min_field, ClusterField max_field, const char* min_id,
                            const char* max_id) {

@@ -15,11 +15,11 @@ namespace {
 
 // In em.
 constexpr float kMaxWidth = 62;
-constexpr float kMinColumnWidth = 10;
-constexpr float kFieldWidth = 3.5F;
+constexpr float kMinChoiceWidth = 10;
+constexpr float kCountFieldWidth = 3.5F;
 constexpr float kGap = 0.6F;
 
-constexpr float kMaxHeightFraction = 0.42F; // of the window; further choices scroll
+constexpr float kMaxChoicesHeightFraction = 0.42F; // of the window; further choices scroll
 constexpr int kMaxHands = 9999;
 
 } // namespace
@@ -28,7 +28,7 @@ constexpr int kMaxHands = 9999;
 void HandsDialog::draw_bar(const Style& style, std::size_t round, std::size_t choice, float available_width) {
     int& hands = hands_[round][choice];
     const bool is_current = (round == 1) == has_second_round_;
-    ImGui::SetNextItemWidth(style.em * kFieldWidth);
+    ImGui::SetNextItemWidth(style.em * kCountFieldWidth);
     ImGui::BeginDisabled(!is_current);
     ImGui::InputInt(("###hands_" + std::to_string(round + 1) + '_' + std::to_string(choice + 1)).c_str(), &hands, 0);
     ImGui::EndDisabled();
@@ -37,7 +37,7 @@ void HandsDialog::draw_bar(const Style& style, std::size_t round, std::size_t ch
     const float share = total == 0 ? 0 : static_cast<float>(hands) / static_cast<float>(total);
     ImGui::SameLine();
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const float width = std::round(share * (available_width - text_width("100 %") - style.em * (kFieldWidth + 1)));
+    const float width = std::round(share * (available_width - text_width("100 %") - style.em * (kCountFieldWidth + 1)));
     const float inset = std::round(style.em * 0.25F);
     ImGui::GetWindowDrawList()->AddRectFilled(
         {corner.x, corner.y + inset}, {corner.x + std::max(2.0F, width), corner.y + ImGui::GetFrameHeight() - inset},
@@ -60,7 +60,7 @@ HandsDialog::Plan HandsDialog::plan(const Style& style, const PanelContext& cont
                 .choices = body.choices};
     const float inner_width = result.width - ImGui::GetStyle().ScrollbarSize;
     result.question_height = wrapped_height(result.question, inner_width - ImGui::GetFrameHeight()) + gap;
-    result.columns = std::clamp<std::size_t>(static_cast<std::size_t>(inner_width / (style.em * kMinColumnWidth)), 1,
+    result.columns = std::clamp<std::size_t>(static_cast<std::size_t>(inner_width / (style.em * kMinChoiceWidth)), 1,
                                              body.choices.size());
     result.column_width = std::floor(inner_width / static_cast<float>(result.columns));
     const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
@@ -72,7 +72,7 @@ HandsDialog::Plan HandsDialog::plan(const Style& style, const PanelContext& cont
     const std::size_t rows = (body.choices.size() + result.columns - 1) / result.columns;
     const float height =
         result.question_height + static_cast<float>(rows) * result.row_height + ImGui::GetFrameHeight() + 3 * gap;
-    result.height = is_column ? space.y : std::ceil(std::min(height, space.y * kMaxHeightFraction));
+    result.height = is_column ? space.y : std::ceil(std::min(height, space.y * kMaxChoicesHeightFraction));
     return result;
 }
 

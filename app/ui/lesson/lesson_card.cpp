@@ -26,8 +26,8 @@ using render::kSmallText;
 
 // In em.
 constexpr float kMaxCardWidth = 62;
-constexpr float kPaddingX = 1.3F;
-constexpr float kPaddingY = 0.75F;
+constexpr float kCardPaddingX = 1.3F;
+constexpr float kCardPaddingY = 0.75F;
 constexpr float kMarginTop = 0.35F; // space between the stage and the card
 constexpr float kMarginBottom = 0.85F;
 constexpr float kRowGap = 0.7F;
@@ -40,13 +40,13 @@ struct TextSize {
     float em;
     float max_height_fraction;
 };
-constexpr float kMaxHeightFraction = 0.36F;
+constexpr float kMaxCardHeightFraction = 0.36F;
 constexpr float kMaxHeightFractionForLargeText = 0.5F; // in a small window with large text
 constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F},
                                 TextSize{1.4F, 0.27F},
                                 TextSize{kLargeText, 0.31F},
-                                TextSize{1.1F, kMaxHeightFraction},
-                                TextSize{kNormalText, kMaxHeightFraction},
+                                TextSize{1.1F, kMaxCardHeightFraction},
+                                TextSize{kNormalText, kMaxCardHeightFraction},
                                 TextSize{kSmallText, 0.38F},
                                 TextSize{0.75F, 0.4F},
                                 TextSize{0.65F, 0.42F},
@@ -75,7 +75,7 @@ SymbolScope card_symbols(const Style& style, const PanelContext& context) {
 }
 
 // `size` is relative to Style::em.
-render::Paragraph layout_paragraph(const Style& style, const CardParagraph& paragraph, float size, float width) {
+render::Paragraph layout_card_paragraph(const Style& style, const CardParagraph& paragraph, float size, float width) {
     const float scale = paragraph.small || paragraph.muted ? kSecondaryTextScale : 1;
     return render::layout_sentence(text_runs(paragraph.text), SymbolScope::node_count(),
                                    style.em * std::max(size * scale, min_text_size(style)), width);
@@ -134,9 +134,9 @@ LessonCardPlan layout_card(const Style& style, float window_width, std::optional
     const float width = card_width(style, window_width);
     LessonCardPlan plan{.card = {std::round((window_width - width) / 2), std::round(em * kMarginTop), width, 0},
                         .buttons = plan_lesson_buttons(style)};
-    const float left = plan.card.x + std::round(em * kPaddingX);
-    const float inner = width - 2 * std::round(em * kPaddingX);
-    float y = plan.card.y + std::round(em * kPaddingY);
+    const float left = plan.card.x + std::round(em * kCardPaddingX);
+    const float inner = width - 2 * std::round(em * kCardPaddingX);
+    float y = plan.card.y + std::round(em * kCardPaddingY);
     if (text_height) {
         const TextStyle text_style(style, kSmall);
         plan.chapter = {left, y, inner, ImGui::GetTextLineHeight()};
@@ -144,7 +144,7 @@ LessonCardPlan layout_card(const Style& style, float window_width, std::optional
         y = plan.text.bottom() + std::round(em * kRowGap / 2);
     }
     plan.row = {left, y, inner, plan.buttons.height};
-    plan.card.height = plan.row.bottom() + std::round(em * kPaddingY) - plan.card.y;
+    plan.card.height = plan.row.bottom() + std::round(em * kCardPaddingY) - plan.card.y;
     plan.height = plan.card.bottom() + std::round(em * kMarginBottom);
     return plan;
 }
@@ -154,7 +154,7 @@ float body_height(const Style& style, const CardBody& body, float requested_size
     float height = 0;
     for (const CardParagraph& paragraph : body.paragraphs) {
         if (height > 0) height += style.em * kParagraphGap;
-        height += layout_paragraph(style, paragraph, size, width).height();
+        height += layout_card_paragraph(style, paragraph, size, width).height();
     }
     return std::ceil(height + layout_choices(style, body, size, width).height);
 }
@@ -303,7 +303,7 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
     int links = 0;
     for (const CardParagraph& paragraph : body.paragraphs) {
         if (y > corner.y) y += style.em * kParagraphGap;
-        const render::Paragraph lines = layout_paragraph(style, paragraph, size, width);
+        const render::Paragraph lines = layout_card_paragraph(style, paragraph, size, width);
         draw_paragraph(style, lines, {corner.x, y}, paragraph.muted ? style.theme.muted_text : style.theme.text);
         url_links(style, lines, {corner.x, y}, links, actions);
         y += lines.height();

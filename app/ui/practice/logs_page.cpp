@@ -95,8 +95,8 @@ void draw_editor(const PracticeContext& context) {
 
 // --- Answers ---
 
-void draw_verdict(const PracticeContext& context, std::string_view verdict, render::Color color,
-                  std::string_view reason) {
+void draw_logs_verdict(const PracticeContext& context, std::string_view verdict, render::Color color,
+                       std::string_view reason) {
     prose(context.style, "**" + std::string(verdict) + "**", color, kTitle);
     prose(context.style, reason, context.style.theme.text, kSmall);
 }
@@ -113,11 +113,11 @@ void draw_possibility(const PracticeContext& context) {
     const practice::Possibility& possibility = editor.possibility();
     section_heading(style, style.text("quiz.kind_possible"));
     if (editor.is_pending()) return prose(style, style.text("practice.searching"), style.theme.muted_text);
-    draw_verdict(context, possibility_verdict(possibility, style.catalog),
-                 possibility.run        ? style.theme.leader_text
-                 : possibility.obstacle ? style.theme.trouble_text
-                                        : style.theme.text,
-                 possibility_reason(possibility, editor.caveats(), editor.logs(), style.catalog, editor.labels()));
+    draw_logs_verdict(context, possibility_verdict(possibility, style.catalog),
+                      possibility.run        ? style.theme.leader_text
+                      : possibility.obstacle ? style.theme.trouble_text
+                                             : style.theme.text,
+                      possibility_reason(possibility, editor.caveats(), editor.logs(), style.catalog, editor.labels()));
     watch_button(context, LogsRun::Origin, "exam.play_origin");
 }
 
@@ -134,7 +134,7 @@ void draw_loss(const PracticeContext& context) {
                                    {"index", std::to_string(index)},
                                    {"term", std::to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}}));
     if (index <= practice::common_prefix_length(logs[node].terms, *editor.table().safe)) {
-        draw_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
+        draw_logs_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
         if (editor.caveats().old_leader) {
             prose(style, old_leader_text(logs, editor.caveats(), style.catalog, editor.labels()), style.theme.text,
                   kSmall);
@@ -142,9 +142,9 @@ void draw_loss(const PracticeContext& context) {
         return;
     }
     if (!editor.loss())
-        return draw_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
-    draw_verdict(context, loss_verdict(logs, node, index, style.catalog), style.theme.trouble_text,
-                 loss_text(*editor.loss(), style.catalog, editor.labels()));
+        return draw_logs_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
+    draw_logs_verdict(context, loss_verdict(logs, node, index, style.catalog), style.theme.trouble_text,
+                      loss_text(*editor.loss(), style.catalog, editor.labels()));
     watch_button(context, LogsRun::Loss, "exam.play_loss");
 }
 

@@ -35,7 +35,7 @@ float reserved_height(const Style& style, const QuizPlayer& player) {
     return table_height(style, rows, quiz) + (quiz.kind == Quiz::Kind::Safe ? 1.8F * style.em : 0);
 }
 
-void draw_table(const Style& style, const QuizPlayer& player) {
+void draw_quiz_logs(const Style& style, const QuizPlayer& player) {
     const render::TermTable& table = player.table();
     const float top = ImGui::GetCursorPosY();
     const float reserved = reserved_height(style, player);
@@ -54,12 +54,12 @@ void draw_facts(const Style& style, const Quiz& quiz) {
 }
 
 // If the panes are stacked, the panel has the texts, because their height varies.
-void draw_picture(const Style& style, const QuizPlayer& player) {
-    if (is_stacked(style)) return draw_table(style, player);
+void draw_quiz_picture(const Style& style, const QuizPlayer& player) {
+    if (is_stacked(style)) return draw_quiz_logs(style, player);
     const ImVec2 space = ImGui::GetContentRegionAvail();
     const float height = reserved_height(style, player) + style.em * (player.quiz().is_about_message() ? 13.0F : 2.0F);
     ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), std::round((space.y - height) * 0.4F)));
-    draw_table(style, player);
+    draw_quiz_logs(style, player);
     const float width = std::min(space.x, kFactsWidth * style.em);
     ImGui::SetCursorPosX(ImGui::GetCursorPosX() + std::round((space.x - width) / 2));
     ImGui::BeginChild("###facts", {width, 0}, ImGuiChildFlags_AutoResizeY);
@@ -68,7 +68,7 @@ void draw_picture(const Style& style, const QuizPlayer& player) {
     ImGui::EndChild();
 }
 
-void draw_choices(const PracticeContext& context, const QuizPlayer& player) {
+void draw_quiz_choices(const PracticeContext& context, const QuizPlayer& player) {
     const Quiz& quiz = player.quiz();
     const bool is_set = quiz.kind == Quiz::Kind::Electable;
     const bool is_homework = context.practice.task().is_homework;
@@ -135,7 +135,7 @@ void draw_feedback(const PracticeContext& context, const QuizPlayer& player) {
         prose(style, style.catalog.fill("practice.section", {{"section", section}}), style.theme.muted_text, kSmall);
 }
 
-void draw_progress(const PracticeContext& context, const QuizPlayer& player) {
+void draw_quiz_progress(const PracticeContext& context, const QuizPlayer& player) {
     const OpenExercise& task = context.practice.task();
     const auto fill = [&](std::string_view key, std::string_view name, std::size_t number, std::size_t count) {
         return context.style.catalog.fill(key, {{name, std::to_string(number)}, {"count", std::to_string(count)}});
@@ -151,7 +151,7 @@ void draw_progress(const PracticeContext& context, const QuizPlayer& player) {
                     score.asked == 0 ? "" : fill("quiz.score", "right", score.right, score.asked));
 }
 
-void draw_panel(const PracticeContext& context, const QuizPlayer& player) {
+void draw_quiz_panel(const PracticeContext& context, const QuizPlayer& player) {
     const Style& style = context.style;
     const practice::Exercise& exercise = context.practice.task().exercise;
     // The reason may bring a scrollbar, which must not wrap the text above the choices differently.
@@ -159,17 +159,17 @@ void draw_panel(const PracticeContext& context, const QuizPlayer& player) {
     if (!window.ScrollbarY) window.ContentRegionRect.Max.x -= ImGui::GetStyle().ScrollbarSize;
     if (!is_stacked(style)) title_text(style, exercise_title(exercise, style.language, style.catalog));
     if (!is_stacked(style)) prose(style, context.text(exercise.text), style.theme.muted_text);
-    draw_progress(context, player);
+    draw_quiz_progress(context, player);
     if (is_stacked(style)) draw_facts(style, player.quiz());
     prose(style, quiz_question(player.quiz(), style.catalog), style.theme.text);
-    draw_choices(context, player);
+    draw_quiz_choices(context, player);
     if (player.given() != nullptr) return draw_feedback(context, player);
     if (!is_stacked(style)) return;
     prose(style, context.text(exercise.text), style.theme.muted_text, kSmall);
     prose(style, quiz_legend(player.quiz(), style.catalog), style.theme.muted_text, kSmall);
 }
 
-void draw_buttons(const PracticeContext& context, const QuizPlayer& player) {
+void draw_quiz_buttons(const PracticeContext& context, const QuizPlayer& player) {
     const OpenExercise& task = context.practice.task();
     const bool is_answered = player.given() != nullptr;
     const bool can_restart = !task.is_homework && task.source != OpenExercise::Source::Random;
@@ -199,12 +199,12 @@ void quiz_page(const PracticeContext& context, const QuizPlayer& player) {
     const float picture_height = reserved_height(context.style, player) + 0.6F * context.style.em;
     draw_panes(
         context.style, context.practice.task().exercise.id + std::to_string(player.number()),
-        {[&] { draw_picture(context.style, player); },
+        {[&] { draw_quiz_picture(context.style, player); },
          [&] {
-             draw_panel(context, player);
+             draw_quiz_panel(context, player);
              next_item_row(context, player.answer().size() == player.count());
          },
-         [&] { draw_buttons(context, player); }, std::min(picture_height, ImGui::GetIO().DisplaySize.y * 0.42F)});
+         [&] { draw_quiz_buttons(context, player); }, std::min(picture_height, ImGui::GetIO().DisplaySize.y * 0.42F)});
 }
 
 } // namespace app

@@ -34,7 +34,7 @@ void message_filter_items(const Style& style, const PanelContext& context, std::
     }
 }
 
-std::string name_of(const sim::Bookmark& bookmark) {
+std::string name_or_time(const sim::Bookmark& bookmark) {
     return bookmark.name.empty() ? seconds_text(bookmark.at) : bookmark.name;
 }
 
@@ -61,8 +61,8 @@ void bookmark_items(const Style& style, const PanelContext& context, sim::Time a
     std::vector<MenuRow> rows;
     rows.reserve(bookmarks.size());
     for (const sim::Bookmark& mark : bookmarks) {
-        rows.push_back(
-            {name_of(mark) + "###bookmark_" + std::to_string(mark.at), GoTo{mark.at}, false, seconds_text(mark.at)});
+        rows.push_back({name_or_time(mark) + "###bookmark_" + std::to_string(mark.at), GoTo{mark.at}, false,
+                        seconds_text(mark.at)});
     }
     submenu_of_rows(style, style.imgui_label("menu.bookmarks", "bookmarks"), rows, actions);
 }

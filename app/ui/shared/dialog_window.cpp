@@ -13,8 +13,8 @@
 namespace app {
 namespace {
 
-constexpr float kMargin = 1;      // em, around the dialog
-constexpr float kPaddingY = 1.2F; // em, within it
+constexpr float kDialogMargin = 1; // em, around the dialog
+constexpr float kPaddingY = 1.2F;  // em, within it
 // The share of the free height above the dialog; the rest leaves space for lines that appear while the user types.
 constexpr float kTopFraction = 0.2F;
 
@@ -47,7 +47,7 @@ bool begin_dialog(const Style& style, std::string_view title, const char* id, fl
     } else {
         ImGui::SetNextWindowPos({screen.x / 2, screen.y * kTopFraction}, ImGuiCond_Always, {0.5F, kTopFraction});
     }
-    ImGui::SetNextWindowSizeConstraints({pixel_width, 0}, {pixel_width, screen.y - em * 2 * kMargin});
+    ImGui::SetNextWindowSizeConstraints({pixel_width, 0}, {pixel_width, screen.y - em * 2 * kDialogMargin});
     ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding,
                         {std::round(em * 1.5F), std::round(em * kPaddingY)}); // rounded, or a scrollbar appears
     ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
@@ -85,7 +85,7 @@ DialogBody::DialogBody(const Style& style) : padding_(std::round(style.em * 0.3F
     // The padding leaves space for the outline around the focused item.
     ImGui::SetCursorPos({ImGui::GetCursorPosX() - padding_, ImGui::GetCursorPosY() - padding_});
     const float reserved_height =
-        ImGui::GetCursorPosY() + stored_float("below_body") + style.em * (2 * kMargin + kPaddingY);
+        ImGui::GetCursorPosY() + stored_float("below_body") + style.em * (2 * kDialogMargin + kPaddingY);
     const float available_height = ImGui::GetIO().DisplaySize.y - reserved_height;
     ImGui::SetNextWindowSizeConstraints({0, 0}, {FLT_MAX, std::max(available_height, 2 * ImGui::GetFrameHeight())});
     ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {padding_, padding_});

@@ -14,7 +14,7 @@ namespace {
 // In em.
 constexpr float kNumberRadius = 0.68F;
 constexpr float kTextX = 2.1F;
-constexpr float kRowGap = 0.55F; // space below a row
+constexpr float kEvidenceRowGap = 0.55F; // space below a row
 
 void draw_number(const Style& style, ImVec2 center, int number, render::Color fill) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();
@@ -64,7 +64,7 @@ RowState evidence_row(const Style& style, const EvidenceRow& row, const char* id
         const TextStyle text_style(style, kSmall);
         detail_height = wrapped_height(row.detail, available_width);
     }
-    const float height = std::max(std::round(title_height + detail_height + em * kRowGap), style.touch_size);
+    const float height = std::max(std::round(title_height + detail_height + em * kEvidenceRowGap), style.touch_size);
     RowState result;
     result.pressed = ImGui::InvisibleButton(id, {width, height}, ImGuiButtonFlags_EnableNav);
     result.hovered = ImGui::IsItemHovered();

@@ -45,8 +45,8 @@ bool has_two_groups(const sim::Partition& partition, int nodes) {
 }
 
 // Draws the column of a node: the node in its row, and the empty slot in the other row.
-void draw_column(const Style& style, ImVec2 corner, ImVec2 size, std::string_view name, int row, bool is_leader,
-                 bool hovered) {
+void draw_link_column(const Style& style, ImVec2 corner, ImVec2 size, std::string_view name, int row, bool is_leader,
+                      bool hovered) {
     const render::Theme& theme = style.theme;
     const float height = size.y / 2;
     const float radius = kChipRadius * style.em;
@@ -102,8 +102,8 @@ void partition_chooser(const Style& style, const PanelContext& context, Actions&
             partition.group[node] = partition.group[node] == 0 ? 1 : 0;
             storage.SetInt(key_of(node), partition.group[node]);
         }
-        draw_column(style, position, size, node_name(node, style.catalog), partition.group[node], leader == node,
-                    ImGui::IsItemHovered() || (ImGui::GetIO().NavVisible && ImGui::IsItemFocused()));
+        draw_link_column(style, position, size, node_name(node, style.catalog), partition.group[node], leader == node,
+                         ImGui::IsItemHovered() || (ImGui::GetIO().NavVisible && ImGui::IsItemFocused()));
     }
     const std::string label = input_text(partition, nodes, style.catalog) + "###partition_groups";
     const bool possible = has_two_groups(partition, nodes) && sim::has_effect(world, partition);

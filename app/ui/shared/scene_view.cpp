@@ -58,7 +58,7 @@ namespace {
 
 using Areas = std::vector<const render::HitArea*>;
 
-std::string id_of(const render::Target& target) {
+std::string target_id(const render::Target& target) {
     const auto number = [](auto value) { return std::to_string(static_cast<std::uint64_t>(value)); };
     const auto name =
         std::visit(raft::Overloaded{
@@ -100,7 +100,7 @@ KeyboardTargets add_items(const Style& style, const Areas& areas, render::Point 
     for (const render::HitArea* area : areas) {
         const render::Rect rect = rect_of(style, *area, corner);
         const ImRect box(rect.x, rect.y, rect.right(), rect.bottom());
-        const ImGuiID id = ImGui::GetID(id_of(area->target).c_str());
+        const ImGuiID id = ImGui::GetID(target_id(area->target).c_str());
         ImGui::PushItemFlag(ImGuiItemFlags_NoTabStop, !is_tab_stop(area->target));
         ImGui::ItemAdd(box, id);
         ImGui::PopItemFlag();
@@ -122,7 +122,7 @@ KeyboardTargets navigate_scene(const Style& style, const render::Scene& scene, r
         scene, [](const render::Target& target) { return !std::holds_alternative<render::TimeTarget>(target); });
     // ImGui's Tab key does not work if the focused item no longer exists, such as a message that has arrived. Move the
     // focus to the first item in that case.
-    const bool was_focused = last && ImGui::GetCurrentContext()->NavId == ImGui::GetID(id_of(*last).c_str());
+    const bool was_focused = last && ImGui::GetCurrentContext()->NavId == ImGui::GetID(target_id(*last).c_str());
     const bool disappeared =
         was_focused && std::ranges::none_of(areas, [&](const auto* area) { return area->target == *last; });
     if (disappeared) focus_next_item();

@@ -7,7 +7,7 @@
 namespace app {
 namespace {
 
-std::string_view name_of(ImGuiKey key) {
+std::string_view key_name(ImGuiKey key) {
     if (key >= ImGuiKey_Keypad0 && key <= ImGuiKey_Keypad9) return ImGui::GetKeyName(key) + std::size("Keypad") - 1;
     switch (key) {
         case ImGuiKey_LeftArrow: return "←";
@@ -36,7 +36,7 @@ std::string chord_name(ImGuiKey key) {
     if ((modifiers & ImGuiMod_Shift) != 0) name += "Shift ";
     if ((modifiers & ImGuiMod_Alt) != 0) name += "Alt ";
     if ((modifiers & ImGuiMod_Super) != 0) name += "Super ";
-    return name.append(name_of(key));
+    return name.append(key_name(key));
 }
 
 bool is_digit(std::string_view key) {

@@ -15,7 +15,7 @@ namespace {
 constexpr float kTooltipWidth = 34; // em
 constexpr float kRowSpacing = 0.55F;
 
-void draw_bar(ImDrawList& draw, ImVec2 center, float x, float size, ImU32 color) {
+void draw_icon_bar(ImDrawList& draw, ImVec2 center, float x, float size, ImU32 color) {
     const float half = std::max(1.0F, size * 0.09F);
     draw.AddRectFilled({center.x + x - half, center.y - size * 0.5F}, {center.x + x + half, center.y + size * 0.5F},
                        color, half * 0.6F);
@@ -33,13 +33,13 @@ void draw_icon(ImDrawList& draw, Icon icon, ImVec2 center, float size, ImU32 col
         case Icon::Back: draw_triangle(draw, center, 0, size, -1, color); break;
         case Icon::Play: draw_triangle(draw, center, size * 0.06F, size * 1.1F, 1, color); break;
         case Icon::Pause:
-            draw_bar(draw, center, -size * 0.24F, size * 1.1F, color);
-            draw_bar(draw, center, size * 0.24F, size * 1.1F, color);
+            draw_icon_bar(draw, center, -size * 0.24F, size * 1.1F, color);
+            draw_icon_bar(draw, center, size * 0.24F, size * 1.1F, color);
             break;
         case Icon::Forward: draw_triangle(draw, center, 0, size, 1, color); break;
         case Icon::Step:
             draw_triangle(draw, center, -size * 0.15F, size * 0.85F, 1, color);
-            draw_bar(draw, center, size * 0.5F, size, color);
+            draw_icon_bar(draw, center, size * 0.5F, size, color);
             break;
 
         case Icon::Close: {

@@ -19,11 +19,11 @@ constexpr float kRowPadding = 0.26F;       // above and below the text
 constexpr float kCurrentRowPadding = 0.5F; // the same for the current row
 constexpr float kAboveHeading = 0.9F;
 constexpr float kBelowHeading = 0.3F;
-constexpr float kBarWidth = 0.27F;
+constexpr float kEventBarWidth = 0.27F;
 constexpr float kBarX = 0.65F;
-constexpr float kTextX = 1.6F;
+constexpr float kEventTextX = 1.6F;
 
-render::Color color_of(const render::Theme& theme, history::Tone tone) {
+render::Color tone_color(const render::Theme& theme, history::Tone tone) {
     switch (tone) {
         case history::Tone::Follower: return theme.follower;
         case history::Tone::Candidate: return theme.candidate;
@@ -66,7 +66,7 @@ void EventRowPainter::begin_frame(const Style& style, float width, sim::Time lat
 
 float EventRowPainter::text_x(PieceKind kind) const {
     if (kind == PieceKind::Heading) return layout_.em * kBarX;
-    return layout_.em * (kind == PieceKind::Part ? kTextX + 1 : kTextX);
+    return layout_.em * (kind == PieceKind::Part ? kEventTextX + 1 : kEventTextX);
 }
 
 // Titles leave space for the time at the right end.
@@ -207,8 +207,8 @@ void EventRowPainter::draw(const Style& style, const ListedEvent& event, RowTime
     const float bar_x = corner.x + std::round(em * kBarX);
     const auto end_bar = [&](float to) {
         if (!tone) return;
-        draw_list.AddRectFilled({bar_x, bar_from}, {bar_x + std::round(em * kBarWidth), to},
-                                to_u32(color_of(style.theme, *tone)), em * kBarWidth / 2);
+        draw_list.AddRectFilled({bar_x, bar_from}, {bar_x + std::round(em * kEventBarWidth), to},
+                                to_u32(tone_color(style.theme, *tone)), em * kEventBarWidth / 2);
     };
     ImGui::PushID("###pieces");
     for (std::size_t i = 0; i < pieces.size(); ++i) {

@@ -29,8 +29,8 @@ void select_target(const render::LogTable& table, const render::Target& target, 
     actions.emplace_back(ShowLogsFrom{table.last == table.newest ? 0 : table.first});
 }
 
-void handle_mouse(const ViewState& view_state, const LogTableParams& params, const render::LogTable& table,
-                  ImVec2 corner, bool under_mouse, Actions& actions) {
+void handle_table_mouse(const ViewState& view_state, const LogTableParams& params, const render::LogTable& table,
+                        ImVec2 corner, bool under_mouse, Actions& actions) {
     const ImVec2 mouse = ImGui::GetIO().MousePos;
     const auto target =
         under_mouse ? render::hit_test(table.scene, {mouse.x - corner.x, mouse.y - corner.y}) : std::nullopt;
@@ -43,8 +43,8 @@ void handle_mouse(const ViewState& view_state, const LogTableParams& params, con
     if (opens_menu) actions.emplace_back(OpenMenu{*target});
 }
 
-void handle_keys(const KeyboardTargets& keys, const ViewState& view_state, const LogTableParams& params,
-                 const render::LogTable& table, Actions& actions) {
+void handle_table_keys(const KeyboardTargets& keys, const ViewState& view_state, const LogTableParams& params,
+                       const render::LogTable& table, Actions& actions) {
     if (keys.focused && keys.focused != view_state.hovered) actions.emplace_back(Hover{keys.focused, params.picture});
     if (keys.focused && menu_key_pressed()) actions.emplace_back(OpenMenu{keys.focused});
     if (keys.pressed) select_target(table, *keys.pressed, actions);
@@ -97,8 +97,8 @@ render::LogTable log_table(const Style& style, const ViewState& view_state, cons
                                      ? navigate_scene(style, table.scene, {corner.x, corner.y}, view_state.hovered)
                                      : KeyboardTargets{};
     ImGui::PopID();
-    handle_mouse(view_state, params, table, corner, under_mouse, actions);
-    handle_keys(keys, view_state, params, table, actions);
+    handle_table_mouse(view_state, params, table, corner, under_mouse, actions);
+    handle_table_keys(keys, view_state, params, table, actions);
     const bool hovered_here =
         (under_mouse || keys.focused) && view_state.hovered && view_state.hovered_in == params.picture;
     if (hovered_here && view_state.hovered_for >= kHoverDelay && !view_state.menu_open)

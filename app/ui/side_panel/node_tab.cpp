@@ -90,14 +90,14 @@ namespace {
 
 constexpr ImGuiTableFlags kTableFlags = ImGuiTableFlags_SizingStretchSame | ImGuiTableFlags_BordersInnerH;
 
-void heading(const Style& style, std::string_view key) {
+void node_heading(const Style& style, std::string_view key) {
     ImGui::Dummy({0, style.em * 0.4F});
     const TextStyle text_style(style, kSmall, render::Weight::Bold);
     const float width = std::max(ImGui::GetContentRegionAvail().x, style.em * 14);
     text_wrapped(style.text(key), style.theme.muted_text, width);
 }
 
-void cell(const std::string& text, render::Color color) {
+void text_cell(const std::string& text, render::Color color) {
     ImGui::TableNextColumn();
     text_colored(text, color);
 }
@@ -106,7 +106,7 @@ void header_row(const Style& style, std::initializer_list<std::string_view> name
     const TextStyle text_style(style, kSmall);
     ImGui::TableNextRow();
     for (const std::string_view name : names)
-        cell(std::string(name), style.theme.muted_text);
+        text_cell(std::string(name), style.theme.muted_text);
 }
 
 void name_and_role(const Style& style, const sim::World& world, raft::NodeId node) {
@@ -122,22 +122,22 @@ void name_and_role(const Style& style, const sim::World& world, raft::NodeId nod
 
 // The state on disk survives a crash. Data that a slow disk is still writing does not.
 void persistent_state(const Style& style, const sim::World& world, const sim::Server& server) {
-    heading(style, "node.on_disk");
+    node_heading(style, "node.on_disk");
     fact_table(style, disk_lines(world, server.node.id, style.catalog));
     const std::vector<FactLine> write = disk_write_lines(world, server.node.id, style.catalog);
     if (write.empty()) return;
-    heading(style, "node.being_written");
+    node_heading(style, "node.being_written");
     fact_table(style, write);
 }
 
 void volatile_state(const Style& style, const sim::World& world, const sim::Server& server) {
-    heading(style, "node.in_memory");
+    node_heading(style, "node.in_memory");
     fact_table(style, memory_lines(world, server.node.id, style.catalog));
 }
 
 void votes(const Style& style, const sim::World& world, const raft::Node& node,
            std::span<const ReasonText> missing_votes) {
-    heading(style, "node.votes");
+    node_heading(style, "node.votes");
     fact_table(style, vote_lines(world, node.id, style.catalog));
     const TextStyle text_style(style, kSmall);
     for (const ReasonText& reason : missing_votes)
@@ -155,15 +155,15 @@ void committed_entry_holders(const Style& style, const raft::Node& leader) {
 // Lists the client sessions, which detect a repeated request so that it is not applied twice (§8).
 void sessions(const Style& style, const raft::StateMachine& machine) {
     if (machine.sessions.empty()) return;
-    heading(style, "node.sessions");
+    node_heading(style, "node.sessions");
     if (!ImGui::BeginTable("###sessions", 3, kTableFlags)) return;
     setup_columns({1, 1, 1});
     header_row(style, {style.text("node.client"), style.text("node.last_request"), style.text("node.answer")});
     for (const raft::ClientSession& session : machine.sessions) {
         ImGui::TableNextRow();
-        cell(std::to_string(session.client), style.theme.text);
-        cell(std::to_string(session.request), style.theme.text);
-        cell(std::to_string(session.result), style.theme.text);
+        text_cell(std::to_string(session.client), style.theme.text);
+        text_cell(std::to_string(session.request), style.theme.text);
+        text_cell(std::to_string(session.result), style.theme.text);
     }
     ImGui::EndTable();
 }
@@ -182,13 +182,13 @@ EntryState state_of(const Style& style, const sim::World& world, raft::NodeId no
 
 // The widths of the columns other than the command. If the state column does not fit, the state is stacked below the
 // command in each row.
-struct LogColumns {
+struct EntryColumns {
     float number_width = 0; // index, term
     float state_width = 0;
     bool stacked = false;
 };
 
-LogColumns columns_of_log(const Style& style, const sim::World& world, const raft::Log& log) {
+EntryColumns columns_of_log(const Style& style, const sim::World& world, const raft::Log& log) {
     float state_width = 0;
     for (const char* key :
          {"node.applied", "node.committed", "node.committed_unknown", "node.uncommitted", "node.covered"})
@@ -222,11 +222,11 @@ void log_row(const Style& style, const sim::World& world, raft::NodeId node, con
     const raft::Entry& entry = sim::log_of(world.servers[node]).at(index);
     const EntryState state = state_of(style, world, node, commitments, index);
     ImGui::TableNextRow();
-    cell(std::to_string(index), style.theme.muted_text);
+    text_cell(std::to_string(index), style.theme.muted_text);
     term_cell(style, entry.term, entry.term == 0 ? "?" : std::to_string(entry.term));
     ImGui::TableNextColumn();
     text_colored(ellipsize(command_text(entry.command), ImGui::GetContentRegionAvail().x), style.theme.text);
-    if (!stacked) return cell(std::string(style.text(state.key)), state.color);
+    if (!stacked) return text_cell(std::string(style.text(state.key)), state.color);
     const TextStyle text_style(style, kSmall);
     text_colored(style.text(state.key), state.color);
 }
@@ -234,19 +234,19 @@ void log_row(const Style& style, const sim::World& world, raft::NodeId node, con
 // Draws the row of a snapshot, which replaces the entries that it covers.
 void snapshot_row(const Style& style, const sim::World& world, const raft::Snapshot& snapshot, bool stacked) {
     ImGui::TableNextRow();
-    cell(render::covered_text(snapshot.last_index()), style.theme.muted_text);
+    text_cell(render::covered_text(snapshot.last_index()), style.theme.muted_text);
     // A snapshot stores only the term of its last entry.
     const std::string up_to = snapshot.last_index() > 1 ? "≤ " : "";
     term_cell(style, snapshot.last_term(),
               snapshot.last_term() == 0 ? "?" : up_to + std::to_string(snapshot.last_term()));
-    cell(render::snapshot_text(world, snapshot), style.theme.text);
-    if (!stacked) return cell(std::string(style.text("node.covered")), style.theme.leader_text);
+    text_cell(render::snapshot_text(world, snapshot), style.theme.text);
+    if (!stacked) return text_cell(std::string(style.text("node.covered")), style.theme.leader_text);
     const TextStyle text_style(style, kSmall);
     text_colored(style.text("node.covered"), style.theme.leader_text);
 }
 
-void log_table(const Style& style, const sim::World& world, const sim::Server& server) {
-    heading(style, "node.log");
+void entry_table(const Style& style, const sim::World& world, const sim::Server& server) {
+    node_heading(style, "node.log");
     const raft::Log& log = sim::log_of(server);
     const sim::Commitments commitments(world);
     if (log.last_index() == 0) {
@@ -255,7 +255,7 @@ void log_table(const Style& style, const sim::World& world, const sim::Server& s
                      style.theme.muted_text);
         return;
     }
-    const LogColumns columns = columns_of_log(style, world, log);
+    const EntryColumns columns = columns_of_log(style, world, log);
     constexpr ImGuiTableFlags kLogTableFlags = ImGuiTableFlags_SizingFixedFit | ImGuiTableFlags_BordersInnerH;
     if (!ImGui::BeginTable("###log", columns.stacked ? 3 : 4, kLogTableFlags)) return;
     for (int i = 0; i < 2; ++i)
@@ -291,10 +291,10 @@ void followers_table(const Style& style, const sim::World& world, const raft::No
         const auto peer = static_cast<raft::NodeId>(i);
         if (peer == leader.id || !replicates_to(leader, peer)) continue;
         ImGui::TableNextRow();
-        cell(node_name(peer, style.catalog), style.theme.text);
+        text_cell(node_name(peer, style.catalog), style.theme.text);
         const bool knows_next = sim::Capabilities(world).knows(sim::Detail::Next, leader.id);
-        cell(knows_next ? std::to_string(leader.next_index[peer]) : "–", style.theme.text);
-        cell(std::to_string(leader.match_index[peer]), style.theme.text);
+        text_cell(knows_next ? std::to_string(leader.next_index[peer]) : "–", style.theme.text);
+        text_cell(std::to_string(leader.match_index[peer]), style.theme.text);
     }
     ImGui::EndTable();
 }
@@ -308,7 +308,7 @@ void node_tab_content(const Style& style, const sim::World& world, raft::NodeId 
             votes(style, world, server.node, missing_votes);
         const bool is_leader = server.up && server.node.role == raft::Role::Leader;
         if (is_leader && sim::Capabilities(world).knows(sim::Detail::Match, id)) {
-            heading(style, "node.followers");
+            node_heading(style, "node.followers");
             followers_table(style, world, server.node);
             committed_entry_holders(style, server.node);
         }
@@ -319,7 +319,7 @@ void node_tab_content(const Style& style, const sim::World& world, raft::NodeId 
     if (server.up) volatile_state(style, world, server);
     if (order == DetailOrder::Figure2) role_details();
     if (server.up) sessions(style, server.node.machine);
-    log_table(style, world, server);
+    entry_table(style, world, server);
 }
 
 } // namespace app

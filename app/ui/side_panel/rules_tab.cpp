@@ -239,7 +239,7 @@ void rule_card(const Style& style, const PanelContext& context, raft::Rule rule,
 
 // In em.
 constexpr float kRulePaddingY = 0.22F; // above and below a rule
-constexpr float kTextX = 0.7F;
+constexpr float kRuleTextX = 0.7F;
 constexpr float kCountWidth = 2.9F; // width of a column of numbers
 constexpr float kBarWidth = 0.25F;
 
@@ -272,7 +272,7 @@ Highlight highlight_of(const PanelContext& context, const RulesData& rules) {
     return highlight;
 }
 
-bool is_highlighted(const Highlight& highlight, sim::Time now, raft::Rule rule, const history::RuleUse& use) {
+bool is_rule_highlighted(const Highlight& highlight, sim::Time now, raft::Rule rule, const history::RuleUse& use) {
     if (!is_notable(rule, use)) return false;
     return highlight.paused ? use.last() == highlight.last_applied_at && now - use.last() <= highlight.duration
                             : now - use.last() <= highlight.duration;
@@ -350,7 +350,7 @@ RowExtent rule_row(const Style& style, const PanelContext& context, raft::Rule r
     const float width = ImGui::GetContentRegionAvail().x;
     std::string name(style.text(rule_key(rule, context.world.config.options)));
     if (disabled) name += " · " + std::string(style.text("rules.off"));
-    const float available_width = width - em * (kTextX + 2 * kCountWidth + 0.6F);
+    const float available_width = width - em * (kRuleTextX + 2 * kCountWidth + 0.6F);
     const float padding_y = row_padding_y(style, kRulePaddingY * em);
     const float height = std::round(wrapped_height(name, available_width) + 2 * padding_y);
     const RowExtent row{ImGui::GetCursorPosY(), ImGui::GetCursorPosY() + height};
@@ -367,7 +367,7 @@ RowExtent rule_row(const Style& style, const PanelContext& context, raft::Rule r
     } else if (ImGui::IsItemHovered()) {
         draw.AddRectFilled(corner, end, to_u32(theme.sunken), em * 0.3F);
     }
-    draw_wrapped({corner.x + em * kTextX, corner.y + padding_y}, available_width, name,
+    draw_wrapped({corner.x + em * kRuleTextX, corner.y + padding_y}, available_width, name,
                  disabled ? theme.trouble_text : theme.text);
     const float middle = corner.y + padding_y + ImGui::GetTextLineHeight() / 2;
     // The latest result has a stronger color.
@@ -420,7 +420,7 @@ void RulesTab::show(const Style& style, const PanelContext& context, Actions& ac
             if (!is_relevant(info.rule, context.world.config.options, rules)) continue;
             if (!std::exchange(has_heading, true)) box_heading(style, info.box);
             const history::RuleUse use = rules.use(info.rule);
-            const bool highlighted = is_highlighted(highlight, context.session.now(), info.rule, use);
+            const bool highlighted = is_rule_highlighted(highlight, context.session.now(), info.rule, use);
             const RowExtent row = rule_row(style, context, info.rule, use, highlighted, actions);
             if (highlighted && !first_highlighted) first_highlighted = row;
             if (context.view_state.expanded_rule != info.rule) continue;

@@ -25,7 +25,7 @@ using check::Property;
 
 constexpr float kIndent = 1.25F; // em; aligns the text after the icon
 
-std::string id_of(Property property, std::string_view prefix) {
+std::string property_id(Property property, std::string_view prefix) {
     return "###" + std::string(prefix) + "_" + std::string(check::id_of(property));
 }
 
@@ -36,7 +36,7 @@ void property_header(const Style& style, Property property, check::Status status
     const float line_height = ImGui::GetTextLineHeight();
     const ImVec2 size{ImGui::GetContentRegionAvail().x,
                       std::max(std::round(line_height + style.em * 0.25F), style.touch_size)};
-    if (ImGui::InvisibleButton(id_of(property, "property").c_str(), size, ImGuiButtonFlags_EnableNav)) {
+    if (ImGui::InvisibleButton(property_id(property, "property").c_str(), size, ImGuiButtonFlags_EnableNav)) {
         actions.emplace_back(TogglePropertyExpanded{property});
     }
     ImDrawList& draw = *ImGui::GetWindowDrawList();
@@ -85,8 +85,8 @@ void fact_button(const Style& style, const std::string& id, const Fact& fact, Ac
 void contradiction_view(const Style& style, const check::Violation& violation, const why::Contradiction& sides,
                         Actions& actions) {
     const ContradictionText text = text_of(violation, style.catalog);
-    fact_button(style, id_of(violation.property, "first"), fact_of(1, text.first, sides.first), actions);
-    fact_button(style, id_of(violation.property, "second"), fact_of(2, text.second, sides.second), actions);
+    fact_button(style, property_id(violation.property, "first"), fact_of(1, text.first, sides.first), actions);
+    fact_button(style, property_id(violation.property, "second"), fact_of(2, text.second, sides.second), actions);
 }
 
 void contradiction_view(const Style& style, const why::WrongAnswer& wrong, Actions& actions) {
@@ -181,7 +181,7 @@ void other_violations(const Style& style, const PanelContext& context, Actions& 
             text_colored("✗ " + name, style.theme.trouble_text);
         }
         ImGui::Indent(style.em * kIndent);
-        fact_button(style, id_of(violation->property, "told"),
+        fact_button(style, property_id(violation->property, "told"),
                     fact_of(1, imported_violation_text(*violation, style.catalog), {violation->at, violation->node, 0}),
                     actions);
         ImGui::Unindent(style.em * kIndent);

@@ -22,7 +22,7 @@
 namespace app {
 namespace {
 
-constexpr float kGap = 0.6F; // in em, between the window and its anchor, and around the window
+constexpr float kCardGap = 0.6F; // in em, between the window and its anchor, and around the window
 // In em; farther positions are tried too, because nodes may fill the space beside the anchor.
 constexpr std::array kExtraDistances{0.0F, 5.0F, 10.0F};
 constexpr float kNodeWeight = 100; // the cost of covering a node, relative to covering the same area of text
@@ -32,7 +32,7 @@ struct Obstacle {
     float weight = 1;
 };
 
-render::Rect bounds_of(const render::Text& text) {
+render::Rect text_bounds(const render::Text& text) {
     const float width = render::text_width(text.text, text.size, text.weight);
     const float left = text.align == render::Align::Left ? 0 : text.align == render::Align::Right ? width : width / 2;
     return {text.at.x - left, text.at.y - 0.8F * text.size, width, text.size};
@@ -45,7 +45,7 @@ std::vector<Obstacle> obstacles_of(const render::Scene& scene) {
         obstacles.push_back({render::grown({area.a.x, area.a.y, 0, 0}, area.radius), kNodeWeight});
     }
     for (const render::Shape& shape : scene.shapes) {
-        if (const auto* text = std::get_if<render::Text>(&shape)) obstacles.push_back({bounds_of(*text)});
+        if (const auto* text = std::get_if<render::Text>(&shape)) obstacles.push_back({text_bounds(*text)});
     }
     return obstacles;
 }
@@ -59,7 +59,7 @@ float overlap_area(const render::Rect& a, const render::Rect& b) {
 // Returns nullopt if the window does not fit beside the anchor.
 std::optional<ImVec2> find_free_position(const StageOnScreen& stage, const render::Rect& anchor, ImVec2 size,
                                          float em) {
-    const float gap = kGap * em;
+    const float gap = kCardGap * em;
     const ImVec2 max_position{stage.size.x - size.x - gap, stage.size.y - size.y - gap};
     if (max_position.x < gap || max_position.y < gap) return std::nullopt;
     const std::vector<Obstacle> obstacles = obstacles_of(stage.scene);
@@ -171,7 +171,8 @@ void card_title(const Style& style, const PanelContext& context, const render::T
 }
 
 // Adds buttons with questions such as "Why is SET 5 not committed?"
-void question_buttons(const Style& style, const PanelContext& context, const render::Target& target, Actions& actions) {
+void target_question_buttons(const Style& style, const PanelContext& context, const render::Target& target,
+                             Actions& actions) {
     const sim::World& world = context.world;
     const std::vector<why::Claim> claims = why::false_claims(target, world);
     for (std::size_t i = 0; i < claims.size(); ++i) {
@@ -210,7 +211,7 @@ void action_card(const Style& style, const PanelContext& context, const render::
         } else if (const auto* message = std::get_if<render::MessageTarget>(&target)) {
             message_buttons(style, context.world, message->message, actions);
         } else {
-            question_buttons(style, context, target, actions);
+            target_question_buttons(style, context, target, actions);
         }
         if (ImGui::Button(style.imgui_label("card.more", "card.more").c_str())) {
             actions.emplace_back(OpenMenu{target});

@@ -14,7 +14,7 @@ namespace {
 constexpr float kHintMargin = 1.3F;  // em, left and right
 constexpr float kHintPadding = 0.3F; // above and below
 
-float button_width(const Style& style) {
+float banner_button_width(const Style& style) {
     return ImGui::GetFrameHeight() + style.em;
 }
 
@@ -22,7 +22,7 @@ float button_width(const Style& style) {
 
 ScenarioHintPlan plan_scenario_hint(const Style& style, std::string_view text, float width) {
     ScenarioHintPlan plan{.text = std::string(text),
-                          .wrap_width = width - button_width(style) - 2 * kHintMargin * style.em};
+                          .wrap_width = width - banner_button_width(style) - 2 * kHintMargin * style.em};
     plan.text_height = wrapped_height(text, plan.wrap_width);
     plan.height = std::round(std::max(plan.text_height, ImGui::GetFrameHeight()) + 2 * kHintPadding * style.em);
     return plan;

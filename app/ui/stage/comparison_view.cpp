@@ -21,7 +21,7 @@ namespace {
 constexpr float kTableWidth = 19.5F;
 constexpr float kMinStageWidth = 24; // the stage needs this width for full-size text and large nodes
 constexpr int kMaxTableNodes = 5;
-constexpr float kMargin = 1;
+constexpr float kComparisonMargin = 1;
 constexpr float kClientLineHeight = 1.5F;
 
 void client_line(const Style& style, const sim::Client& client, ImVec2 corner, float width) {
@@ -60,7 +60,7 @@ void compared_logs(const Style& style, const ViewState& view_state, const LogTab
     const float full_height = render::log_table_height(nodes, em);
     const float height = params.size.y - em * kClientLineHeight * clients >= full_height ? full_height : min_height;
     LogTableParams table = params;
-    table.size = {params.size.x - em * kMargin, std::round(height)};
+    table.size = {params.size.x - em * kComparisonMargin, std::round(height)};
     table.show_numbers = false;
     log_table(style, view_state, table, actions);
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
@@ -77,7 +77,7 @@ constexpr float kTitleOnlyHeight = 2;    // em
 constexpr float kRowHeight = 1.75F;      // em
 constexpr float kCloseButtonGap = 0.5F;  // em
 constexpr float kMinStageHeight = 14;    // em
-constexpr std::size_t kMaxRows = 7;      // a longer table would not be read
+constexpr std::size_t kMaxTableRows = 7; // a longer table would not be read
 
 struct BranchHeader {
     const std::string& name;
@@ -215,7 +215,7 @@ ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison,
     const float space = size.y - plan.row_height - stages * (plan.header_height + style.em * kMinStageHeight);
     const auto fitting_rows = static_cast<std::size_t>(std::max(0.0F, space / plan.row_height));
     const std::size_t row_count = comparison.rows.size();
-    plan.visible_rows = std::min({row_count, fitting_rows, kMaxRows});
+    plan.visible_rows = std::min({row_count, fitting_rows, kMaxTableRows});
     // The last row that fits says how many rows are left out.
     if (plan.visible_rows < row_count && plan.visible_rows == fitting_rows && plan.visible_rows > 0)
         --plan.visible_rows;

@@ -20,7 +20,7 @@ namespace app {
 namespace {
 
 // In em.
-constexpr float kMargin = 1;
+constexpr float kBarMargin = 1;
 constexpr float kGap = 0.4F;
 constexpr float kMinWidthForOneLine = 44;
 constexpr float kChooserWidth = 20;
@@ -148,7 +148,7 @@ MembersBarPlan plan_members_bar(const Style& style, float width) {
 void members_bar(const Style& style, const PanelContext& context, const MembersBarPlan& plan, Actions& actions) {
     const sim::World& world = context.world;
     const float gap = kGap * style.em;
-    const float available_width = plan.width - 2 * kMargin * style.em;
+    const float available_width = plan.width - 2 * kBarMargin * style.em;
     const std::string pending = pending_change_text(world, style.catalog);
     const raft::NodeSet outside = outsiders(world);
 

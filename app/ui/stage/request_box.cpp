@@ -23,7 +23,7 @@ namespace {
 
 constexpr const char* kPopup = "###request_popup";
 constexpr std::array kClientCounts{3, 10};
-constexpr std::array kRates{1, 2, 5, 10, 20, 50, 100, 200};
+constexpr std::array kRequestRates{1, 2, 5, 10, 20, 50, 100, 200};
 
 std::string client_count_label(const Style& style, int clients) {
     return style.catalog.fill("request.clients", {{"count", std::to_string(clients)}});
@@ -127,7 +127,7 @@ void choose_rate(const Style& style, RequestForm& form, float width) {
     if (!begin_combo(style, "###rate", rate_text(style, form.per_second, "request.rate").c_str(), width)) return;
     if (list_item(std::string(style.text("request.once")), "rate_once", {}, form.per_second == 0)) form.per_second = 0;
     menu_separator();
-    for (const int rate : kRates) {
+    for (const int rate : kRequestRates) {
         if (list_item(rate_text(style, rate, "client.load"), "rate_" + std::to_string(rate), {},
                       form.per_second == rate)) {
             form.per_second = rate;
@@ -139,8 +139,8 @@ void choose_rate(const Style& style, RequestForm& form, float width) {
 // In em.
 constexpr float kValueWidth = 6.6F;
 constexpr float kOptionWidth = 12;
-constexpr float kPadding = 0.4F; // inside the frame, and between its parts
-constexpr float kMargin = 0.5F;  // left and right of the frame
+constexpr float kPadding = 0.4F;     // inside the frame, and between its parts
+constexpr float kFrameMargin = 0.5F; // left and right of the frame
 constexpr float kErrorWidth = 26;
 
 std::string_view op_name(raft::Op op) {
@@ -337,19 +337,20 @@ void draw_held_requests(const Style& style, const sim::World& world, std::span<c
 }
 
 float min_request_box_width(const Style& style) {
-    return frame_width(style) + 2 * kMargin * style.em;
+    return frame_width(style) + 2 * kFrameMargin * style.em;
 }
 
 RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context, float width) {
     const float em = style.em;
     RequestBoxPlan plan;
-    plan.frame = {std::round(kMargin * em), std::round(em * 0.2F), frame_width(style),
+    plan.frame = {std::round(kFrameMargin * em), std::round(em * 0.2F), frame_width(style),
                   std::round(ImGui::GetFrameHeight() + 2 * kPadding * em)};
     const std::string_view error_key = validation_error(as_typed(context.view_state.request_form), context.world);
     if (!error_key.empty()) {
         const TextStyle text_style(style, kSmall);
         plan.error = style.text(error_key);
-        plan.frame.width = std::max(plan.frame.width, std::round(std::min(kErrorWidth * em, width - 2 * kMargin * em)));
+        plan.frame.width =
+            std::max(plan.frame.width, std::round(std::min(kErrorWidth * em, width - 2 * kFrameMargin * em)));
         plan.frame.height += std::round(wrapped_height(plan.error, plan.frame.width - 2 * kPadding * em) + em * 0.3F);
     }
     plan.height = plan.frame.bottom() + std::round(em * 0.7F);

@@ -60,7 +60,7 @@ void position_tooltip(const Style& style, const StageOnScreen& stage, const Keyb
 
 // With keyboard navigation, the focused item counts as hovered. Enter opens its menu, or chooses it if it answers a
 // lesson's question.
-void handle_keys(const KeyboardTargets& keys, const PanelContext& context, Actions& actions) {
+void handle_stage_keys(const KeyboardTargets& keys, const PanelContext& context, Actions& actions) {
     if (keys.focused && keys.focused != context.view_state.hovered) actions.emplace_back(Hover{keys.focused});
     if (keys.focused && menu_key_pressed()) actions.emplace_back(OpenMenu{keys.focused});
     if (!keys.pressed) return;
@@ -75,8 +75,8 @@ void handle_keys(const KeyboardTargets& keys, const PanelContext& context, Actio
 
 // Returns what a click is meant for. Heartbeats pass all the time, so they yield to their link unless they hardly move
 // and are hit directly.
-std::optional<render::Target> target_at(const Style& style, const PanelContext& context, const render::Scene& scene,
-                                        render::Point mouse) {
+std::optional<render::Target> stage_target_at(const Style& style, const PanelContext& context,
+                                              const render::Scene& scene, render::Point mouse) {
     const auto target = render::hit_test(scene, mouse, style.touch_size);
     if (!target || !std::holds_alternative<render::MessageTarget>(*target)) return target;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return target;
@@ -116,7 +116,7 @@ Pointer pointer_at(const Style& style, const PanelContext& context, const render
     const render::HitArea heal_button{.target = {}, .a = {}, .b = {}, .rect = scene.heal_button};
     if (scene.heal_button.width > 0 && render::distance_within(heal_button, mouse, on_item ? 0 : style.touch_size))
         return {.at = mouse, .on_heal_button = true};
-    Pointer pointer{mouse, target_at(style, context, scene, mouse)};
+    Pointer pointer{mouse, stage_target_at(style, context, scene, mouse)};
     pointer.can_partition = !on_item;
     // A finger that closes a card can hardly miss all links.
     pointer.only_closes_card = style.touch_size > 0 && context.view_state.card_open;
@@ -155,8 +155,8 @@ bool deliver_clicked(const std::optional<render::Target>& target, const ManualMo
     return false;
 }
 
-void handle_mouse(const Pointer& pointer, const PanelContext& context, bool has_key_focus, const ManualMode* manual,
-                  Actions& actions) {
+void handle_stage_mouse(const Pointer& pointer, const PanelContext& context, bool has_key_focus,
+                        const ManualMode* manual, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const std::optional<render::Target>& target = pointer.target;
     // If the world moves under a resting mouse, the item that appears there is not hovered until the mouse moves.
@@ -282,12 +282,12 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
                              view_state.line_tool == LineTool::Heal);
         actions.emplace_back(SetLineTool{});
     } else if (under_mouse && !memory.gesture.active()) {
-        handle_mouse(pointer, context, has_key_focus, manual ? &*manual : nullptr, actions);
+        handle_stage_mouse(pointer, context, has_key_focus, manual ? &*manual : nullptr, actions);
         if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) begin_gesture(scene, world, pointer, memory.gesture);
     } else if (view_state.hovered && !has_key_focus) {
         actions.emplace_back(Hover{});
     }
-    handle_keys(keys, context, actions);
+    handle_stage_keys(keys, context, actions);
     const bool dragging = ImGui::IsMouseDown(ImGuiMouseButton_Left);
     const StageOnScreen on_screen{scene, corner, size};
     const bool has_card = draw_card_if_open(style, context, on_screen, actions);

@@ -11,7 +11,7 @@ namespace file {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-using Kind = sim::MessageEvent::Kind;
+using MessageEventKind = sim::MessageEvent::Kind;
 
 std::string client_host(raft::ClientId client) {
     return "client" + std::to_string(client);
@@ -28,9 +28,9 @@ std::string host_of(const sim::TraceEvent& event) {
     const auto* message = std::get_if<sim::MessageEvent>(&event.payload);
     if (message == nullptr)
         return event.node < raft::kMaxNodes ? std::string{raft::name_of(event.node)} : std::string();
-    if (message->kind == Kind::Lost) return {};
+    if (message->kind == MessageEventKind::Lost) return {};
     const raft::Message& contents = message->in_flight.message;
-    return endpoint_name(contents, message->kind == Kind::Sent ? contents.from : contents.to);
+    return endpoint_name(contents, message->kind == MessageEventKind::Sent ? contents.from : contents.to);
 }
 
 std::string describe_message(const raft::Message& message) {
@@ -48,7 +48,7 @@ struct DescribeEvent {
     }
     std::string operator()(const sim::MessageEvent& event) const {
         const raft::Message& message = event.in_flight.message;
-        const bool sent = event.kind == Kind::Sent;
+        const bool sent = event.kind == MessageEventKind::Sent;
         return (sent ? " to " + endpoint_name(message, message.to) : " from " + endpoint_name(message, message.from)) +
                ": " + describe_message(message);
     }
@@ -70,14 +70,14 @@ std::string ShivizLog::write(const sim::TraceEvent& event) {
         return {};
     }
     Clock& clock = clocks_[host];
-    if (message != nullptr && message->kind == Kind::Delivered) {
+    if (message != nullptr && message->kind == MessageEventKind::Delivered) {
         if (const auto send_clock = sent_.extract(message->in_flight.id); !send_clock.empty()) {
             for (const auto& [other, count] : send_clock.mapped())
                 clock[other] = std::max(clock[other], count);
         }
     }
     ++clock[host];
-    if (message != nullptr && message->kind == Kind::Sent) sent_[message->in_flight.id] = clock;
+    if (message != nullptr && message->kind == MessageEventKind::Sent) sent_[message->in_flight.id] = clock;
     return host + ' ' + nlohmann::json(clock).dump() + '\n' + std::string(sim::name_of(event)) +
            std::visit(DescribeEvent{}, event.payload) + '\n';
 }

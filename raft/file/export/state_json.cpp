@@ -26,7 +26,7 @@ std::string write_list(std::string_view key, const Elements& elements, const ToJ
 }
 
 // `snapshot_index` is the last index that the snapshot replaces.
-Json log_json(const raft::Log& log, raft::Index snapshot_index) {
+Json stored_log_json(const raft::Log& log, raft::Index snapshot_index) {
     Json list = Json::array();
     // Entries up to here are unknown.
     raft::Index index = std::max<raft::Index>(snapshot_index, log.uniform_prefix_length());
@@ -36,7 +36,7 @@ Json log_json(const raft::Log& log, raft::Index snapshot_index) {
 }
 
 // In manual mode a message has no due time.
-Json message_json(const sim::InFlight& in_flight) {
+Json in_flight_json(const sim::InFlight& in_flight) {
     Json object{{"id", in_flight.id}};
     add_envelope(object, in_flight.message);
     object.emplace("term", in_flight.message.term);
@@ -84,7 +84,7 @@ void add_volatile_state(Json& object, const sim::Server& server) {
     if (!server.paused) return;
     Json backlog_list = Json::array();
     for (const sim::Server::BacklogEntry& entry : server.backlog) {
-        backlog_list.push_back(message_json(entry.in_flight));
+        backlog_list.push_back(in_flight_json(entry.in_flight));
         backlog_list.back().emplace("arrived", time_json(entry.arrived));
     }
     object.emplace("backlog", std::move(backlog_list));
@@ -128,7 +128,7 @@ Json server_json(const sim::World& world, const sim::Server& server) {
     const raft::Snapshot& snapshot = sim::snapshot_of(server);
     const bool is_compacted = snapshot && sim::Capabilities(world).knows_snapshot_contents();
     if (is_compacted) add_snapshot(object["snapshot"], snapshot);
-    object.emplace("log", log_json(sim::log_of(server), is_compacted ? snapshot.last_index() : 0));
+    object.emplace("log", stored_log_json(sim::log_of(server), is_compacted ? snapshot.last_index() : 0));
     if (up) add_volatile_state(object, server);
     if (Json writes = writes_json(world, node.id); !writes.empty()) object.emplace("writes", std::move(writes));
     return object;
@@ -184,7 +184,7 @@ std::string_view name_of(sim::Client::State state) {
 }
 
 std::string write_state(const sim::World& world, std::span<const ReportedViolation> violations) {
-    const auto message = [](const sim::InFlight* in_flight) { return message_json(*in_flight); };
+    const auto message = [](const sim::InFlight* in_flight) { return in_flight_json(*in_flight); };
     const auto server = [&](const sim::Server& element) { return server_json(world, element); };
     return "{\n  \"at\": " + one_line(time_json(world.now)) + write_list("nodes", world.servers, server) +
            write_list("messages", world.network.in_flight(), message) +

@@ -11,7 +11,7 @@ namespace {
 constexpr std::int64_t kMaxClockStart = 1'000'000'000'000'000'000;
 
 template <class Read>
-auto read_list(const Field& list, Read read) {
+auto read_header_list(const Field& list, Read read) {
     std::vector<decltype(read(list))> values;
     const std::size_t count = list.present() ? list.list("a list").size() : 0;
     values.reserve(count);
@@ -28,7 +28,7 @@ std::string read_text(const Field& field) {
 sim::TraceSource::Note read_note(const Field& field) {
     const Fields note(field);
     return {note["id"].present() ? read_text(note["id"]) : "", read_text(note["text"]),
-            read_list(note["values"], read_text)};
+            read_header_list(note["values"], read_text)};
 }
 
 } // namespace
@@ -51,10 +51,10 @@ sim::TraceSource read_source(const Field& conversion) {
     if (!conversion.present() || !std::holds_alternative<JsonValue::Object>(conversion.value()->value)) return {};
     const Fields fields(conversion);
     const auto is_set = [&](std::string_view key) { return fields[key].present() && fields[key].boolean(); };
-    sim::TraceSource source{.labels = read_list(fields["labels"], read_text),
+    sim::TraceSource source{.labels = read_header_list(fields["labels"], read_text),
                             .doubts_leaders = is_set("doubts_leaders"),
                             .doubts_states = is_set("doubts_states"),
-                            .notes = read_list(fields["notes"], read_note)};
+                            .notes = read_header_list(fields["notes"], read_note)};
     if (fields["clock_start"].present()) source.clock_start = fields["clock_start"].integer(0, kMaxClockStart);
     return source;
 }

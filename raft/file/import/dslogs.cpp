@@ -221,7 +221,7 @@ std::vector<TimedLine> in_order_of_time(const std::vector<DslogsLine>& lines) {
 
 // What the lines so far say about a server. Lines in other words are skipped, so any of it may be out of date, and a
 // line that contradicts it is evidence only if it is complete in itself.
-struct Server {
+struct LoggedServer {
     std::optional<std::int64_t> term; // nullopt: not reported since it last changed
     std::int64_t vote = -1;           // in that term
     std::optional<std::uint64_t> last_index;
@@ -324,7 +324,7 @@ class DslogsConverter {
     bool convert_line(const TimedLine& timed, std::uint64_t begin) {
         const DslogsLine& line = timed.line;
         const LineText text(line.text);
-        Server& server = servers_.at(line.server);
+        LoggedServer& server = servers_.at(line.server);
         if (timed.restarts) {
             events_.push_back({{"event", "restart"}});
             if (server.written_commit > 0) events_.push_back({{"commit", 0}});
@@ -356,7 +356,7 @@ class DslogsConverter {
     // In the labs before 2026, a server that the test has killed and replaced runs on in the same process. And a new
     // one prints term 0 until it has read its state.
     bool is_outdated(std::int64_t term, const LineText& text, const DslogsLine& line) {
-        Server& server = servers_.at(line.server);
+        LoggedServer& server = servers_.at(line.server);
         const bool acts = text.contains("saved state") || role_in(text, line) == "candidate";
         if (term < server.highest_term && !(server.is_new_process && acts && term > 0)) {
             has_old_instance_ = has_old_instance_ || (term > 0 && !server.is_new_process);
@@ -369,7 +369,7 @@ class DslogsConverter {
 
     // Returns whether the line was understood.
     bool extract_events(const LineText& text, const DslogsLine& line) {
-        Server& server = servers_.at(line.server);
+        LoggedServer& server = servers_.at(line.server);
         Json state = Json::object();
         if (const auto term = term_in(text, line)) {
             if (is_outdated(*term, text, line)) return true;
@@ -390,7 +390,7 @@ class DslogsConverter {
     }
 
     // A vote without a term belongs to the term that was reported last, unless that term has another vote.
-    bool accept_vote(Server& server, std::int64_t vote, const Json& event) const {
+    bool accept_vote(LoggedServer& server, std::int64_t vote, const Json& event) const {
         const bool fits = server.term && (server.vote < 0 || server.vote == vote);
         if ((!event.contains("term") && !fits) || vote >= static_cast<std::int64_t>(nodes_)) return false;
         server.vote = vote;
@@ -425,7 +425,7 @@ class DslogsConverter {
     void extract_role(const LineText& text, const DslogsLine& line, Json& state) {
         const std::string_view role = role_in(text, line);
         if (role.empty()) return;
-        Server& server = servers_.at(line.server);
+        LoggedServer& server = servers_.at(line.server);
         const auto self = static_cast<std::int64_t>(line.server);
         // A line without a term belongs to the term in which the server voted for itself.
         const bool has_term = state.contains("term") || (role != "follower" && server.term && server.vote == self);
@@ -462,7 +462,7 @@ class DslogsConverter {
 
     // The log may be printed later than the commit index, and a restart within one process is not printed at all. So a
     // commit index beyond the log waits for it, and a lower one is skipped. Returns whether the line's was taken.
-    bool extract_commit(const LineText& text, Server& server, Json& state) {
+    bool extract_commit(const LineText& text, LoggedServer& server, Json& state) {
         const std::int64_t printed = text.number_after("ci").value_or(-1);
         const bool is_taken = printed >= 0 && static_cast<std::uint64_t>(printed) >= server.commit;
         lowers_commit_ = lowers_commit_ || (printed >= 0 && !is_taken);
@@ -500,7 +500,7 @@ class DslogsConverter {
 
     // If no line names a leader, the first server that sends AppendEntries in a term leads it.
     void infer_leader(std::size_t sender, std::int64_t term) {
-        Server& server = servers_.at(sender);
+        LoggedServer& server = servers_.at(sender);
         if (names_leaders_ || term < server.highest_term || !led_terms_.insert(term).second) return;
         server.term = server.highest_term = term;
         server.vote = static_cast<std::int64_t>(sender);
@@ -509,7 +509,7 @@ class DslogsConverter {
 
     // Parses "Saved Log (-1, 0) [{<nil> 0} {101 1}]": the index before the first listed entry, its term, and the
     // entries as Go prints them.
-    void extract_log(std::string_view text, Server& server, Json& state) {
+    void extract_log(std::string_view text, LoggedServer& server, Json& state) {
         const std::size_t at = std::min(text.find("Log ("), text.find("LOG: ("));
         if (at == std::string_view::npos) return;
         const std::string_view after_parenthesis = text.substr(text.find('(', at) + 1);
@@ -563,7 +563,7 @@ class DslogsConverter {
     bool lowers_commit_ = false;
     std::set<std::int64_t> led_terms_;
     std::vector<Json> events_; // events of the current line
-    std::array<Server, raft::kMaxNodes> servers_;
+    std::array<LoggedServer, raft::kMaxNodes> servers_;
     Conversion result_;
 };
 

@@ -59,7 +59,7 @@ struct Members {
     std::set<std::string> learners;
 };
 
-struct Node {
+struct EtcdNode {
     bool started = false;
     bool is_loading = false; // see EtcdEvent::precedes_stored_state
     std::uint64_t commit = 0;
@@ -151,7 +151,7 @@ class EtcdConverter {
         }
     }
 
-    void add_members(Node& node, const EtcdEvent& event, Json& line) const {
+    void add_members(EtcdNode& node, const EtcdEvent& event, Json& line) const {
         Members members = members_of(event);
         if (members.voters.empty()) members = node.members;
         members.learners = learners_;
@@ -176,7 +176,7 @@ class EtcdConverter {
         if (!names_.contains(event.node)) return;
         const std::optional<EtcdMessage>& message = event.message;
         track_learners(event);
-        Node& node = nodes_[event.node];
+        EtcdNode& node = nodes_[event.node];
         node.is_loading = event.precedes_stored_state(node.is_loading);
         if (event.name == "InitState") restart(node, event.node);
         if (node.is_loading) return;
@@ -187,7 +187,7 @@ class EtcdConverter {
         if (message && event.name.starts_with("Send")) send(*message, node);
     }
 
-    void restart(Node& node, const std::string& name) {
+    void restart(EtcdNode& node, const std::string& name) {
         if (!node.started) return;
         Json line = new_line(name);
         line["event"] = "restart";
@@ -199,7 +199,7 @@ class EtcdConverter {
 
     // Applies the request that the node received last, if this event shows its effect. Returns the first index at which
     // the log changed.
-    std::optional<std::uint64_t> apply_received(Node& node, const EtcdEvent& event) {
+    std::optional<std::uint64_t> apply_received(EtcdNode& node, const EtcdEvent& event) {
         if (!node.received || node.received->term != event.term) return std::nullopt;
         const EtcdMessage& request = *node.received;
         if (request.type == "MsgSnap") {
@@ -227,7 +227,7 @@ class EtcdConverter {
         return first;
     }
 
-    void write_state_changes(Node& node, const EtcdEvent& event, std::optional<std::uint64_t> first_changed) {
+    void write_state_changes(EtcdNode& node, const EtcdEvent& event, std::optional<std::uint64_t> first_changed) {
         const bool is_leader = event.role == "StateLeader";
         Json state = Json::object();
         state["term"] = event.term;
@@ -257,7 +257,7 @@ class EtcdConverter {
 
     // Entries that a leader appends have its term. If the terms of new entries are unknown, only the last index is
     // written.
-    static void add_log(Node& node, std::uint64_t last, raft::Term leader_term,
+    static void add_log(EtcdNode& node, std::uint64_t last, raft::Term leader_term,
                         std::optional<std::uint64_t> first_changed, Json& line) {
         LogTerms& terms = node.terms;
         const std::uint64_t written_last = std::exchange(node.written_last, last);
@@ -325,7 +325,7 @@ class EtcdConverter {
         std::vector<raft::Term> entry_terms;
     };
 
-    void send(const EtcdMessage& message, const Node& sender) {
+    void send(const EtcdMessage& message, const EtcdNode& sender) {
         SentMessage sent{.number = ++message_count_, .entry_terms = {}};
         const bool has_entries = message.type == "MsgApp";
         const std::uint64_t entries = has_entries ? std::min(message.entries, kMaxTrackedEntries) : 0;
@@ -341,7 +341,7 @@ class EtcdConverter {
         in_flight_[message.text].push_back(std::move(sent));
     }
 
-    void deliver(const EtcdMessage& message, Node& receiver) {
+    void deliver(const EtcdMessage& message, EtcdNode& receiver) {
         std::deque<SentMessage>& waiting = in_flight_[message.text];
         SentMessage sent{.number = 0, .entry_terms = {}};
         if (waiting.empty()) {
@@ -371,7 +371,7 @@ class EtcdConverter {
     std::set<std::string, NumericOrder> omitted_names_;
     std::set<std::string> learners_;
     std::set<std::string> pending_learners_; // the learners once the change is applied
-    std::map<std::string, Node> nodes_;
+    std::map<std::string, EtcdNode> nodes_;
     std::map<std::string, std::deque<SentMessage>> in_flight_; // keyed by the full text of the message
     std::uint64_t message_count_ = 0;
     std::optional<std::uint64_t> snapshot_;

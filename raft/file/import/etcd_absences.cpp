@@ -34,7 +34,7 @@ std::optional<Time> last_until(const Times& times, Time time) {
     return next == times.begin() ? std::nullopt : std::optional(*std::prev(next));
 }
 
-struct Member {
+struct ObservedMember {
     Times lines; // that it wrote
     Times starts;
     Times campaigns;
@@ -108,7 +108,7 @@ class AbsenceFinder {
   private:
     void observe(const RaftLine& next, bool peer_has_no_log) {
         const EtcdServerLine& line = next.line;
-        Member& member = members_[line.node];
+        ObservedMember& member = members_[line.node];
         member.lines.insert(next.time);
         if (line.term > 0) member.terms[next.time] = line.term;
         if (line.kind == RaftKind::Starts) member.starts.insert(next.time);
@@ -121,7 +121,7 @@ class AbsenceFinder {
     void observe(const EtcdProcessLine& line) {
         if (line.kind == ProcessKind::ReachesPeer) members_[line.subject].reached.insert(*line.time);
         if (line.author.empty() || line.kind == ProcessKind::Stops) return;
-        Member& author = members_[line.author];
+        ObservedMember& author = members_[line.author];
         author.lines.insert(*line.time);
         if (line.kind == ProcessKind::Starts) author.starts.insert(*line.time);
         if (line.kind == ProcessKind::LosesPeer) author.lost_peers[line.subject].insert(*line.time);
@@ -130,11 +130,11 @@ class AbsenceFinder {
 
     // A line about a shutdown has no member id. Its author is the member that it names or in whose log it stands,
     // unless that member campaigns afterwards. Otherwise it is the only member whose log ends then, or nullptr.
-    Member* author_of_shutdown(const EtcdProcessLine& line) {
+    ObservedMember* author_of_shutdown(const EtcdProcessLine& line) {
         const Time time = *line.time;
         const auto likely = members_.find(ids_.contains(line.subject) ? ids_[line.subject] : line.author);
         if (likely != members_.end() && !likely->second.campaigns_after(time)) return &likely->second;
-        std::vector<Member*> possible;
+        std::vector<ObservedMember*> possible;
         for (auto& [id, member] : members_) {
             const bool is_long_down = member.is_down_at(time) && member.shutdowns.rbegin()->first < time - kMaxShutdown;
             if ((member.may_stop_at(time) && !is_long_down) || member.starts.contains(time))
@@ -146,7 +146,7 @@ class AbsenceFinder {
     void add_shutdown(const EtcdProcessLine& line) {
         const Time time = *line.time;
         shutdown_lines_.insert(time);
-        Member* member = author_of_shutdown(line);
+        ObservedMember* member = author_of_shutdown(line);
         // A start in the same second may be that of the next process.
         if (member != nullptr && member->may_stop_at(time) && !member->is_down_at(time) &&
             !member->starts.contains(time))
@@ -156,12 +156,12 @@ class AbsenceFinder {
     // A member also loses its peers when it is the one that stops or is cut off.
     bool shows_absence(const EtcdProcessLine& report) {
         const Time time = *report.time;
-        Member& peer = members_[report.subject];
+        ObservedMember& peer = members_[report.subject];
         if (report.author.empty()) {
             return peer.end_of_process(time).value_or(time) <= time &&
                    first_after(shutdown_lines_, time - kMaxShutdown) > time + kTolerance;
         }
-        const Member& author = members_[report.author];
+        const ObservedMember& author = members_[report.author];
         const Time since = std::max(time - kConnectionTimeout, last_until(author.reached, time - 1).value_or(0));
         const bool is_mutual = first_after(peer.lost_peers[report.author], since) <
                                std::min(time + kConnectionTimeout, first_after(peer.starts, time));
@@ -187,7 +187,7 @@ class AbsenceFinder {
         }
     }
 
-    std::map<std::string, Member> members_;
+    std::map<std::string, ObservedMember> members_;
     std::map<std::string, std::string> ids_; // by name
     Times shutdown_lines_;
 };

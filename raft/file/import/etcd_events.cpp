@@ -35,7 +35,7 @@ std::vector<std::string> read_node_ids(const Field& list) {
     return nodes;
 }
 
-EtcdMessage read_message(const Fields& fields) {
+EtcdMessage read_etcd_message(const Fields& fields) {
     return {.type = text_or_empty(fields["type"]),
             .from = read_node_id(fields["from"]),
             .to = read_node_id(fields["to"]),
@@ -80,7 +80,7 @@ EtcdEvent read_event(const Fields& fields) {
         if (lists > 1) event.old_voters = read_node_ids(conf.element(1));
     }
     if (event.name == "ChangeConf") event.changes = read_changes(fields["prop"]);
-    if (fields["msg"].present()) event.message = read_message(Fields(fields["msg"]));
+    if (fields["msg"].present()) event.message = read_etcd_message(Fields(fields["msg"]));
     return event;
 }
 

@@ -60,7 +60,7 @@ constexpr std::array kPhrases{
     Phrase{"newRaft %n [peers: [", Kind::Starts},
 };
 
-bool consume(std::string_view& text, std::string_view prefix) {
+bool consume_prefix(std::string_view& text, std::string_view prefix) {
     if (!text.starts_with(prefix)) return false;
     text.remove_prefix(prefix.size());
     return true;
@@ -82,8 +82,8 @@ bool consume_id(std::string_view& text, std::string& id, int base = 16) {
 
 // Reads ids up to a closing bracket.
 bool consume_ids(std::string_view& text, std::vector<std::string>& ids, int base) {
-    while (!consume(text, ")") && !consume(text, "]")) {
-        if (!ids.empty() && !consume(text, " ") && !consume(text, ",")) return false;
+    while (!consume_prefix(text, ")") && !consume_prefix(text, "]")) {
+        if (!ids.empty() && !consume_prefix(text, " ") && !consume_prefix(text, ",")) return false;
         if (!consume_id(text, ids.emplace_back(), base)) return false;
     }
     return true;
@@ -100,17 +100,17 @@ bool consume_placeholder(std::string_view& text, char placeholder, EtcdServerLin
         case 'I': return consume_number(text, line.own_last_index);
         case 'L': return consume_number(text, line.own_last_term);
         case 'V': return consume_id(text, line.vote);
-        case 'w': return consume(text, text.substr(0, text.find(' ')));
-        case 'v': line.is_pre_vote = consume(text, "Pre"); return consume(text, "Vote");
+        case 'w': return consume_prefix(text, text.substr(0, text.find(' ')));
+        case 'v': line.is_pre_vote = consume_prefix(text, "Pre"); return consume_prefix(text, "Vote");
         default: return consume_number(text, ignored, 16);
     }
 }
 
 // "(1 2 3)&&(1 2) learners=(4)", in decimal.
 bool consume_configuration(std::string_view text, EtcdServerLine& line) {
-    if (!consume(text, "(") || !consume_ids(text, line.voters, 10)) return false;
-    if (consume(text, "&&(") && !consume_ids(text, line.old_voters, 10)) return false;
-    return !consume(text, " learners=(") || consume_ids(text, line.learners, 10);
+    if (!consume_prefix(text, "(") || !consume_ids(text, line.voters, 10)) return false;
+    if (consume_prefix(text, "&&(") && !consume_ids(text, line.old_voters, 10)) return false;
+    return !consume_prefix(text, " learners=(") || consume_ids(text, line.learners, 10);
 }
 
 std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase) {
@@ -118,12 +118,13 @@ std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase)
     for (std::string_view rest = phrase.text; !rest.empty();) {
         const bool is_placeholder = rest.front() == '%';
         const std::string_view part = rest.substr(0, is_placeholder ? 2 : rest.find('%'));
-        if (!(is_placeholder ? consume_placeholder(text, part[1], line) : consume(text, part))) return std::nullopt;
+        if (!(is_placeholder ? consume_placeholder(text, part[1], line) : consume_prefix(text, part)))
+            return std::nullopt;
         rest.remove_prefix(part.size());
     }
     if (line.kind == Kind::UsesMembers && !consume_configuration(text, line)) return std::nullopt;
     if (line.kind == Kind::Starts &&
-        !(consume_ids(text, line.voters, 16) && consume(text, ", term: ") && consume_number(text, line.term))) {
+        !(consume_ids(text, line.voters, 16) && consume_prefix(text, ", term: ") && consume_number(text, line.term))) {
         return std::nullopt;
     }
     return line;

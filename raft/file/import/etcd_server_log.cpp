@@ -28,10 +28,10 @@ using raft::Rule;
 
 // A term, and the stage of the election that begins it or of the pre-vote that follows. This orders the lines of
 // different members that have the same time; the text format has only whole seconds.
-using Progress = std::pair<raft::Term, int>;
+using TermProgress = std::pair<raft::Term, int>;
 
 struct Record : detail::RaftLine {
-    Progress progress{};
+    TermProgress progress{};
 };
 
 bool is_answer(const EtcdServerLine& line) {
@@ -62,7 +62,7 @@ std::vector<Record> merged_lines(const detail::MemberLogs& logs) {
     }
     std::vector<Record> records;
     for (const auto& [id, lines] : logs.raft_lines) {
-        Progress progress;
+        TermProgress progress;
         sim::Time time = 0;
         for (const detail::RaftLine& next : lines) {
             const EtcdServerLine& line = next.line;

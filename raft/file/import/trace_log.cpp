@@ -14,7 +14,7 @@ namespace file {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-bool is_null(const Field& field) {
+bool is_null_field(const Field& field) {
     return field.present() && std::holds_alternative<std::nullptr_t>(field.value()->value);
 }
 
@@ -48,12 +48,12 @@ std::int64_t read_value(const Field& field) {
 }
 
 std::size_t list_size(const Field& list, std::string_view expected) {
-    return is_null(list) ? 0 : list.list(expected).size();
+    return is_null_field(list) ? 0 : list.list(expected).size();
 }
 
 raft::Command read_trace_command(const Field& field, raft::RequestNumber& command_hash) {
     // Programs keep an entry without a command in place of a snapshot's last entry, so null contradicts no command.
-    if (!field.present() || is_null(field)) return raft::kUnknownEntry.command;
+    if (!field.present() || is_null_field(field)) return raft::kUnknownEntry.command;
     const auto* text = std::get_if<std::string>(&field.value()->value);
     std::string op = text != nullptr ? *text : compact_json(*field.value());
     if (op.empty()) op = "–"; // reported, but empty
@@ -64,7 +64,7 @@ raft::Command read_trace_command(const Field& field, raft::RequestNumber& comman
 }
 
 raft::Entry read_trace_entry(const Field& field) {
-    if (is_null(field)) return raft::kUnknownEntry;
+    if (is_null_field(field)) return raft::kUnknownEntry;
     raft::Entry entry;
     const bool only_term = field.present() && number_in(*field.value());
     if (only_term) {

@@ -22,14 +22,14 @@ struct Line {
     sim::Time time = 0; // never less than that of an earlier line of its file
 };
 
-JsonValue* find_member(JsonValue& object, std::string_view key) {
+JsonValue* find_mutable_member(JsonValue& object, std::string_view key) {
     auto& members = std::get<JsonValue::Object>(object.value);
     const auto found = std::ranges::find(members, key, &JsonMember::key);
     return found == members.end() ? nullptr : &found->value;
 }
 
 void set_member(JsonValue& object, std::string_view key, JsonValue value) {
-    if (JsonValue* member = find_member(object, key)) {
+    if (JsonValue* member = find_mutable_member(object, key)) {
         *member = std::move(value);
     } else {
         std::get<JsonValue::Object>(object.value).push_back({std::string(key), std::move(value)});
@@ -149,7 +149,7 @@ class TraceMerger {
         std::map<std::pair<std::size_t, std::string>, std::size_t> numbers;
         for (Line& line : lines_) {
             for (const std::string_view key : {"n", "cause"}) {
-                JsonValue* value = find_member(line.value, key);
+                JsonValue* value = find_mutable_member(line.value, key);
                 const auto old_number = value != nullptr ? number_in(*value) : std::nullopt;
                 if (!old_number) continue;
                 const auto number = numbers.try_emplace({line.source.file, *old_number}, numbers.size() + 1).first;

@@ -20,8 +20,9 @@ namespace {
 // --- Inputs that affect processes and links ---
 
 // Whether an imported trace may report inputs of this kind.
-template <class Kind>
-constexpr bool kIsImportable = sim::kActsOn<Kind> == sim::ActsOn::Process || sim::kActsOn<Kind> == sim::ActsOn::Links;
+template <class InputType>
+constexpr bool kIsImportable =
+    sim::kActsOn<InputType> == sim::ActsOn::Process || sim::kActsOn<InputType> == sim::ActsOn::Links;
 
 template <class Link>
 Link read_link(const Fields& line, const TraceNames& names) {
@@ -50,16 +51,16 @@ sim::Partition read_partition(const Field& groups, const TraceNames& names) {
     return partition;
 }
 
-template <class Kind>
-Kind read_input_of_kind(const Fields& line, const TraceNames& names) {
-    if constexpr (std::is_same_v<Kind, sim::Partition>) {
+template <class InputType>
+InputType read_traced_input(const Fields& line, const TraceNames& names) {
+    if constexpr (std::is_same_v<InputType, sim::Partition>) {
         return read_partition(line["groups"], names);
-    } else if constexpr (requires(Kind kind) { kind.both; }) {
-        return read_link<Kind>(line, names);
-    } else if constexpr (requires(Kind kind) { kind.node; }) {
+    } else if constexpr (requires(InputType kind) { kind.both; }) {
+        return read_link<InputType>(line, names);
+    } else if constexpr (requires(InputType kind) { kind.node; }) {
         return {.node = names.node(line["node"])};
     } else {
-        static_assert(std::is_empty_v<Kind>);
+        static_assert(std::is_empty_v<InputType>);
         return {};
     }
 }
@@ -67,9 +68,9 @@ Kind read_input_of_kind(const Fields& line, const TraceNames& names) {
 // Returns nullopt if the event is not an importable input.
 std::optional<sim::Input> read_trace_input(std::string_view kind, const Fields& line, const TraceNames& names) {
     std::optional<sim::Input> input;
-    sim::any_input_kind([&]<class Kind>(const Kind*) {
-        if constexpr (kIsImportable<Kind>) {
-            if (kind == sim::InputSchema<Kind>::kName) input = read_input_of_kind<Kind>(line, names);
+    sim::any_input_kind([&]<class InputType>(const InputType*) {
+        if constexpr (kIsImportable<InputType>) {
+            if (kind == sim::InputSchema<InputType>::kName) input = read_traced_input<InputType>(line, names);
         }
         return input.has_value();
     });
@@ -167,8 +168,9 @@ constexpr std::size_t kMaxEvents = 300'000;
 bool is_ignored_event(std::string_view kind) {
     return kind == "scenario" || kind == sim::kDiskWritten ||
            std::ranges::find(sim::kClientEventNames, kind) != sim::kClientEventNames.end() ||
-           sim::any_input_kind(
-               [&]<class Kind>(const Kind*) { return !kIsImportable<Kind> && kind == sim::InputSchema<Kind>::kName; });
+           sim::any_input_kind([&]<class InputType>(const InputType*) {
+               return !kIsImportable<InputType> && kind == sim::InputSchema<InputType>::kName;
+           });
 }
 
 // Recognizes a client name such as "client 1", as our own runs write it.

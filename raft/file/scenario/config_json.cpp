@@ -18,7 +18,7 @@ RAFTARIUM_ABI_BEGIN
 
 namespace {
 
-constexpr std::int64_t kMaxEntries = 1'000'000;
+constexpr std::int64_t kMaxEntriesLimit = 1'000'000;
 constexpr std::string_view kExpectedBackUp = "\"one\" or \"term\"";
 
 void add_timing(Json& object, const sim::Timing& timing, bool include_defaults) {
@@ -45,7 +45,8 @@ TimingChange read_timing(const Fields& fields) {
     if (disk.present()) change.disk = disk.time(0, sim::kMaxTiming);
     const Field max_entries = fields["max_entries"];
     const Field back_up = fields["back_up"];
-    if (max_entries.present()) change.max_entries = static_cast<std::uint32_t>(max_entries.integer(0, kMaxEntries));
+    if (max_entries.present())
+        change.max_entries = static_cast<std::uint32_t>(max_entries.integer(0, kMaxEntriesLimit));
     if (back_up.present()) {
         const std::string name = back_up.name(kExpectedBackUp);
         if (name != "one" && name != "term") back_up.reject(kExpectedBackUp);
@@ -146,7 +147,7 @@ void report_disk_problem(const Fields& disks, const sim::Config& config, const s
     field.problem().add(field.path(), message.description + ", expected " + message.expected);
 }
 
-void read_log(const Field& field, raft::Log& log) {
+void read_disk_log(const Field& field, raft::Log& log) {
     if (!field.present()) return;
     const std::size_t count = field.list("a list of entries").size();
     for (std::size_t i = 0; i < count; ++i) {
@@ -165,7 +166,7 @@ void read_log(const Field& field, raft::Log& log) {
 bool read_disk(const Field& field, int nodes, raft::Disk& disk) {
     const Fields fields(field);
     fields.allow_only({"term", "voted_for", "log"});
-    read_log(fields["log"], disk.log);
+    read_disk_log(fields["log"], disk.log);
     const Field term = fields["term"];
     disk.current_term = term.present() ? term.unsigned_integer(0, sim::kMaxTerm) : disk.log.last_term();
     const Field vote = fields["voted_for"];

@@ -129,7 +129,7 @@ int required_format(const sim::Input& input) {
     if (const auto* request = std::get_if<sim::Request>(&input); request != nullptr && !request->retries) return 9;
     const auto* restart = std::get_if<sim::Restart>(&input);
     if (restart != nullptr && restart->fault != sim::StorageFault::None) return 9;
-    return std::visit([]<class Kind>(const Kind&) { return sim::InputSchema<Kind>::kFormat; }, input);
+    return std::visit([]<class InputType>(const InputType&) { return sim::InputSchema<InputType>::kFormat; }, input);
 }
 
 RAFTARIUM_ABI_END

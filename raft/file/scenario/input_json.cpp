@@ -145,20 +145,20 @@ void allow_input_keys(const Fields& fields, std::span<const std::string_view> ke
 }
 
 // The keys of an input of this kind.
-template <class Kind>
+template <class InputType>
 std::vector<std::string_view> keys_of() {
     std::vector<std::string_view> keys{"at", "do"};
-    Kind input{};
+    InputType input{};
     sim::each_field(input, [&](std::string_view name, const auto&) { keys.push_back(name); });
     keys.push_back(kSameAction);
     return keys;
 }
 
-template <class Kind>
+template <class InputType>
 sim::Input read_input_of_kind(const Fields& fields, int nodes, int format) {
-    static const std::vector<std::string_view> kKeys = keys_of<Kind>();
+    static const std::vector<std::string_view> kKeys = keys_of<InputType>();
     allow_input_keys(fields, kKeys, format);
-    Kind input{};
+    InputType input{};
     sim::each_field(input, ReadField{fields, nodes});
     if constexpr (requires { input.from == input.to; }) {
         if (std::optional(input.from) == std::optional(input.to) && fields["to"].present())
@@ -184,8 +184,8 @@ TimingChange read_timing_input(const Fields& fields, int format) {
 
 std::string expected_input_names() {
     std::string list;
-    sim::any_input_kind([&]<class Kind>(const Kind*) {
-        list += (list.empty() ? "one of " : ", ") + std::string(sim::InputSchema<Kind>::kName);
+    sim::any_input_kind([&]<class InputType>(const InputType*) {
+        list += (list.empty() ? "one of " : ", ") + std::string(sim::InputSchema<InputType>::kName);
         return false;
     });
     return list;
@@ -197,13 +197,13 @@ ParsedInput read_input(const Field& field, int nodes, int format) {
     ParsedInput parsed;
     const Field kind = fields["do"];
     const std::string name = kind.name(expected_input_names());
-    const bool known = sim::any_input_kind([&]<class Kind>(const Kind*) {
-        if (name != sim::InputSchema<Kind>::kName) return false;
-        if constexpr (std::is_same_v<Kind, sim::SetTiming>) {
+    const bool known = sim::any_input_kind([&]<class InputType>(const InputType*) {
+        if (name != sim::InputSchema<InputType>::kName) return false;
+        if constexpr (std::is_same_v<InputType, sim::SetTiming>) {
             parsed.timing = read_timing_input(fields, format);
             parsed.input.input = sim::SetTiming{};
         } else {
-            parsed.input.input = read_input_of_kind<Kind>(fields, nodes, format);
+            parsed.input.input = read_input_of_kind<InputType>(fields, nodes, format);
         }
         return true;
     });
@@ -343,8 +343,8 @@ void check_input_group(const std::vector<ParsedInput>& parsed, const Field& last
 }
 
 template <class Read>
-std::vector<sim::TimedInput> read_list(const Field& list, sim::Timing& current_timing, int format,
-                                       const Read& read_element) {
+std::vector<sim::TimedInput> read_input_list(const Field& list, sim::Timing& current_timing, int format,
+                                             const Read& read_element) {
     if (!list.present()) return {};
     const std::size_t count = list.list("a list of inputs").size();
     std::vector<ParsedInput> parsed;
@@ -361,21 +361,22 @@ std::vector<sim::TimedInput> read_list(const Field& list, sim::Timing& current_t
 
 bool update_timing(const sim::Input& input, sim::Timing& current_timing) {
     return std::visit(
-        [&]<class Kind>(const Kind& alternative) {
-            if constexpr (sim::kActsOn<Kind> == sim::ActsOn::Timing) return set_timing(alternative, current_timing);
+        [&]<class InputType>(const InputType& alternative) {
+            if constexpr (sim::kActsOn<InputType> == sim::ActsOn::Timing)
+                return set_timing(alternative, current_timing);
             return false;
         },
         input);
 }
 
 std::vector<sim::TimedInput> read_inputs(const Field& list, int nodes, sim::Timing& current_timing, int format) {
-    return read_list(list, current_timing, format,
-                     [&](const Field& field) { return read_input(field, nodes, format); });
+    return read_input_list(list, current_timing, format,
+                           [&](const Field& field) { return read_input(field, nodes, format); });
 }
 
 std::vector<sim::TimedInput> read_relative_inputs(const Field& list, int nodes, sim::Timing& current_timing) {
-    return read_list(list, current_timing, kLessonFormat,
-                     [nodes](const Field& field) { return read_relative_input(field, nodes); });
+    return read_input_list(list, current_timing, kLessonFormat,
+                           [nodes](const Field& field) { return read_relative_input(field, nodes); });
 }
 
 RAFTARIUM_ABI_END

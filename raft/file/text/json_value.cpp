@@ -17,7 +17,7 @@ RAFTARIUM_ABI_BEGIN
 
 namespace {
 
-constexpr std::string_view kWhitespace = " \t\r\n";
+constexpr std::string_view kJsonWhitespace = " \t\r\n";
 
 bool is_typographic_quote(char32_t code) {
     constexpr std::u32string_view kQuotes = U"\u201C\u201D\u201E\u201F\u2033\u00AB\u00BB\uFF02";
@@ -94,7 +94,7 @@ class Tidier {
             on_token('?');
             return copy(character.bytes);
         }
-        if (kWhitespace.find(ascii) == std::string_view::npos) on_token(ascii);
+        if (kJsonWhitespace.find(ascii) == std::string_view::npos) on_token(ascii);
         output_ += ascii;
         rest_.remove_prefix(character.bytes);
     }

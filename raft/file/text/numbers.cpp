@@ -19,29 +19,29 @@ struct Decimal {
 
 constexpr std::int64_t kHugeExponent = 1'000'000'000;
 
-bool is_digit(char c) {
+bool is_decimal_digit(char c) {
     return c >= '0' && c <= '9';
 }
 
 std::string_view take_digits(std::string_view& text) {
     std::size_t count = 0;
-    while (count < text.size() && is_digit(text[count]))
+    while (count < text.size() && is_decimal_digit(text[count]))
         ++count;
     const std::string_view digits = text.substr(0, count);
     text.remove_prefix(count);
     return digits;
 }
 
-bool consume(std::string_view& text, char c) {
+bool consume_char(std::string_view& text, char c) {
     if (text.empty() || text.front() != c) return false;
     text.remove_prefix(1);
     return true;
 }
 
 bool read_exponent(std::string_view& text, std::int64_t& exponent) {
-    if (!consume(text, 'e') && !consume(text, 'E')) return true;
-    const bool negative = consume(text, '-');
-    if (!negative) consume(text, '+');
+    if (!consume_char(text, 'e') && !consume_char(text, 'E')) return true;
+    const bool negative = consume_char(text, '-');
+    if (!negative) consume_char(text, '+');
     const std::string_view digits = take_digits(text);
     if (digits.empty()) return false;
     const auto result = std::from_chars(digits.data(), digits.data() + digits.size(), exponent);
@@ -51,11 +51,11 @@ bool read_exponent(std::string_view& text, std::int64_t& exponent) {
 }
 
 bool read_decimal(std::string_view text, Decimal& decimal) {
-    decimal.negative = consume(text, '-');
+    decimal.negative = consume_char(text, '-');
     const std::string_view integer_part = take_digits(text);
     if (integer_part.empty() || (integer_part.size() > 1 && integer_part.front() == '0')) return false;
     decimal.digits = integer_part;
-    if (consume(text, '.')) {
+    if (consume_char(text, '.')) {
         const std::string_view fraction = take_digits(text);
         if (fraction.empty()) return false;
         decimal.digits += fraction;

@@ -9,7 +9,7 @@ namespace file {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-constexpr std::string_view kWhitespace = " \t\r\n";
+constexpr std::string_view kSpaceBetweenValues = " \t\r\n";
 
 // Returns the length of the comment or Markdown fence at the start of the text, or 0 if there is none.
 std::size_t comment_length(std::string_view text) {
@@ -84,7 +84,8 @@ std::size_t end_of_event(std::string_view text) {
 bool starts_list(std::string_view text) {
     if (!text.starts_with('[')) return false;
     const std::size_t next = text.find_first_of("{]\n", 1);
-    return next == std::string_view::npos || text[next] != ']' || text.find_first_not_of(kWhitespace, 1) == next;
+    return next == std::string_view::npos || text[next] != ']' ||
+           text.find_first_not_of(kSpaceBetweenValues, 1) == next;
 }
 
 } // namespace
@@ -109,7 +110,7 @@ EventText EventSplitter::next_line() {
     if (lines.empty()) return {{}, position_};
     rest_.remove_prefix(std::min(end + 1, rest_.size()));
     position_ = {.line = begin.line + 1 + static_cast<std::size_t>(std::ranges::count(lines, '\n'))};
-    return {lines.substr(0, lines.find_last_not_of(kWhitespace) + 1), begin};
+    return {lines.substr(0, lines.find_last_not_of(kSpaceBetweenValues) + 1), begin};
 }
 
 EventText EventSplitter::next_element() {
@@ -132,7 +133,7 @@ EventText EventSplitter::next_element() {
 
 void EventSplitter::skip_comments() {
     for (std::size_t length = 1; length > 0; skip(length)) {
-        skip(std::min(rest_.find_first_not_of(kWhitespace), rest_.size()));
+        skip(std::min(rest_.find_first_not_of(kSpaceBetweenValues), rest_.size()));
         length = comment_length(rest_);
     }
 }

@@ -333,18 +333,18 @@ std::optional<bool> is_index_row(const TypedRow& row, std::span<const TypedRow> 
 
 // Sets aside the captions and the indexes, which stand above or below all logs.
 std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
-    using Kind = LogsProblem::Kind;
+    using ProblemKind = LogsProblem::Kind;
     for (Rows& rows = table.logs; rows.size() > 1;) {
         const TypedRow& row = is_top ? rows.front() : rows.back();
         const auto others = std::span<const TypedRow>(rows).subspan(is_top ? 1 : 0, rows.size() - 1);
-        if (has_other_headings(row.tokens)) return LogsProblem{Kind::OtherColumns, 1, text_of(row.tokens)};
+        if (has_other_headings(row.tokens)) return LogsProblem{ProblemKind::OtherColumns, 1, text_of(row.tokens)};
         const auto is_index = is_index_row(row, is_top && table.indexes.empty() ? others : others.first(0));
         if (!is_index)
-            return LogsProblem{Kind::TwoReadings, 1, "A: " + text_of(row.cells), "index: " + text_of(row.cells)};
-        if (*is_index && row.cells[0].value() > 1) return LogsProblem{Kind::LateStart, 1, row.cells[0].text};
+            return LogsProblem{ProblemKind::TwoReadings, 1, "A: " + text_of(row.cells), "index: " + text_of(row.cells)};
+        if (*is_index && row.cells[0].value() > 1) return LogsProblem{ProblemKind::LateStart, 1, row.cells[0].text};
         const auto is_skipped = *is_index ? is_index : is_caption(row, others);
         if (!is_skipped) {
-            return LogsProblem{Kind::TwoReadings, is_top ? 1 : rows.size(),
+            return LogsProblem{ProblemKind::TwoReadings, is_top ? 1 : rows.size(),
                                text_of(row.label) + ": " + text_of(row.cells), "# " + text_of(row.tokens)};
         }
         if (!*is_skipped) break;
@@ -362,15 +362,15 @@ std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
 
 // Returns a problem if a row among the logs is not the log of one node.
 std::optional<LogsProblem> find_other_meaning(const TypedRow& row, std::size_t number) {
-    using Kind = LogsProblem::Kind;
-    if (names_several_nodes(row.label)) return LogsProblem{Kind::SeveralLogs, number, text_of(row.tokens)};
+    using ProblemKind = LogsProblem::Kind;
+    if (names_several_nodes(row.label)) return LogsProblem{ProblemKind::SeveralLogs, number, text_of(row.tokens)};
     if (count_of(row.label, kIndexWords) + count_of(row.label, kStateWords) > 0)
-        return LogsProblem{Kind::NotATerm, number, text_of(row.label)};
+        return LogsProblem{ProblemKind::NotATerm, number, text_of(row.label)};
     if (!row.cells.empty() || row.has_colon || count_of(row.tokens, "@") > 0) return std::nullopt;
     // A bare label is an empty log. But "leader for term 8" and "currentTerm = 4" are about another row.
     const bool is_label =
         (names_node(row) || row.label.size() == 1) && !(row.current_term && peek(row.label, 0).is(kRoleWords));
-    return is_label ? std::nullopt : std::optional(LogsProblem{Kind::NotATerm, number, text_of(row.tokens)});
+    return is_label ? std::nullopt : std::optional(LogsProblem{ProblemKind::NotATerm, number, text_of(row.tokens)});
 }
 
 } // namespace

@@ -13,7 +13,7 @@ namespace {
 
 using enum Token::Kind;
 using Gap = Token::Gap;
-using Row = std::vector<Token>;
+using TokenRow = std::vector<Token>;
 
 constexpr std::string_view kDigits = "0123456789";
 
@@ -100,8 +100,8 @@ Token first_token(std::string_view text) {
 }
 
 // Keeps "|" and ";" as tokens, since it is decided only later whether they separate columns or logs.
-Row tokens_of(std::string_view line) {
-    Row row;
+TokenRow tokens_of(std::string_view line) {
+    TokenRow row;
     Gap gap = Gap::None;
     for (std::size_t column = 0; !line.empty();) {
         Token token = first_token(line);
@@ -122,8 +122,8 @@ Row tokens_of(std::string_view line) {
 }
 
 // Turns column separators into gaps. Two in succession enclose an empty cell.
-Row without_separators(Tokens tokens) {
-    Row row;
+TokenRow without_separators(Tokens tokens) {
+    TokenRow row;
     const Token* separator = nullptr;
     for (const Token& token : tokens) {
         if (token.is(", \t | & ; ->")) {
@@ -145,13 +145,13 @@ Row without_separators(Tokens tokens) {
 // --- Several logs in one line ---
 
 // "/", "|" and ";" separate logs in a text of one line. Among other lines, they do so only after a whole log.
-std::vector<Row> split_at_separators(Tokens line, bool is_only_line) {
+std::vector<TokenRow> split_at_separators(Tokens line, bool is_only_line) {
     const auto is_separator = [](const Token& token) { return token.is("/ | ;"); };
     const auto first = std::ranges::find_if(line, is_separator);
     const bool is_spaced_slash = first != line.end() && first->is("/") && first->gap != Gap::None;
     const bool splits = (is_only_line && first != line.begin()) || is_spaced_slash ||
                         has_adjacent_numbers(without_separators({line.begin(), first}));
-    std::vector<Row> rows;
+    std::vector<TokenRow> rows;
     for (auto begin = line.begin();;) {
         const auto end = splits ? std::find_if(begin, line.end(), is_separator) : line.end();
         rows.push_back(without_separators({begin, end}));
@@ -175,7 +175,7 @@ bool repeats_label(Tokens row, std::size_t at) {
 }
 
 // Splits "S1: 1 2, S2: 1" and, if the text has no other rows, "[1, 2], [1]". "[1][2]" is one log of two cells.
-void split_at_labels_and_lists(Tokens row, bool is_only_row, std::vector<Row>& rows) {
+void split_at_labels_and_lists(Tokens row, bool is_only_row, std::vector<TokenRow>& rows) {
     const bool has_lists = is_only_row && peek(row, 0).is("[ {") && has_adjacent_numbers(row);
     std::size_t begin = 0;
     for (std::size_t at = 0; at < row.size();) {
@@ -192,7 +192,7 @@ std::string_view without_outer_brackets(std::string_view text) {
     const std::size_t first = text.find_first_not_of(" \t\n");
     if (first == std::string_view::npos || !is_one_of(text[first], "[{")) return text;
     const std::string_view trimmed = text.substr(first, text.find_last_not_of(" \t\n") + 1 - first);
-    const Row tokens = tokens_of(trimmed);
+    const TokenRow tokens = tokens_of(trimmed);
     const bool holds_lists = group_size(tokens) == tokens.size() && trimmed.find('[', 1) != std::string_view::npos;
     return holds_lists ? trimmed.substr(1, trimmed.size() - 2) : text;
 }
@@ -250,20 +250,20 @@ bool is_node_name(const Token& word) {
     return word.is(Word) && (word.text.size() == 1 || is_one_of(word.text.back(), kDigits));
 }
 
-std::vector<Row> split_into_rows(std::string_view typed) {
+std::vector<TokenRow> split_into_rows(std::string_view typed) {
     std::string text = plain_text(typed);
     replace_each(text, "\\\\", "\n");
     for (const std::string_view markup : {"\\hline", "\\toprule", "\\midrule", "\\bottomrule", "**"})
         replace_each(text, markup, "");
-    std::vector<Row> lines;
+    std::vector<TokenRow> lines;
     for (const std::string_view line : file::split_at(without_outer_brackets(text), '\n')) {
-        Row tokens = tokens_of(line);
+        TokenRow tokens = tokens_of(line);
         if (!is_decoration(line) && !without_separators(tokens).empty()) lines.push_back(std::move(tokens));
     }
-    std::vector<Row> rows;
-    for (const Row& line : lines) {
-        const std::vector<Row> parts = split_at_separators(line, lines.size() == 1);
-        for (const Row& part : parts)
+    std::vector<TokenRow> rows;
+    for (const TokenRow& line : lines) {
+        const std::vector<TokenRow> parts = split_at_separators(line, lines.size() == 1);
+        for (const TokenRow& part : parts)
             split_at_labels_and_lists(part, lines.size() == 1 && parts.size() == 1, rows);
     }
     return rows;

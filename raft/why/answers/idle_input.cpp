@@ -7,20 +7,20 @@ namespace why {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-using Reason = IdleInput::Reason;
+using IdleReason = IdleInput::Reason;
 
 // The reason why an input without effect did nothing to this node.
-Reason reason_at(const sim::World& world, raft::NodeId node, const sim::Input& input) {
+IdleReason reason_at(const sim::World& world, raft::NodeId node, const sim::Input& input) {
     const sim::Server& server = world.servers[node];
-    if (!server.up && !std::holds_alternative<sim::SetClock>(input)) return Reason::Stopped;
+    if (!server.up && !std::holds_alternative<sim::SetClock>(input)) return IdleReason::Stopped;
     if (std::holds_alternative<sim::TransferLeadership>(input)) {
         const raft::Node& leader = world.servers[*sim::current_leader(world)].node;
-        if (leader.id == node) return Reason::AlreadyLeader;
-        return leader.configuration.contains(node) ? Reason::NothingToChange : Reason::NotMember;
+        if (leader.id == node) return IdleReason::AlreadyLeader;
+        return leader.configuration.contains(node) ? IdleReason::NothingToChange : IdleReason::NotMember;
     }
     const bool fires = std::holds_alternative<sim::FireTimer>(input);
-    if (!fires && !std::holds_alternative<sim::TakeSnapshot>(input)) return Reason::NothingToChange;
-    return server.paused ? Reason::Paused : fires ? Reason::NotMember : Reason::NothingApplied;
+    if (!fires && !std::holds_alternative<sim::TakeSnapshot>(input)) return IdleReason::NothingToChange;
+    return server.paused ? IdleReason::Paused : fires ? IdleReason::NotMember : IdleReason::NothingApplied;
 }
 
 IdleInput explain(const sim::World& world, const sim::TimedInput& timed) {
@@ -30,7 +30,7 @@ IdleInput explain(const sim::World& world, const sim::TimedInput& timed) {
         if constexpr (requires { alternative.message; }) return world.network.find(alternative.message) == nullptr;
         return false;
     };
-    if (std::visit(is_gone, input)) return {timed, Reason::NoMessage};
+    if (std::visit(is_gone, input)) return {timed, IdleReason::NoMessage};
 
     const auto leader = sim::leader_even_if_paused(world);
     const bool asks_leader = target == sim::ActsOn::Members || target == sim::ActsOn::Leadership;
@@ -40,7 +40,7 @@ IdleInput explain(const sim::World& world, const sim::TimedInput& timed) {
         lacks_leader = lacks_leader || (node == sim::kTheLeader && !leader);
         named = node == sim::kTheLeader ? leader : node;
     });
-    if (lacks_leader) return {timed, Reason::NoLeader};
+    if (lacks_leader) return {timed, IdleReason::NoLeader};
     const bool is_about_links =
         target == sim::ActsOn::Links || target == sim::ActsOn::Network || target == sim::ActsOn::Timing;
     if (!named || is_about_links) return {timed};

@@ -26,7 +26,7 @@ constexpr int kMaxTrials = 64;
 constexpr sim::Time kSettingsWindow = 5 * sim::kSecond;
 constexpr std::size_t kMaxSettings = 6;
 
-PastEvent event_of(const History& history, std::uint64_t number) {
+PastEvent past_event_of(const History& history, std::uint64_t number) {
     return PastEvent(history.event(number));
 }
 
@@ -103,11 +103,11 @@ std::optional<ReducedRun> run_without(const history::Run& run, const EventAt& ev
     const sim::InputSequence inputs = run.inputs(branch).until(at);
     std::vector<bool> omitted(inputs.size());
     for (const std::uint64_t number : input_events)
-        mark_input_group(omitted, inputs, event_of(run.history(branch), number));
+        mark_input_group(omitted, inputs, past_event_of(run.history(branch), number));
     mark_recoveries(omitted, inputs);
     history::Run reduced = run.with_inputs(branch, without_inputs(inputs, omitted, run.config().timing));
     reduced.at(at);
-    const PastEvent original = event_of(run.history(branch), event.number);
+    const PastEvent original = past_event_of(run.history(branch), event.number);
     const PastEvent same = find_same(reduced.history(0), original);
     const auto entries = [](const PastEvent& e) { return e.first == 0 ? 1 : e.last - e.first + 1; };
     const bool same_entries =
@@ -129,10 +129,10 @@ std::optional<ReducedRun> run_without(const history::Run& run, const EventAt& ev
 EventNumbers optional_inputs(const History& history, const Chain& chain) {
     EventNumbers inputs;
     for (const ChainLink& link : chain) {
-        const PastEvent event = event_of(history, link.number);
+        const PastEvent event = past_event_of(history, link.number);
         if (link.led_to == 0 || !is_user_input(event)) continue;
         if (event.kind == PastEvent::Kind::Input) {
-            const PastEvent effect = event_of(history, link.led_to);
+            const PastEvent effect = past_event_of(history, link.led_to);
             const bool is_asked = effect.kind == PastEvent::Kind::Client && effect.peer == event.node;
             if (is_repair(event.input()) || (is_asked && stopped_by(event.input()) != raft::kNobody)) continue;
         }
@@ -146,7 +146,7 @@ Chain matching_links(const History& history, const History& other, const Chain& 
     Chain found;
     std::map<std::uint64_t, std::uint64_t> numbers{{0, 0}};
     for (const ChainLink& link : chain) {
-        const std::uint64_t same = find_same(history, event_of(other, link.number)).number;
+        const std::uint64_t same = find_same(history, past_event_of(other, link.number)).number;
         if (same == 0 || std::ranges::count(found, same, &ChainLink::number) > 0) continue;
         numbers[link.number] = same;
         const auto led_to = numbers.find(link.led_to);
@@ -195,13 +195,15 @@ Chain needed_causes(const history::Run& run, const EventAt& event, CauseSearch& 
         const History& other = reduced->run.history(0);
         const Chain other_chain = needed_causes(reduced->run, reduced->event, search);
         // The event may depend there on an input that had no effect here, such as a repeated cut.
-        const auto had_no_effect = [&](std::uint64_t number) { return !find_same(history, event_of(other, number)); };
+        const auto had_no_effect = [&](std::uint64_t number) {
+            return !find_same(history, past_event_of(other, number));
+        };
         if (std::ranges::any_of(optional_inputs(other, other_chain), had_no_effect)) continue;
         Chain matching = matching_links(history, other, other_chain);
         const bool by_same_steps = matching.size() == other_chain.size();
         // Inputs are not compared: the other run lacks one, and repairing a fault that it lacks records nothing.
         const auto happens_there = [&](const ChainLink& link) {
-            const PastEvent step = event_of(history, link.number);
+            const PastEvent step = past_event_of(history, link.number);
             return is_user_input(step) || find_same(other, step);
         };
         if (!by_same_steps && !std::ranges::all_of(chain, happens_there)) continue;
@@ -209,7 +211,7 @@ Chain needed_causes(const history::Run& run, const EventAt& event, CauseSearch& 
             continue;
         std::erase_if(matching, [&](const ChainLink& link) {
             return !by_same_steps && std::ranges::count(chain, link.number, &ChainLink::number) == 0 &&
-                   !is_user_input(event_of(history, link.number));
+                   !is_user_input(past_event_of(history, link.number));
         });
         return matching;
     }

@@ -16,7 +16,7 @@ using raft::Rule;
 
 // Adds the start of the election or Pre-Vote round, the votes that were counted in it, and the repairs without which
 // the nodes could not have communicated.
-void add_votes(Collector& c, raft::NodeEventKind starts, raft::NodeEventKind counts) {
+void add_vote_causes(Collector& c, raft::NodeEventKind starts, raft::NodeEventKind counts) {
     const PastEvent boundary = c.past.newest(c.event.number, [&](const PastEvent& e) {
         if (!e.is_by(c.event.node)) return false;
         if (starts == StartsElection && e.term != c.event.term) return true;
@@ -148,9 +148,9 @@ struct MissedVotes {
 void add_election_reasons(Collector& c) {
     const PastEvent& event = c.event;
     switch (static_cast<raft::NodeEventKind>(event.subkind)) {
-        case BecomesLeader: return add_votes(c, StartsElection, CountsVote);
+        case BecomesLeader: return add_vote_causes(c, StartsElection, CountsVote);
         case StartsElection:
-            if (event.rule == Rule::PreVote) add_votes(c, RequestsPreVotes, CountsPreVote);
+            if (event.rule == Rule::PreVote) add_vote_causes(c, RequestsPreVotes, CountsPreVote);
             return;
         case GrantsVote:
             c.add(last_lossy_crash(c));

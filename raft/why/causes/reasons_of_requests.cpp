@@ -108,7 +108,7 @@ void add_end_of_lease(Collector& c) {
 
 // Adds the event in which the leader queued the read or, for a lease read, the inputs without which its lease would
 // have expired.
-void add_read(Collector& c) {
+void add_read_causes(Collector& c) {
     if (c.event.rule == raft::Rule::ReadByLease) {
         // A fault may end a lease that a slow clock extends, so the two are searched for separately.
         c.add_inputs(c.search(leadership_start(c), sets_clock));
@@ -188,7 +188,7 @@ void add_request_reasons(Collector& c) {
             add_aborted_transfer(c);
             if (c.event.is(QueuesRead) || c.event.node_event().entry.command.op == raft::Op::Get) add_end_of_lease(c);
             return;
-        case AnswersRead: return add_read(c);
+        case AnswersRead: return add_read_causes(c);
         case RecognizesRetry: return add_original_request(c);
         case RedirectsClient: return add_lack_of_leader(c);
         default: return;

@@ -10,7 +10,7 @@ namespace {
 using Kind = Statement::Kind;
 using Remedy = std::vector<sim::Input>;
 
-void add(Remedy& remedy, const sim::Input& input, const sim::World& world) {
+void add_to_remedy(Remedy& remedy, const sim::Input& input, const sim::World& world) {
     if (sim::has_effect(world, input) && std::ranges::find(remedy, input) == remedy.end()) remedy.push_back(input);
 }
 
@@ -24,11 +24,13 @@ Remedy named_repairs(std::span<const Statement> reasons, const sim::World& world
             reason.kind == Kind::RequestLost || reason.kind == Kind::ReplyLost || reason.kind == Kind::Disconnected;
         for (raft::NodeId node = 0; node < world.node_count(); ++node) {
             if (!reason.nodes.contains(node)) continue;
-            if (reason.kind == Kind::Stopped) add(repairs, sim::Restart{node}, world);
-            if (reason.kind == Kind::Paused) add(repairs, sim::Resume{node}, world);
-            if (is_cut) add(repairs, sim::RestoreLink{std::min(reason.node, node), std::max(reason.node, node)}, world);
+            if (reason.kind == Kind::Stopped) add_to_remedy(repairs, sim::Restart{node}, world);
+            if (reason.kind == Kind::Paused) add_to_remedy(repairs, sim::Resume{node}, world);
+            if (is_cut)
+                add_to_remedy(repairs, sim::RestoreLink{std::min(reason.node, node), std::max(reason.node, node)},
+                              world);
         }
-        if (is_lost) add(repairs, sim::Loss{0, {}, {}}, world);
+        if (is_lost) add_to_remedy(repairs, sim::Loss{0, {}, {}}, world);
     }
     const auto restores_link = [](const sim::Input& input) { return std::holds_alternative<sim::RestoreLink>(input); };
     if (std::ranges::count_if(repairs, restores_link) > 1) {
@@ -42,11 +44,11 @@ Remedy named_repairs(std::span<const Statement> reasons, const sim::World& world
 Remedy all_repairs(const sim::World& world) {
     Remedy repairs;
     for (raft::NodeId node = 0; node < world.node_count(); ++node) {
-        add(repairs, sim::Restart{node}, world);
-        add(repairs, sim::Resume{node}, world);
+        add_to_remedy(repairs, sim::Restart{node}, world);
+        add_to_remedy(repairs, sim::Resume{node}, world);
     }
-    add(repairs, sim::Loss{0, {}, {}}, world);
-    add(repairs, sim::Heal{}, world);
+    add_to_remedy(repairs, sim::Loss{0, {}, {}}, world);
+    add_to_remedy(repairs, sim::Heal{}, world);
     return repairs;
 }
 
@@ -83,7 +85,7 @@ std::optional<sim::Input> action_for(const Statement& reason, const sim::World& 
 std::vector<Remedy> remedies_for(std::span<const Statement> reasons, const sim::World& world) {
     Remedy actions;
     for (const Statement& reason : reasons) {
-        if (const auto action = action_for(reason, world)) add(actions, *action, world);
+        if (const auto action = action_for(reason, world)) add_to_remedy(actions, *action, world);
     }
     Remedy everything = all_repairs(world);
     everything.insert(everything.end(), actions.begin(), actions.end());

@@ -15,7 +15,7 @@ namespace why {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-using Kind = Finding::Kind;
+using FindingKind = Finding::Kind;
 
 // The maximum number of faults to omit in turn, newest first.
 constexpr std::size_t kMaxFaults = 6;
@@ -59,7 +59,7 @@ WhatIf::WhatIf(const history::Run& run, history::BranchTime position, const Clai
         std::vector<sim::Input> inputs;
         for (std::size_t i = fault->first; i < fault->first + fault->size; ++i)
             inputs.push_back(original_inputs_[i].input);
-        to_try_.push_back({.kind = Kind::Without,
+        to_try_.push_back({.kind = FindingKind::Without,
                            .inputs = std::move(inputs),
                            .inputs_at = original_inputs_[fault->first].at,
                            .variation = make_variation(original_inputs_, fault->first, fault->size, {}, 0)});
@@ -68,7 +68,7 @@ WhatIf::WhatIf(const history::Run& run, history::BranchTime position, const Clai
 }
 
 Finding WhatIf::applied_now(const std::vector<sim::Input>& inputs) const {
-    return {.kind = Kind::Now,
+    return {.kind = FindingKind::Now,
             .inputs = inputs,
             .inputs_at = position_.at,
             .variation = make_variation(original_inputs_, 0, 0, inputs, position_.at)};
@@ -94,15 +94,15 @@ void WhatIf::plan_searches(const history::Run& run) {
     searches_planned_ = true;
     const auto reached = [](const Finding& finding) { return finding.reached.has_value(); };
     const auto culprit = std::ranges::find_if(
-        results_, [&](const Finding& finding) { return finding.kind == Kind::Without && reached(finding); });
+        results_, [&](const Finding& finding) { return finding.kind == FindingKind::Without && reached(finding); });
     if (culprit == results_.end()) return;
     const auto too_late = std::ranges::find_if(
-        results_, [&](const Finding& finding) { return finding.kind == Kind::Now && !reached(finding); });
+        results_, [&](const Finding& finding) { return finding.kind == FindingKind::Now && !reached(finding); });
     const sim::Time after = (culprit->inputs_at / kTrialStep + 1) * kTrialStep;
     if (after >= position_.at) return;
     if (too_late != results_.end()) {
         searches_.push_back(
-            {.kind = Kind::InTime, .inputs = too_late->inputs, .helps_at = after, .fails_at = position_.at});
+            {.kind = FindingKind::InTime, .inputs = too_late->inputs, .helps_at = after, .fails_at = position_.at});
     }
     const auto first = std::ranges::find(original_inputs_, culprit->inputs_at, &sim::TimedInput::at);
     const auto fault_begin =
@@ -116,7 +116,7 @@ void WhatIf::plan_searches(const history::Run& run) {
     std::vector<sim::Input> inputs; // At another time a different node may be leader, or none.
     for (const sim::Input& input : culprit->inputs)
         inputs.push_back(resolved_input(run.history(position_.branch), {culprit->inputs_at, input}));
-    searches_.push_back({.kind = Kind::Later,
+    searches_.push_back({.kind = FindingKind::Later,
                          .inputs = std::move(inputs),
                          .first = static_cast<std::size_t>(fault_begin - original_inputs_.begin()),
                          .size = culprit->inputs.size(),
@@ -164,14 +164,14 @@ void WhatIf::add_remedy_result(Finding result) {
         return to_try_.push_back(applied_now(fewer));
     }
     // The remaining remedies are less specific.
-    std::erase_if(to_try_, [](const Finding& finding) { return finding.kind == Kind::Now; });
+    std::erase_if(to_try_, [](const Finding& finding) { return finding.kind == FindingKind::Now; });
     results_.push_back(std::move(*working_remedy_));
     working_remedy_.reset();
 }
 
 void WhatIf::add_result(Finding result) {
-    if (result.kind == Kind::Now) return add_remedy_result(std::move(result));
-    if (result.kind != Kind::InTime && result.kind != Kind::Later) {
+    if (result.kind == FindingKind::Now) return add_remedy_result(std::move(result));
+    if (result.kind != FindingKind::InTime && result.kind != FindingKind::Later) {
         results_.push_back(std::move(result));
         return;
     }

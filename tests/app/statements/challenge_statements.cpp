@@ -93,7 +93,7 @@ void add_delivery(Registry& registry, Keys keys, bool (*matches)(const Phrase&, 
 
 // The move has an input of this type at {node}, for which `matches` holds.
 template <class Input>
-void add_input(Registry& registry, Keys keys, bool (*matches)(const Phrase&, const Input&, const Event&) = nullptr) {
+void add_move(Registry& registry, Keys keys, bool (*matches)(const Phrase&, const Input&, const Event&) = nullptr) {
     registry.statements(keys, [matches](const Phrase& said, const Context& context) {
         return std::ranges::any_of(context.detail<Example>().events(), [&](const Event& event) {
             const auto* input =
@@ -130,27 +130,27 @@ void add_moves(Registry& registry) {
                    return event.as<Acted>() != nullptr && event.node == said.node("node");
                });
     });
-    add_input<sim::Copy>(registry, {"move.copied"});
-    add_input<sim::Drop>(registry, {"move.dropped"});
-    add_input<sim::Kill>(registry, {"move.kill"});
-    add_input<sim::Restart>(registry, {"move.restart", "move.crash"});
-    add_input<sim::EndWrite>(registry, {"move.written"});
-    add_input<sim::FireTimer>(
+    add_move<sim::Copy>(registry, {"move.copied"});
+    add_move<sim::Drop>(registry, {"move.dropped"});
+    add_move<sim::Kill>(registry, {"move.kill"});
+    add_move<sim::Restart>(registry, {"move.restart", "move.crash"});
+    add_move<sim::EndWrite>(registry, {"move.written"});
+    add_move<sim::FireTimer>(
         registry, {"move.timeout", "move.heartbeats"}, [](P said, const auto&, const Event& event) {
             return (event.as<Applied>()->node_before.role == raft::Role::Leader) == (said.key == "move.heartbeats");
         });
-    add_input<sim::Request>(
+    add_move<sim::Request>(
         registry, {"move.read", "move.write", "move.write_command"}, [](P said, const auto& request, const Event&) {
             return request.to == said.node("node") &&
                    (request.command.op == raft::Op::Get) == (said.key == "move.read") &&
                    (!said.has("command") || said.text("command") == app::command_text(request.command));
         });
-    add_input<sim::ChangeMembers>(registry, {"move.add", "move.remove"},
-                                  [](P said, const auto& change, const Event& event) {
-                                      const bool adds = said.key == "move.add";
-                                      return change.members.contains(said.node("server")) == adds &&
-                                             sim::current_leader(*event.world) == said.node("node");
-                                  });
+    add_move<sim::ChangeMembers>(registry, {"move.add", "move.remove"},
+                                 [](P said, const auto& change, const Event& event) {
+                                     const bool adds = said.key == "move.add";
+                                     return change.members.contains(said.node("server")) == adds &&
+                                            sim::current_leader(*event.world) == said.node("node");
+                                 });
 }
 
 void add_fields(Registry& registry) {

@@ -12,7 +12,7 @@ using raft::Role;
 using Majority = StepClaim::Majority;
 using LogEnd = std::pair<raft::Term, raft::Index>; // a greater one is more up to date
 
-LogEnd end_of(const raft::Log& log) {
+LogEnd log_end_of(const raft::Log& log) {
     return {log.last_term(), log.last_index()};
 }
 
@@ -29,7 +29,7 @@ LogEnd candidates_end(const raft::Message& message) {
 
 bool names_both_logs(const StepClaim& claim) {
     return end_named(claim.said.phrase("candidate_end")) == candidates_end(claim.message()) &&
-           end_named(claim.said.phrase("own_end")) == end_of(claim.before.log);
+           end_named(claim.said.phrase("own_end")) == log_end_of(claim.before.log);
 }
 
 // Checks {term} against the message and {current_term} against `own`.
@@ -240,11 +240,11 @@ void add_voter_reasons(Registry& registry) {
              }},
             {{"why.vote_only_if_up_to_date.held"},
              [](const StepClaim& claim) {
-                 return names_both_logs(claim) && candidates_end(claim.message()) >= end_of(claim.before.log);
+                 return names_both_logs(claim) && candidates_end(claim.message()) >= log_end_of(claim.before.log);
              }},
             {{"why.vote_only_if_up_to_date.failed"},
              [](const StepClaim& claim) {
-                 return names_both_logs(claim) && candidates_end(claim.message()) < end_of(claim.before.log);
+                 return names_both_logs(claim) && candidates_end(claim.message()) < log_end_of(claim.before.log);
              }},
             {{"why.vote_only_if_up_to_date.held.term", "why.vote_only_if_up_to_date.failed.term"},
              [](const StepClaim& claim) {
@@ -264,7 +264,7 @@ void add_voter_reasons(Registry& registry) {
             {{"why.log_ends", "why.log_is_empty"},
              [](const StepClaim& claim) {
                  return end_named(claim.said) == candidates_end(claim.message()) ||
-                        end_named(claim.said) == end_of(claim.before.log);
+                        end_named(claim.said) == log_end_of(claim.before.log);
              }},
             {{"why.disregard_candidates.held"},
              [](const StepClaim& claim) {
@@ -286,7 +286,7 @@ void add_voter_reasons(Registry& registry) {
              }},
             {{"refusal.vote_only_if_up_to_date"},
              [](const StepClaim& claim) {
-                 return end_of(voters_step(claim).before.log) > candidates_end(voters_step(claim).message.value());
+                 return log_end_of(voters_step(claim).before.log) > candidates_end(voters_step(claim).message.value());
              }},
             {{"refusal.vote_only_in_current_term"},
              [](const StepClaim& claim) {

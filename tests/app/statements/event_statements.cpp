@@ -13,7 +13,7 @@ namespace app_tests::statements {
 namespace {
 
 using ClientKind = sim::ClientEvent::Kind;
-using MessageKind = sim::MessageEvent::Kind;
+using MessageEventKind = sim::MessageEvent::Kind;
 
 void check_events(Moment& moment) {
     const history::History& history = moment.session().history();
@@ -28,7 +28,7 @@ void check_events(Moment& moment) {
 }
 
 void add_message_statements(Registry& registry) {
-    const auto add = [&](std::string_view key, MessageKind kind) {
+    const auto add = [&](std::string_view key, MessageEventKind kind) {
         registry.statement(key, about_event([kind](const Phrase& said, const Event& event, const Context&) {
                                const auto& transmitted = std::get<Transmitted>(event.payload);
                                const raft::Message& message = transmitted.in_flight.message;
@@ -36,9 +36,9 @@ void add_message_statements(Registry& registry) {
                                       said.node("from") == message.from && said.node("to") == message.to;
                            }));
     };
-    add("event.message_sent", MessageKind::Sent);
-    add("event.message_delivered", MessageKind::Delivered);
-    add("event.message_lost", MessageKind::Lost);
+    add("event.message_sent", MessageEventKind::Sent);
+    add("event.message_delivered", MessageEventKind::Delivered);
+    add("event.message_lost", MessageEventKind::Lost);
     registry.statement("lost.cut", about_event([](const Phrase&, const Event& event, const Context& context) {
                            const sim::InFlight& lost = std::get<Transmitted>(event.payload).in_flight;
                            return lost.cut || context.world.network.link(lost.message.from, lost.message.to).cut;
@@ -92,7 +92,7 @@ std::size_t held_messages(const Crash& crash, const Recording& past) {
     for (const Event& earlier : past.events) {
         if (earlier.number == crash.event.number) break;
         const auto* message = earlier.as<Transmitted>();
-        if (message != nullptr && message->kind == MessageKind::Sent && !message->in_flight.duplicate &&
+        if (message != nullptr && message->kind == MessageEventKind::Sent && !message->in_flight.duplicate &&
             message->in_flight.message.from == node)
             --held;
     }

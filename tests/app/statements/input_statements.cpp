@@ -45,7 +45,7 @@ bool are_groups(const std::string& text, const sim::World& world) {
 }
 
 // Checks "A – B" or "A → B".
-bool is_link(const Phrase& said, const auto& link, bool cut, const sim::World& world) {
+bool describes_link(const Phrase& said, const auto& link, bool cut, const sim::World& world) {
     const std::string& text = said.text("link");
     return text.front() == raft::name_of(link.from) && text.back() == raft::name_of(link.to) &&
            (text.find("→") == std::string::npos) == link.both && world.network.link(link.from, link.to).cut == cut &&
@@ -145,11 +145,11 @@ void add_node_inputs(Registry& registry) {
 
 void add_network_inputs(Registry& registry) {
     add_input<sim::Cut>(registry, {"input.cut"}, [](const Phrase& said, const auto& input, const sim::World& world) {
-        return is_link(said, input, true, world);
+        return describes_link(said, input, true, world);
     });
     add_input<sim::RestoreLink>(registry, {"input.mend"},
                                 [](const Phrase& said, const auto& input, const sim::World& world) {
-                                    return is_link(said, input, false, world);
+                                    return describes_link(said, input, false, world);
                                 });
     add_input<sim::Partition>(registry, {"input.partition"},
                               [](const Phrase& said, const auto&, const sim::World& world) {

@@ -24,7 +24,7 @@ bool answers_vote(const StepClaim& claim, bool granted) {
 }
 
 template <class Reply>
-bool gets_vote(const StepClaim& claim, bool granted) {
+bool receives_vote_reply(const StepClaim& claim, bool granted) {
     return claim.received_from_peer<Reply>() && claim.request<Reply>().vote_granted == granted;
 }
 
@@ -110,20 +110,20 @@ void add_election_events(Registry& registry) {
              [](const StepClaim& claim) { return answers_vote<raft::RequestVoteReply>(claim, false); }},
             {{"event.counts_vote"},
              [](const StepClaim& claim) {
-                 return gets_vote<raft::RequestVoteReply>(claim, true) &&
+                 return receives_vote_reply<raft::RequestVoteReply>(claim, true) &&
                         !claim.before.votes_granted.contains(claim.message().from);
              }},
             {{"event.counts_refusal"},
-             [](const StepClaim& claim) { return gets_vote<raft::RequestVoteReply>(claim, false); }},
+             [](const StepClaim& claim) { return receives_vote_reply<raft::RequestVoteReply>(claim, false); }},
             {{"event.asks_for_pre_votes"}, [](const StepClaim& claim) { return claim.sends<raft::RequestPreVote>(); }},
             {{"event.grants_pre_vote"},
              [](const StepClaim& claim) { return answers_vote<raft::RequestPreVoteReply>(claim, true); }},
             {{"event.refuses_pre_vote"},
              [](const StepClaim& claim) { return answers_vote<raft::RequestPreVoteReply>(claim, false); }},
             {{"event.counts_pre_vote"},
-             [](const StepClaim& claim) { return gets_vote<raft::RequestPreVoteReply>(claim, true); }},
+             [](const StepClaim& claim) { return receives_vote_reply<raft::RequestPreVoteReply>(claim, true); }},
             {{"event.counts_pre_refusal"},
-             [](const StepClaim& claim) { return gets_vote<raft::RequestPreVoteReply>(claim, false); }},
+             [](const StepClaim& claim) { return receives_vote_reply<raft::RequestPreVoteReply>(claim, false); }},
             {{"event.disregards_candidate"},
              [](const StepClaim& claim) {
                  return claim.received_from_peer<raft::RequestVote>() && claim.after == claim.before &&

@@ -34,9 +34,9 @@ struct AboutQuiz {
     }
 };
 
-using Asked = const AboutQuiz&;
+using AskedQuiz = const AboutQuiz&;
 
-void add_about_quiz(Registry& registry, Keys keys, bool (*is_true)(Asked)) {
+void add_about_quiz(Registry& registry, Keys keys, bool (*is_true)(AskedQuiz)) {
     registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
         AboutQuiz about{said, std::any_cast<const practice::Quiz&>(context.detail<Example>().detail)};
         if (!about.quiz.is_about_message()) return is_true(about);
@@ -61,22 +61,22 @@ void check_question_cases(Moment& moment) {
 }
 
 void add_leader_facts(Registry& registry) {
-    add_about_quiz(registry, {"quiz.leader_state", "quiz.leader_probes"}, [](Asked q) {
+    add_about_quiz(registry, {"quiz.leader_state", "quiz.leader_probes"}, [](AskedQuiz q) {
         const raft::Node& node = q.quiz.node;
         return node.role == raft::Role::Leader && node.current_term == q.said.number("own_term") &&
                q.index() == (q.is("quiz.leader_state") ? node.commit_index : node.next_index[q.quiz.message.from]);
     });
-    add_about_quiz(registry, {"quiz.rejection", "quiz.acknowledgment"}, [](Asked q) {
+    add_about_quiz(registry, {"quiz.rejection", "quiz.acknowledgment"}, [](AskedQuiz q) {
         return q.said.number("term") == q.quiz.message.term && q.reply().success != q.is("quiz.rejection") &&
                (!q.reply().success || q.reply().match_index == q.index());
     });
-    add_about_quiz(registry, {"quiz.joint_entry", "quiz.change_entry"}, [](Asked q) {
+    add_about_quiz(registry, {"quiz.joint_entry", "quiz.change_entry"}, [](AskedQuiz q) {
         const raft::NodeSet old = q.said.nodes("old");
         return raft::configuration_at(q.quiz.node, q.index() - 1).configuration.members == old &&
                q.quiz.node.log.at(q.index()).command ==
                    raft::command_of({q.said.nodes("nodes"), q.is("quiz.joint_entry") ? old : raft::NodeSet()});
     });
-    add_about_quiz(registry, {"quiz.read_confirmed", "quiz.read_unconfirmed"}, [](Asked q) {
+    add_about_quiz(registry, {"quiz.read_confirmed", "quiz.read_unconfirmed"}, [](AskedQuiz q) {
         const raft::Reads& reads = q.quiz.node.reads;
         const raft::NodeId named = q.said.has("nodes") ? q.said.node("nodes") : raft::kNobody;
         for (raft::NodeId id = 0; id < raft::kMaxNodes; ++id) {
@@ -84,7 +84,7 @@ void add_leader_facts(Registry& registry) {
         }
         return reads.waiting.size() == 1;
     });
-    add_about_quiz(registry, {"quiz.sent_before", "quiz.sent_after"}, [](Asked q) {
+    add_about_quiz(registry, {"quiz.sent_before", "quiz.sent_after"}, [](AskedQuiz q) {
         return (q.quiz.message.round >= q.quiz.node.reads.waiting.at(0).round) == q.is("quiz.sent_after");
     });
 }
@@ -92,42 +92,45 @@ void add_leader_facts(Registry& registry) {
 void add_step_outcomes(Registry& registry) {
     using Does = raft::NodeEventKind;
     add_about_quiz(registry, {"quiz.grants", "quiz.refuses"},
-                   [](Asked q) { return q.does(q.is("quiz.grants") ? Does::GrantsVote : Does::RefusesVote); });
+                   [](AskedQuiz q) { return q.does(q.is("quiz.grants") ? Does::GrantsVote : Does::RefusesVote); });
     add_about_quiz(registry, {"quiz.accepts", "quiz.rejects"},
-                   [](Asked q) { return q.does(Does::RejectsEntries) == q.is("quiz.rejects"); });
-    add_about_quiz(registry, {"quiz.answers", "quiz.waits"}, [](Asked q) {
+                   [](AskedQuiz q) { return q.does(Does::RejectsEntries) == q.is("quiz.rejects"); });
+    add_about_quiz(registry, {"quiz.answers", "quiz.waits"}, [](AskedQuiz q) {
         return q.is("quiz.answers") ? q.does(Does::AnswersRead) : !q.after.reads.waiting.empty();
     });
-    add_about_quiz(registry, {"quiz.retries"}, [](Asked q) {
+    add_about_quiz(registry, {"quiz.retries"}, [](AskedQuiz q) {
         return std::get<raft::AppendEntries>(q.effects.messages.at(0).body) ==
                raft::AppendEntries{q.index(), q.said.number("term"), q.after.commit_index,
                                    q.after.log.slice_from(q.said.number("next"))};
     });
-    add_about_quiz(registry, {"quiz.adopts"},
-                   [](Asked q) { return q.does(Does::AdoptsTerm) && q.after.current_term == q.said.number("term"); });
-    add_about_quiz(registry, {"quiz.steps_down"}, [](Asked q) { return q.does(Does::StepsDown); });
+    add_about_quiz(registry, {"quiz.adopts"}, [](AskedQuiz q) {
+        return q.does(Does::AdoptsTerm) && q.after.current_term == q.said.number("term");
+    });
+    add_about_quiz(registry, {"quiz.steps_down"}, [](AskedQuiz q) { return q.does(Does::StepsDown); });
     add_about_quiz(registry, {"quiz.removes"},
-                   [](Asked q) { return q.does(Does::RemovesConflict, q.said.number("next")); });
-    add_about_quiz(registry, {"quiz.removes_nothing"}, [](Asked q) { return !q.does(Does::RemovesConflict); });
-    add_about_quiz(registry, {"quiz.commits"},
-                   [](Asked q) { return q.does(Does::Commits, q.index()) || q.does(Does::LearnsCommit, q.index()); });
-    add_about_quiz(registry, {"quiz.cannot_commit"}, [](Asked q) { return q.does(Does::KeepsUncommitted, q.index()); });
+                   [](AskedQuiz q) { return q.does(Does::RemovesConflict, q.said.number("next")); });
+    add_about_quiz(registry, {"quiz.removes_nothing"}, [](AskedQuiz q) { return !q.does(Does::RemovesConflict); });
+    add_about_quiz(registry, {"quiz.commits"}, [](AskedQuiz q) {
+        return q.does(Does::Commits, q.index()) || q.does(Does::LearnsCommit, q.index());
+    });
+    add_about_quiz(registry, {"quiz.cannot_commit"},
+                   [](AskedQuiz q) { return q.does(Does::KeepsUncommitted, q.index()); });
     add_about_quiz(registry, {"quiz.commits_nothing"},
-                   [](Asked q) { return q.after.commit_index == q.quiz.node.commit_index; });
+                   [](AskedQuiz q) { return q.after.commit_index == q.quiz.node.commit_index; });
 }
 
 void add_reasons_about_logs(Registry& registry) {
-    add_about_quiz(registry, {"quiz.cannot_win"}, [](Asked q) {
+    add_about_quiz(registry, {"quiz.cannot_win"}, [](AskedQuiz q) {
         return q.refusers() == q.said.nodes("nodes") && practice::is_majority(q.quiz.logs, q.refusers());
     });
-    add_about_quiz(registry, {"quiz.threat"}, [](Asked q) {
+    add_about_quiz(registry, {"quiz.threat"}, [](AskedQuiz q) {
         const auto has_it = [&](const practice::Terms& log) {
             return log.size() >= q.index() && log[q.index() - 1] == q.said.number("term");
         };
         return std::ranges::any_of(q.quiz.logs, has_it, &practice::LogRow::terms) && !has_it(q.log("node")) &&
                !practice::is_majority(q.quiz.logs, q.refusers());
     });
-    add_about_quiz(registry, {"quiz.agree"}, [](Asked q) {
+    add_about_quiz(registry, {"quiz.agree"}, [](AskedQuiz q) {
         const practice::Terms repaired = practice::run_of(q.quiz).value().logs[q.said.node("follower")].terms;
         return practice::common_prefix_length(q.log("leader"), q.log("follower")) == q.index() &&
                practice::common_prefix_length(repaired, q.log("follower")) == q.index();

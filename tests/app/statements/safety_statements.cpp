@@ -53,7 +53,7 @@ void check_safety_tab(Moment& moment) {
 // --- Why a property holds ---
 
 template <class Test>
-bool all_of(NodeSet nodes, Test test) {
+bool all_nodes_pass(NodeSet nodes, Test test) {
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if (nodes.contains(node) && !test(node)) return false;
     }
@@ -131,7 +131,7 @@ bool is_shared(const Phrase& said, const Context& context) {
     const NodeSet holders = said.nodes("holders");
     const Index index = said.number("index");
     const raft::Log* first = nullptr;
-    return holders.size() > 1 && all_of(holders, [&](raft::NodeId node) {
+    return holders.size() > 1 && all_nodes_pass(holders, [&](raft::NodeId node) {
                const sim::Server& server = context.world.servers[node];
                const raft::Log& log = sim::log_of(server);
                if (first == nullptr) first = &log;
@@ -157,7 +157,7 @@ const raft::Entry* entry_in_state(raft::NodeId node, Index index, bool with_snap
 
 bool is_applied(const Phrase& said, const Context& context) {
     const raft::Entry* first = nullptr;
-    return all_of(said.nodes("holders"), [&](raft::NodeId node) {
+    return all_nodes_pass(said.nodes("holders"), [&](raft::NodeId node) {
         const raft::Entry* entry =
             entry_in_state(node, said.number("index"), said.key == "safety.see.applied_compacted", context);
         if (first == nullptr) first = entry;
@@ -200,7 +200,7 @@ void add_election_observations(Registry& registry) {
     });
     registry.statement("safety.see.committed", [](const Phrase& said, const Context& context) {
         const Step& win = named_win(said, context);
-        return all_of(said.nodes("both"), [&](raft::NodeId node) {
+        return all_nodes_pass(said.nodes("both"), [&](raft::NodeId node) {
             return votes_counted(win).contains(node) && had_committed_entry(node, win, said.number("index"), context) &&
                    has_command(sim::log_of(win.world.servers[node]), said.number("index"), said.text("op"));
         });
@@ -212,7 +212,7 @@ void add_election_observations(Registry& registry) {
     });
     registry.statement("safety.had_entry", [](const Phrase& said, const Context& context) {
         const auto* drawn = std::any_cast<NodeSet>(&context.subject.detail);
-        return drawn == nullptr || all_of(*drawn, [&](raft::NodeId node) {
+        return drawn == nullptr || all_nodes_pass(*drawn, [&](raft::NodeId node) {
                    return had_committed_entry(node, named_win(said, context), said.number("index"), context);
                });
     });

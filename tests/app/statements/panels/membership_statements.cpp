@@ -11,7 +11,7 @@ raft::Configuration named_configuration(const Seen& s) {
     return {s.said.nodes("nodes"), s.said.has("old") ? s.said.nodes("old") : raft::NodeSet()};
 }
 
-bool any_leader(const Seen& s, auto predicate) {
+bool any_running_leader(const Seen& s, auto predicate) {
     return s.any_node([&](const Server& server) { return runs_as_leader(server) && predicate(server); });
 }
 
@@ -34,7 +34,7 @@ bool is_configuration_of_a_node(const Seen& s) {
 }
 
 bool waits_for_majority(const Seen& s) {
-    return any_leader(s, [&](const Server& leader) {
+    return any_running_leader(s, [&](const Server& leader) {
         return members_by_log(leader) == named_configuration(s) &&
                leader.node.commit_index < leader.node.configuration_index;
     });
@@ -42,20 +42,20 @@ bool waits_for_majority(const Seen& s) {
 
 bool waits_for_reply(const Seen& s) {
     const raft::NodeId server = s.said.node("node");
-    return any_leader(s, [&](const Server& leader) {
+    return any_running_leader(s, [&](const Server& leader) {
         return lags_as_learner(leader, server) && leader.node.silence.silent.contains(server);
     });
 }
 
 bool waits_for_catch_up(const Seen& s) {
-    return any_leader(s, [&](const Server& leader) {
+    return any_running_leader(s, [&](const Server& leader) {
         const auto lags = [&](const Server& server) { return lags_as_learner(leader, server.node.id); };
         return s.said.nodes("nodes").without(s.nodes_that(lags)).empty();
     });
 }
 
 bool waits_for_commit(const Seen& s) {
-    return any_leader(s, [&](const Server& leader) {
+    return any_running_leader(s, [&](const Server& leader) {
         const raft::Node& node = leader.node;
         return is_changing(leader) && s.says("term", node.current_term) &&
                (node.commit_index == 0 || sim::log_of(leader).at(node.commit_index).term != node.current_term);
@@ -63,8 +63,8 @@ bool waits_for_commit(const Seen& s) {
 }
 
 bool waits_for_transfer(const Seen& s) {
-    return any_leader(s,
-                      [](const Server& leader) { return is_changing(leader) && raft::is_transferring(leader.node); });
+    return any_running_leader(
+        s, [](const Server& leader) { return is_changing(leader) && raft::is_transferring(leader.node); });
 }
 
 void check_members_bar(Moment& moment) {

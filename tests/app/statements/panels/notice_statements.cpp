@@ -18,7 +18,7 @@ namespace {
 using Said = const Phrase&;
 using In = const Context&;
 
-constexpr sim::Time kSearched = sim::kSecond;
+constexpr sim::Time kNoticeSearchTime = sim::kSecond;
 
 // --- Imported traces ---
 
@@ -107,7 +107,7 @@ bool has_leader(const sim::World& world) {
 }
 
 // The run ends at its moment, so that the searches look at the recorded future.
-void check_searches(Moment& moment) {
+void check_search_notices(Moment& moment) {
     if (moment.seed() % 4 != 0) return; // searches take long
     app::Session session({.config = moment.run().config,
                           .inputs = sim::InputSequence(moment.run().inputs).until(moment.now()).to_vector()});
@@ -121,22 +121,22 @@ void check_searches(Moment& moment) {
     for (const app::SearchTarget& target : {app::SearchTarget(lesson::Condition(lesson::ClaimIs{why::HasLeader{}})),
                                             app::SearchTarget(app::PropertyViolated{})}) {
         settle(app::GoTo{moment.now()});
-        const auto notice = settle(app::SeekForward{target, true, kSearched});
+        const auto notice = settle(app::SeekForward{target, true, kNoticeSearchTime});
         if (notice && notice->key.starts_with("sought.")) moment.check(app::text_of(*notice, Moment::catalog()));
     }
 }
 
-void add_search_predicates(Registry& registry) {
+void add_search_notices(Registry& registry) {
     registry.statement("sought.already", [](Said, In context) { return has_leader(context.world); });
     registry.statement("sought.none_condition", [](Said, In context) {
         return std::ranges::none_of(context.moment.future().steps, [&](const auto& step) {
-            return step->world.now <= context.world.now + kSearched && has_leader(step->world);
+            return step->world.now <= context.world.now + kNoticeSearchTime && has_leader(step->world);
         });
     });
     registry.statement("sought.none_property", [](Said, In context) {
         history::Run run(context.moment.run().config,
                          sim::InputSequence(context.moment.run().inputs).until(context.world.now).to_vector());
-        run.at(context.world.now + kSearched);
+        run.at(context.world.now + kNoticeSearchTime);
         return std::ranges::none_of(run.history(0).first_violations(), [&](const check::Violation* violation) {
             return violation->at > context.world.now;
         });
@@ -165,11 +165,11 @@ void add_other_predicates(Registry& registry) {
 }
 
 const Registration kNotices([](Registry& registry) {
-    for (const auto add : {add_trace_predicates, add_rule_predicates, add_search_predicates, add_other_predicates})
+    for (const auto add : {add_trace_predicates, add_rule_predicates, add_search_notices, add_other_predicates})
         add(registry);
     registry.source("imported traces", check_traces);
     registry.source("effect of a rule", check_effect_of_rule);
-    registry.source("searches for conditions", check_searches);
+    registry.source("searches for conditions", check_search_notices);
     // No source produces these yet: drawing code or the program chooses most of them.
     registry.rare({"rules.told", "rules.not_told", "logs.none_told", "node.log_not_told", "rules.off",
                    "rules.switched_off", "rules.not_kept_to", "sought.none_row", "faults.why_drop_in_flight",
