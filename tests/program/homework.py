@@ -9,6 +9,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
 import zipfile
 
 PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
@@ -105,6 +106,11 @@ class Marking(unittest.TestCase):
         archive = packed({"2026001-XXXX Student 1.zip": packed({"a.txt": LINE[1]})})
         write({"class.zip": archive.replace(b"XXXX", "学生".encode("gbk"))})
         self.assertEqual(self.rows("id name total", "class.zip"), [("2026001", "学生 Student 1", 8)])
+
+    def test_zip64_archives_are_read(self):
+        with unittest.mock.patch("zipfile.ZIP64_LIMIT", 0):
+            write({"moodle.zip": packed({moodle(1): LINE[1], moodle(2): LINE[2]})})
+        self.assertEqual(self.rows("student total", "moodle.zip"), [("Student 1", 8), ("Student 2", 8)])
 
     def test_file_names_that_only_resemble_those_of_a_platform_name_nobody(self):
         write({"20261226-class.zip": packed({"hw_3_1_a.txt": LINE[1], "hw_3_1_b.txt": LINE[2], "hw_3_1_c.txt": ""})})
