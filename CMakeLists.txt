@@ -13,35 +13,38 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON) # clang-tidy and editors read it
 
+# The build type Develop checks asserts, and optimises only what needs speed (cmake/optimisation.cmake).
 if(NOT CMAKE_BUILD_TYPE)
-  set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
+  set(CMAKE_BUILD_TYPE Develop CACHE STRING "" FORCE)
 endif()
 
 # -O3 makes the program no faster.
 set(CMAKE_C_FLAGS_RELEASE "-O2 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
-# For tests: asserts are checked, and -O1 compiles faster than -O2.
-set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O1 -g1")
-set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O1 -g1")
 
 # lld links several times faster than the default linker.
 find_program(LLD ld.lld)
-if(LLD AND CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT EMSCRIPTEN)
+if(LLD AND CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT EMSCRIPTEN AND NOT APPLE)
   add_link_options(-fuse-ld=lld)
   set(CMAKE_REQUIRED_LINK_OPTIONS -fuse-ld=lld)
 endif()
 
 # Link-time optimisation lets the engine run a message with a fifth fewer instructions (raft/CMakeLists.txt).
 include(CheckIPOSupported)
-if(NOT CMAKE_CROSSCOMPILING)
+if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT CMAKE_CROSSCOMPILING)
   check_ipo_supported(RESULT RAFTARIUM_LTO LANGUAGES CXX OUTPUT reason)
 endif()
 
+# ccache serves a checkout in another folder if no path of this one reaches an object. A debugger needs these paths.
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE})
-  # ccache needs this to store objects that were compiled with precompiled headers.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+  set(launcher ${CCACHE})
+  if(NOT CMAKE_BUILD_TYPE STREQUAL Debug)
+    set(launcher ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} ${CCACHE})
+    add_compile_options(-fdebug-prefix-map=${PROJECT_SOURCE_DIR}=.)
+  endif()
+  set(CMAKE_C_COMPILER_LAUNCHER ${launcher})
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})
 endif()
 
 option(RAFTARIUM_WERROR "Treat warnings as errors. Off by default, since other compilers may warn about more" OFF)
@@ -59,51 +62,21 @@ target_compile_options(raftarium_options INTERFACE
   # Without fused multiply-add, floating-point results are the same on every machine.
   -ffp-contract=off)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  if(CCACHE)
-    target_compile_options(raftarium_options INTERFACE -fpch-preprocess)
-  endif()
   # g++ 12 gives false warnings where std::variant, std::optional and std::string are inlined.
   target_compile_options(raftarium_options INTERFACE
     -Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overflow -Wno-array-bounds -Wno-dangling-pointer
     -Wno-subobject-linkage) # it takes the sources in a group for headers
-elseif(CCACHE)
-  target_compile_options(raftarium_options INTERFACE "SHELL:-Xclang -fno-pch-timestamp") # the same reason
 endif()
 
-# Compiling spends most of its time on headers. Precompiled, they cost it once; all libraries share these, except those with
-# a list of their own. The preset `gcc` builds without them, so that it finds a file that forgets an include.
-file(WRITE ${PROJECT_BINARY_DIR}/precompiled.cpp "")
-add_library(precompiled_headers OBJECT ${PROJECT_BINARY_DIR}/precompiled.cpp)
-target_link_libraries(precompiled_headers PRIVATE raftarium_options)
-set(COMMON_HEADERS <algorithm> <array> <cmath> <cstdint> <functional> <map> <optional> <span> <string> <string_view>
-  <utility> <variant> <vector>)
-target_precompile_headers(precompiled_headers PRIVATE ${COMMON_HEADERS} <raft/history/run.h>)
-
-# raftarium_library(NAME SOURCES files… LINKS targets… [PRECOMPILE headers…]): a static library.
-# PRECOMPILE: what most of its sources include, if the shared precompiled headers lack much of it.
+# raftarium_library(NAME SOURCES files… LINKS targets…): a static library.
 function(raftarium_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 LIBRARY "" "" "SOURCES;LINKS;PRECOMPILE")
+  cmake_parse_arguments(PARSE_ARGV 1 LIBRARY "" "" "SOURCES;LINKS")
   add_library(${name} STATIC)
   raftarium_sources(${name} ${LIBRARY_SOURCES})
   target_link_libraries(${name} PUBLIC raftarium_options ${LIBRARY_LINKS})
-  if(LIBRARY_PRECOMPILE)
-    target_precompile_headers(${name} PRIVATE ${COMMON_HEADERS} ${LIBRARY_PRECOMPILE})
-  else()
-    target_precompile_headers(${name} REUSE_FROM precompiled_headers)
-  endif()
 endfunction()
 
-# In a browser, code that takes little of the time is better small than fast: the reader waits for it to arrive.
-# The thresholds let short functions be inlined all the same.
-function(raftarium_keep_small)
-  if(EMSCRIPTEN)
-    foreach(library ${ARGN})
-      target_compile_options(${library} PRIVATE -Oz "SHELL:-mllvm -inline-threshold=20 -mllvm -inlinehint-threshold=20")
-      set_target_properties(${library} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON) # they are compiled with -O2
-    endforeach()
-  endif()
-endfunction()
-
+include(cmake/optimisation.cmake)
 include(cmake/sources.cmake)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON) # installing needs no tests and no benchmarks
 include(CTest)

@@ -1,13 +1,12 @@
 // Reports how much memory the process has allocated, according to its allocator.
 #pragma once
 
-#include <malloc.h>
+#include "tests/heap_size.h"
 
 namespace bench {
 
 inline double allocated_megabytes() {
-    const auto counts = ::mallinfo2();
-    return static_cast<double>(counts.uordblks + counts.hblkhd) / 1e6;
+    return static_cast<double>(tests::heap_size().value_or(0)) / 1e6;
 }
 
 } // namespace bench

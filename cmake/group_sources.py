@@ -1,15 +1,18 @@
 #!/usr/bin/env python3
-"""group_sources.py ROOT OUT MOST_LINES, with lines "TARGET;FILE;FILE…" as input
+"""group_sources.py ROOT OUT MAX_LINES [EDITED…], with lines "TARGET;FILE;FILE…" as input
 
-Compiling spends most of its time on headers and templates. So sources of one target are compiled as one file: OUT/TARGET_1.cpp and
-so on, each of at most MOST_LINES lines. This writes these files, and OUT/groups.cmake, which adds them to the targets.
+Compiling spends most of its time on templates that every source instantiates again. So neighbouring folders of a target are compiled
+as one file in OUT, up to MAX_LINES lines. This writes these files, and OUT/groups.cmake, which adds them to the targets. The EDITED
+sources are compiled alone.
 
-Grouping changes what a source means in one way only, as precompiled headers do: it sees the overloads in headers that others of its
-group include. `./dev release` compiles without either. Two sources share a group only if no private name of one occurs in the other,
-nor in a header that only the other includes. A test declares nothing for other files, so it gets a namespace of its own instead.
+Grouping changes what a source means in one way only: it sees the overloads in headers that others of its group include. `./dev release`
+compiles without groups. Two sources share a group only if no private name of one occurs in the other, nor in a header that only the
+other includes. A test declares nothing for other files, so it gets a namespace of its own instead.
 """
 
 import functools
+import itertools
+import os
 import pathlib
 import re
 import sys
@@ -20,7 +23,10 @@ DIRECTIVE = re.compile(r"^(?:\s*#|RAFTARIUM_ABI_).*$", re.MULTILINE)
 NAME = re.compile(r"[A-Za-z_]\w*")
 # Types and constants wherever they stand, functions where they are called: a variable may have the name of another file's function.
 NAME_THAT_COUNTS = re.compile(r"(?<![\w.])(?<!->)(?:k?[A-Z]\w*|[a-z_]\w*(?=\())")
+MEMBER_OF_TYPE = re.compile(r"\b([A-Z]\w*)(?:::\w+)+")
 USING = re.compile(r"\busing ([\w:]+);")
+ALIAS = re.compile(r"^using (\w+) = (.*);", re.MULTILINE)
+PRIVATE = re.compile(r"(using|static|constexpr|namespace)\b|const\b[^(=]*(=|$)")
 BRACE_OR_END = re.compile(r"[{};]")
 BRACE = re.compile(r"[{}]")
 IN_BRACKETS = re.compile(r"<[^<>]*>|\[[^\[\]]*\]")
@@ -29,16 +35,19 @@ NAMED_NAMESPACE = re.compile(r"^namespace [\w:]+ \{", re.MULTILINE)
 
 
 class Source:
-    def __init__(self, root, path):
+    def __init__(self, root, path, build):
         self.path = path
+        self.line_marker = f'#line 1 "{os.path.relpath(path, build)}"\n'  # relative, so that the compiler cache serves every checkout
         self.text = pathlib.Path(path).read_text(encoding="utf-8").rstrip("\n") + "\n"
         self.lines = self.text.count("\n")
         code = DIRECTIVE.sub("", NOT_CODE.sub(" ", self.text))
         declarations = find_declarations(code)
         self.private_names = {name for name, is_private in declarations.items() if is_private}
         self.using = {name.split("::")[-1]: name for name in USING.findall(code)}
+        self.aliases = set(ALIAS.findall(code))
         self.headers = headers_of(root, self.text)
         known = set(declarations).union(*(names_in(root, header) for header in self.headers))
+        code = MEMBER_OF_TYPE.sub(r"\1 ", code)
         self.names = set(NAME_THAT_COUNTS.findall(code)) | known.intersection(NAME.findall(code))
         # Macros reach beyond a namespace, and an operator is used without its name.
         self.stands_alone = "operator" in self.private_names or re.search(r"^#(?!include\b)", self.text, re.MULTILINE)
@@ -51,8 +60,9 @@ class Source:
 
     def leaves_alone(self, other, root):
         """Whether no private name of this source means something else in the other, or in headers that only the other includes."""
-        if self.private_names & other.names or any(name in other.private_names or other.using.get(name, meant) != meant
-                                                   for name, meant in self.using.items()):
+        repeated = {name for name, _ in self.aliases & other.aliases}  # C++ allows that
+        if (self.private_names - repeated) & other.names or \
+                any(name in other.private_names or other.using.get(name, meant) != meant for name, meant in self.using.items()):
             return False
         private = self.private_names.union(self.using)
         return all(private.isdisjoint(names_in(root, header)) for header in other.headers - self.headers)
@@ -71,9 +81,8 @@ def find_declarations(code):
         elif found.group() == "{" and re.match(r"(inline )?namespace\b", head):
             nameless.append(head == "namespace")
         else:
-            if not USING.match(head + ";"):
-                is_private = any(nameless) or bool(re.match(r"(using|static|const|constexpr|namespace)\b", head))
-                names |= {name: is_private for name in declared_name(head)}
+            if not USING.match(head + ";") and not re.match(r"using (enum|namespace) ", head):
+                names |= {name: any(nameless) or bool(PRIVATE.match(head)) for name in declared_name(head)}
             if found.group() == "{":
                 position = after_body(code, position)
     return names
@@ -112,42 +121,41 @@ def headers_of(root, text):
     return frozenset(headers)
 
 
-def groups_of(sources, earlier, root, most_lines):
-    """Groups of sources by number. A source stays in its earlier group while it fits, so that little is compiled again."""
-    groups = {}
-    rest = []
+def batches_of(sources, max_lines):
+    """Lists of sources, by the name of their first. They hold whole folders, so that an edit rarely moves a source to another."""
+    batches, batch = {}, []
+    for _, folder in itertools.groupby(sorted(sources, key=lambda one: os.path.split(one.path)), lambda one: os.path.dirname(one.path)):
+        folder = list(folder)
+        if not batch or sum(source.lines for source in batch + folder) > max_lines:
+            batch = batches[os.path.basename(os.path.dirname(folder[0].path)) + "_" + pathlib.Path(folder[0].path).stem] = []
+        batch += folder
+    return batches
+
+
+def groups_of(sources, root):
+    groups = []
     for source in sources:
-        number = earlier.get(source.path)
-        if number and all(source.fits(other, root) for other in groups.get(number, [])):
-            groups.setdefault(number, []).append(source)
-        else:
-            rest.append(source)
-    for source in rest:
-        for group in groups.values():
-            if sum(other.lines for other in group) + source.lines <= most_lines and \
-                    all(source.fits(other, root) for other in group):
-                group.append(source)
-                break
-        else:
-            groups[next(number for number in range(1, len(sources) + 1) if number not in groups)] = [source]
+        group = next((group for group in groups if all(source.fits(other, root) for other in group)), [])
+        if not group:
+            groups.append(group)
+        group.append(source)
     return groups
 
 
 def text_of(group):
-    return "".join(enclosed(source, number) if source.is_test else f'#line 1 "{source.path}"\n{source.text}'
-                   for number, source in enumerate(group))
+    return "".join(enclosed(source, number) if source.is_test else source.line_marker + source.text for number, source in enumerate(group))
 
 
 def enclosed(source, number):
     """A test in a namespace of its own, inside of each that has a name. Its includes stay outside."""
-    includes = f'#line 1 "{source.path}"\n' + re.sub(r"^(?!#include).*$", "", source.text, flags=re.MULTILINE)
+    includes = source.line_marker + re.sub(r"^(?!#include).*$", "", source.text, flags=re.MULTILINE)
     rest = re.sub(r"^#include.*$", "", source.text, flags=re.MULTILINE)
     own = f"namespace source_{number} {{"
     if not NAMED_NAMESPACE.search(rest):
-        return f'{includes}{own}\n#line 1 "{source.path}"\n{rest}}}\n'
+        return f"{includes}{own}\n{source.line_marker}{rest}}}\n"
     rest = NAMED_NAMESPACE.sub(rf"\g<0> {own}", rest)
     rest = re.sub(r"^} // namespace \w", r"} \g<0>", rest, flags=re.MULTILINE)
-    return f'{includes}#line 1 "{source.path}"\n{rest}'
+    return includes + source.line_marker + rest
 
 
 def write(path, text):
@@ -156,22 +164,20 @@ def write(path, text):
         path.write_text(text, encoding="utf-8")
 
 
-def main(root, out, most_lines):
+def main(root, out, max_lines, *edited):
     root, out = pathlib.Path(root), pathlib.Path(out)
     out.mkdir(exist_ok=True)
     commands, written = [], set()
     for line in sys.stdin.read().splitlines():
         target, *paths = line.split(";")
-        earlier = {path: int(file.stem.rsplit("_", 1)[1]) for file in out.glob(f"{target}_*.cpp")
-                   for path in re.findall(r'^#line 1 "(.*)"', file.read_text(encoding="utf-8"), re.MULTILINE)}
-        groups = groups_of([Source(root, path) for path in paths], earlier, root, int(most_lines))
-        for number, group in sorted(groups.items()):
-            compiled = group[0].path
-            if len(group) > 1:
-                written.add(file := out / f"{target}_{number}.cpp")
-                write(file, text_of(group))
-                compiled = file.as_posix()
-            commands.append(f'target_sources({target} PRIVATE "{compiled}")\n')
+        compiled = [path for path in paths if path in edited]
+        for name, batch in batches_of([Source(root, path, out.parent) for path in paths], int(max_lines)).items():
+            for number, group in enumerate(groups_of([source for source in batch if source.path not in edited], root), 1):
+                if len(group) > 1:
+                    written.add(file := out / f"{target}-{name}-{number}.cpp")
+                    write(file, text_of(group))
+                compiled.append(file.as_posix() if len(group) > 1 else group[0].path)
+        commands += [f'target_sources({target} PRIVATE "{path}")\n' for path in compiled]
     for file in set(out.glob("*.cpp")) - written:
         file.unlink()
     write(out / "groups.cmake", "".join(commands))

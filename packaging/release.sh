@@ -4,7 +4,7 @@
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 out=$root/release
-version=$("$root/build/raftarium" --version | cut -d ' ' -f 2)
+version=$("$root/build-release/raftarium" --version | cut -d ' ' -f 2)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -17,7 +17,7 @@ pack_linux() {
     local folder=$work/$name glfw=$root/build-glfw
     cmake -S "$root/third_party/glfw" -B "$glfw" -G Ninja -DCMAKE_BUILD_TYPE=Release -DBUILD_SHARED_LIBS=ON
     cmake --build "$glfw"
-    cmake --install "$root/build" --prefix "$folder" --strip
+    cmake --install "$root/build-release" --prefix "$folder" --strip
     mkdir -p "$folder/lib/raftarium"
     cp -L "$glfw/glfw/src/libglfw.so.3" "$(clang -print-file-name=libpng16.so.16)" "$folder/lib/raftarium"
     {

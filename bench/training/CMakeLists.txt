@@ -21,7 +21,6 @@ endif()
 
 add_executable(engine_training EXCLUDE_FROM_ALL main.cpp)
 target_link_libraries(engine_training PRIVATE raftarium_options)
-target_precompile_headers(engine_training REUSE_FROM precompiled_headers)
 target_compile_options(engine_training PRIVATE -fprofile-generate)
 target_link_options(engine_training PRIVATE -fprofile-generate)
 

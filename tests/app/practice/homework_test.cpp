@@ -1,6 +1,5 @@
 // Homework in the window: from the editor to the students, and back as marks.
 #include <gmock/gmock.h>
-#include <malloc.h>
 
 #include <algorithm>
 
@@ -9,9 +8,7 @@
 #include "app/text/quiz_text.h"
 #include "tests/app/practice/practice_helpers.h"
 #include "tests/app/practice/sample_class.h"
-
-// AddressSanitizer replaces malloc, and keeps its own count.
-extern "C" [[gnu::weak]] std::size_t sanitizer_heap_bytes() __asm__("__sanitizer_get_current_allocated_bytes");
+#include "tests/heap_size.h"
 
 namespace app_tests::practice_helpers {
 namespace {
@@ -304,10 +301,6 @@ TEST(Homework, can_be_edited_and_marked_with_a_finger) {
 
 // --- A whole class ---
 
-std::size_t heap_bytes() {
-    return sanitizer_heap_bytes != nullptr ? sanitizer_heap_bytes() : mallinfo2().uordblks + mallinfo2().hblkhd;
-}
-
 struct Cost {
     std::size_t steps = 0;
     std::size_t peak_bytes = 0;
@@ -317,9 +310,9 @@ Cost grade_class(const practice::Assignment& assignment, int size) {
     const TempFolder folder;
     const std::vector<std::string> paths = write_sample_class(assignment, size, folder.path());
     Cost cost;
-    const auto count_step = [&cost, before = heap_bytes()] {
+    const auto count_step = [&cost, before = tests::heap_size().value_or(0)] {
         ++cost.steps;
-        cost.peak_bytes = std::max(before + cost.peak_bytes, heap_bytes()) - before;
+        cost.peak_bytes = std::max(before + cost.peak_bytes, tests::heap_size().value_or(0)) - before;
     };
     app::Marking marking;
     marking.set_assignment(assignment);
@@ -350,6 +343,7 @@ TEST(Homework, of_300_students_is_graded_in_steps_and_memory_that_grow_no_faster
     const Cost small = grade_class(assignment, 30);
     const Cost large = grade_class(assignment, 300);
     EXPECT_LE(large.steps, 10 * small.steps);
+    if (!tests::heap_size()) GTEST_SKIP() << "this system does not count allocated memory";
     EXPECT_GT(large.peak_bytes, small.peak_bytes);
     EXPECT_LE(large.peak_bytes, 15 * small.peak_bytes); // vectors grow by doubling
 }

@@ -26,8 +26,9 @@ bool matches_any_key(std::string_view pattern, const render::Catalog& catalog) {
     return next != catalog.all().end() && next->first.starts_with(pattern);
 }
 
-Registry& mutable_registry() {
-    static Registry all;
+// They are called only when a test needs the registry, because some of them read the catalog, which takes time.
+std::vector<void (*)(Registry&)>& registrations() {
+    static std::vector<void (*)(Registry&)> all;
     return all;
 }
 
@@ -122,11 +123,17 @@ std::vector<std::string> Registry::mistakes(const render::Catalog& catalog) cons
 }
 
 Registration::Registration(void (*add)(Registry&)) noexcept {
-    add(mutable_registry());
+    registrations().push_back(add);
 }
 
 const Registry& registry() {
-    return mutable_registry();
+    static const Registry kRegistry = [] {
+        Registry all;
+        for (const auto add : registrations())
+            add(all);
+        return all;
+    }();
+    return kRegistry;
 }
 
 // --- Moment ---
