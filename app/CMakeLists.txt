@@ -35,14 +35,11 @@ if(WIN32)
 elseif(APPLE)
   target_link_libraries(app_os PRIVATE iconv)
 endif()
-# This part of app_model is always optimised, because every start of the program reads all its texts.
-list(FILTER model EXCLUDE REGEX "/text/languages\\.cpp$")
-add_library(app_languages OBJECT text/languages.cpp)
-target_link_libraries(app_languages PUBLIC app_os raft_text)
-raftarium_keep_fast(app_languages)
-raftarium_library(app_model SOURCES ${model} LINKS app_languages render_scene raft_practice raft_lab raft_raftarium minizip)
+raftarium_library(app_model SOURCES ${model}
+  LINKS app_os render_scene raft_practice raft_lab raft_raftarium minizip nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET}
+  FAST text/languages.cpp) # every start reads all texts
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint)
-raftarium_keep_small(app_languages app_model app_ui)
+raftarium_keep_small(app_model app_ui)
 target_compile_definitions(app_model PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")
 
 if(EMSCRIPTEN)
