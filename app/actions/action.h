@@ -510,10 +510,10 @@ class Action {
     template <class T, class = std::enable_if_t<!std::is_same_v<std::remove_cvref_t<T>, Action>>>
     Action(T&& action) // NOLINT(google-explicit-constructor): every action converts
         : value_(std::forward<T>(action)) {
-        static_assert(kIsInAny<std::remove_cvref_t<T>, ScreenAction, SessionAction, ViewAction, LessonAction,
-                               SettingsAction, FileAction, PracticeAction, NavigationAction, WindowAction,
-                               CreateSituation>,
-                      "expected an action");
+        static_assert(
+            kIsInAny<std::remove_cvref_t<T>, ScreenAction, SessionAction, ViewAction, LessonAction, SettingsAction,
+                     FileAction, PracticeAction, NavigationAction, WindowAction, CreateSituation>,
+            "expected an action");
     }
 
     // Returns a copy of the action if it belongs to `Group`, which is one of the variants above.

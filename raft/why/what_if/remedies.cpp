@@ -26,9 +26,8 @@ Remedy named_repairs(std::span<const Statement> reasons, const sim::World& world
             if (!reason.nodes.contains(node)) continue;
             if (reason.kind == Kind::Stopped) add_to_remedy(repairs, sim::Restart{node}, world);
             if (reason.kind == Kind::Paused) add_to_remedy(repairs, sim::Resume{node}, world);
-            if (is_cut)
-                add_to_remedy(repairs, sim::RestoreLink{std::min(reason.node, node), std::max(reason.node, node)},
-                              world);
+            const sim::RestoreLink restore{std::min(reason.node, node), std::max(reason.node, node)};
+            if (is_cut) add_to_remedy(repairs, restore, world);
         }
         if (is_lost) add_to_remedy(repairs, sim::Loss{0, {}, {}}, world);
     }
