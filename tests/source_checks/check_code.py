@@ -1,22 +1,26 @@
 """check_code.py BUILD [FILE…]: runs clang-tidy on all sources of this repository that BUILD compiles, or only on these files.
 
 clang-tidy spends most of its time on headers, so it reads sources in groups (cmake/group_sources.py), and does not match
-system headers (tidy_plugin.cpp).
+system headers (tidy_plugin.cpp). A file that has passed is checked again only if something that clang-tidy reads has changed.
 """
 
 import concurrent.futures
 import functools
+import hashlib
 import json
 import os
 import pathlib
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # A needless copy in a test does no harm, and what GoogleTest's macros expand to looks longer than a line.
 NOT_IN_TESTS = "-performance-*,-readability-braces-around-statements"
+# An empty file for each fingerprint that has passed. All checkouts share them.
+PASSED = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache", "raftarium-lint")
 LINE = re.compile(r'#line (\d+) "(.*)"')
 
 
@@ -32,7 +36,7 @@ def compile_flags(entry):
     return flags
 
 
-def places_in(path):
+def places_in(build, path):
     """For each line of a group the place in the source that it comes from, and the sources."""
     places, sources = [], [str(path)]
     file, line = path, 1
@@ -40,18 +44,40 @@ def places_in(path):
         places.append(f"{file}:{line}:")
         line += 1
         if found := LINE.match(text):
-            line, file = int(found.group(1)), found.group(2)
+            line, file = int(found.group(1)), os.path.realpath(build / found.group(2))
             sources.append(file)
     return places, sources
 
 
-def check(plugin, path, flags):
+def digest_of(path):
+    return hashlib.sha256(pathlib.Path(path).read_bytes()).hexdigest()
+
+
+def fingerprint(path, flags):
+    """A hash of all that decides the verdict on a file, except where the checkout lies. None if the file does not preprocess."""
+    listing = subprocess.run(["clang++", "-M", *flags, path], capture_output=True, text=True, check=False)
+    if listing.returncode != 0:
+        return None
+    included = shlex.split(listing.stdout.replace("\\\n", " "))[1:]
+    tools = [shutil.which("clang-tidy"), __file__, ROOT / "tests/source_checks/tidy_plugin.cpp"]
+    settings = [file for folder in pathlib.Path(path).parents if (file := folder / ".clang-tidy").exists()]
+    parts = [*flags, *included, *map(digest_of, [*tools, *settings, *included])]
+    return hashlib.sha256("\n".join(parts).replace(str(ROOT), "").encode()).hexdigest()
+
+
+def check(build, path, flags):
     """What clang-tidy says of a file; empty if all is well."""
-    places, sources = places_in(path)
+    before = fingerprint(path, flags)
+    if before and (PASSED / before).exists():
+        return ""
+    places, sources = places_in(build, path)
     checks = [f"--checks={NOT_IN_TESTS}"] if ROOT / "tests" in pathlib.Path(sources[-1]).parents else []
-    result = subprocess.run(["clang-tidy", "--quiet", f"--load={plugin}", *checks, path, "--", *flags], stdout=subprocess.PIPE,
-                            stderr=subprocess.DEVNULL, text=True, check=False)
+    result = subprocess.run(["clang-tidy", "--quiet", f"--load={build}/tests/libtidy_plugin.so", *checks, path, "--", *flags],
+                            stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, check=False)
     if result.returncode == 0:
+        if before and before == fingerprint(path, flags):  # nobody has edited it meanwhile
+            PASSED.mkdir(parents=True, exist_ok=True)
+            (PASSED / before).touch()
         return ""
     output = re.sub(re.escape(path) + r":(\d+):", lambda found: places[int(found.group(1)) - 1], result.stdout)
     return output or f"{path}: clang-tidy failed\n"
@@ -64,7 +90,7 @@ def main():
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         path = os.path.realpath(entry["file"])
         if build / "groups" in pathlib.Path(path).parents:
-            sources = places_in(path)[1]
+            sources = places_in(build, path)[1]
         elif ROOT in pathlib.Path(path).parents and not {build, ROOT / "third_party", ROOT / ".cache"} & {*pathlib.Path(path).parents}:
             sources = [path]
         else:
@@ -76,7 +102,7 @@ def main():
         return 1
     work = dict(sorted(work.items(), key=lambda item: -os.path.getsize(item[0])))  # so that no core waits for the last one
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        problems = "".join(pool.map(functools.partial(check, build / "tests/libtidy_plugin.so"), work, work.values()))
+        problems = "".join(pool.map(functools.partial(check, build), work, work.values()))
     print(problems, end="")
     return 1 if problems else 0
 
