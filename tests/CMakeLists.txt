@@ -31,8 +31,11 @@ function(raftarium_tests folder)
     endforeach()
     return()
   endif()
+  if(APPLE)
+    set(filter TEST_FILTER -RunWindow.*:OpenAddress.*) # they need an X display, xdg-open or /proc
+  endif()
   # Each test is a ctest of its own, so that both cores have work and a failure has a name.
-  gtest_discover_tests(${folder}_tests TEST_PREFIX ${folder}. DISCOVERY_MODE PRE_TEST
+  gtest_discover_tests(${folder}_tests TEST_PREFIX ${folder}. DISCOVERY_MODE PRE_TEST ${filter}
     NO_PRETTY_VALUES PROPERTIES TIMEOUT 600)
 endfunction()
 
@@ -67,6 +70,9 @@ add_custom_target(program_tests)
 add_dependencies(program_tests raftarium)
 # Each script gets the program's path as its only argument. It ends with 77 where what it needs is not installed.
 file(GLOB programs CONFIGURE_DEPENDS program/*.sh program/*.py)
+if(APPLE)
+  list(FILTER programs EXCLUDE REGEX "/flags\\.py$") # it needs an X display
+endif()
 foreach(script ${programs})
   get_filename_component(name ${script} NAME_WE)
   set(runner bash)
