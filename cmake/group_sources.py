@@ -2,8 +2,8 @@
 """group_sources.py ROOT OUT MAX_LINES [EDITED…], with lines "TARGET;FILE;FILE…" as input
 
 Compiling spends most of its time on templates that every source instantiates again. So neighbouring folders of a target are compiled
-as one file in OUT, up to MAX_LINES lines. This writes these files, and OUT/groups.cmake, which adds them to the targets. The EDITED
-sources are compiled alone.
+as one file in OUT, up to MAX_LINES lines. This writes these files, and prints the CMake commands that add them to the targets. The
+EDITED sources are compiled alone.
 
 Grouping changes what a source means in one way only: it sees the overloads in headers that others of its group include. `./dev release`
 compiles without groups. Two sources share a group only if no private name of one occurs in the other, nor in a header that only the
@@ -11,7 +11,6 @@ other includes. A test declares nothing for other files, so it gets a namespace 
 """
 
 import functools
-import itertools
 import os
 import pathlib
 import re
@@ -124,11 +123,11 @@ def headers_of(root, text):
 def batches_of(sources, max_lines):
     """Lists of sources, by the name of their first. They hold whole folders, so that an edit rarely moves a source to another."""
     batches, batch = {}, []
-    for _, folder in itertools.groupby(sorted(sources, key=lambda one: os.path.split(one.path)), lambda one: os.path.dirname(one.path)):
-        folder = list(folder)
-        if not batch or sum(source.lines for source in batch + folder) > max_lines:
-            batch = batches[os.path.basename(os.path.dirname(folder[0].path)) + "_" + pathlib.Path(folder[0].path).stem] = []
-        batch += folder
+    for folder in sorted({os.path.dirname(source.path) for source in sources}):
+        added = [source for source in sources if os.path.dirname(source.path) == folder]
+        if not batch or sum(source.lines for source in batch + added) > max_lines:
+            batch = batches[f"{os.path.basename(folder)}_{pathlib.Path(added[0].path).stem}"] = []
+        batch += added
     return batches
 
 
@@ -142,12 +141,10 @@ def groups_of(sources, root):
     return groups
 
 
-def text_of(group):
-    return "".join(enclosed(source, number) if source.is_test else source.line_marker + source.text for number, source in enumerate(group))
-
-
-def enclosed(source, number):
-    """A test in a namespace of its own, inside of each that has a name. Its includes stay outside."""
+def text_in_group(source, number):
+    """A test gets a namespace of its own, inside of each that has a name. Its includes stay outside."""
+    if not source.is_test:
+        return source.line_marker + source.text
     includes = source.line_marker + re.sub(r"^(?!#include).*$", "", source.text, flags=re.MULTILINE)
     rest = re.sub(r"^#include.*$", "", source.text, flags=re.MULTILINE)
     own = f"namespace source_{number} {{"
@@ -158,16 +155,10 @@ def enclosed(source, number):
     return includes + source.line_marker + rest
 
 
-def write(path, text):
-    """Leaves a file alone that has this text, so that it is not compiled again."""
-    if not path.exists() or path.read_text(encoding="utf-8") != text:
-        path.write_text(text, encoding="utf-8")
-
-
 def main(root, out, max_lines, *edited):
     root, out = pathlib.Path(root), pathlib.Path(out)
     out.mkdir(exist_ok=True)
-    commands, written = [], set()
+    written = set()
     for line in sys.stdin.read().splitlines():
         target, *paths = line.split(";")
         compiled = [path for path in paths if path in edited]
@@ -175,12 +166,13 @@ def main(root, out, max_lines, *edited):
             for number, group in enumerate(groups_of([source for source in batch if source.path not in edited], root), 1):
                 if len(group) > 1:
                     written.add(file := out / f"{target}-{name}-{number}.cpp")
-                    write(file, text_of(group))
+                    text = "".join(text_in_group(source, index) for index, source in enumerate(group))
+                    if not file.exists() or file.read_text(encoding="utf-8") != text:  # or it would be compiled again
+                        file.write_text(text, encoding="utf-8")
                 compiled.append(file.as_posix() if len(group) > 1 else group[0].path)
-        commands += [f'target_sources({target} PRIVATE "{path}")\n' for path in compiled]
+        print(*(f'target_sources({target} PRIVATE "{path}")' for path in compiled), sep="\n")
     for file in set(out.glob("*.cpp")) - written:
         file.unlink()
-    write(out / "groups.cmake", "".join(commands))
 
 
 if __name__ == "__main__":

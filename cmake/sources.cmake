@@ -58,8 +58,8 @@ function(raftarium_group_sources)
   file(WRITE ${PROJECT_BINARY_DIR}/sources.txt "${sources}")
   execute_process(COMMAND ${RAFTARIUM_PYTHON} -B ${PROJECT_SOURCE_DIR}/cmake/group_sources.py
     ${PROJECT_SOURCE_DIR} ${folder} ${RAFTARIUM_GROUP_LINES} ${edited}
-    INPUT_FILE ${PROJECT_BINARY_DIR}/sources.txt COMMAND_ERROR_IS_FATAL ANY)
-  include(${folder}/groups.cmake)
+    INPUT_FILE ${PROJECT_BINARY_DIR}/sources.txt OUTPUT_VARIABLE commands COMMAND_ERROR_IS_FATAL ANY)
+  cmake_language(EVAL CODE "${commands}")
   get_property(targets GLOBAL PROPERTY RAFTARIUM_GROUPED_TARGETS)
   foreach(target ${targets})
     raftarium_precompile_edited(${target} "${edited}")

@@ -26,7 +26,7 @@ def main(root):
             (folder / f"{name}.cpp").write_text(text, encoding="utf-8")
         files = ";".join(str(folder / f"{name}.cpp") for name in SOURCES)
         subprocess.run([sys.executable, "-B", root / "cmake/group_sources.py", folder, folder / "groups", "1000"],
-                       input=f"all;{files}\n", text=True, check=True)
+                       input=f"all;{files}\n", stdout=subprocess.DEVNULL, text=True, check=True)
         groups = [file.read_text(encoding="utf-8") for file in (folder / "groups").glob("*.cpp")]
         together = [{name for name in SOURCES if f"/{name}.cpp" in group} for group in groups]
     wrong = [f"{name} and {other} are compiled together" for group in together for name in group for other in SOURCES[name][1] & group]
