@@ -24,7 +24,7 @@ find_reason_to_skip() {
     reason=
     case $1 in
         ./dev\ * | [A-Z]*=*\ ./dev\ * | cmake\ * | ctest\ *) reason="builds" ;;
-        apt\ * | dnf\ * | pacman\ * | pip\ * | python3\ -m\ venv\ *) reason="installs" ;;
+        apt\ * | brew\ * | dnf\ * | pacman\ * | pip\ * | python3\ -m\ venv\ *) reason="installs" ;;
         *.png*) reason="needs OpenGL; shot.sh looks after it" ;;
         raftarium\ convert\ *) reason="needs a log of the reader's own; convert.sh has one" ;;
         raftarium\ run\ * | raftarium\ shot\ * | raftarium\ explain\ * | raftarium\ check\ * | raftarium\ lesson\ * | raftarium\ --*) ;;
