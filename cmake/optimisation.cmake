@@ -1,4 +1,4 @@
-# Which libraries are optimised, and for what. Optimising takes three times as long as the rest of compiling.
+# Which libraries are optimised, and for what.
 
 set(RAFTARIUM_FAST_OPTIONS -O2 CACHE STRING "How the build type Develop optimises the libraries that need speed")
 
