@@ -49,6 +49,9 @@ jobs:
       - name: Check that the tag names this version
         if: github.ref_type == 'tag'
         run: grep -F "project(Raftarium VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
+      - uses: mamba-org/setup-micromamba@v2 # for the check with the newest libraries
+        with:
+          init-shell: none
       - run: ./dev release
         env:
           RAFTARIUM_ADDRESS: ${{ needs.address.outputs.url }}
