@@ -68,14 +68,14 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     -Wno-subobject-linkage) # it takes the sources in a group for headers
 endif()
 
-# raftarium_library(NAME SOURCES files… LINKS targets… [FAST patterns…]): a static library.
+# raftarium_library(NAME SOURCES files… LINKS targets… [FAST files…]): a static library.
 # FAST: those of its sources that need speed, if the others do not (raftarium_keep_fast).
 function(raftarium_library name)
   cmake_parse_arguments(PARSE_ARGV 1 LIBRARY "" "" "SOURCES;LINKS;FAST")
   add_library(${name} STATIC)
   target_link_libraries(${name} PUBLIC raftarium_options ${LIBRARY_LINKS})
   if(LIBRARY_FAST AND CMAKE_BUILD_TYPE STREQUAL Develop)
-    file(GLOB fast_sources ${LIBRARY_FAST})
+    list(TRANSFORM LIBRARY_FAST PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE fast_sources)
     list(REMOVE_ITEM LIBRARY_SOURCES ${fast_sources})
     add_library(${name}_fast OBJECT)
     raftarium_sources(${name}_fast ${fast_sources})
