@@ -82,7 +82,7 @@ foreach(script ${programs})
   add_test(NAME program.${name} COMMAND ${runner} ${script} $<TARGET_FILE:raftarium>
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(program.${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77
-    ENVIRONMENT ASAN_OPTIONS=detect_leaks=0) # graphics drivers keep what they allocate
+    ENVIRONMENT_MODIFICATION ASAN_OPTIONS=string_append::detect_leaks=0) # graphics drivers keep what they allocate
 endforeach()
 
 add_subdirectory(library)

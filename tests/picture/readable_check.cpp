@@ -93,10 +93,10 @@ void expect_not_painted_over(const Scene& scene, std::size_t index) {
     for (std::size_t i = index + 1; i < scene.shapes.size(); ++i) {
         const auto* box = std::get_if<Box>(&scene.shapes[i]);
         const auto* disc = std::get_if<Circle>(&scene.shapes[i]);
-        if (disc != nullptr && follows_link(scene, bounds, disc->center)) continue;
-        if (box != nullptr && follows_link(scene, bounds, box->rect.center())) continue;
-        EXPECT_FALSE((box != nullptr && is_opaque(box->fill) && box->rect.contains(middle)) ||
-                     (disc != nullptr && is_opaque(disc->fill) && in_disc(*disc, middle)))
+        const bool covers = (box != nullptr && is_opaque(box->fill) && box->rect.contains(middle)) ||
+                            (disc != nullptr && is_opaque(disc->fill) && in_disc(*disc, middle));
+        if (!covers) continue;
+        EXPECT_TRUE(follows_link(scene, bounds, box != nullptr ? box->rect.center() : disc->center))
             << "\"" << text.text << "\" is painted over";
     }
 }
