@@ -69,14 +69,14 @@ bool is_message(const std::optional<render::Target>& target) {
     return target && std::holds_alternative<render::MessageTarget>(*target);
 }
 
-std::optional<raft::NodeId> node_if_any(const std::optional<render::Target>& target) {
+std::optional<raft::NodeId> node_of_target(const std::optional<render::Target>& target) {
     return target ? sim::node_of(*target) : std::nullopt;
 }
 
 } // namespace
 
 std::optional<raft::NodeId> ViewState::selected_node() const {
-    return node_if_any(selected);
+    return node_of_target(selected);
 }
 
 raft::NodeSet ViewState::selected_nodes() const {
@@ -88,7 +88,7 @@ raft::NodeSet ViewState::selected_nodes() const {
 
 raft::NodeSet ViewState::nodes_for_keys() const {
     const raft::NodeSet chosen = selected_nodes();
-    const auto focused = keyboard_focus ? node_if_any(hovered) : std::nullopt;
+    const auto focused = keyboard_focus ? node_of_target(hovered) : std::nullopt;
     if (!focused || chosen.contains(*focused)) return chosen;
     return raft::NodeSet{*focused};
 }

@@ -34,7 +34,7 @@ std::string yes_or_no(bool yes, const Catalog& catalog) {
     return std::string(catalog.get(yes ? "app.yes" : "app.no"));
 }
 
-std::string party_name(raft::NodeId node, raft::ClientId client, const Catalog& catalog) {
+std::string node_or_client_name(raft::NodeId node, raft::ClientId client, const Catalog& catalog) {
     if (node != raft::kClientSide) return node_name(node, catalog);
     return client_name(client, catalog);
 }
@@ -339,8 +339,9 @@ std::string title_of(const render::Target& target, const sim::World& world, cons
                 if (found == nullptr) return std::string(catalog.get("facts.message_gone"));
                 const raft::Message& message = found->message;
                 const raft::ClientId client = raft::client_of(message);
-                return std::string(raft::name_of(message.body)) + "  " + party_name(message.from, client, catalog) +
-                       " → " + party_name(message.to, client, catalog);
+                return std::string(raft::name_of(message.body)) + "  " +
+                       node_or_client_name(message.from, client, catalog) + " → " +
+                       node_or_client_name(message.to, client, catalog);
             },
             [&](const render::ClientTarget& t) { return client_name(t.client, catalog); },
             [&](const render::EntryTarget& t) {

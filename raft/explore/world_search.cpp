@@ -24,7 +24,7 @@ std::uint64_t hash_of_world(const sim::World& world, const lesson::EventCounter&
     return hash_of(hash, messages, world.writes.size(), world.committed.index);
 }
 
-bool is_node_within(const Bounds& bounds, const raft::Node& node) {
+bool is_within_bounds(const Bounds& bounds, const raft::Node& node) {
     return node.current_term <= bounds.terms && node.log.last_index() <= bounds.log;
 }
 
@@ -72,7 +72,7 @@ std::size_t WorldSearch::expand(std::size_t state) {
         MovePlayer next = player;
         lesson::EventCounter next_events = events;
         if (!next.play(move, sim::Listener(next_events, raft::TraceLevel::Events))) continue;
-        if (!is_node_within(task_.bounds, next.world().servers[move.node].node)) continue;
+        if (!is_within_bounds(task_.bounds, next.world().servers[move.node].node)) continue;
         const auto number = static_cast<std::uint32_t>(states_.size());
         if (seen_.get(hash_of_world(next.world(), next_events), [&] { return number; }) != number) continue;
         states_.push_back({state, move});

@@ -27,7 +27,7 @@ std::string key_of(const Fields& line, const TraceNames& names) {
     return type + ' ' + node("from") + ' ' + node("to");
 }
 
-const JsonValue* find_in_line(const JsonValue& line, std::string_view key) {
+const JsonValue* find_line_member(const JsonValue& line, std::string_view key) {
     const auto& members = std::get<JsonValue::Object>(line.value);
     const auto found = std::ranges::find(members, key, &JsonMember::key);
     return found == members.end() ? nullptr : &found->value;
@@ -48,13 +48,13 @@ bool fields_agree(const JsonValue& sent, const JsonValue& end) {
         "conflict_index", "entries_from",  "entries_to",    "asked_in",       "last_included_index",
         "part",           "parts",         "next_part"};
     const auto same = [&](std::string_view key) {
-        const JsonValue* sent_value = find_in_line(sent, key);
-        const JsonValue* end_value = find_in_line(end, key);
+        const JsonValue* sent_value = find_line_member(sent, key);
+        const JsonValue* end_value = find_line_member(end, key);
         return sent_value == nullptr || end_value == nullptr || compact_json(*sent_value) == compact_json(*end_value);
     };
     if (!std::ranges::all_of(kFields, same)) return false;
-    const JsonValue* sent_entries = find_in_line(sent, "entries");
-    const JsonValue* end_entries = find_in_line(end, "entries");
+    const JsonValue* sent_entries = find_line_member(sent, "entries");
+    const JsonValue* end_entries = find_line_member(end, "entries");
     if (sent_entries == nullptr || end_entries == nullptr) return true;
     const bool both_listed = std::holds_alternative<JsonValue::List>(sent_entries->value) &&
                              std::holds_alternative<JsonValue::List>(end_entries->value);
