@@ -3,7 +3,8 @@
 
 ctest knows the tests of a program only after it is built, so the pattern of -R is also matched against the sources in
 the folder TESTS. The parameters at the end of some names are not in the sources. If nothing matches, the pattern may
-mean one of them, and all targets are needed.
+mean one of them, and all targets are needed. Otherwise a line on standard error names the programs that were
+not searched.
 """
 
 import argparse
@@ -30,6 +31,10 @@ def names_in_sources(tests: pathlib.Path) -> Iterator[str]:
                 yield f"{folder}.{suite}.{name}"
 
 
+def folder_of(name: str) -> str:
+    return name.partition(".")[0]
+
+
 def known_folders(build: str, pattern: str) -> set[str]:
     """Returns the folders of the matching tests that ctest knows already."""
     command = ["ctest", "--test-dir", build, "--show-only", "-R", pattern]
@@ -47,8 +52,15 @@ def targets_for(tests: str, build: str, *arguments: str) -> list[str]:
         matches = re.compile(pattern).search
     except re.error as error:
         sys.exit(f"dev: -R {pattern}: {error}, expected a regular expression")
-    folders = {name.partition(".")[0] for name in names_in_sources(pathlib.Path(tests)) if matches(name)}
-    return [f"{folder}_tests" for folder in sorted(folders | known_folders(build, pattern))] or ["all"]
+    names = list(names_in_sources(pathlib.Path(tests)))
+    folders = {folder_of(name) for name in names if matches(name)} | known_folders(build, pattern)
+    if not folders:
+        return ["all"]
+    others = {folder_of(name) for name in names if name.endswith("/")} - folders
+    unbuilt = ", ".join(sorted(one for one in others if not pathlib.Path(build, "tests", f"{one}_tests").exists()))
+    if unbuilt and folder_of(pattern).strip("^\\") not in folders:  # "core.Election" means no other folder
+        print(f"dev: -R does not search the parameters of tests that are not built yet: {unbuilt}", file=sys.stderr)
+    return [f"{folder}_tests" for folder in sorted(folders)]
 
 
 if __name__ == "__main__":

@@ -21,7 +21,10 @@ TARGETS_BY_ARGUMENTS = {
     "-R Election|shot": "core_tests program_tests",
     "-R walkthrough": "lesson_tests",
     "-R figure_8": "all",
+    "-R core.Election": "core_tests",
 }
+# With these a parameter of the tests in lesson/ might match too, and the user must be told that they are left out.
+LEAVE_OUT_LESSONS = {"-R needs_a_majority", "-R Election|shot"}
 
 
 def main(root):
@@ -33,10 +36,14 @@ def main(root):
             path.write_text(text, encoding="utf-8")
         for arguments, expected in TARGETS_BY_ARGUMENTS.items():
             command = [sys.executable, root / "tests/select_programs.py", folder, folder, *arguments.split()]
-            targets = subprocess.check_output(command, text=True).strip()
+            result = subprocess.run(command, capture_output=True, text=True, check=True)
+            targets = result.stdout.strip()
             if targets != expected:
                 wrong += 1
                 print(f"./dev test {arguments} builds {targets}, expected {expected}")
+            elif ("lesson" in result.stderr) != (arguments in LEAVE_OUT_LESSONS):
+                wrong += 1
+                print(f"./dev test {arguments} gives the wrong notice: {result.stderr!r}")
     print(f"selection: {wrong} of {len(TARGETS_BY_ARGUMENTS)} are wrong")
     return 1 if wrong else 0
 
