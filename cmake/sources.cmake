@@ -13,9 +13,11 @@ endfunction()
 
 # Sets `result` to the sources with uncommitted changes, which are likely to change again: at most the ten newest.
 function(raftarium_edited_sources result)
-  execute_process(COMMAND git -c safe.directory=${PROJECT_SOURCE_DIR} ls-files --modified --others --exclude-standard *.cpp
+  execute_process(COMMAND git -c safe.directory=${PROJECT_SOURCE_DIR} --no-optional-locks
+    status --porcelain --untracked-files=all --no-renames *.cpp
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE listing ERROR_QUIET)
   string(REGEX MATCHALL "[^\n]+" files "${listing}")
+  list(TRANSFORM files REPLACE "^.. (.*)" "\\1")
   set(edited)
   foreach(file ${files})
     file(TIMESTAMP ${PROJECT_SOURCE_DIR}/${file} time "%s" UTC)
@@ -34,7 +36,7 @@ function(raftarium_precompile_edited target edited)
   foreach(file ${edited})
     if(file IN_LIST sources)
       file(READ ${file} text)
-      string(REGEX REPLACE "\n#(if|define).*" "" unconditional "${text}")
+      string(REGEX REPLACE "\n#(if|define).*" "" unconditional "\n${text}")
       string(REGEX MATCHALL "\n#include [<\"][^>\"]+" headers "${unconditional}")
       list(TRANSFORM headers REPLACE "^\n#include .(.*)" "<\\1>")
       target_precompile_headers(${target} PRIVATE ${headers})
