@@ -23,8 +23,10 @@ set(CMAKE_C_FLAGS_RELEASE "-O2 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 
 # lld links several times faster than the default linker.
-find_program(LLD ld.lld)
-if(LLD AND CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT EMSCRIPTEN AND NOT APPLE)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT EMSCRIPTEN AND NOT APPLE)
+  find_program(LLD ld.lld)
+endif()
+if(LLD)
   add_link_options(-fuse-ld=lld)
   set(CMAKE_REQUIRED_LINK_OPTIONS -fuse-ld=lld)
 endif()

@@ -29,7 +29,7 @@ if(RAFTARIUM_LTO)
     set_target_properties(${library} PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE ON)
   endforeach()
   # A message passes through dozens of short functions, most of them a little too long for clang to inline by default.
-  if(LLD AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  if(LLD)
     target_link_options(raft_core INTERFACE
       "$<$<CONFIG:Release>:-Wl,-mllvm=-import-instr-limit=500;-Wl,-mllvm=-inline-threshold=500>")
   endif()
