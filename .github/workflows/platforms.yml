@@ -34,7 +34,7 @@ jobs:
       - run: cmake --build build-examples --config Release --parallel 3
       - run: ctest --test-dir build-examples -C Release --output-on-failure --no-tests=error
 
-  # The commands of docs/build.md.
+  # The recipe of docs/build.md, with Ninja.
   macos:
     runs-on: macos-latest
     timeout-minutes: 90
@@ -42,7 +42,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: >
-          brew install cmake ninja ccache python glfw nlohmann-json cli11 fmt libpng font-inter font-noto-sans-cjk font-dejavu
+          brew install cmake ninja python glfw nlohmann-json cli11 fmt libpng font-inter font-noto-sans-cjk font-dejavu
           googletest ffmpeg bash coreutils gnu-sed
       - run: python3 -m venv .cache/venv && .cache/venv/bin/pip install fonttools glad2 jsonschema
       - run: cmake -B build -G Ninja

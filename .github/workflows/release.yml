@@ -35,7 +35,7 @@ jobs:
   build:
     needs: address
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 240
     container:
       image: debian:12
       options: --init --shm-size=2g # the browsers leave orphans, and need more shared memory than Docker's 64 MB
