@@ -163,7 +163,7 @@ def flags_of(command):
     """Those that its help lists, and those of the commands below it."""
     told = subprocess.run([PROGRAM, *command, "--help"], check=True, capture_output=True, text=True).stdout
     flags = {" ".join([*command, flag]) for flag in re.findall(r"^ +(?:-\w,\s*)?(--[\w-]+)", told, re.MULTILINE)}
-    _, _, below = told.partition("ommands:\n")
+    _, _, below = told.lower().partition("subcommands:\n") # newer releases of CLI11 print the heading in capitals
     for name in re.findall(r"^  (\w+) ", below, re.MULTILINE):
         flags |= flags_of([*command, name])
     return flags
