@@ -20,6 +20,8 @@ function(raftarium_tests folder)
   add_library(${folder}_test_objects OBJECT)
   raftarium_sources(${folder}_test_objects ${sources})
   target_link_libraries(${folder}_test_objects PUBLIC ${ARGN} source_folder GTest::gmock GTest::gtest_main)
+  # Groups and ccache name a source relative to the build folder. A failure names it relative to the repository.
+  target_compile_options(${folder}_test_objects PRIVATE -fmacro-prefix-map=../tests/=tests/)
   raftarium_executable(${folder}_tests ${folder}_test_objects)
   # With a sanitizer a process takes long to start, so each runs many tests.
   if(RAFTARIUM_TEST_SHARDS)

@@ -51,7 +51,7 @@ def targets_for(tests: str, build: str, *arguments: str) -> list[str]:
     try:
         matches = re.compile(pattern).search
     except re.error as error:
-        sys.exit(f"dev: -R {pattern}: {error}, expected a regular expression")
+        sys.exit(f"dev: -R '{pattern}': expected a regular expression: {error}")
     names = list(names_in_sources(pathlib.Path(tests)))
     folders = {folder_of(name) for name in names if matches(name)} | known_folders(build, pattern)
     if not folders:
