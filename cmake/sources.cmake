@@ -17,7 +17,7 @@ function(raftarium_edited_sources result)
     status --porcelain --untracked-files=all --no-renames *.cpp
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE listing ERROR_QUIET)
   string(REGEX MATCHALL "[^\n]+" files "${listing}")
-  list(TRANSFORM files REPLACE "^.. (.*)" "\\1")
+  list(TRANSFORM files REPLACE "^.. (.*)" "\\1") # two letters of status precede each path
   set(edited)
   foreach(file ${files})
     file(TIMESTAMP ${PROJECT_SOURCE_DIR}/${file} time "%s" UTC)

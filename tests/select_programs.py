@@ -56,9 +56,11 @@ def targets_for(tests: str, build: str, *arguments: str) -> list[str]:
     folders = {folder_of(name) for name in names if matches(name)} | known_folders(build, pattern)
     if not folders:
         return ["all"]
-    others = {folder_of(name) for name in names if name.endswith("/")} - folders
-    unbuilt = ", ".join(sorted(one for one in others if not pathlib.Path(build, "tests", f"{one}_tests").exists()))
-    if unbuilt and folder_of(pattern).strip("^\\") not in folders:  # "core.Election" means no other folder
+    with_parameters = {folder_of(name) for name in names if name.endswith("/")}
+    built = {folder for folder in with_parameters if pathlib.Path(build, "tests", f"{folder}_tests").exists()}
+    unbuilt = ", ".join(sorted(with_parameters - built - folders))
+    begins_with_folder = folder_of(pattern).strip("^\\") in folders  # "core.Election" means no other folder
+    if unbuilt and not begins_with_folder:
         print(f"dev: -R does not search the parameters of tests that are not built yet: {unbuilt}", file=sys.stderr)
     return [f"{folder}_tests" for folder in sorted(folders)]
 
