@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "render/text_layout.h"
+#include "render/theme.h"
 
 namespace render {
 
@@ -49,6 +50,16 @@ void draw_arrow_head(Scene& scene, Point from, Point tip, float length, Color co
         Polygon{.points = {tip, base + normal * (length * 0.36F), base - normal * (length * 0.36F)},
                 .fill = color,
                 .stroke = {}});
+}
+
+void fade(std::span<Shape> shapes, float opacity) {
+    const auto fade_shape = [opacity](auto& shape) {
+        if constexpr (requires { shape.fill; }) shape.fill = faded(shape.fill, opacity);
+        if constexpr (requires { shape.stroke; }) shape.stroke.color = faded(shape.stroke.color, opacity);
+        if constexpr (requires { shape.color; }) shape.color = faded(shape.color, opacity);
+    };
+    for (Shape& shape : shapes)
+        std::visit(fade_shape, shape);
 }
 
 float distance(Point a, Point b) {

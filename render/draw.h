@@ -1,6 +1,7 @@
 // Helpers that add common shapes to a scene.
 #pragma once
 
+#include <span>
 #include <string>
 
 #include "render/scene.h"
@@ -28,6 +29,9 @@ void draw_star(Scene& scene, Point center, float radius, Color color);
 
 // Draws the head of an arrow from `from` to `tip`.
 void draw_arrow_head(Scene& scene, Point from, Point tip, float length, Color color);
+
+// Multiplies the opacity of all colours of the shapes.
+void fade(std::span<Shape> shapes, float opacity);
 
 float distance(Point a, Point b);
 

@@ -83,6 +83,21 @@ void apply_seat_change(StageLayout& layout, const StageLayout& earlier, float pr
     }
 }
 
+// Draws the icon for fast-forward in the middle of the ring, in place of the messages.
+void draw_time_lapse_icon(const StageCanvas& canvas, float opacity) {
+    Point center;
+    for (const NodeLayout& seat : canvas.layout.nodes)
+        center = center + seat.center * (1 / static_cast<float>(canvas.layout.nodes.size()));
+    const float size = canvas.em(1.2F);
+    for (const float left : {-size, 0.0F}) {
+        const Point base = center + Point{left, 0};
+        canvas.scene.shapes.emplace_back(
+            Polygon{{base - Point{0, 0.7F * size}, base + Point{size, 0}, base + Point{0, 0.7F * size}},
+                    faded(canvas.theme.muted_text, opacity),
+                    {}});
+    }
+}
+
 } // namespace
 
 Scene stage_scene(const sim::World& world, const View& view, Rect area) {
@@ -128,8 +143,15 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
     }
     if (view.visible.clients) draw_clients(canvas, clients);
     draw_leases(canvas, lease_area);
-    draw_messages(canvas, place_messages(world, layout, clients,
-                                         {below_leases, std::move(cuts), caption, view.paused, view.gliding}));
+    const Motion* motion = view.motion ? &*view.motion : nullptr;
+    const float opacity = view.motion_opacity();
+    if (opacity > 0) {
+        const std::size_t first_shape = scene.shapes.size();
+        draw_messages(canvas, place_messages(world, layout, clients,
+                                             {below_leases, std::move(cuts), caption, motion, view.reduced_motion}));
+        if (opacity < 1) fade(std::span(scene.shapes).subspan(first_shape), opacity);
+    }
+    if (opacity < 1) draw_time_lapse_icon(canvas, 1 - opacity);
     apply_camera(canvas);
     if (view.visible.logs && layout.log_table.height > 0) draw_stage_log_table(canvas);
     draw_number_badges(scene, view);

@@ -18,8 +18,15 @@ bool is_hidden(std::span<const HiddenClient> hidden_clients, const sim::Client& 
 float effect_progress(const View& view, sim::Time now, sim::Time since, double duration) {
     // The state at time 0 is not a change.
     if (view.reduced_motion || since <= 0 || now < since || view.speed <= 0) return 1;
+    double seconds_paused = view.seconds_paused;
+    if (view.motion) {
+        const Pause& pause = view.motion->pause;
+        const bool has_resumed = now > pause.at;
+        if (since <= (has_resumed ? pause.at : pause.settled_until)) return 1;
+        seconds_paused = has_resumed ? 0 : pause.seconds;
+    }
     const double simulated = static_cast<double>(now - since) / static_cast<double>(sim::kSecond);
-    return eased(static_cast<float>(std::min((simulated / view.speed + view.seconds_paused) / duration, 1.0)));
+    return eased(static_cast<float>(std::min((simulated / view.speed + seconds_paused) / duration, 1.0)));
 }
 
 float eased(float progress) {

@@ -11,6 +11,7 @@
 #include "raft/sim/world.h"
 #include "render/catalog.h"
 #include "render/mentions.h"
+#include "render/motion.h"
 #include "render/scene.h"
 #include "render/theme.h"
 #include "render/violation_marks.h"
@@ -58,14 +59,6 @@ struct Camera {
     friend bool operator==(const Camera&, const Camera&) = default;
 };
 
-// A message that is drawn at this fraction of its path, whatever the simulated time. It may have arrived already.
-struct GlidingMessage {
-    sim::InFlight message;
-    float progress = 0;
-
-    sim::MessageId id() const { return message.id; }
-};
-
 // The nodes take other seats when the groups of a partition change, and glide there.
 struct SeatChange {
     sim::Groups from;
@@ -87,7 +80,8 @@ struct View {
     float font_size = 16;             // of ordinary text, in pixels; everything scales with it
     bool presenting = false; // no text may be smaller than the minimum sizes for presenting, even if it gets crowded
     double speed = 0.05;     // simulated seconds per real second; short effects last equally long at every speed
-    // Real seconds since the simulated time last changed; short animations finish during this time.
+    // Real seconds since the simulated time last changed; short animations finish during this time. If `motion`
+    // is set, its pause counts instead.
     double seconds_paused = 0;
     bool reduced_motion = false; // no pulses or easing; messages still move because that is information
     std::optional<Target> selected;
@@ -102,8 +96,7 @@ struct View {
     const sim::World* compared_with = nullptr;
     Camera camera;
     ViolationMarks violation;
-    bool paused = false;                          // messages rest in mid-flight, away from the nodes
-    std::span<const GlidingMessage> gliding = {}; // sorted by id
+    std::optional<Motion> motion = {}; // nullopt: a still picture
 
     bool log_view = false;     // the table of all logs takes the place of the nodes, unless the logs are hidden
     raft::Index logs_from = 0; // its first column; 0: follow the focused or the newest entries
@@ -115,16 +108,18 @@ struct View {
 
     bool names(std::string_view words) const { return narration && contains_words(narration->text, words); }
     bool shows_mark(std::string_view name) const { return !narration || names(name); }
+    float motion_opacity() const { return motion ? motion->opacity : 1; }
     bool shows_log_view() const { return log_view && visible.logs; }
 };
 
 // The durations of effects, in real seconds at any playback speed. An effect is a short animation for a recent event.
-// It advances with simulated time. While playback is paused it finishes in real time (View::seconds_paused), so that a
-// paused picture is never left in mid-animation.
+// It advances with simulated time. While playback is paused it finishes in real time, so that a
+// paused picture is never left in mid-animation, and it does not begin again when playback resumes.
 inline constexpr double kRoleChangeDuration = 0.4;
 inline constexpr double kCommitDuration = 0.25;
-inline constexpr double kVoteLingerDuration = 0.25; // a new leader's votes stay this long
+inline constexpr double kVoteLingerDuration = 0.25; // a new leader's votes stay this long, and during a pause
 inline constexpr double kLongestEffect = kRoleChangeDuration;
+static_assert(kLongestEffect <= kGlideSeconds, "the stage rests when the messages have glided");
 
 // The progress (0 to 1) of an effect that began at `since`; 1 if it is over or motion is reduced.
 //

@@ -126,7 +126,7 @@ std::optional<int> record_part(FilmPart& part, const FilmMoments& moments, const
     for (int frame = 0; frame < moments.frame_count(); ++frame) {
         show_progress("recording", frames.recorded++, frames.total);
         cursor.play(inputs, moments.at(frame));
-        view.seconds_paused = moments.seconds_frozen(frame);
+        view.motion = moments.motion(frame, cursor.world(), inputs);
         if (part.lesson != nullptr) part.subject.focus = focus_of(*part.lesson, part.step, cursor.world());
         const auto error = writer.add(picture_of(part.subject, cursor.world(), view, options.style));
         if (error) return report_bad_input(options.out, "film", *error);

@@ -51,8 +51,7 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
     show_progress("painting");
     const sim::World& world = subject.run.at(subject.at);
     render::View view = view_of(options.style, catalog, subject.speed);
-    view.paused = true;
-    view.seconds_paused = render::kLongestEffect;
+    view.motion = render::Motion{render::Pause::settled_at(subject.at)};
     const auto scenes = picture_of(subject, world, view, options.style);
 
     report_missing_glyphs(options.file, scenes);

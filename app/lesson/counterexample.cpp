@@ -17,8 +17,6 @@ constexpr std::int64_t kMoveSpeed = 16;   // a move takes about 0.6 s
 constexpr std::int64_t kRepeatSpeed = 60; // for moves that were already shown
 constexpr std::int64_t kStallSpeed = 300;
 
-constexpr sim::Time kLeadIn = 6 * sim::kMillisecond; // before the first move of a step
-
 class LessonBuilder {
   public:
     explicit LessonBuilder(const Languages& languages) : languages_(languages) {
@@ -53,7 +51,7 @@ class LessonBuilder {
         // The pause between two steps is skipped.
         const std::vector<sim::TimedInput>& inputs = out_.episodes.back().inputs;
         const auto first = std::ranges::upper_bound(inputs, now_, {}, &sim::TimedInput::at);
-        if (first != inputs.end() && first->at <= end) now_ = std::max(now_, first->at - kLeadIn);
+        if (first != inputs.end() && first->at <= end) now_ = std::max(now_, first->at - render::kApproachTime);
         out_.steps.push_back({.chapter = out_.lesson.chapters.size() - 1,
                               .index_in_chapter = steps.size(),
                               .episode = out_.episodes.size() - 1,

@@ -51,8 +51,7 @@ std::string picture_of(const history::History& history, const sim::World& world,
     view.catalog = &catalog;
     view.font_size = kHandoutFontSize;
     view.speed = speed_of(step);
-    view.paused = true;
-    view.seconds_paused = render::kLongestEffect;
+    view.motion = render::Motion{render::Pause::settled_at(world.now)};
     view.violation = violation_marks(history, world, catalog);
     const std::array scenes{render::stage_scene(world, view_with_focus(view, focus), kPictureRect)};
     return render::to_svg(scenes, kPictureRect, view.theme->background);

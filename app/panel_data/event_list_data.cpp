@@ -57,6 +57,7 @@ EventListPlan plan_event_list(const history::History& history, const EventListVi
                        .headings = {},
                        .language = std::string(view.language),
                        .every_message = view.every_message};
+    if (view.limits.after == 0) plan.rows.rows.resize(plan.rows.past); // also the rest of the current row
     plan.headings = headings_of(history, plan.rows, view.now, catalog);
     const bool shows_details = view.paused && !view.every_message && plan.rows.past > 0;
     if (shows_details && plan.rows.rows[plan.rows.past - 1].to != view.now) plan.detailed_at = view.now;

@@ -10,14 +10,18 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
     const sim::Time now = session.now();
     const bool panel_open = !view_state.tabs.empty() && (!view_state.panel_collapsed || view_state.panel_revealed);
     const auto is_open = [&](Tab tab) { return panel_open && view_state.tabs.or_first(view_state.tab) == tab; };
+    // A step that leads into the unknown has been simulated already, but must not be given away.
+    const StepPlayback* step = session.step();
+    RowLimits limits = view.limits;
+    if (step != nullptr && step->span().max == history.known_until()) limits.after = 0;
     PanelData data;
     data.events = &list_events(cache.events, history,
                                {.now = now,
                                 .language = language,
                                 .every_message = view_state.minor_events,
                                 .expanded = view_state.expanded,
-                                .limits = view.limits,
-                                .paused = !session.playing() && !session.seek_target()},
+                                .limits = limits,
+                                .paused = !session.playing() && !session.seek_target() && step == nullptr},
                                catalog);
     data.events_version = cache.events.version();
     data.timeline = render::timeline_of(history, view_state.visible_from, view_state.visible_to, &cache.messages);

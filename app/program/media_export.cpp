@@ -46,7 +46,7 @@ PictureExport export_of(Style style, const ViewState& view_state, const PictureM
     const LessonPlayer* lesson = contents.lesson;
     const LessonFocus focus = lesson == nullptr ? LessonFocus{} : focus_of(*lesson, moment.world);
     render::View view = view_of(style, view_state, moment.speed, focus);
-    view.seconds_paused = moment.seconds_frozen;
+    view.motion = moment.motion;
     view.selected.reset();
     view.hovered.reset();
     view.hovered_mention.reset();
@@ -87,8 +87,8 @@ std::optional<std::string> FilmRecording::record_frames(const Style& style, cons
         const PictureMoment moment{.history = run_.history(0),
                                    .world = cursor_.world(),
                                    .speed = speed_,
-                                   .seconds_frozen = moments_.seconds_frozen(frames_done_),
-                                   .violation = &violation_};
+                                   .violation = &violation_,
+                                   .motion = moments_.motion(frames_done_, cursor_.world(), inputs)};
         if (auto error = writer_->add(export_of(style, view_state, moment, contents).scenes)) return error;
         if (++frames_done_ == moments_.frame_count()) writer_->end();
     }

@@ -31,8 +31,8 @@ struct PictureMoment {
     const history::History& history;
     const sim::World& world;
     double speed = 0;                    // of playback; short effects depend on it
-    double seconds_frozen = 0;           // see render::View::seconds_paused
     ViolationCache* violation = nullptr; // of a film
+    render::Motion motion = {};
 };
 struct PictureContents {
     std::string title;

@@ -296,7 +296,10 @@ void Program::export_picture(const ExportPicture& picture) {
     PictureContents contents = picture_contents();
     contents.timeline = picture.timeline;
     const Session& session = document().session();
-    const PictureMoment moment{session.history(), session.world(), session.speed(), render::kLongestEffect};
+    const PictureMoment moment{.history = session.history(),
+                               .world = session.world(),
+                               .speed = session.speed(),
+                               .motion = render::Motion{render::Pause::settled_at(session.now())}};
     const PictureExport picture_export =
         screen().picture_name().empty()
             ? export_of(style(), view_state_, moment, contents)

@@ -6,6 +6,7 @@
 
 #include "app/io/media_writer.h"
 #include "app/session/playback_speed.h"
+#include "app/session/step_playback.h"
 #include "raft/file/text/numbers.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/history/replay.h"
@@ -75,6 +76,13 @@ sim::Time FilmMoments::at(int frame) const {
 double FilmMoments::seconds_frozen(int frame) const {
     const int last = static_cast<int>(times_.size()) - 1;
     return static_cast<double>(std::max(0, frame - last)) / kFilmFrameRate;
+}
+
+// A film begins with a picture at rest and ends with a pause, so that those of consecutive steps of a lesson join.
+render::Motion FilmMoments::motion(int frame, const sim::World& world, const sim::InputSequence& inputs) const {
+    render::Pause pause = render::Pause::settled_at(times_.front());
+    if (world.now == times_.back()) pause = {world.now, seconds_frozen(frame), times_.front()};
+    return {.pause = pause, .approaches = approaches_of(inputs, world, times_.back())};
 }
 
 } // namespace app

@@ -12,6 +12,7 @@
 #include "app/io/media_writer.h"
 #include "raft/history/run.h"
 #include "raft/sim/time.h"
+#include "render/motion.h"
 
 namespace app {
 
@@ -61,6 +62,8 @@ class FilmMoments {
     sim::Time at(int frame) const;
     // Returns how many seconds the picture has been frozen at this frame.
     double seconds_frozen(int frame) const;
+    // `world` is the one that the frame shows, on a branch with these inputs.
+    render::Motion motion(int frame, const sim::World& world, const sim::InputSequence& inputs) const;
 
   private:
     std::vector<sim::Time> times_; // of the moving frames; the last one is the end

@@ -22,6 +22,14 @@ constexpr std::size_t kMaxCheckpoints = 16;
 // In manual mode nothing takes time. The clock advances by this much with each action, so that actions are ordered and
 // the user can go back to each one.
 constexpr sim::Time kManualStep = 10 * sim::kMillisecond;
+static_assert(kManualStep >= render::kDepartureTime + render::kApproachTime);
+
+// Returns whether the action may continue or take back a series of steps.
+bool keeps_step_origins(const SessionAction& action, sim::TimeMode time_mode) {
+    return std::holds_alternative<StepToRow>(action) || std::holds_alternative<StepToNextEvent>(action) ||
+           std::holds_alternative<StepToPreviousEvent>(action) || is_annotation(action) ||
+           (std::holds_alternative<ApplyInputs>(action) && time_mode == sim::TimeMode::Manual);
+}
 
 history::Run run_of_scenario(const file::Scenario& scenario) {
     history::Run run(scenario.config, scenario.inputs);
@@ -91,7 +99,7 @@ sim::Time Session::playback_limit() const {
 }
 
 bool Session::waits_for_user() const {
-    return !has_input_after(now_) && ends_in_manual_mode();
+    return !has_input_after(step_ ? step_->span().max : now_) && ends_in_manual_mode();
 }
 
 void Session::go_to(sim::Time at) {
@@ -102,6 +110,7 @@ void Session::go_to(sim::Time at) {
 }
 
 void Session::continue_seek() {
+    const sim::Time before = now_;
     const sim::Time target = *seek_target_;
     bool reached = simulate_until(target);
     // The engine stops at each violation, but a seek must continue past them.
@@ -112,6 +121,7 @@ void Session::continue_seek() {
     now_ = reached ? target : run_.known_until(branch_);
     if (reached) seek_target_.reset();
     if (!seek_target_ && rewind_to_) now_ = std::min(now_, *std::exchange(rewind_to_, std::nullopt));
+    if (now_ != before) pause_ = render::Pause::settled_at(now_);
 }
 
 // Returns whether `until` was reached. A run that has hit its event limit stops.
@@ -146,6 +156,8 @@ void Session::compare_with_recording() {
 }
 
 std::optional<Notice> Session::apply(const SessionAction& action) {
+    finish_step();
+    if (!keeps_step_origins(action, world_.config.time_mode)) step_origins_.clear();
     if (!is_annotation(action)) {
         seek_target_.reset();
         rewind_to_.reset();
@@ -159,19 +171,6 @@ std::optional<Notice> Session::apply(const SessionAction& action) {
 
 Session::Result Session::handle(PlayOrPause) {
     playing_ = !playing_;
-    return {};
-}
-
-Session::Result Session::handle(StepToNextEvent) {
-    playing_ = false;
-    const sim::Time next = run_.next_event(position());
-    if (next <= sim::kLatest) go_to(next);
-    return {};
-}
-
-Session::Result Session::handle(StepToPreviousEvent) {
-    playing_ = false;
-    go_to(history().event_before(now_));
     return {};
 }
 
@@ -221,10 +220,11 @@ Session::Result Session::handle(const ApplyInputs& action) {
     const sim::InputSequence inputs = run_.inputs(branch_);
     const std::size_t later_actions = count_actions(inputs, inputs.count_until(before.at));
     const bool in_past = before.at < run_.known_until(branch_);
+    const sim::MessageId first_new_message = world_.network.next_id();
     std::optional<std::size_t> first;
     for (const sim::Input& input : action.inputs) {
         if (!sim::has_effect(current_world(), input)) continue;
-        if (!first && current_world().config.time_mode == sim::TimeMode::Manual) step_in_manual_mode();
+        if (!first && current_world().config.time_mode == sim::TimeMode::Manual) advance_manual_clock();
         switch_branch(run_.record(position(), input, first.has_value()));
         if (!first) first = run_.inputs(branch_).size() - 1;
         if (const auto* set_mode = std::get_if<sim::SetTimeMode>(&input))
@@ -234,6 +234,12 @@ Session::Result Session::handle(const ApplyInputs& action) {
 
     undo_.add({.before = before, .after = branch_, .input = *first, .dropped_actions = later_actions, .at = now_});
     ++version_;
+    if (!playing_ && now_ > before.at) {
+        step_origins_.push_back(before.at);
+        play_step_from(before.at);
+    } else if (!playing_) {
+        pause_ = {.at = now_, .settled_until = now_ - 1, .first_new_message = first_new_message};
+    }
     if (later_actions == 0) return {};
     // If nothing later was simulated yet, only scripted inputs are abandoned and the past does not change.
     const std::string key = in_past ? "app.future_cut" : "app.plan_left";
@@ -252,7 +258,7 @@ Session::Result Session::handle(AddServer) {
 }
 
 // Anything that is known or scripted after this time stays on the old branch.
-void Session::step_in_manual_mode() {
+void Session::advance_manual_clock() {
     const bool known = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + kManualStep;
     if (known) switch_branch(run_.fork(position()));
     now_ += kManualStep;
@@ -371,16 +377,24 @@ void Session::make_undoable(std::size_t first) {
     undo_.reset(std::move(steps));
 }
 
-void Session::tick(double seconds) {
-    advance_time(seconds);
+void Session::tick(double seconds, double speed) {
+    pause_.seconds += seconds;
+    if (step_) {
+        step_->advance(seconds);
+        now_ = step_->now();
+        if (step_->is_over()) step_.reset();
+    } else {
+        advance_time(seconds, speed);
+    }
+    if (!playing_ && !step_) begin_pause();
     world_ = current_world();
 }
 
-void Session::advance_time(double seconds) {
+void Session::advance_time(double seconds, double speed) {
     if (seek_target_) return continue_seek();
     if (search_) return continue_search();
-    if (!playing_ || seconds <= 0) return;
-    const double elapsed = seconds * speed_ * static_cast<double>(sim::kSecond) + remainder_;
+    if (!playing_ || seconds * speed <= 0) return;
+    const double elapsed = seconds * speed * static_cast<double>(sim::kSecond) + remainder_;
     const double whole_micros = std::floor(elapsed);
     remainder_ = elapsed - whole_micros;
     const auto step = static_cast<sim::Time>(std::min(whole_micros, static_cast<double>(sim::kLatest)));
@@ -421,6 +435,7 @@ const why::WrongAnswer* Session::wrong_answer() const {
 }
 
 void Session::show_as_saved(sim::Time now) {
+    step_.reset();
     playing_ = false;
     rewind_to_ = now;
     go_to(std::max(end(), now));
@@ -446,6 +461,9 @@ BookmarkedRun Session::replace_run(std::string name, BookmarkedRun next, sim::Ti
 
 void Session::show(history::BranchTime position) {
     switch_branch(position.branch);
+    step_.reset();
+    step_origins_.clear();
+    pause_ = render::Pause::settled_at(position.at);
     stop_.reset();
     pause_at_.reset();
     search_.reset();

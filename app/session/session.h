@@ -12,6 +12,7 @@
 #include "app/actions/action.h"
 #include "app/session/event_search.h"
 #include "app/session/playback_speed.h"
+#include "app/session/step_playback.h"
 #include "app/session/undo_history.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/history/run.h"
@@ -66,8 +67,27 @@ class Session {
     // Returns and clears the notice that came up while time passed.
     std::optional<Notice> take_notice() { return std::exchange(pending_notice_, std::nullopt); }
 
-    // Lets `seconds` of real time pass.
-    void tick(double seconds);
+    // Lets `seconds` of real time pass. `speed` replaces the speed that the user chose, as for slow motion.
+    void tick(double seconds, double speed);
+    void tick(double seconds) { tick(seconds, speed_); }
+
+    // If this is set, a step forward takes about a second of real time, in which now() moves to the step's end. The
+    // session is not playing() meanwhile. Otherwise a step is immediate.
+    void set_plays_steps(bool plays_steps) { plays_steps_ = plays_steps; }
+    // Makes steps slow enough to follow this branch as well.
+    void set_compared_branch(std::optional<history::BranchId> branch) { compared_branch_ = branch; }
+    // Steps forward to this time.
+    void step_to(sim::Time at);
+    // The step that is being played, or nullptr.
+    const StepPlayback* step() const { return step_ ? &*step_ : nullptr; }
+    // Goes to the end of that step at once. Every action does that first.
+    void finish_step();
+    // Returns what the stage needs in order to draw `world`, which is at now() on a branch with these inputs.
+    render::Motion motion_of(const sim::World& world, const sim::InputSequence& inputs) const;
+    render::Motion motion() const { return motion_of(world_, run_.inputs(branch_)); }
+    // Returns whether the stage changes in the next frame, because of playback, a step, or the glide after either.
+    bool is_moving() const { return playing_ || step_ || pause_.seconds < render::kGlideSeconds; }
+
     // Simulates another branch a little further toward now(). Returns whether it has caught up.
     bool advance_other_branch(history::BranchId branch);
 
@@ -147,13 +167,16 @@ class Session {
     Result handle(Redo);
 
     const sim::World& current_world() { return run_.at(position()); }
-    void step_in_manual_mode();
+    void advance_manual_clock();
     void switch_branch(history::BranchId branch);
     void show_after_undo(std::optional<history::BranchTime> target);
     void go_to(sim::Time at);
     void continue_seek();
     bool simulate_until(sim::Time until);
-    void advance_time(double seconds);
+    void play_step_from(sim::Time from);
+    bool return_to_step_origin();
+    void begin_pause();
+    void advance_time(double seconds, double speed);
     bool pause_at_violation(sim::Time after);
     void continue_search();
     sim::Time playback_limit() const;
@@ -175,6 +198,12 @@ class Session {
     sim::Time seek_start_ = 0;
     std::optional<sim::Time> rewind_to_; // where to go once the seek target is reached
     std::optional<EventSearch> search_;
+
+    bool plays_steps_ = false;
+    std::optional<history::BranchId> compared_branch_;
+    std::optional<StepPlayback> step_;
+    std::vector<sim::Time> step_origins_; // where each of the latest consecutive steps forward began
+    render::Pause pause_ = render::Pause::settled_at(-1);
 
     // The end, branch and remaining checkpoints of the saved run that was opened.
     std::optional<sim::Time> recorded_until_;

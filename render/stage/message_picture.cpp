@@ -432,7 +432,7 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
                            std::max(style.radius, loss_progress(position) > 0 ? canvas.em(0.5F) : 0));
         }
         canvas.space.occupy(bounds);
-        if (position.just_lost || position.has_arrived) continue;
+        if (position.just_lost) continue;
         add_message_target(themed, position, bounds);
         MessageTexts texts = message_texts(canvas.world, *position.message, canvas.catalog);
         const bool routine = texts.priority == MessagePriority::Routine && style.hollow;

@@ -16,6 +16,11 @@
 
 namespace render {
 
+namespace {
+
+constexpr float kGlideDistance = 0.336F; // the fraction of its path that a new message covers while time stands still
+
+// The fraction of its path that a message has travelled in simulated time.
 float progress_of(const sim::InFlight& message, sim::Time now) {
     const sim::Progress progress = sim::progress_at(message, now);
     const sim::Time duration = progress.elapsed + progress.remaining;
@@ -23,22 +28,44 @@ float progress_of(const sim::InFlight& message, sim::Time now) {
     return static_cast<float>(static_cast<double>(progress.elapsed) / static_cast<double>(duration));
 }
 
-// Messages are pulled most of the way to the middle, so they keep their order. A lost message's path ends there.
-float resting_progress(const sim::InFlight& message, sim::Time now) {
-    const float progress = progress_of(message, now);
-    return message.lost ? std::max(progress, 0.6F) : std::lerp(progress, std::clamp(progress, 0.42F, 0.58F), 0.8F);
+// It stays true after manual mode has ended.
+bool is_sent_in_manual_mode(const sim::InFlight& message) {
+    return message.progress.elapsed == 0 && (message.due == sim::kNever || message.progress.remaining > 0);
 }
 
-namespace {
+// Returns how much of its glide (see motion.h) a message has completed, 0 to 1.
+float glide_progress(const sim::InFlight& message, sim::Time now, const PathContext& context) {
+    if (context.motion == nullptr) return is_sent_in_manual_mode(message) ? 1 : 0;
+    const Pause& pause = context.motion->pause;
+    if (message.sent <= pause.settled_until || message.id < pause.first_new_message) return 1;
+    double progress = 0;
+    if (message.sent <= pause.at) progress = context.reduced_motion ? 1 : pause.seconds / kGlideSeconds;
+    if (is_sent_in_manual_mode(message))
+        progress = std::max(progress, static_cast<double>(now - message.sent) / kDepartureTime);
+    const auto remaining = static_cast<float>(std::max(0.0, 1 - progress));
+    return 1 - remaining * remaining;
+}
+
+// Returns where a message is drawn. The further it has travelled, the less it glides. So messages keep their order, and
+// none seems to arrive before it does.
+float glided_progress(const sim::InFlight& message, sim::Time now, float glide) {
+    const float progress = progress_of(message, now);
+    return progress + glide * std::max(0.0F, kGlideDistance - progress / 2);
+}
+
+float approach_progress(const sim::InFlight& message, sim::Time now, const PathContext& context) {
+    return context.motion == nullptr ? 0 : context.motion->approach_progress(MessageTarget{message.id}, now);
+}
 
 constexpr float kEndGap = 1.1F; // in em; minimum distance of a waiting message from its sender and receiver
 
-// A message that waits in manual mode, or rests in a paused run. Both directions of a link count as one path.
+// A message that waits in manual mode. Both directions of a link count as one path.
 struct WaitingMessage {
     std::pair<std::size_t, std::size_t> endpoints;
     float length = 0;         // of the path in pixels
     float offset = 0;         // distance from the start of the path in pixels
     bool is_reversed = false; // its sender is at the end of the path
+    float presence = 1;       // 0 to 1; it needs less space while it comes or goes, so that its neighbors move smoothly
 };
 
 std::size_t endpoint_of(raft::NodeId node) {
@@ -50,18 +77,21 @@ void space_out(std::span<WaitingMessage*> on_path, float em) {
     constexpr float kPitch = 1.55F;
     std::ranges::stable_sort(on_path, {}, [](const WaitingMessage* message) { return message->offset; });
     const float length = on_path.front()->length;
-    const auto gaps = static_cast<float>(std::max<std::size_t>(on_path.size(), 2) - 1);
+    float count = 0;
+    for (const WaitingMessage* message : on_path)
+        count += message->presence;
+    const float gaps = std::max(count - 1, 1.0F);
     const float end_gap = std::min(kEndGap * em, length / 2);
     const float pitch = std::min(kPitch * em, (length - 2 * end_gap) / gaps);
     float min_distance = end_gap;
     for (WaitingMessage* message : on_path) {
         message->offset = std::max(message->offset, min_distance);
-        min_distance = message->offset + pitch;
+        min_distance = message->offset + pitch * message->presence;
     }
     float max_distance = length - end_gap;
     for (auto message = on_path.rbegin(); message != on_path.rend(); ++message) {
         (*message)->offset = std::min((*message)->offset, max_distance);
-        max_distance = (*message)->offset - pitch;
+        max_distance = (*message)->offset - pitch * (*message)->presence;
     }
 }
 
@@ -170,24 +200,21 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
         const LinkPath& path = link_paths.get(content.from, content.to);
         return distance(path.from, path.to);
     };
-    const auto settled_progress = [&](const sim::InFlight& message, sim::Time now) {
-        const bool rests = context.paused || (message.due == sim::kNever && message.progress.elapsed == 0);
-        return rests ? resting_progress(message, now) : progress_of(message, now);
-    };
-    const auto is_spaced_out = [&](const sim::InFlight& message) {
-        return !message.lost && (message.due == sim::kNever || (context.paused && !is_client_message(message.message)));
-    };
+    const auto is_spaced_out = [](const sim::InFlight& message) { return !message.lost && message.due == sim::kNever; };
     std::vector<WaitingMessage> waiting;
     for (const sim::InFlight* message : in_flight) {
         const raft::Message& content = message->message;
         if (!is_spaced_out(*message)) continue;
         const bool is_reversed = content.from > content.to;
-        const float progress = settled_progress(*message, world.now);
+        const float glide = glide_progress(*message, world.now, context);
+        const bool departs = is_sent_in_manual_mode(*message);
+        const float progress = glided_progress(*message, world.now, departs ? 1 : glide);
         const float length = length_of(content);
         waiting.push_back({.endpoints = std::minmax({endpoint_of(content.from), endpoint_of(content.to)}),
                            .length = std::max(length, 1.0F),
                            .offset = (is_reversed ? 1 - progress : progress) * length,
-                           .is_reversed = is_reversed});
+                           .is_reversed = is_reversed,
+                           .presence = (departs ? glide : 1) * (1 - approach_progress(*message, world.now, context))});
     }
     space_out(waiting, layout.em);
 
@@ -198,18 +225,18 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
         const raft::Message& content = message->message;
         const ClientPath* client_path = client_paths.get(content);
         LinkPath path = link_of(content);
-        const float settled = settled_progress(*message, world.now);
-        const auto glide = std::ranges::lower_bound(context.gliding, message->id, {}, &GlidingMessage::id);
-        const bool glides = glide != context.gliding.end() && glide->id() == message->id;
+        const float glide = glide_progress(*message, world.now, context);
+        const float approach = approach_progress(*message, world.now, context);
         MessagePosition position{.message = message,
                                  .at = {},
                                  .heading = {},
-                                 .progress = glides ? glide->progress : settled,
+                                 .progress = std::lerp(glided_progress(*message, world.now, glide), 1.0F, approach),
                                  .is_waiting = message->due == sim::kNever};
         float fraction = position.progress;
         if (is_spaced_out(*message)) {
             const float offset = next_waiting->offset / next_waiting->length;
-            fraction = (next_waiting->is_reversed ? 1 - offset : offset) * std::min(position.progress / settled, 1.0F);
+            const float waits_at = next_waiting->is_reversed ? 1 - offset : offset;
+            fraction = std::lerp(is_sent_in_manual_mode(*message) ? glide * waits_at : waits_at, 1.0F, approach);
             ++next_waiting;
         } else if (message->lost) {
             const float loss_at = loss_fraction(*message, context);
@@ -222,15 +249,11 @@ std::vector<MessagePosition> place_messages(const sim::World& world, const Stage
         set_position(position, fraction, client_path, path);
         placed.push_back(position);
     }
-    for (const auto& [message, progress] : context.gliding) {
-        if (in_flight.find(message.id) != nullptr) continue;
-        placed.push_back({.message = &message, .progress = progress, .has_arrived = true});
-        set_position(placed.back(), progress, client_paths.get(message.message), link_of(message.message));
-    }
     for (const sim::InFlight& message : world.losses.messages) {
         if (!is_loss_visible(world.losses, message, world.now)) continue;
+        const float glide = glide_progress(message, world.losses.at, context);
         MessagePosition position{
-            .message = &message, .progress = settled_progress(message, world.losses.at), .just_lost = true};
+            .message = &message, .progress = glided_progress(message, world.losses.at, glide), .just_lost = true};
         const raft::Message& content = message.message;
         const float min_distance =
             kEndGap * layout.em; // a message that had not left yet must not be drawn on its sender

@@ -13,12 +13,11 @@ namespace render {
 struct MessagePosition {
     const sim::InFlight* message = nullptr;
     Point at;
-    Point heading;            // unit vector from sender to receiver
-    float progress = 0;       // fraction of its path, 0 to 1; a lost message is at 1 where it is lost
-    bool is_waiting = false;  // manual mode: waits until the user delivers it
-    bool just_lost = false;   // was lost here a moment ago and is no longer in flight
-    float since_bend = 0;     // pixels since the last bend
-    bool has_arrived = false; // is no longer in flight, and glides to its receiver
+    Point heading;           // unit vector from sender to receiver
+    float progress = 0;      // fraction of its path, 0 to 1; a lost message is at 1 where it is lost
+    bool is_waiting = false; // manual mode: waits until the user delivers it
+    bool just_lost = false;  // was lost here a moment ago and is no longer in flight
+    float since_bend = 0;    // pixels since the last bend
 };
 
 // The positions at which messages are lost between the groups of a partition.
@@ -32,13 +31,9 @@ struct PathContext {
     Rect area;
     std::vector<PartitionCuts> cuts; // for each partition in which a visible message was lost
     Rect caption;                    // of a partition; empty if there is none
-    bool paused = false;             // as in View
-    std::span<const GlidingMessage> gliding = {};
+    const Motion* motion = nullptr;  // nullptr: a still picture
+    bool reduced_motion = false;
 };
-
-// The fraction of its path that a message has travelled, and the fraction at which it is drawn while time stands still.
-float progress_of(const sim::InFlight& message, sim::Time now);
-float resting_progress(const sim::InFlight& message, sim::Time now);
 
 // Returns the positions sorted by message number, with the messages that were just lost last. In manual mode messages
 // stay where they are, with some distance between those on the same path; messages that have not left yet queue

@@ -33,7 +33,7 @@ sim::Time time_left(const StageCanvas& canvas, const sim::Server& server) {
 }
 
 // Draws the time left on the node's timer as a thick part of its border. A full ring is the largest election timeout,
-// for a leader the heartbeat interval.
+// for a leader the heartbeat interval, both on the node's own clock. So a slow clock drains its ring slowly.
 void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const Point center = canvas.layout_of(node).center;
@@ -46,15 +46,18 @@ void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
     // All nodes use the largest timeout as the full ring, so that different random timeouts look different.
     const sim::Timing& timing = canvas.world.config.timing;
     const sim::Time full_time = server.timer == raft::Timer::Heartbeat ? timing.heartbeat : timing.election.max;
-    const double fraction =
-        static_cast<double>(time_left(canvas, server)) / static_cast<double>(std::max<sim::Time>(full_time, 1));
-    if (fraction <= 0) return;
+    const double fraction = static_cast<double>(sim::to_node_time(server, time_left(canvas, server))) /
+                            static_cast<double>(std::max<sim::Time>(full_time, 1));
+    const float opacity = (server.paused ? 0.4F : 1) * canvas.view.motion_opacity();
+    if (fraction <= 0 || opacity <= 0) return;
+    const auto& motion = canvas.view.motion;
+    const float drained = motion ? motion->approach_progress(NodeTarget{node}, canvas.world.now) : 0;
     const Color color = colors_of(canvas.theme, displayed_role_of(server)).line;
     canvas.scene.shapes.emplace_back(Arc{.center = center,
                                          .radius = radius,
                                          .from = 0,
-                                         .to = static_cast<float>(std::min(fraction, 1.0)),
-                                         .stroke = {faded(color, server.paused ? 0.4F : 1), width}});
+                                         .to = static_cast<float>(std::min(fraction, 1.0)) * (1 - drained),
+                                         .stroke = {faded(color, opacity), width}});
 }
 
 // The line below the role: why the node does not run, or else the time left on a highlighted timer. The ring shows that

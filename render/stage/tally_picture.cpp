@@ -86,6 +86,12 @@ bool fits_narration(const StageCanvas& canvas, const raft::Node& leader, raft::I
             std::ranges::none_of(canvas.world.servers, has_uncounted_copy));
 }
 
+// The count that has just decided something stays for as long as playback stands at that moment.
+bool has_just_decided(const StageCanvas& canvas, sim::Time at, double duration) {
+    const bool stands_there = canvas.view.motion && at == canvas.world.now && at > 0;
+    return stands_there || effect_progress(canvas.view, canvas.world.now, at, duration) < 1;
+}
+
 // --- Ballots ---
 
 bool is_about_elections(const View& view) {
@@ -192,7 +198,7 @@ raft::Index tallied_index(const StageCanvas& canvas, raft::NodeId node) {
         !sim::Capabilities(canvas.world).knows(sim::Detail::Match))
         return 0;
     const sim::RecentCommit& commit = server.recent.commit;
-    const bool is_recent = effect_progress(canvas.view, canvas.world.now, commit.at, kCommitDuration) < 1 ||
+    const bool is_recent = has_just_decided(canvas, commit.at, kCommitDuration) ||
                            (canvas.view.names("knows") && commit.at == canvas.world.now && commit.first > 0);
     const raft::Index first = is_recent ? commit.first : server.node.commit_index + 1;
     const raft::Index last = server.node.log.last_index();
@@ -268,9 +274,8 @@ Rect draw_ballot(const StageCanvas& canvas, raft::NodeId node, float min_top) {
 
     const sim::RecentElection& votes = server.recent.election; // empty if an imported trace does not report it
     const bool has_just_won =
-        canvas.view.narration
-            ? server.role_since > canvas.view.narration->step_start && !highlights_logs(canvas.view)
-            : effect_progress(canvas.view, canvas.world.now, server.role_since, kVoteLingerDuration) < 1;
+        canvas.view.narration ? server.role_since > canvas.view.narration->step_start && !highlights_logs(canvas.view)
+                              : has_just_decided(canvas, server.role_since, kVoteLingerDuration);
     return has_just_won && !votes.granted.empty() ? draw(votes.granted, votes.refused, canvas.theme.leader) : Rect{};
 }
 

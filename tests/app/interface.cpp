@@ -223,7 +223,13 @@ void Interface::run_frame() {
 
 void Interface::apply(const app::Action& action) {
     program_->apply(action);
-    run_frames();
+    run_frames_after_input(3);
+}
+
+void Interface::run_frames_after_input(int count) {
+    run_frames(count - 1);
+    session().finish_step();
+    run_frame();
 }
 
 void Interface::run_frames(int count) {
@@ -330,7 +336,7 @@ void Interface::click_at(render::Point at, ImGuiMouseButton button, int times) {
         ImGui::GetIO().AddMouseButtonEvent(button, false);
         run_frame();
     }
-    run_frames(2);
+    run_frames_after_input(2);
 }
 
 void Interface::drag(render::Point from, render::Point to, ImGuiMouseButton button) {
@@ -377,7 +383,7 @@ void Interface::key(ImGuiKey key, ImGuiKeyChord modifiers) {
     run_frames(2);
     io.AddKeyEvent(key, false);
     set_modifiers(false);
-    run_frames(2);
+    run_frames_after_input(2);
 }
 
 void Interface::queue(ImGuiKey key, ImGuiKeyChord modifiers) {

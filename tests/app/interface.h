@@ -151,6 +151,8 @@ class Interface {
   private:
     const Item* find(std::string_view id) const;
     void run_frame();
+    // Skips to the end of a step that the input has begun. A test that watches a step uses queue() instead.
+    void run_frames_after_input(int count);
     void pretend_to_upload_textures();
 
     TempFolder temp_folder_;

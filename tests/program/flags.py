@@ -11,6 +11,7 @@ import tempfile
 
 PROGRAM = str(pathlib.Path(sys.argv[1]).resolve())
 STORY = str(pathlib.Path("assets/scenarios/story.json").resolve())
+EXPERIMENT = str(pathlib.Path("assets/experiments/bad-link.json").resolve())
 LOGS = str(pathlib.Path("tests/file/traces/two-logs.log").resolve())
 HOMEWORK = str(pathlib.Path("tests/compatibility/practice/assignment.json").resolve())
 TRIALS = str(pathlib.Path("tests/compatibility/lab/trials/reads.csv").resolve())
@@ -27,7 +28,7 @@ FLAGS = {
     "--beat": ("--beat 3 --picture a.png", "--picture a.png"),
     "--at": ("STORY --at 900 --picture a.png", "STORY --at 0 --picture a.png"),
     "--lang": ("--lang zh --picture a.png", "--lang en --picture a.png"),
-    "--theme": ("--theme dark --picture a.png", "--theme light --picture a.png"),
+    "--theme": ("EXPERIMENT --theme dark --picture a.png", "EXPERIMENT --theme light --picture a.png"),
     "--present": ("--present --picture a.png", "--picture a.png"),
     "run --help": ("run --help", "--help"),
     "run --until": ("run STORY --until 700", "run STORY"),
@@ -151,7 +152,8 @@ def answer(line, display):
         alone = {name: value for name, value in os.environ.items() if name not in ("WAYLAND_DISPLAY", "DBUS_SESSION_BUS_ADDRESS")}
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
                         "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache"}
-        words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS, "CANVAS": CANVAS}.get(word, word)
+        words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS, "CANVAS": CANVAS,
+                  "EXPERIMENT": EXPERIMENT}.get(word, word)
                  for word in line.split(" ")]
         done = subprocess.run([PROGRAM, *words], cwd=folder, env=here, capture_output=True, check=False)
         if done.returncode != (1 if BREAKS in line else 2 if TOO_FEW in line or NO_THREADS in line else 0):

@@ -114,7 +114,9 @@ int save_picture(Program& program, Window& window, const StartupRequest& request
         program.apply(GoTo{request.at.value_or(0)});
     }
     const auto moving = [&] {
-        return program.session().seek_target() || program.memory().camera.progress < 1 || program.memory().is_animating;
+        const bool run_moves = !program.is_on_page() && program.session().is_moving();
+        return program.session().seek_target() || run_moves || program.memory().camera.progress < 1 ||
+               program.memory().is_animating;
     };
     for (int frame = 0; frame < kFramesToSettle || moving(); ++frame) {
         window.wait(0);

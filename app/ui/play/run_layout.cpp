@@ -50,6 +50,13 @@ void advance_seat_change(const Style& style, const PanelContext& context, FrameM
     }
 }
 
+// A click finishes the step that is playing, so manual mode must already offer what is possible after it.
+const sim::World& world_of_choices(const Session& session) {
+    const StepPlayback* step = session.step();
+    const bool leads_to_end = step != nullptr && step->span().max == session.history().known_until();
+    return leads_to_end ? session.history().newest_world() : session.world();
+}
+
 class RunLayout {
   public:
     RunLayout(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions)
@@ -107,9 +114,9 @@ void RunLayout::lay_out_above() {
                                     [this](const auto& plan) { keyboard_hint(style_, plan); }));
     }
     if (manual_mode_) {
-        above_.push_back(make_strip("###hand_bar", plan_manual_mode_bar(style_, *manual_mode_, context_.world, width),
-                                    theme.accent, Edge::None,
-                                    [this](const auto& plan) { manual_mode_bar(style_, plan); }));
+        above_.push_back(make_strip(
+            "###hand_bar", plan_manual_mode_bar(style_, *manual_mode_, world_of_choices(context_.session), width),
+            theme.accent, Edge::None, [this](const auto& plan) { manual_mode_bar(style_, plan); }));
     }
     if (context_.settings.pressed_keys) {
         above_.push_back(make_strip("###pressed", plan_key_display(style_), theme.surface, Edge::Bottom,
@@ -226,7 +233,7 @@ void RunLayout::lay_out() {
     focus_.seat_change = memory_.seat_change;
     // A lesson makes the moves itself.
     if (!context_.lesson_in_control())
-        manual_mode_ = manual_mode_of(context_.session, context_.world, context_.view_state);
+        manual_mode_ = manual_mode_of(context_.session, world_of_choices(context_.session), context_.view_state);
     if (context_.lesson != nullptr) {
         lay_out_card();
     }
@@ -321,7 +328,7 @@ void RunLayout::draw_stage(const render::Rect& rect) {
     if (comparison_) {
         memory_.stage_corner.y += comparison_->header_height;
         memory_.stage = comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height},
-                                   {memory_.node_positions, memory_.gesture, memory_.messages, memory_.stage_painter},
+                                   {memory_.node_positions, memory_.gesture, memory_.stage_painter},
                                    memory_.compared_node_positions, actions_);
         return ImGui::EndChild();
     }
@@ -330,7 +337,7 @@ void RunLayout::draw_stage(const render::Rect& rect) {
     const float available_height = std::max(1.0F, rect.height - controls.height);
     ImGui::SetCursorPos({0, 0});
     memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
-                          {memory_.node_positions, memory_.gesture, memory_.messages, memory_.stage_painter}, actions_);
+                          {memory_.node_positions, memory_.gesture, memory_.stage_painter}, actions_);
     corner_buttons(style_, context_, focus_, memory_.stage, actions_);
     if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
@@ -360,8 +367,8 @@ float RunLayout::draw_unusual_settings(float width) {
 void RunLayout::draw_side_panel(const render::Rect& rect) {
     render::Rect panel = rect;
     if (manual_mode_) {
-        const NextEventsPlan plan =
-            plan_next_events_list(style_, *manual_mode_, context_.world, kMaxNextEventsFraction * rect.height);
+        const NextEventsPlan plan = plan_next_events_list(style_, *manual_mode_, world_of_choices(context_.session),
+                                                          kMaxNextEventsFraction * rect.height);
         begin_region("###hand_list", {rect.x, rect.y, rect.width, plan.height}, style_.theme.surface,
                      Region::SidePanel);
         next_events_list(style_, plan, *manual_mode_, context_.view_state, actions_);
@@ -412,22 +419,18 @@ ScreenLayout RunLayout::draw() {
 
 ScreenLayout draw_run(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions) {
     const history::Identity& run = context.session.run().identity(0);
-    const history::BranchId branch = context.session.position().branch;
-    const bool is_other_run = std::exchange(memory.run, run) != run;
-    if (is_other_run) {
+    if (std::exchange(memory.run, run) != run) {
         memory.gesture = {};
         memory.groups.reset();
     }
     advance_seat_change(style, context, memory);
-    if (std::exchange(memory.branch, branch) != branch || is_other_run) memory.messages = {};
     memory.value.rect = {};
 
     const ScreenLayout layout = RunLayout(style, context, memory, actions).draw();
 
     // What was not drawn does not go on moving.
     if (memory.value.rect.width <= 0) memory.value = {};
-    memory.is_animating =
-        memory.messages.is_moving() || memory.gesture.has_pending_click() || memory.seat_change.progress < 1;
+    memory.is_animating = memory.gesture.has_pending_click() || memory.seat_change.progress < 1;
     return layout;
 }
 

@@ -37,10 +37,8 @@ struct FrameMemory {
     std::optional<sim::Groups> groups;  // in the last frame of this run
     render::LayoutCache node_positions; // on the stage
     render::LayoutCache compared_node_positions;
-    StageGesture gesture;   // on the stage
-    MessageMotion messages; // on the stage
-    history::Identity run;  // which `gesture` and `messages` belong to
-    history::BranchId branch = 0;
+    StageGesture gesture;                  // on the stage
+    history::Identity run;                 // which `gesture` belongs to
     ValueChip value;                       // of the request box
     bool is_animating = false;             // the next frame differs even without input
     render::Scene stage;                   // as last painted, laid out at the origin

@@ -11,6 +11,7 @@
 #include "app/text/short_text.h"
 #include "app/text/spoken_text.h"
 #include "app/text/text_analysis.h"
+#include "app/ui/shared/shortcuts.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
 
@@ -67,6 +68,7 @@ void RunScreen::enter() {
 
 // Saves the run with its current time, so that the user can continue it from there.
 std::optional<FileProblem> RunScreen::leave() {
+    document_.session().finish_step();
     kept_view_ = static_cast<const RunView&>(view_state_);
     kept_range_ = {view_state_.visible_from, view_state_.visible_to};
     memory_.gesture = {};
@@ -186,7 +188,10 @@ double RunScreen::speed() const {
 void RunScreen::tick(const Style& style, double seconds) {
     Session& session = document_.session();
     const sim::Groups groups = view_state_.held_requests.empty() ? sim::Groups{} : sim::groups_of(session.world());
-    session.tick(frozen() ? 0 : seconds * speed() / session.speed());
+    // Keys and buttons then act on the end of the step, so that quick presses never lag.
+    if (is_anything_pressed()) session.finish_step();
+    session.set_plays_steps(!style.reduced_motion);
+    session.tick(seconds, frozen() ? 0 : speed());
     discard_requests_of_healed_sides(view_state_, groups, session.world());
     advance(seconds);
     if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
@@ -195,6 +200,7 @@ void RunScreen::tick(const Style& style, double seconds) {
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
 
     if (document_.lesson_in_control()) view_state_.compared_branch.reset(); // a lesson shows a single branch
+    session.set_compared_branch(view_state_.compared_branch);
     if (view_state_.compared_branch) session.advance_other_branch(*view_state_.compared_branch);
     // Reset the timeline's hover state if it belongs to another run.
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
@@ -266,7 +272,7 @@ void RunScreen::focus_question() {
 
 double RunScreen::seconds_until_change() const {
     const Session& session = document_.session();
-    const bool plays = session.playing() && !frozen();
+    const bool plays = session.is_moving() && !(session.playing() && frozen());
     const bool comparison_pending = data_.comparison != nullptr && !data_.comparison->caught_up;
     const bool changing = data_outdated_ || plays || !session.settled() || data_.trials_running || comparison_pending ||
                           memory_.camera.progress < 1 || memory_.is_animating;
@@ -303,6 +309,8 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
 
 void RunScreen::handle(const SessionAction& action) {
     Session& session = document_.session();
+    session.finish_step();
+    if (std::holds_alternative<StepToRow>(action)) view_state_.card_open = false; // it would cover the step
     // The hovered item may have changed, so hide its card until the mouse moves.
     if (std::holds_alternative<ApplyInputs>(action)) {
         view_state_.hovered.reset();

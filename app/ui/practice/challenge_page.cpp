@@ -28,8 +28,8 @@ constexpr float kCodeWidth = 36; // em
 
 // The timing of the replay after a win.
 constexpr double kSecondsBeforeReplay = 3;
-constexpr double kSecondsPerMove = 0.9;
-constexpr double kSecondsPerCrux = 3.5;
+constexpr double kSecondsPerMove = 1.6;
+constexpr double kSecondsPerCrux = 4;
 
 bool is_about_logs(const practice::Attempt& attempt) {
     const auto has_entries = [](const sim::Server& server) { return sim::log_of(server).last_index() > 0; };
@@ -67,7 +67,7 @@ class ChallengePage {
         choose_turn();
         const float height = ImGui::GetContentRegionAvail().y;
         const float moves_height = move_list_height(style_, attempt_) + ImGui::GetFrameHeight() + style_.em * 1.6F;
-        draw_panes(style_, task_.exercise.id + (attempt_.is_solved() ? "_solved" : ""),
+        draw_panes(style_, task_.exercise.id + (landed_attempt().is_solved() ? "_solved" : ""),
                    {[this] { draw_picture(); }, [this] { draw_panel(); }, [this] { draw_buttons(); },
                     std::clamp(height - moves_height, height * 0.5F, height * 0.6F)});
     }
@@ -94,7 +94,34 @@ class ChallengePage {
             }
             if (turn + 1 == turns.size()) seconds.reset();
         }
-        if (std::exchange(memory_.turn, turn) > turn || style_.reduced_motion) memory_.messages = {};
+        move_picture_to(turn);
+    }
+
+    // The next move or two, as of a request and its reply, are played as a step. Other turns are shown at once.
+    void move_picture_to(std::size_t turn) {
+        std::optional<Session>& picture = memory_.picture;
+        const std::vector<Turn>& turns = player_.turns();
+        const std::size_t before = std::exchange(memory_.turn, turn);
+        const bool is_step = picture && before < turn && turn <= before + 2;
+        if (const practice::Answer answer = player_.answer(); !picture || answer != memory_.pictured_answer) {
+            memory_.pictured_answer = answer;
+            memory_.turn_before_click = is_step ? std::optional(before) : std::nullopt;
+            picture.emplace(attempt_.scenario());
+        } else if (turn == before) {
+            picture->tick(context_.window.seconds);
+            if (picture->step() == nullptr) memory_.turn_before_click.reset();
+            return;
+        }
+        picture->show({0, turns[is_step ? before : turn].attempt.world().now});
+        picture->set_plays_steps(!style_.reduced_motion);
+        picture->step_to(turns[turn].attempt.world().now);
+        picture->tick(0);
+    }
+
+    // The goals and the result change only when the message of the last click has landed.
+    const practice::Attempt& landed_attempt() const {
+        const bool is_landing = memory_.turn_before_click && memory_.picture->step() != nullptr;
+        return is_landing ? player_.turns()[*memory_.turn_before_click].attempt : attempt_;
     }
 
     bool shows_past() const { return memory_.turn + 1 < player_.turns().size(); }
@@ -102,19 +129,21 @@ class ChallengePage {
     // --- The picture ---
 
     void draw_picture() {
-        const Turn& turn = player_.turns()[memory_.turn];
-        if (is_compact_) goal_strip(context_, attempt_);
+        if (is_compact_) goal_strip(context_, landed_attempt());
         const ImVec2 space = ImGui::GetContentRegionAvail();
         const float headline_height =
             std::round(std::min(style_.em * (space.x < style_.em * 40 ? 8.2F : 8.6F), space.y * 0.48F));
         const float strip_height = is_compact_ ? 0 : ImGui::GetTextLineHeightWithSpacing();
-        draw_cluster(turn.attempt,
-                     {0, 0, space.x, space.y - headline_height - strip_height - ImGui::GetStyle().ItemSpacing.y});
+        draw_cluster({0, 0, space.x, space.y - headline_height - strip_height - ImGui::GetStyle().ItemSpacing.y});
         draw_headline(current_headline(), headline_height);
         if (!is_compact_) draw_last_moves();
     }
 
     Headline current_headline() const {
+        if (memory_.picture->step() != nullptr && !player_.prediction()) {
+            // The effect is not there yet, so the caption names only the move.
+            return {context_.text(player_.turns()[memory_.turn].text)};
+        }
         if (is_review() && memory_.turn == 0) return {context_.text(task_.exercise.text)};
         if (!shows_past() && !is_review()) {
             Headline headline = headline_of(player_, task_.exercise, style_.languages.get(style_.language));
@@ -132,7 +161,7 @@ class ChallengePage {
         return headline;
     }
 
-    render::View view_of(const sim::World& world) {
+    render::View cluster_view() const {
         render::View view = plain_view(style_);
         view.visible = {.values = false,
                         .rings = false,
@@ -141,9 +170,8 @@ class ChallengePage {
                         .client_column = false,
                         .log_space = false};
         view.hovered = hovered_;
-        view.paused = true;
-        if (!style_.reduced_motion)
-            view.gliding = memory_.messages.advance(world, true, static_cast<double>(ImGui::GetIO().DeltaTime));
+        view.reduced_motion = style_.reduced_motion;
+        view.motion = memory_.picture->motion();
         if (!attempt_.is_solved() && !is_review()) view.selected = render::NodeTarget{memory_.node};
         if (player_.hinted_move()) view.selected = target_of(*player_.hinted_move(), attempt_);
         if (player_.prediction()) view.selected = render::NodeTarget{player_.prediction()->move.move.node};
@@ -151,9 +179,10 @@ class ChallengePage {
     }
 
     // A narrow picture has space either for the ring of nodes or for the table of their logs.
-    void draw_cluster(const practice::Attempt& attempt, render::Rect area) {
-        const sim::World& world = attempt.world();
-        render::View view = view_of(world);
+    void draw_cluster(render::Rect area) {
+        const practice::Attempt& attempt = player_.turns()[memory_.turn].attempt;
+        const sim::World& world = memory_.picture->world();
+        render::View view = cluster_view();
         const bool has_table = is_about_logs(attempt_);
         if (attempt.is_solved() && !is_compact_ && !has_table)
             view.violation = violation_marks(player_.history(), world, style_.catalog);
@@ -307,12 +336,13 @@ class ChallengePage {
     void draw_panel() const {
         if (is_review()) return draw_reviewed_moves();
         if (!is_compact_) title_text(style_, exercise_title(task_.exercise, style_.language, style_.catalog));
-        if (attempt_.is_solved()) return draw_result();
+        if (landed_attempt().is_solved()) return draw_result();
         if (!is_compact_) {
             draw_flaws();
-            goal_list(context_, attempt_);
+            goal_list(context_, landed_attempt());
             section_heading(style_, style_.text("practice.next_move"));
         }
+        if (attempt_.is_solved()) return;
         move_list(context_, player_);
         if (player_.has_seen_idea() && player_.hint() != ChallengePlayer::Hint::Idea) {
             section_heading(style_, style_.text("practice.hint"));

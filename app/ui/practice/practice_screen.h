@@ -1,7 +1,7 @@
 // Practice: its home page, tasks, typed logs, and the pages on which a teacher makes and marks homework.
 #pragma once
 
-#include "app/session/message_motion.h"
+#include "app/session/session.h"
 #include "app/ui/shared/page_widgets.h"
 #include "app/ui/shared/screen.h"
 
@@ -11,11 +11,13 @@ struct ChallengeMemory {
     raft::NodeId node = 0;                           // whose moves are listed
     std::optional<render::Target> hovered;           // what the move under the mouse concerns
     std::optional<practice::PlayerMove> hinted_move; // to which the list has already turned
-    MessageMotion messages;
-    std::size_t turn = 0;                     // in the picture
-    bool was_finished = true;                 // in the last frame; reopening a solved challenge does not replay it
-    std::optional<double> replay_seconds;     // since the replay began; negative while it is about to
-    std::optional<std::size_t> reviewed_turn; // at which a student's run stands unless it is replayed
+    std::optional<Session> picture;                  // plays the moves in `pictured_answer`
+    practice::Answer pictured_answer;
+    std::size_t turn = 0;                         // that the picture shows, or is moving to
+    std::optional<std::size_t> turn_before_click; // while the picture plays the moves of that click
+    bool was_finished = true;                     // in the last frame; reopening a solved challenge does not replay it
+    std::optional<double> replay_seconds;         // since the replay began; negative while it is about to
+    std::optional<std::size_t> reviewed_turn;     // at which a student's run stands unless it is replayed
 };
 
 // The state that the pages keep between frames.
@@ -62,11 +64,14 @@ class PracticeScreen final : public Screen {
     std::optional<FileProblem> leave() override;
     void tick(const Style& /*style*/, double seconds) override { practice_.tick(seconds); }
     double seconds_until_change() const override {
-        const bool is_moving = memory_.challenge.messages.is_moving() || memory_.challenge.replay_seconds;
+        const bool is_moving =
+            (memory_.challenge.picture && memory_.challenge.picture->is_moving()) || memory_.challenge.replay_seconds;
         return practice_.is_busy() || is_moving ? 0 : Screen::seconds_until_change();
     }
     ScreenLayout draw(const Style& style, const PanelContext& window, Actions& actions) override;
     bool apply(const Action& action, Actions& consequences) override;
+
+    const PracticeMemory& memory() const { return memory_; }
 
   private:
     const OpenExercise* task() const { return practice_.page() == PracticePage::Task ? &practice_.task() : nullptr; }

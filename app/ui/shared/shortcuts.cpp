@@ -125,6 +125,13 @@ bool is_pressed(Command command) {
     return found;
 }
 
+bool is_anything_pressed() {
+    bool is_key_pressed = !ImGui::GetIO().InputQueueCharacters.empty();
+    for_each_pressed_key([&](ImGuiKey) { is_key_pressed = true; });
+    return is_key_pressed || ImGui::IsMouseClicked(ImGuiMouseButton_Left) ||
+           ImGui::IsMouseClicked(ImGuiMouseButton_Right);
+}
+
 void claim_tab_key(const ViewState& view_state) {
     const bool should_claim = !view_state.keyboard_focus && !view_state.menu_open && view_state.dialog == Dialog::None;
     if (should_claim && !ImGui::GetIO().WantTextInput) ImGui::SetKeyOwner(ImGuiKey_Tab, ImGui::GetID("###our_tab"));

@@ -10,6 +10,8 @@ Actions actions_of_keys(const CommandState& state);
 
 // Returns whether a key of the command was pressed in this frame.
 bool is_pressed(Command command);
+// Returns whether any key or mouse button was pressed in this frame.
+bool is_anything_pressed();
 
 // Takes ownership of the Tab key, with which Dear ImGui would otherwise move to the next text field. Call in every
 // frame, inside a window.

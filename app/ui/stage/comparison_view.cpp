@@ -123,7 +123,10 @@ void other_stage(const Style& style, const PanelContext& context, render::View v
     const Comparison& other = *context.data.comparison;
     const ViewState& view_state = context.view_state;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    view.paused = !context.session.playing();
+    const sim::InputSequence inputs =
+        other.is_part_of_lesson ? context.lesson->run_beside()->inputs(0) : context.session.run().inputs(other.branch);
+    view.motion = context.session.motion_of(other.world, inputs);
+    view.motion->pause.first_new_message = 0; // the ids of its messages are not those of the current branch
     const render::Scene scene = render::stage_scene(other.world, view, {0, 0, size.x, size.y}, layout_cache);
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     draw_list.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);

@@ -245,13 +245,7 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
         clear_foreign_message_highlights(Picture::Stage, view_state, view);
     }
     view.interactive = sim::Capabilities(world).accepts_inputs() && !context.lesson_in_control();
-    view.paused = !context.session.playing();
-    // The two stages of a comparison must show the same message at the same position.
-    if (style.reduced_motion || view.compared_with != nullptr) {
-        memory.messages = {};
-    } else {
-        view.gliding = memory.messages.advance(world, view.paused, context.seconds);
-    }
+    view.motion = context.session.motion();
     const float top = std::min(top_margin, size.y / 2);
     render::Scene scene = render::stage_scene(world, view, {0, top, size.x, size.y - top}, memory.layout_cache);
 

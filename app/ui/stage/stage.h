@@ -3,7 +3,6 @@
 
 #include "app/actions/action.h"
 #include "app/lesson/lesson_focus.h"
-#include "app/session/message_motion.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
 #include "app/ui/stage/stage_gesture.h"
@@ -16,7 +15,6 @@ namespace app {
 struct StageMemory {
     render::LayoutCache& layout_cache;
     StageGesture& gesture;
-    MessageMotion& messages;
     render::ScenePainter& painter;
 };
 

@@ -112,6 +112,7 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
         EXPECT_EQ(open_item(ui), "question=possible");
         ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
         ui.choose({"timeout A", "deliver 1", "deliver 2"});
+        ui.run_frames(60); // the deciding vote lands
         EXPECT_TRUE(ui.exists("next_item"));
     }
     Interface ui({.folder = folder.path(), .page = "place=learn"});

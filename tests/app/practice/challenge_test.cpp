@@ -288,7 +288,7 @@ TEST(Challenges, a_win_is_replayed_once) {
     ui.choose({"timeout A", "exchange 0"});
     ui.run_frames(200);
     EXPECT_TRUE(ui.exists("practice.skip"));
-    ui.run_frames(200);
+    ui.run_frames(450);
     EXPECT_FALSE(ui.exists("practice.skip"));
     EXPECT_GT(ui.program().screen().seconds_until_change(), 0);
 }
@@ -339,6 +339,8 @@ TEST(Challenges, a_hidden_mistake_must_be_provoked_and_then_named) {
         click_move(ui, move);
         EXPECT_THAT(ui.program().screen_reader_text(), Not(testing::AnyOf(HasSubstr("persist"), HasSubstr("rule"))));
     }
+    EXPECT_FALSE(ui.exists("name half_is_majority")) << "the last message has not landed yet";
+    ui.run_frames(90);
     ui.click("name half_is_majority");
     EXPECT_FALSE(player_of(ui).is_finished());
     ui.click("name vote_not_persisted");

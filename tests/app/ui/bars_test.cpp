@@ -34,6 +34,8 @@ TEST(TimeBar, step_buttons_go_to_the_adjacent_events_and_pause) {
     EXPECT_EQ(ui.session().now(), next);
     const sim::Time previous = ui.session().history().event_before(next);
     ui.click("step_back");
+    EXPECT_EQ(ui.session().now(), 500 * kMs) << "the first step back returns to where the step began";
+    ui.click("step_back");
     EXPECT_EQ(ui.session().now(), previous);
     EXPECT_LT(previous, next);
     EXPECT_FALSE(ui.session().playing());

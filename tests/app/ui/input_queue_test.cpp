@@ -67,7 +67,7 @@ TEST(SlowFrames, all_keys_of_a_burst_are_handled_before_the_window_waits) {
         ui.queue(ImGuiKey_RightArrow);
     ui.run_frames(1);
     EXPECT_FALSE(ui.program().has_pending_input());
-    EXPECT_EQ(ui.session().now(), times.back()) << "one step for each key press";
+    EXPECT_EQ(ui.session().step()->span().max, times.back()) << "one step for each key press";
     for (int i = 0; i < 10; ++i)
         ui.queue(ImGuiKey_LeftArrow);
     ui.run_frames(1);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "app/commands/cluster_commands.h"
+#include "render/draw.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -22,7 +23,7 @@ sim::MessageId pause_with_message_in_flight(Interface& ui, sim::Time from = 600 
 }
 
 void open_menu(Interface& ui, const render::Target& target) {
-    while (ui.program().memory().is_animating)
+    while (ui.program().memory().is_animating || (ui.session().is_moving() && !ui.session().playing()))
         ui.run_frames(1);
     ui.click_at(ui.on_stage(target), ImGuiMouseButton_Right);
 }
@@ -68,7 +69,10 @@ TEST(LinkMenu, drops_or_delivers_all_messages_on_the_link) {
         const raft::NodeId b = std::max(message.from, message.to);
         const auto before = app::messages_between(ui.world(), a, b);
         ASSERT_FALSE(before.empty());
-        open_menu(ui, render::LinkTarget{a, b});
+        // The message rests near the middle of the link.
+        const render::Point near_sender = render::between(ui.on_stage(render::LinkTarget{a, b}),
+                                                          ui.on_stage(render::NodeTarget{message.from}), 0.45F);
+        ui.click_at(near_sender, ImGuiMouseButton_Right);
         ui.click(deliver ? "deliver_all" : "drop_all");
         for (const sim::MessageId id : before)
             EXPECT_EQ(ui.world().network.find(id), nullptr);

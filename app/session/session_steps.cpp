@@ -1,4 +1,4 @@
-// The Session actions that search for a time before going there.
+// The parts of Session that step from event to event: they search for the time of the next one, and play the way there.
 #include <algorithm>
 #include <array>
 
@@ -71,22 +71,90 @@ std::optional<Session::Progress> Session::progress() const {
     return Progress{search_->from(), search_->latest(), search_->at(), true};
 }
 
+void Session::step_to(sim::Time at) {
+    const sim::Time from = now_;
+    const render::Pause pause = pause_;
+    go_to(at);
+    if (!seek_target_ && now_ > from) {
+        pause_ = pause; // a step is not a jump
+        play_step_from(from);
+    }
+    world_ = current_world();
+}
+
+// The run has already got to the end of the step.
+void Session::play_step_from(sim::Time from) {
+    if (!plays_steps_) return;
+    std::vector branches{branch_};
+    if (compared_branch_ && run_.has(*compared_branch_) && advance_other_branch(*compared_branch_) &&
+        run_.known_until(*compared_branch_) >= now_)
+        branches.push_back(*compared_branch_);
+    StepPlayback step(run_, branches, {from, now_});
+    if (step.is_over()) return;
+    step_ = std::move(step);
+    now_ = from;
+}
+
+void Session::finish_step() {
+    if (!step_) return;
+    now_ = step_->span().max;
+    step_.reset();
+    pause_ = render::Pause::settled_at(now_);
+    world_ = current_world();
+}
+
+void Session::begin_pause() {
+    if (pause_.at != now_) pause_ = {.at = now_, .settled_until = pause_.at};
+}
+
+// A lesson's step does not give away the inputs of the next one.
+render::Motion Session::motion_of(const sim::World& world, const sim::InputSequence& inputs) const {
+    return {.pause = pause_,
+            .approaches = approaches_of(inputs, world, stop_.value_or(sim::kNever)),
+            .opacity = step_ ? step_->opacity() : 1};
+}
+
+// A step back undoes a step forward, which need not have begun at an event. Returns false if there was none.
+bool Session::return_to_step_origin() {
+    while (!step_origins_.empty() && step_origins_.back() >= now_)
+        step_origins_.pop_back();
+    if (step_origins_.empty()) return false;
+    go_to(step_origins_.back());
+    return true;
+}
+
+Session::Result Session::handle(StepToNextEvent) {
+    playing_ = false;
+    step_origins_.push_back(now_);
+    const sim::Time next = run_.next_event(position());
+    if (next <= sim::kLatest) step_to(next);
+    return {};
+}
+
+Session::Result Session::handle(StepToPreviousEvent) {
+    playing_ = false;
+    if (!return_to_step_origin()) go_to(history().event_before(now_));
+    return {};
+}
+
 Session::Result Session::handle(const StepToRow& step) {
     playing_ = false;
     const history::Highlights& known = history().highlights();
     if (!step.forward) {
+        if (return_to_step_origin()) return {};
         const auto row = history::row_before(known, now_, step.expanded);
         go_to(row ? row->to : 0);
         return {};
     }
+    step_origins_.push_back(now_);
     const auto row = history::row_after(known, now_, step.expanded);
     if (row && !row->open) {
-        go_to(row->to);
+        step_to(row->to);
         return {};
     }
     // In manual mode, each event that the user triggered is a step, even if it has no row.
     if (world_.config.time_mode == sim::TimeMode::Manual && now_ < history().known_until()) {
-        go_to(run_.next_event(position()));
+        step_to(run_.next_event(position()));
         return {};
     }
     // A repeating row may continue beyond the known history, and all of it is one step.
@@ -138,7 +206,7 @@ void Session::continue_search() {
         const bool quiet = search.is_quiescent() && search.at() == search.from();
         pending_notice_ = quiet ? Notice{.key = "keys.why_quiet", .values = {}} : search.not_found_notice();
     } else if (search.immediate()) {
-        go_to(search.at());
+        step_to(search.at());
     } else {
         pause_at_ = search.at();
         playing_ = true;
