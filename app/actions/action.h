@@ -350,7 +350,7 @@ struct TextSmaller {};
 struct TextNormal {};
 struct TogglePresenting {}; // large text and nodes for a projector
 struct ToggleReducedMotion {};
-struct ToggleSlowElections {};
+struct ToggleSlowMotion {};
 struct TogglePanels {};      // hides or shows the side panel and the timeline
 struct ToggleTimeline {};    // hides or shows the timeline alone
 struct TogglePointerHalo {}; // shows or hides a halo around the mouse pointer
@@ -382,7 +382,7 @@ struct RememberGesture { // Removes the gesture's hint for good, because the use
 };
 
 using SettingsAction = std::variant<SwitchLanguage, SwitchTheme, TextLarger, TextSmaller, TextNormal, TogglePresenting,
-                                    ToggleReducedMotion, ToggleSlowElections, TogglePanels, ToggleTimeline,
+                                    ToggleReducedMotion, ToggleSlowMotion, TogglePanels, ToggleTimeline,
                                     TogglePointerHalo, TogglePressedKeys, RememberTab, KeepTab, WindowGeometry,
                                     ToggleBothLanguages, ToggleAskFirst, SetReadingSpeed, RememberGesture>;
 

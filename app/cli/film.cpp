@@ -28,6 +28,7 @@ struct FilmOptions {
     std::optional<std::pair<std::uint64_t, std::uint64_t>> steps;
     std::optional<double> speed; // simulated seconds per second; default: the lesson's, or the window's initial speed
     bool slow_elections = false;
+    bool slow_motion = false;
     std::string out;
     PictureStyle style{.size = {1920, 1080}};
     std::uint64_t max_events = kMaxHistoryEvents;
@@ -168,12 +169,14 @@ int record_film(const FilmOptions& options, const FilmWriterFactory& start_film)
     if (const auto* problem = std::get_if<file::Problem>(&loaded_parts))
         return report_bad_input(options.file, *problem);
     auto& parts = std::get<std::deque<FilmPart>>(loaded_parts);
+    SlowMotion slow_motion = options.slow_elections ? SlowMotion::Elections : SlowMotion::Off;
+    if (options.slow_motion) slow_motion = SlowMotion::Everything;
     FrameCount frames;
     std::vector<FilmMoments> moments; // of each part
     for (FilmPart& part : parts) {
         history::Run& run = part.subject.run;
         play_to(run, part.times.to, {options.steps ? "--beats" : "--to", options.max_events});
-        moments.emplace_back(part.times, run, options.slow_elections);
+        moments.emplace_back(part.times, run, slow_motion);
         frames.total += static_cast<std::uint64_t>(moments.back().frame_count());
     }
     const double seconds = static_cast<double>(frames.total) / kFilmFrameRate;
@@ -208,8 +211,8 @@ void add_film(Subcommand& program) {
     command.option("--beats", "N-M", "Steps of a lesson, counting from 1: 4 or 4-9", options.steps, as_step_range);
     command.option("--speed", "SPEED", "1/20, 0.5, 2 … (default: 1/20; in a lesson, each step's own speed)",
                    options.speed, as_speed);
-    command.parser().add_flag("--slow-elections", options.slow_elections,
-                              "Slow motion during elections, as in the window");
+    command.parser().add_flag("--slow-motion", options.slow_motion, "Slow motion for what is new, as in the window");
+    command.parser().add_flag("--slow-elections", options.slow_elections, "Slow motion only during elections");
     command.option("--out", "OUT", "X.mp4, X.webm or X.gif", options.out, as_film_name)->required();
     add_style_options(command, options.style);
     add_max_events_option(command, options.max_events);

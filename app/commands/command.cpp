@@ -380,7 +380,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::ExportStage, {}, "", "menu.export_stage", open_or_close<Dialog::ExportStage>},
     {Command::Film, {}, "", "menu.film", open_or_close<Dialog::Film>},
     {Command::EveryMessage, {}, "", "panel.every_message", always<ToggleMinorEvents>},
-    {Command::SlowElections, {}, "", "menu.slow_elections", always<ToggleSlowElections>},
+    {Command::SlowMotion, {}, "", "menu.slow_motion", always<ToggleSlowMotion>},
 });
 
 static_assert(

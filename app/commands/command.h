@@ -95,9 +95,9 @@ enum class Command : std::uint8_t {
     ExportStage,
     Film,
     EveryMessage,
-    SlowElections,
+    SlowMotion,
 };
-inline constexpr std::size_t kCommandCount = static_cast<std::size_t>(Command::SlowElections) + 1;
+inline constexpr std::size_t kCommandCount = static_cast<std::size_t>(Command::SlowMotion) + 1;
 
 // The state that the outcome of a command depends on.
 struct CommandState {

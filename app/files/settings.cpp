@@ -124,7 +124,7 @@ void for_each_setting(Callback callback) {
     callback("text_percent", &Settings::text_percent);
     callback("presenting", &Settings::presenting);
     callback("reduced_motion", &Settings::reduced_motion);
-    callback("slow_elections", &Settings::slow_elections);
+    callback("slow_elections", &Settings::slow_motion);
     callback("pointer_halo", &Settings::pointer_halo);
     callback("pressed_keys", &Settings::pressed_keys);
     callback("folded", &Settings::panels_hidden);
@@ -173,7 +173,7 @@ void apply(Settings& settings, const SettingsAction& action, const Languages& la
                    [&](TextNormal) { settings.text_percent = 100; },
                    [&](TogglePresenting) { settings.presenting = !settings.presenting; },
                    [&](ToggleReducedMotion) { settings.reduced_motion = !settings.reduced_motion; },
-                   [&](ToggleSlowElections) { settings.slow_elections = !settings.slow_elections; },
+                   [&](ToggleSlowMotion) { settings.slow_motion = !settings.slow_motion; },
                    [&](TogglePanels) { settings.panels_hidden = !settings.panels_hidden; },
                    [&](ToggleTimeline) { settings.timeline = !settings.timeline; },
                    [&](TogglePointerHalo) { settings.pointer_halo = !settings.pointer_halo; },

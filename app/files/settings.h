@@ -20,7 +20,7 @@ struct Settings {
     int text_percent = 100;  // 50 to 300
     bool presenting = false; // large text for a projector
     bool reduced_motion = false;
-    bool slow_elections = true; // play elections in slow motion
+    bool slow_motion = true; // see slow_motion.h
     bool pointer_halo = false;
     bool pressed_keys = false;
 

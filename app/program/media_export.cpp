@@ -32,9 +32,9 @@ std::variant<PictureBytes, std::string> encode(const PictureExport& picture_expo
 // The maximum time for which recording may delay the window's next frame.
 constexpr std::chrono::milliseconds kTimeBudget{60};
 
-FilmMoments moments_of(history::Run& run, const RecordFilm& film, bool slow_elections) {
+FilmMoments moments_of(history::Run& run, const RecordFilm& film, SlowMotion slow_motion) {
     run.at(film.to);
-    return {{.from = film.from, .to = film.to, .speed = film.speed}, run, slow_elections};
+    return {{.from = film.from, .to = film.to, .speed = film.speed}, run, slow_motion};
 }
 
 } // namespace
@@ -69,12 +69,12 @@ std::optional<std::string> write_export(const PictureExport& picture_export, con
 }
 
 FilmRecording::FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFilm& film, history::Run run,
-                             bool slow_elections)
+                             SlowMotion slow_motion)
     : writer_(std::move(writer)),
       path_(film.path),
       speed_(film.speed),
       run_(std::move(run)),
-      moments_(moments_of(run_, film, slow_elections)),
+      moments_(moments_of(run_, film, slow_motion)),
       cursor_(history::replay(run_, {0, film.from})) {}
 
 std::optional<std::string> FilmRecording::record_frames(const Style& style, const ViewState& view_state,

@@ -52,7 +52,7 @@ std::optional<std::string> write_export(const PictureExport& picture_export, con
 class FilmRecording {
   public:
     // `run` is a private copy of the current branch, since the session may change during the recording.
-    FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFilm& film, history::Run run, bool slow_elections);
+    FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFilm& film, history::Run run, SlowMotion slow_motion);
 
     const std::string& path() const { return path_; }
     FilmProgress progress() const { return {.frames_done = frames_done_, .frame_count = moments_.frame_count()}; }

@@ -319,8 +319,9 @@ void Program::record(const RecordFilm& film) {
     if (const auto* error = std::get_if<std::string>(&writer)) return show_error(view_state_, "error.export", *error);
     const Session& session = document().session();
     history::Run run(session.run().config(), session.run().inputs(session.position().branch).to_vector());
+    const bool is_slowed = settings().slow_motion && !document().lesson_in_control();
     film_.emplace(std::get<std::unique_ptr<FilmWriter>>(std::move(writer)), film, std::move(run),
-                  settings().slow_elections && !document().lesson_in_control());
+                  is_slowed ? SlowMotion::Everything : SlowMotion::Off);
     const double seconds = static_cast<double>(film_->progress().frame_count) / kFilmFrameRate;
     if (film_kind(film.path) != FilmKind::Gif || seconds <= kMaxGifSeconds + 1) return;
     film_.reset(); // slow motion made it longer than the form could predict

@@ -5,7 +5,6 @@
 #include <optional>
 
 #include "app/io/media_writer.h"
-#include "app/session/playback_speed.h"
 #include "app/session/step_playback.h"
 #include "raft/file/text/numbers.h"
 #include "raft/file/text/typed_text.h"
@@ -50,9 +49,9 @@ double duration_of(const RecordFilm& film) {
     return static_cast<double>(film.to - film.from) / static_cast<double>(sim::kSecond) / film.speed;
 }
 
-FilmMoments::FilmMoments(const FilmTimes& times, const history::Run& run, bool slow_elections)
+FilmMoments::FilmMoments(const FilmTimes& times, const history::Run& run, SlowMotion slow_motion)
     : still_frames_(times.frame_count() - times.moving_frames() - 1) {
-    if (!slow_elections) {
+    if (slow_motion == SlowMotion::Off) {
         for (int frame = 0; frame <= times.moving_frames(); ++frame)
             times_.push_back(times.at(frame));
         return;
@@ -64,7 +63,7 @@ FilmMoments::FilmMoments(const FilmTimes& times, const history::Run& run, bool s
         times_.push_back(static_cast<sim::Time>(at));
         cursor.play(inputs, times_.back());
         at +=
-            speed_with_slow_elections(times.speed, cursor.world()) * static_cast<double>(sim::kSecond) / kFilmFrameRate;
+            slowed_speed(times.speed, slow_motion, cursor.world()) * static_cast<double>(sim::kSecond) / kFilmFrameRate;
     }
     times_.push_back(times.to);
 }

@@ -10,6 +10,7 @@
 
 #include "app/actions/action.h"
 #include "app/io/media_writer.h"
+#include "app/session/slow_motion.h"
 #include "raft/history/run.h"
 #include "raft/sim/time.h"
 #include "render/motion.h"
@@ -54,9 +55,8 @@ struct FilmTimes {
 // The simulated time that each frame of a film shows.
 class FilmMoments {
   public:
-    // The run must be known up to the end of the film. `slow_elections` plays elections in slow motion, as in the
-    // window; otherwise an election would be over in half a second.
-    FilmMoments(const FilmTimes& times, const history::Run& run, bool slow_elections);
+    // The run must be known up to the end of the film.
+    FilmMoments(const FilmTimes& times, const history::Run& run, SlowMotion slow_motion);
 
     int frame_count() const { return static_cast<int>(times_.size()) + still_frames_; }
     sim::Time at(int frame) const;

@@ -1,10 +1,8 @@
-// Playback speeds, in simulated seconds per second, and slow motion during elections.
+// Playback speeds, in simulated seconds per second.
 #pragma once
 
 #include <array>
 #include <string>
-
-#include "raft/sim/world.h"
 
 namespace app {
 
@@ -28,13 +26,5 @@ double snapped_speed_at(double position);
 
 // "1/20×", "2×", "1/3.4×".
 std::string speed_name(double speed);
-
-// Returns whether elections play in slow motion at this speed. At typical viewing speeds they do, because the votes
-// would take only half a second. At higher speeds they do not, because the user wants to skip ahead.
-bool slows_elections(double speed);
-
-// Returns the effective speed if the user chose `speed`. `speed_factor` is the part of that speed which only
-// compensates for long timeouts.
-double speed_with_slow_elections(double speed, const sim::World& world, double speed_factor = 1);
 
 } // namespace app

@@ -111,12 +111,12 @@ void FilmDialog::show(const Style& style, const PanelContext& context, Actions& 
         return end_dialog();
     }
     form_.kinds = *context.film_kinds;
-    bool slow = context.settings.slow_elections;
+    bool slow = context.settings.slow_motion;
     {
         const DialogBody body(style);
         draw_fields(style);
-        if (checkbox(style, style.imgui_label("menu.slow_elections", "film_slow_elections").c_str(), &slow)) {
-            actions.emplace_back(ToggleSlowElections{});
+        if (checkbox(style, style.imgui_label("menu.slow_motion", "film_slow_motion").c_str(), &slow)) {
+            actions.emplace_back(ToggleSlowMotion{});
         }
     }
     const auto parsed = read_film_form(form_);
@@ -128,7 +128,7 @@ void FilmDialog::show(const Style& style, const PanelContext& context, Actions& 
     } else {
         const FilmTimes times{.from = film->from, .to = film->to, .speed = film->speed};
         const double seconds = static_cast<double>(times.frame_count()) / kFilmFrameRate;
-        const bool longer = slow && slows_elections(film->speed) && !context.lesson_in_control();
+        const bool longer = slow && has_slow_motion(film->speed) && !context.lesson_in_control();
         const std::string_view key = longer ? "film.lasts_longer" : "film.lasts";
         text_wrapped(style.catalog.fill(key, {{"seconds", fmt::format("{:.1f}", seconds)}}), style.theme.text);
     }

@@ -1,5 +1,7 @@
 #include "app/ui/learn/learn_screen.h"
 
+#include <imgui_internal.h>
+
 #include <algorithm>
 #include <cmath>
 
@@ -54,13 +56,21 @@ LearnScreen::LearnScreen(const Workspace& workspace) : Screen(workspace), cluste
     cluster_.apply(GoTo{kAfterFirstElection});
 }
 
+// Without a graphics card, drawing the cluster takes a whole core. So it stops when nobody seems to be there.
+bool LearnScreen::is_resting() const {
+    constexpr double kSecondsUntilRest = 60;
+    return seconds_without_input_ >= kSecondsUntilRest;
+}
+
 // With less motion, the cluster waits for the first click.
 bool LearnScreen::is_running() const {
     const bool is_wanted = !workspace().settings.reduced_motion || cluster_.undo_history().can_undo();
-    return is_wanted && workspace().view_state.dialog == Dialog::None;
+    return is_wanted && !is_resting() && workspace().view_state.dialog == Dialog::None;
 }
 
 void LearnScreen::tick(const Style& /*style*/, double seconds) {
+    const bool has_input = !ImGui::GetCurrentContext()->InputEventsTrail.empty();
+    seconds_without_input_ = has_input ? 0 : seconds_without_input_ + seconds;
     if (is_running()) cluster_.tick(seconds);
 }
 
@@ -113,7 +123,7 @@ void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
     }
     const TextStyle text_style(style, width < style.em * 36 ? kNormal : kTitle);
     ImGui::Spacing();
-    const bool waits = style.reduced_motion && !cluster_.undo_history().can_undo();
+    const bool waits = is_resting() || (style.reduced_motion && !cluster_.undo_history().can_undo());
     text_wrapped(style.text(waits ? "course.cluster_waits" : "course.cluster_runs"), style.theme.muted_text, width);
     text_wrapped(style.text("course.click_cluster"), style.theme.muted_text, width);
     stacks ? draw_cluster(style, {width, std::min(width * 0.66F, height)}, actions) : ImGui::Dummy({0, style.em / 2});

@@ -11,6 +11,7 @@ class LearnScreen final : public Screen {
     explicit LearnScreen(const Workspace& workspace);
 
     std::string place() const override { return "learn"; }
+    void enter() override { seconds_without_input_ = 0; }
     void tick(const Style& style, double seconds) override;
     double seconds_until_change() const override { return is_running() ? 0 : Screen::seconds_until_change(); }
     ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
@@ -20,11 +21,13 @@ class LearnScreen final : public Screen {
     const render::Scene& stage() const { return stage_; } // as last drawn, in the window's coordinates
 
   private:
+    bool is_resting() const;
     bool is_running() const;
     void draw_cluster(const Style& style, ImVec2 size, Actions& actions);
     void draw_introduction(const Style& style, Actions& actions);
 
     Session cluster_;
+    double seconds_without_input_ = 0;
     render::LayoutCache node_positions_;
     render::Scene stage_;
 };

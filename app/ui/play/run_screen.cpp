@@ -7,7 +7,7 @@
 #include "app/lesson/counterexample.h"
 #include "app/lesson/lesson_focus.h"
 #include "app/panel_data/branch_data.h"
-#include "app/session/playback_speed.h"
+#include "app/session/slow_motion.h"
 #include "app/text/short_text.h"
 #include "app/text/spoken_text.h"
 #include "app/text/text_analysis.h"
@@ -180,9 +180,9 @@ std::string RunScreen::spoken_focus() const {
 
 double RunScreen::speed() const {
     const Session& session = document_.session();
-    const bool slows = settings().slow_elections && session.playing() && !document_.lesson_in_control();
-    return slows ? speed_with_slow_elections(session.speed(), session.world(), document_.speed_factor())
-                 : session.speed();
+    const bool slows = settings().slow_motion && session.playing() && !document_.lesson_in_control();
+    return slowed_speed(session.speed(), slows ? SlowMotion::Everything : SlowMotion::Off, session.world(),
+                        document_.speed_factor());
 }
 
 void RunScreen::tick(const Style& style, double seconds) {

@@ -115,7 +115,7 @@ void playback_items(const Style& style, const PanelContext& context, Actions& ac
         ImGui::AlignTextToFramePadding();
         text_colored(speed_name(context.session.speed()), style.theme.text);
     }
-    command_item(style, context, Command::SlowElections, actions, {.checked = context.settings.slow_elections});
+    command_item(style, context, Command::SlowMotion, actions, {.checked = context.settings.slow_motion});
     command_item(style, context, Command::ManualMode, actions,
                  {.id = "by_hand", .checked = context.world.config.time_mode == sim::TimeMode::Manual});
     item_tooltip(style, style.text("help.by_hand"));
@@ -148,7 +148,7 @@ void time_bar(const Style& style, const PanelContext& context, const TimeBarPlan
         pop_popup_style();
     } else {
         item_tooltip(style,
-                     style.text(context.speed < context.session.speed() ? "help.slow_elections" : "help.time_menu"));
+                     style.text(context.speed < context.session.speed() ? "help.slow_motion" : "help.time_menu"));
     }
     const std::string label = (is_narrow ? "" : std::string(style.text("menu.timeline")) + " ") +
                               (plan.shows_timeline ? "▼" : "▲") + "###toggle_timeline";

@@ -175,4 +175,20 @@ TEST(Palette, lists_every_command_and_flaw_and_runs_a_command_from_a_page) {
 }
 
 } // namespace
+TEST(Home, rests_after_a_minute_without_input_and_wakes_when_the_mouse_moves) {
+    Interface ui({.size = {800, 500}, .page = "place=learn"});
+    const auto let_seconds_pass = [&](int seconds) {
+        constexpr double kLongFrame = 0.1;
+        for (int frame = 0; frame < 10 * seconds; ++frame)
+            ui.in_frame([&] { ui.program().frame(kLongFrame); });
+    };
+    let_seconds_pass(55);
+    EXPECT_EQ(ui.program().seconds_until_change(), 0);
+    let_seconds_pass(6);
+    EXPECT_GT(ui.program().seconds_until_change(), 60);
+    const sim::Time rested_at = home_of(ui).cluster().now();
+    ui.move_to({5, 300});
+    EXPECT_GT(home_of(ui).cluster().now(), rested_at);
+}
+
 } // namespace app_tests

@@ -13,7 +13,7 @@ TEST(FilmMoments, match_film_times_unless_elections_are_slowed) {
     history::Run run{sim::Config{}, {{100 * kMs, sim::FireTimer{0}}}};
     const app::FilmTimes times{.from = 90 * kMs, .to = 160 * kMs, .speed = 0.05};
     run.at(times.to);
-    const app::FilmMoments steady(times, run, false);
+    const app::FilmMoments steady(times, run, app::SlowMotion::Off);
     ASSERT_EQ(steady.frame_count(), times.frame_count());
     for (int i = 0; i < times.frame_count(); ++i) {
         EXPECT_EQ(steady.at(i), times.at(i)) << i;
@@ -22,7 +22,7 @@ TEST(FilmMoments, match_film_times_unless_elections_are_slowed) {
             << i;
     }
 
-    const app::FilmMoments slow(times, run, true);
+    const app::FilmMoments slow(times, run, app::SlowMotion::Elections);
     EXPECT_GT(slow.frame_count(), steady.frame_count() + app::kFilmFrameRate);
     EXPECT_EQ(slow.at(0), times.from);
     EXPECT_EQ(slow.at(slow.frame_count() - 1), times.to);
