@@ -79,23 +79,51 @@ Scene narration_part(const Paragraph& narration, const sim::World& world, const 
     return scene;
 }
 
+// Returns the text in the largest size, up to `size`, at which it is at most `height` high.
+Paragraph layout_fitted(const std::vector<TextRun>& text, int nodes, float size, float width, float height) {
+    constexpr float kShrink = 0.9F;
+    constexpr float kMinSize = 6;
+    Paragraph paragraph = layout_sentence(text, nodes, size, width);
+    while (paragraph.height() > height && size > kMinSize) {
+        size *= kShrink;
+        paragraph = layout_sentence(text, nodes, size, width);
+    }
+    return paragraph;
+}
+
+Scene caption_part(const PictureTexts& texts, const sim::World& world, const View& view, Rect area) {
+    const float em = view.font_size;
+    const float width = std::max(em, area.width - 4 * em);
+    const Rect upper{area.x, area.y, area.width, 0.6F * area.height};
+    const Paragraph text = layout_fitted(texts.narration, world.node_count(), 1.4F * em, width, upper.height);
+    Scene scene = narration_part(text, world, view, upper);
+    const Rect lower{area.x, upper.bottom(), area.width, area.height - upper.height};
+    scene.area = area;
+    scene.shapes.insert(scene.shapes.begin(),
+                        Box{.rect = area, .rounding = 0, .fill = view.theme->surface, .stroke = {}});
+    const Paragraph note = layout_fitted(*texts.note, world.node_count(), em, width, lower.height);
+    write(scene, note, {area.x + 2 * em, lower.y}, view.theme->muted_text);
+    draw_symbols(scene, note, {area.x + 2 * em, lower.y}, *view.theme, &world);
+    return scene;
+}
+
 // The height of the timeline, or 0 for no timeline. `available_height` is for the stage and the timeline together. When
-// presenting, the timeline is shown only if all its text fits, and if the nodes still fit on the stage or the caption
+// presenting, the timeline is shown only if all its text fits, and if the nodes still fit on the stage or the narration
 // refers to the timeline.
-float timeline_height(int nodes, const Caption& caption, const View& view, float available_height) {
-    if (!caption.show_timeline) return 0;
+float timeline_height(int nodes, const PictureTexts& texts, const View& view, float available_height) {
+    if (!texts.show_timeline) return 0;
     const float em = view.font_size;
     const auto lanes = static_cast<float>(nodes);
     const float max_height = 0.3F * available_height;
     if (!view.presenting) return max_height > 3 * em ? std::min(em * (3.4F + 2.0F * lanes), max_height) : 0;
     const float min_height = em * (3.5F + 1.15F * lanes);
     const float min_stage_height = em * std::max(18.0F, 3.3F * static_cast<float>(nodes + 1));
-    return caption.refers_to_timeline || available_height - min_height >= min_stage_height ? min_height : 0;
+    return texts.refers_to_timeline || available_height - min_height >= min_stage_height ? min_height : 0;
 }
 
 } // namespace
 
-std::vector<Scene> picture(const history::History& history, const sim::World& world, const Caption& caption,
+std::vector<Scene> picture(const history::History& history, const sim::World& world, const PictureTexts& texts,
                            const View& view, Rect area) {
     // Slides are read from a distance: enlarge all text except that of the stage, which chooses its own size. When
     // presenting, the font size is large already.
@@ -103,26 +131,29 @@ std::vector<Scene> picture(const history::History& history, const sim::World& wo
     if (!view.presenting) large.font_size = 1.2F * view.font_size;
     const float em = large.font_size;
 
-    const Paragraph narration = layout_narration(caption.narration, caption.has_symbols ? world.node_count() : 0, em,
+    const Paragraph narration = layout_narration(texts.narration, texts.has_symbols ? world.node_count() : 0, em,
                                                  view.presenting ? em : 0, area);
-    const float narration_height = narration.line_count > 0 ? narration.height() + 1.6F * em : 0;
+    float narration_height = narration.line_count > 0 ? narration.height() + 1.6F * em : 0;
+    if (texts.note) narration_height = std::min(5 * em, area.height / 4);
     const float heading_height = std::min(3 * em, 0.14F * area.height);
     const float lanes_height =
-        timeline_height(world.node_count(), caption, large, area.height - heading_height - narration_height);
+        timeline_height(world.node_count(), texts, large, area.height - heading_height - narration_height);
     const float narration_top = area.bottom() - narration_height;
 
     std::vector<Scene> scenes;
     scenes.push_back(stage_scene(
         world, view,
         {area.x, area.y + heading_height, area.width, narration_top - lanes_height - area.y - heading_height}));
-    scenes.push_back(heading(world.now, caption.name, large, {area.x, area.y, area.width, heading_height}));
+    scenes.push_back(heading(world.now, texts.name, large, {area.x, area.y, area.width, heading_height}));
     if (lanes_height > 0) {
         scenes.push_back(
             timeline_part(history, world.now, large, {area.x, narration_top - lanes_height, area.width, lanes_height}));
     }
-    if (narration.line_count > 0) {
-        scenes.push_back(
-            narration_part(narration, world, large, {area.x, narration_top, area.width, narration_height}));
+    const Rect narration_area{area.x, narration_top, area.width, narration_height};
+    if (texts.note) {
+        scenes.push_back(caption_part(texts, world, large, narration_area));
+    } else if (narration.line_count > 0) {
+        scenes.push_back(narration_part(narration, world, large, narration_area));
     }
     return scenes;
 }

@@ -3,6 +3,7 @@
 // one.
 #pragma once
 
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -13,17 +14,20 @@
 
 namespace render {
 
-struct Caption {
+struct PictureTexts {
     std::string_view name;
     std::vector<TextRun> narration; // may be empty
     bool show_timeline = true;
     bool refers_to_timeline =
         false;                // the narration refers to the timeline, so keep the timeline even if space is tight
     bool has_symbols = false; // in the narration; see sentence.h
+    // If set, the narration is one of a film's changing captions, with this smaller line below it. Their space is then
+    // fixed, so that the stage does not move.
+    std::optional<std::vector<TextRun>> note = {};
 };
 
 // The history must extend at least to the time of `world`.
-std::vector<Scene> picture(const history::History& history, const sim::World& world, const Caption& caption,
+std::vector<Scene> picture(const history::History& history, const sim::World& world, const PictureTexts& texts,
                            const View& view, Rect area);
 
 } // namespace render

@@ -424,6 +424,7 @@ struct RecordFilm { // .mp4, .webm or .gif
     sim::Time from = 0;
     sim::Time to = 0;
     double speed = 0; // simulated seconds per second of the film
+    bool has_captions = false;
 };
 struct StopFilm {};       // Cancels the recording without writing a file.
 struct FileDialogAnswer { // The result of the native file dialog.

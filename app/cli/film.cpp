@@ -13,6 +13,7 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/os/atomic_file.h"
+#include "app/panel_data/caption_track.h"
 #include "app/session/film.h"
 #include "app/text/text_analysis.h"
 #include "raft/history/replay.h"
@@ -29,6 +30,7 @@ struct FilmOptions {
     std::optional<double> speed; // simulated seconds per second; default: the lesson's, or the window's initial speed
     bool slow_elections = false;
     bool slow_motion = false;
+    bool has_captions = false;
     std::string out;
     PictureStyle style{.size = {1920, 1080}};
     std::uint64_t max_events = kMaxHistoryEvents;
@@ -72,6 +74,9 @@ constexpr int kMaxFilmHours = 10;
 void validate(const Subcommand& command, const FilmOptions& options) {
     if (command.has("--to") == command.has("--beats") || (command.has("--from") && !command.has("--to"))) {
         throw OptionError{"command line", "film needs --to or --beats, expected exactly one of them"};
+    }
+    if (options.steps && options.has_captions) {
+        throw OptionError{"--captions", "is given with --beats, expected a scenario: a lesson's film has its own text"};
     }
     if (!options.steps && options.to <= options.from) {
         throw OptionError{"--to", "is not after --from, expected a later moment"};
@@ -124,12 +129,16 @@ std::optional<int> record_part(FilmPart& part, const FilmMoments& moments, const
     const sim::InputSequence inputs = run.inputs(0);
     sim::Cursor cursor = history::replay(run, {0, part.times.from});
     render::View view = view_of(options.style, catalog, part.times.speed);
+    CaptionTrack captions;
     for (int frame = 0; frame < moments.frame_count(); ++frame) {
         show_progress("recording", frames.recorded++, frames.total);
         cursor.play(inputs, moments.at(frame));
         view.motion = moments.motion(frame, cursor.world(), inputs);
         if (part.lesson != nullptr) part.subject.focus = focus_of(*part.lesson, part.step, cursor.world());
-        const auto error = writer.add(picture_of(part.subject, cursor.world(), view, options.style));
+        const CaptionTrack::Frame moment{
+            .history = run.history(0), .world = cursor.world(), .seconds = 1.0 / kFilmFrameRate};
+        const Caption* caption = options.has_captions ? &captions.update(moment, catalog) : nullptr;
+        const auto error = writer.add(picture_of(part.subject, cursor.world(), view, options.style, caption));
         if (error) return report_bad_input(options.out, "film", *error);
     }
     return std::nullopt;
@@ -213,6 +222,7 @@ void add_film(Subcommand& program) {
                    options.speed, as_speed);
     command.parser().add_flag("--slow-motion", options.slow_motion, "Slow motion for what is new, as in the window");
     command.parser().add_flag("--slow-elections", options.slow_elections, "Slow motion only during elections");
+    command.parser().add_flag("--captions", options.has_captions, "Say below the stage what happens, and why");
     command.option("--out", "OUT", "X.mp4, X.webm or X.gif", options.out, as_film_name)->required();
     add_style_options(command, options.style);
     add_max_events_option(command, options.max_events);

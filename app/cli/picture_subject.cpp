@@ -124,15 +124,16 @@ render::View view_of(const PictureStyle& style, const render::Catalog& catalog, 
 }
 
 std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::World& world, const render::View& view,
-                                      const PictureStyle& style) {
-    const render::Caption caption{.name = subject.name,
-                                  .narration = text_runs(subject.narration),
-                                  .show_timeline = subject.focus.timeline,
-                                  .refers_to_timeline = subject.focus.points_at(Panel::Timeline),
-                                  .has_symbols = subject.focus.has_symbols};
+                                      const PictureStyle& style, const Caption* caption) {
+    render::PictureTexts texts{.name = subject.name,
+                               .narration = text_runs(subject.narration),
+                               .show_timeline = subject.focus.timeline,
+                               .refers_to_timeline = subject.focus.points_at(Panel::Timeline),
+                               .has_symbols = subject.focus.has_symbols};
     render::View focused = view_with_focus(view, subject.focus);
     focused.violation = subject.violation.get(subject.run.history(0), world, *view.catalog);
-    return render::picture(subject.run.history(0), world, caption, focused,
+    if (caption != nullptr) add_to_picture(*caption, texts, focused);
+    return render::picture(subject.run.history(0), world, texts, focused,
                            {0, 0, static_cast<float>(style.size.width), static_cast<float>(style.size.height)});
 }
 

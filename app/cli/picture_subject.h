@@ -12,6 +12,7 @@
 #include "app/lesson/lesson_focus.h"
 #include "app/panel_data/violation_cache.h"
 #include "app/session/playback_speed.h"
+#include "app/text/caption_text.h"
 #include "raft/file/text/problem.h"
 #include "raft/history/run.h"
 #include "raft/lesson/compile.h"
@@ -69,6 +70,6 @@ render::View view_of(const PictureStyle& style, const render::Catalog& catalog, 
 
 // Draws the subject with the given world, whose time must already have been simulated in the run.
 std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::World& world, const render::View& view,
-                                      const PictureStyle& style);
+                                      const PictureStyle& style, const Caption* caption = nullptr);
 
 } // namespace app

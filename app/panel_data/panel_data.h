@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/panel_data/branch_data.h"
+#include "app/panel_data/caption_track.h"
 #include "app/panel_data/event_list_data.h"
 #include "app/panel_data/rules_data.h"
 #include "app/panel_data/timeline_card_data.h"
@@ -19,6 +20,7 @@
 namespace app {
 
 struct PanelData {
+    const Caption* caption = nullptr; // nullptr while a lesson is in control, whose card says what happens
     const EventListData* events = nullptr;
     std::uint64_t events_version = 0; // changes with the event list
     render::Timeline timeline;
@@ -37,6 +39,7 @@ struct PanelData {
 
 // The caches that persist from frame to frame.
 struct PanelDataCache {
+    CaptionTrack captions;
     EventListCache events;
     render::MessageCache messages;
     TimelineCardCache timeline_card;

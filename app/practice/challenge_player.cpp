@@ -312,17 +312,17 @@ void ChallengePlayer::continue_search() {
     hinted_move_ = find_move(solution->moves.front());
 }
 
-Headline headline_of(const ChallengePlayer::Reason& reason, std::string_view language) {
+Caption caption_of(const ChallengePlayer::Reason& reason, std::string_view language) {
     return {localized_text(reason.sentence, language), localized_text(reason.rule, language),
-            reason.is_flawed ? Headline::Tone::Trouble : Headline::Tone::Plain};
+            reason.is_flawed ? Caption::Tone::Trouble : Caption::Tone::Plain};
 }
 
-Headline headline_of(const ChallengePlayer& player, const practice::Exercise& exercise, const Language& language) {
+Caption caption_of(const ChallengePlayer& player, const practice::Exercise& exercise, const Language& language) {
     using Hint = ChallengePlayer::Hint;
     const Catalog& catalog = language.catalog;
     const practice::Attempt& attempt = player.attempt();
     const auto prompt = [](std::string_view text, std::string note = {}) {
-        return Headline{std::string(text), std::move(note), Headline::Tone::Prompt};
+        return Caption{std::string(text), std::move(note), Caption::Tone::Prompt};
     };
     if (const auto& prediction = player.prediction()) {
         return prompt(prediction->question.in(language.code),
@@ -341,16 +341,16 @@ Headline headline_of(const ChallengePlayer& player, const practice::Exercise& ex
         if (!player.line())
             return {localized_text(exercise.text, language.code), std::string(catalog.get("practice.mark_line"))};
         return {catalog.fill("practice.line_is_right", {{"line", std::to_string(*player.line())}}),
-                localized_text(exercise.text, language.code), Headline::Tone::Trouble};
+                localized_text(exercise.text, language.code), Caption::Tone::Trouble};
     }
     if (player.turns().size() == 1) {
         if (!player.line()) return {localized_text(exercise.text, language.code)};
         return {catalog.fill(player.hides_mistake() ? "practice.line_recorded" : "practice.line_found",
                              {{"line", std::to_string(*player.line())}})};
     }
-    Headline headline = headline_of(player.reason(), language.code);
-    if (const auto& dead_end = player.turns().back().dead_end) headline.dead_end = dead_end_text(*dead_end, catalog);
-    return headline;
+    Caption caption = caption_of(player.reason(), language.code);
+    if (const auto& dead_end = player.turns().back().dead_end) caption.warning = dead_end_text(*dead_end, catalog);
+    return caption;
 }
 
 } // namespace app

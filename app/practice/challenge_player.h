@@ -8,6 +8,7 @@
 #include "app/practice/move_menu.h"
 #include "app/practice/practice_progress.h"
 #include "app/session/live_search.h"
+#include "app/text/caption_text.h"
 #include "app/text/languages.h"
 #include "raft/history/run.h"
 #include "raft/practice/dead_end.h"
@@ -120,14 +121,7 @@ class ChallengePlayer {
 };
 
 // What the screen says most prominently: the task, a question, a hint, or what decided the last move.
-struct Headline {
-    enum class Tone : std::uint8_t { Plain, Prompt, Trouble };
-    std::string text;
-    std::string note = {}; // smaller
-    Tone tone = Tone::Plain;
-    std::string dead_end = {};
-};
-Headline headline_of(const ChallengePlayer::Reason& reason, std::string_view language);
-Headline headline_of(const ChallengePlayer& player, const practice::Exercise& exercise, const Language& language);
+Caption caption_of(const ChallengePlayer::Reason& reason, std::string_view language);
+Caption caption_of(const ChallengePlayer& player, const practice::Exercise& exercise, const Language& language);
 
 } // namespace app

@@ -304,9 +304,9 @@ std::string spoken_text(const Practice& practice, const Language& language) {
     std::string text;
     const auto add = [&](std::string_view sentence) { text.append(sentence).append(" "); };
     if (const auto* challenge = std::get_if<ChallengePlayer>(&practice.task().player)) {
-        const Headline headline = headline_of(*challenge, exercise, language);
+        const Caption caption = caption_of(*challenge, exercise, language);
         for (const std::string& part :
-             {headline.text, headline.note, headline.dead_end, localized_text(challenge->breakage(), language.code)}) {
+             {caption.text, caption.note, caption.warning, localized_text(challenge->breakage(), language.code)}) {
             if (!part.empty()) add(part);
         }
         if (challenge->is_finished() && !(practice.task().is_homework && challenge->hides_mistake()))

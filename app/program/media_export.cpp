@@ -52,12 +52,13 @@ PictureExport export_of(Style style, const ViewState& view_state, const PictureM
     view.hovered_mention.reset();
     view.violation = moment.violation != nullptr ? moment.violation->get(moment.history, moment.world, style.catalog)
                                                  : violation_marks(moment.history, moment.world, style.catalog);
-    const render::Caption caption{.name = contents.title,
-                                  .narration = text_runs(contents.narration),
-                                  .show_timeline = focus.timeline && contents.timeline,
-                                  .refers_to_timeline = focus.points_at(Panel::Timeline),
-                                  .has_symbols = focus.has_symbols};
-    return {render::picture(moment.history, moment.world, caption, view, kPictureRect), style.theme.background};
+    render::PictureTexts texts{.name = contents.title,
+                               .narration = text_runs(contents.narration),
+                               .show_timeline = focus.timeline && contents.timeline,
+                               .refers_to_timeline = focus.points_at(Panel::Timeline),
+                               .has_symbols = focus.has_symbols};
+    if (moment.caption != nullptr) add_to_picture(*moment.caption, texts, view);
+    return {render::picture(moment.history, moment.world, texts, view, kPictureRect), style.theme.background};
 }
 
 std::optional<std::string> write_export(const PictureExport& picture_export, const std::string& path,
@@ -75,7 +76,9 @@ FilmRecording::FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFil
       speed_(film.speed),
       run_(std::move(run)),
       moments_(moments_of(run_, film, slow_motion)),
-      cursor_(history::replay(run_, {0, film.from})) {}
+      cursor_(history::replay(run_, {0, film.from})) {
+    if (film.has_captions) captions_.emplace();
+}
 
 std::optional<std::string> FilmRecording::record_frames(const Style& style, const ViewState& view_state,
                                                         const PictureContents& contents) {
@@ -84,11 +87,15 @@ std::optional<std::string> FilmRecording::record_frames(const Style& style, cons
     while (frames_done_ < moments_.frame_count() && writer_->is_ready() &&
            std::chrono::steady_clock::now() - begin < kTimeBudget) {
         cursor_.play(inputs, moments_.at(frames_done_));
-        const PictureMoment moment{.history = run_.history(0),
-                                   .world = cursor_.world(),
-                                   .speed = speed_,
-                                   .violation = &violation_,
-                                   .motion = moments_.motion(frames_done_, cursor_.world(), inputs)};
+        PictureMoment moment{.history = run_.history(0),
+                             .world = cursor_.world(),
+                             .speed = speed_,
+                             .violation = &violation_,
+                             .motion = moments_.motion(frames_done_, cursor_.world(), inputs)};
+        if (captions_) {
+            moment.caption = &captions_->update(
+                {.history = moment.history, .world = moment.world, .seconds = 1.0 / kFilmFrameRate}, style.catalog);
+        }
         if (auto error = writer_->add(export_of(style, view_state, moment, contents).scenes)) return error;
         if (++frames_done_ == moments_.frame_count()) writer_->end();
     }

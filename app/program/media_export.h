@@ -8,6 +8,7 @@
 
 #include "app/io/media_writer.h"
 #include "app/lesson/lesson_player.h"
+#include "app/panel_data/caption_track.h"
 #include "app/panel_data/violation_cache.h"
 #include "app/session/film.h"
 #include "app/session/view_state.h"
@@ -33,6 +34,7 @@ struct PictureMoment {
     double speed = 0;                    // of playback; short effects depend on it
     ViolationCache* violation = nullptr; // of a film
     render::Motion motion = {};
+    const Caption* caption = nullptr; // of a film
 };
 struct PictureContents {
     std::string title;
@@ -72,6 +74,7 @@ class FilmRecording {
     FilmMoments moments_;
     sim::Cursor cursor_;
     ViolationCache violation_;
+    std::optional<CaptionTrack> captions_;
     int frames_done_ = 0;
 };
 

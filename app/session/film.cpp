@@ -39,7 +39,8 @@ std::variant<RecordFilm, Notice> read_film_form(const FilmForm& form) {
     if (!from || !to || *from >= *to) return film_error("film.no_times");
     const auto kind = film_kind(form.path);
     if (!kind || std::ranges::find(form.kinds, *kind) == form.kinds.end()) return film_error("film.no_name");
-    const RecordFilm film{.path = form.path, .from = *from, .to = *to, .speed = form.speed};
+    const RecordFilm film{
+        .path = form.path, .from = *from, .to = *to, .speed = form.speed, .has_captions = form.has_captions};
     if (kind == FilmKind::Gif && duration_of(film) > kMaxGifSeconds) return film_error("film.too_long_gif");
     if (duration_of(film) > kMaxFilmSeconds) return film_error("film.too_long");
     return film;

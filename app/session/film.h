@@ -24,6 +24,7 @@ struct FilmForm {
     double speed = 0; // simulated seconds per second of the film
     std::string path;
     FilmKinds kinds = all_film_kinds(); // the formats that the platform can record
+    bool has_captions = false;
 };
 
 // Returns the recording that the form describes, or a notice that says what is wrong. The caller fills in the

@@ -52,6 +52,7 @@ FLAGS = {
     "film --beats": ("film walkthrough --beats 1-2 --size 320x240 --out a.gif", "film walkthrough --beats 2 --size 320x240 --out a.gif"),
     "film --speed": ("film STORY --to 20 --size 320x240 --out a.gif --speed 1/10", "film STORY --to 20 --size 320x240 --out a.gif"),
     "film --slow-elections": ("film STORY --from 150 --to 180 --size 320x240 --out a.gif --slow-elections", "film STORY --from 150 --to 180 --size 320x240 --out a.gif"),
+    "film --captions": ("film STORY --from 150 --to 180 --size 320x240 --out a.gif --captions", "film STORY --from 150 --to 180 --size 320x240 --out a.gif"),
     "film --slow-motion": ("film STORY --from 150 --to 180 --size 320x240 --out a.gif --slow-motion", "film STORY --from 150 --to 180 --size 320x240 --out a.gif"),
     "film --out": ("film STORY --to 20 --size 320x240 --out a.gif", "--version"),
     "film --size": ("film STORY --to 20 --size 640x480 --out a.gif", "film STORY --to 20 --size 320x240 --out a.gif"),

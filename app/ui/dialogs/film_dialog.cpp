@@ -59,7 +59,8 @@ void FilmDialog::init(const PanelContext& context) {
     form_ = {.from = render::seconds(from, 3),
              .to = render::seconds(std::max(from + sim::kMillisecond, std::min(context.view_state.visible_to, end)), 3),
              .speed = context.session.speed(),
-             .path = path.string()};
+             .path = path.string(),
+             .has_captions = !context.lesson_in_control()};
 }
 
 void FilmDialog::draw_fields(const Style& style) {
@@ -118,6 +119,9 @@ void FilmDialog::show(const Style& style, const PanelContext& context, Actions& 
         if (checkbox(style, style.imgui_label("menu.slow_motion", "film_slow_motion").c_str(), &slow)) {
             actions.emplace_back(ToggleSlowMotion{});
         }
+        // The film of a lesson has the text of its card.
+        if (!context.lesson_in_control())
+            checkbox(style, style.imgui_label("film.captions", "film_captions").c_str(), &form_.has_captions);
     }
     const auto parsed = read_film_form(form_);
     const auto* film = std::get_if<RecordFilm>(&parsed);

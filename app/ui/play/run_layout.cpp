@@ -20,6 +20,7 @@
 #include "app/ui/stage/banners.h"
 #include "app/ui/stage/comparison_view.h"
 #include "app/ui/stage/corner_buttons.h"
+#include "app/ui/stage/run_caption.h"
 #include "app/ui/stage/stage.h"
 #include "app/ui/stage/stage_controls.h"
 #include "app/ui/timeline/time_bar.h"
@@ -333,8 +334,11 @@ void RunLayout::draw_stage(const render::Rect& rect) {
         return ImGui::EndChild();
     }
     const float top_margin = draw_unusual_settings(rect.width);
-    const auto controls = plan_stage_controls(style_, context_, {rect.width, rect.height}, focus_.request_box);
-    const float available_height = std::max(1.0F, rect.height - controls.height);
+    const ImVec2 size{rect.width, rect.height};
+    StageControlsPlan controls = plan_stage_controls(style_, context_, size, focus_.request_box);
+    const RunCaptionPlan caption =
+        context_.data.caption == nullptr ? RunCaptionPlan{} : plan_run_caption(style_, size, controls);
+    const float available_height = std::max(1.0F, rect.height - controls.height - caption.height);
     ImGui::SetCursorPos({0, 0});
     memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
                           {memory_.node_positions, memory_.gesture, memory_.stage_painter}, actions_);
@@ -343,6 +347,7 @@ void RunLayout::draw_stage(const render::Rect& rect) {
         ImGui::SetCursorPos({0, available_height});
         stage_controls(style_, context_, controls, {memory_.stage, memory_.stage_corner, memory_.value}, actions_);
     }
+    run_caption(style_, context_, caption);
     ImGui::EndChild();
 }
 

@@ -210,10 +210,27 @@ void RunScreen::tick(const Style& style, double seconds) {
     if (document_.lesson_in_control() && lesson()->run_beside() != nullptr && !view_state_.is_why_revealed()) {
         data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
     }
+    if (!document_.lesson_in_control()) data_.caption = &advance_captions(style, seconds);
     if (std::optional<Notice>& notice = view_state_.notice; notice && notice->refused) {
         const CommandState state{session, session.world(), view_state_, lesson(), data_.why, {}, notice->digit};
         if (outcome_of(*notice->refused, state).why_not.value_or(Notice{}).key != notice->key) notice.reset();
     }
+}
+
+const Caption& RunScreen::advance_captions(const Style& style, double seconds) {
+    using Playback = CaptionTrack::Playback;
+    const Session& session = document_.session();
+    Playback playback = session.playing() ? Playback::Playing : Playback::Paused;
+    if (session.step() != nullptr) playback = Playback::Stepping;
+    return memory_.panel_data.captions.update({.history = session.history(),
+                                               .world = session.world(),
+                                               .playback = playback,
+                                               .seconds = seconds,
+                                               .version = session.version(),
+                                               .language = settings().language,
+                                               .every_message = view_state_.minor_events,
+                                               .expanded = &view_state_.expanded},
+                                              style.catalog);
 }
 
 ScreenLayout RunScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {

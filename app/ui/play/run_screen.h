@@ -57,6 +57,7 @@ class RunScreen final : public Screen {
     bool is_unchanged() const;
     bool frozen() const;
     void advance(double seconds);
+    const Caption& advance_captions(const Style& style, double seconds);
     void send_held_requests();
     void focus_question();
     void save_progress();

@@ -7,15 +7,14 @@
 #include "app/text/flaw_text.h"
 #include "app/text/input_group_text.h"
 #include "app/text/practice_text.h"
-#include "app/text/text_analysis.h"
 #include "app/text/violation_marks.h"
 #include "app/ui/practice/goal_view.h"
 #include "app/ui/practice/move_list.h"
+#include "app/ui/shared/caption_card.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
 #include "raft/sim/logs.h"
 #include "render/log_view.h"
-#include "render/sentence.h"
 
 namespace app {
 namespace {
@@ -131,34 +130,34 @@ class ChallengePage {
     void draw_picture() {
         if (is_compact_) goal_strip(context_, landed_attempt());
         const ImVec2 space = ImGui::GetContentRegionAvail();
-        const float headline_height =
+        const float caption_height =
             std::round(std::min(style_.em * (space.x < style_.em * 40 ? 8.2F : 8.6F), space.y * 0.48F));
         const float strip_height = is_compact_ ? 0 : ImGui::GetTextLineHeightWithSpacing();
-        draw_cluster({0, 0, space.x, space.y - headline_height - strip_height - ImGui::GetStyle().ItemSpacing.y});
-        draw_headline(current_headline(), headline_height);
+        draw_cluster({0, 0, space.x, space.y - caption_height - strip_height - ImGui::GetStyle().ItemSpacing.y});
+        draw_caption(current_caption(), caption_height);
         if (!is_compact_) draw_last_moves();
     }
 
-    Headline current_headline() const {
+    Caption current_caption() const {
         if (memory_.picture->step() != nullptr && !player_.prediction()) {
             // The effect is not there yet, so the caption names only the move.
             return {context_.text(player_.turns()[memory_.turn].text)};
         }
         if (is_review() && memory_.turn == 0) return {context_.text(task_.exercise.text)};
         if (!shows_past() && !is_review()) {
-            Headline headline = headline_of(player_, task_.exercise, style_.languages.get(style_.language));
-            if (is_compact_ && memory_.turn == 0 && headline.tone == Headline::Tone::Plain)
-                headline.note = style_.text("practice.next_move");
-            return headline;
+            Caption caption = caption_of(player_, task_.exercise, style_.languages.get(style_.language));
+            if (is_compact_ && memory_.turn == 0 && caption.tone == Caption::Tone::Plain)
+                caption.note = style_.text("practice.next_move");
+            return caption;
         }
-        if (memory_.turn == 0) return {std::string(style_.text("practice.replaying")), "", Headline::Tone::Prompt};
+        if (memory_.turn == 0) return {std::string(style_.text("practice.replaying")), "", Caption::Tone::Prompt};
         const Turn& turn = player_.turns()[memory_.turn];
-        Headline headline = headline_of(turn.reason, style_.language);
-        headline.note = style_.catalog.fill(
+        Caption caption = caption_of(turn.reason, style_.language);
+        caption.note = style_.catalog.fill(
             "practice.replay_move",
             {{"number", std::to_string(turn.attempt.move_count())}, {"count", std::to_string(attempt_.move_count())}});
-        if (!turn.reason.is_flawed) headline.tone = Headline::Tone::Prompt;
-        return headline;
+        if (!turn.reason.is_flawed) caption.tone = Caption::Tone::Prompt;
+        return caption;
     }
 
     render::View cluster_view() const {
@@ -217,45 +216,10 @@ class ChallengePage {
         if (const auto* entry = std::get_if<render::EntryTarget>(&clicked)) memory_.node = entry->node;
     }
 
-    // The card has a constant height, so that nothing around it moves. Its text is as large as fits.
-    void draw_headline(const Headline& headline, float height) const {
-        const render::Theme& theme = style_.theme;
-        const bool is_trouble = headline.tone == Headline::Tone::Trouble;
-        const render::Color tint = is_trouble                                ? theme.trouble
-                                   : headline.tone == Headline::Tone::Prompt ? theme.accent
-                                                                             : theme.surface;
-        const float padding = std::round(style_.em * (is_compact_ ? 0.3F : 0.7F));
-        ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(render::mixed(tint, theme.surface, 0.1F)));
-        ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {2 * padding, padding});
-        ImGui::PushStyleVar(ImGuiStyleVar_ChildRounding, style_.em * 0.5F);
-        ImGui::PushStyleVar(ImGuiStyleVar_ChildBorderSize, 1);
-        const float width = ImGui::GetContentRegionAvail().x - 4 * padding;
-        ImGui::BeginChild("###headline", {0, height}, ImGuiChildFlags_Borders | ImGuiChildFlags_NavFlattened);
-        ImGui::PopStyleVar(3);
-        ImGui::PopStyleColor();
-        const float gap = std::round(padding / 2);
-        ImGui::PushStyleVarY(ImGuiStyleVar_ItemSpacing, gap);
-        const auto height_of = [&](const std::string& text, float size) {
-            return text.empty() ? 0
-                                : gap + std::ceil(render::layout_sentence(text_runs(text), SymbolScope::node_count(),
-                                                                          style_.em * size, width)
-                                                      .height());
-        };
-        const bool is_dead_end = !headline.dead_end.empty();
-        const float note_size = is_compact_ && !style_.presenting ? kSmall : kNormal;
-        const float free_height = height - 2 * padding + gap -
-                                  height_of(is_dead_end ? headline.dead_end : headline.note, note_size) -
-                                  (player_.prediction() ? ImGui::GetFrameHeightWithSpacing() : 0);
-        float size = kNormal;
-        for (const float larger : {kMediumText, kTitle, is_compact_ ? kTitle : render::kHugeText}) {
-            if (height_of(headline.text, larger) <= free_height) size = larger;
-        }
-        prose(style_, headline.dead_end, theme.trouble_text, note_size);
-        prose(style_, headline.text, is_trouble ? theme.trouble_text : theme.text, size);
-        if (!is_dead_end) prose(style_, headline.note, is_trouble ? theme.trouble_text : theme.muted_text, note_size);
-        if (player_.prediction()) draw_prediction_buttons();
-        ImGui::PopStyleVar();
-        ImGui::EndChild();
+    void draw_caption(const Caption& caption, float height) const {
+        const CaptionCardPlan plan{{ImGui::GetContentRegionAvail().x, height}, is_compact_};
+        if (!player_.prediction()) return caption_card(style_, caption, plan);
+        caption_card(style_, caption, plan, [this] { draw_prediction_buttons(); });
     }
 
     void draw_prediction_buttons() const {
@@ -286,8 +250,8 @@ class ChallengePage {
 
     void draw_code_question() const {
         if (!is_compact_) title_text(style_, exercise_title(task_.exercise, style_.language, style_.catalog));
-        draw_headline(headline_of(player_, task_.exercise, style_.languages.get(style_.language)),
-                      std::round(style_.em * (is_compact_ ? 7.5F : 9)));
+        draw_caption(caption_of(player_, task_.exercise, style_.languages.get(style_.language)),
+                     std::round(style_.em * (is_compact_ ? 7.5F : 9)));
         draw_code(true);
     }
 

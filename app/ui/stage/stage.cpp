@@ -237,6 +237,8 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
         for (const ReasonText& reason : context.data.why->answer->reasons)
             view.numbered.push_back(reason.target.value_or(render::TimeTarget{}));
     }
+    if (context.data.caption != nullptr && context.data.comparison == nullptr)
+        mark_subjects(view, *context.data.caption);
     // Highlight the target of the selected next event.
     if (manual && manual->selected_choice() != nullptr && !view.hovered)
         view.hovered = target_of(*manual->selected_choice());

@@ -90,7 +90,9 @@ StageControlsPlan plan_stage_controls(const Style& style, const PanelContext& co
     if (!has_request_box) return plan;
     plan.request = plan_request_box(style, context, size.x);
     const render::Rect& frame = plan.request->frame;
-    if (context.lesson == nullptr && !style.presenting && !context.view_state.shows_log_view) {
+    const bool has_hints =
+        std::ranges::any_of(kHints, [&](const Hint& hint) { return !(context.settings.*hint.is_used); });
+    if (has_hints && context.lesson == nullptr && !style.presenting && !context.view_state.shows_log_view) {
         const float left = frame.right() + em / 2;
         plan.hint_area = {left, plan.height + frame.y, size.x - left, frame.height};
     }

@@ -74,12 +74,12 @@ practice::Answer hinted_answer(const practice::Exercise& exercise) {
     return {};
 }
 
-app::Headline headline_after(std::string_view id, const std::string& script, bool is_homework = false) {
+app::Caption caption_after(std::string_view id, const std::string& script, bool is_homework = false) {
     const practice::Exercise& exercise = challenge_named(id);
     ChallengePlayer player(exercise, answer_of(exercise, script), is_homework, languages());
     while (player.is_searching())
         player.continue_search();
-    return headline_of(player, exercise, languages().get("en"));
+    return caption_of(player, exercise, languages().get("en"));
 }
 
 const ChallengePlayer& player_of(Interface& ui) {
@@ -209,16 +209,16 @@ TEST(Challenges, give_each_move_its_own_label_and_one_place) {
 // --- Reasons ---
 
 TEST(Challenges, say_what_decided_and_in_red_what_a_missing_rule_allowed) {
-    using Tone = app::Headline::Tone;
-    const app::Headline first = headline_after("vote-twice", "timeout A, timeout B, A>C");
+    using Tone = app::Caption::Tone;
+    const app::Caption first = caption_after("vote-twice", "timeout A, timeout B, A>C");
     EXPECT_THAT(first.text, AllOf(HasSubstr("C grants its vote to A"), HasSubstr("has not voted")));
     EXPECT_EQ(first.tone, Tone::Plain);
-    const app::Headline second = headline_after("vote-twice", "timeout A, timeout B, A>C, B>C");
+    const app::Caption second = caption_after("vote-twice", "timeout A, timeout B, A>C, B>C");
     EXPECT_THAT(second.text, HasSubstr("although it already voted for A"));
     EXPECT_THAT(second.note, AllOf(HasSubstr("Figure 2"), HasSubstr("one vote per term")));
     EXPECT_EQ(second.tone, Tone::Trouble);
-    EXPECT_THAT(headline_after("mistake-2", "timeout A, A>C twice").text, HasSubstr("already voted for A"));
-    EXPECT_EQ(headline_after("mistake-1", "timeout A, crash A", true).tone, Tone::Plain)
+    EXPECT_THAT(caption_after("mistake-2", "timeout A, A>C twice").text, HasSubstr("already voted for A"));
+    EXPECT_EQ(caption_after("mistake-1", "timeout A, crash A", true).tone, Tone::Plain)
         << "homework gives nothing away";
 }
 
@@ -231,9 +231,9 @@ TEST(Challenges, announce_a_dead_end_with_the_move_that_leads_into_it) {
                                      {"figure-8", "timeout A, A>B, B>A, A>C, C>A, A>E, E>A, A>E"},
                                      {"commit-an-old-entry", "timeout A, A>B, B>A, A>C, C>A, A>C"}}) {
         SCOPED_TRACE(script);
-        EXPECT_EQ(headline_after(id, script.substr(0, script.rfind(','))).dead_end, "");
-        EXPECT_THAT(headline_after(id, script).dead_end, HasSubstr("Dead end"));
-        EXPECT_EQ(headline_after(id, script, true).dead_end, "");
+        EXPECT_EQ(caption_after(id, script.substr(0, script.rfind(','))).warning, "");
+        EXPECT_THAT(caption_after(id, script).warning, HasSubstr("Dead end"));
+        EXPECT_EQ(caption_after(id, script, true).warning, "");
     }
 }
 
