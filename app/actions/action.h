@@ -321,12 +321,15 @@ using ViewAction =
                  SetLineTool, RequestForm, HoldRequest, ShowLogView>;
 
 // --- Lesson actions, handled by the LessonPlayer of Document ---
-// An experiment also takes ContinueLesson and LessonBack, the two keys of a presentation remote.
-// After a lesson has ended, LessonBack reopens it and ContinueLesson opens the next one; the others do nothing.
+// Pages take ContinueLesson, LessonBack and ChooseAnswer too, as the keys for "next", "back" and the digits.
+// After the user has left a lesson, LessonBack reopens it; the others do nothing.
 
-// ContinueLesson skips to the end of the playing step, goes to the next step, or returns from the user's own branch. At
-// the end of the lesson, it leaves the lesson.
-struct ContinueLesson {};
+// Skips to the end of the playing step, goes to the next step, or returns from the user's own branch. At the end of the
+// lesson, it opens the next item of the course.
+struct ContinueLesson {
+    bool is_enter = false; // on a page, Enter presses the highlighted button even if that does not mean "next"
+};
+struct ReplayStep {};
 struct LessonBack {};
 struct GoToStep {
     std::size_t step = 0; // index into the lesson's steps
@@ -339,7 +342,7 @@ struct ReturnToLesson {};
 struct LeaveLesson {}; // The lesson's cluster stays open.
 
 using LessonAction =
-    std::variant<ContinueLesson, LessonBack, GoToStep, ChooseAnswer, TakeOver, ReturnToLesson, LeaveLesson>;
+    std::variant<ContinueLesson, ReplayStep, LessonBack, GoToStep, ChooseAnswer, TakeOver, ReturnToLesson, LeaveLesson>;
 
 // --- Persistent settings, handled by SettingsFile ---
 
@@ -480,9 +483,7 @@ struct ShowTopic {
     std::string id;
 };
 struct ShowRun {}; // Returns from a page to the run that was shown last.
-struct OpenNextItem {
-    bool is_lesson = false; // skips the items of the course that need more than the two keys of a clicker
-};
+struct OpenNextItem {};
 
 using NavigationAction = std::variant<GoBack, ShowPlace, ShowTopic, ShowRun, OpenNextItem>;
 

@@ -31,12 +31,25 @@ Outcome open_or_close(const CommandState& state) {
 }
 
 using State = const CommandState&;
-Outcome continue_lesson(State s) {
-    return only_if(s.lesson != nullptr || s.is_on_page, ContinueLesson{}, "keys.why_lesson");
+// Without a lesson, the highlighted button of a run leads to the next item at its end, and otherwise plays or pauses.
+Outcome press_highlighted(State s) {
+    if (s.lesson != nullptr || s.is_on_page) return {{ContinueLesson{.is_enter = true}}};
+    return s.offers_next_item ? Outcome{{OpenNextItem{}}} : play_or_pause(s);
 }
 Outcome lesson_back(State s) {
     return only_if(s.is_on_page || !s.lesson_in_control() || s.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
 }
+
+// A key that is held down runs through events, but not through a lesson and on to the items after it.
+Outcome go_forward(State s) {
+    if (!s.lesson_in_control() && !s.is_on_page) return next_event(s);
+    return s.is_repeat ? Outcome{} : Outcome{{ContinueLesson{}}};
+}
+Outcome go_backward(State s) {
+    if (!s.lesson_in_control() && !s.is_on_page) return previous_event(s);
+    return s.is_repeat ? Outcome{} : lesson_back(s);
+}
+
 Outcome show_of_hands(State s) {
     return only_if(s.lesson != nullptr && s.lesson->is_asking(), ShowDialog{Dialog::ShowOfHands},
                    "keys.why_no_question");
@@ -108,8 +121,9 @@ Outcome toggle_selected(State s) {
     return if_digit_is_node(s, ToggleSelected{node_of_digit(s)});
 }
 
-// While a lesson asks a question, the digits choose an answer.
+// On a page, and while a lesson asks a question, the digits choose an answer.
 Outcome select_node_or_answer(const CommandState& state) {
+    if (state.is_on_page) return {{ChooseAnswer{state.digit - 1}}};
     if (state.lesson == nullptr || !state.lesson->is_asking()) {
         return if_digit_is_node(state, Select{render::NodeTarget{node_of_digit(state)}});
     }
@@ -275,8 +289,8 @@ constexpr unsigned kTextSizeTraits = Repeats | WorksInHelp;
 // In the order of the help.
 constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::PlayOrPause, {"Space"}, "keys.play", "", play_or_pause},
-    {Command::NextEvent, {"→"}, "keys.next_event", "", next_event, Repeats},
-    {Command::PreviousEvent, {"←"}, "keys.previous_event", "", previous_event, Repeats},
+    {Command::Next, {"→", "PgDn"}, "keys.next", "", go_forward, Repeats | WorksOnPages, "→  PgDn"},
+    {Command::Previous, {"←", "PgUp"}, "keys.previous", "", go_backward, Repeats | WorksOnPages, "←  PgUp"},
     {Command::NextOfKind, {"Shift →"}, "keys.next_of_kind", "menu.next_of_kind", next_of_kind, Repeats, "Shift → ←"},
     {Command::PreviousOfKind,
      {"Shift ←"},
@@ -295,14 +309,13 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::SelectAbove, {"↑"}, "keys.next_choice", "", select_above, Repeats, "↑ ↓"},
     {Command::SelectBelow, {"↓"}, "keys.next_choice", "", select_below, Repeats, "↑ ↓"},
     {Command::DropSelected, {"Del"}, "keys.drop", "", drop_selected, ChangesCluster},
-    {Command::ContinueLesson, {"Enter"}, "keys.lesson_continue", "", continue_lesson, WorksOnPages, "Enter  PgDn"},
-    {Command::NextLesson, {"PgDn"}, "keys.lesson_continue", "", always<ContinueLesson>, WorksOnPages, "Enter  PgDn"},
-    {Command::LessonBack, {"Backspace", "PgUp"}, "keys.lesson_back", "", lesson_back, WorksOnPages, "Backspace  PgUp"},
+    {Command::PressHighlighted, {"Enter"}, "keys.press_highlighted", "", press_highlighted, WorksOnPages},
+    {Command::LessonBack, {"Backspace"}, "keys.lesson_back", "", lesson_back, WorksOnPages},
     {Command::AskWhy, {"W"}, "keys.ask_why", "", ask_next_question},
     {Command::GoToCause, {"Shift W"}, "keys.go_to_cause", "", go_to_cause},
     {Command::ShowOfHands, {"Shift H"}, "keys.show_of_hands", "", show_of_hands},
     {Command::Practice, {"E"}, "keys.practice", "menu.practice", show_practice, WorksOnPages},
-    {Command::SelectNode, {"1 … 9"}, "keys.select", "", select_node_or_answer},
+    {Command::SelectNode, {"1 … 9"}, "keys.select", "", select_node_or_answer, WorksOnPages},
     {Command::ToggleSelected, {"Ctrl 1 … 9"}, "keys.select_also", "", toggle_selected},
     {Command::KillOrRestart, {"K"}, "keys.kill", "", node_process_command<kill_or_restart>, ChangesCluster},
     {Command::PauseOrResume, {"Z"}, "keys.pause", "", node_process_command<pause_or_resume>, ChangesCluster},
@@ -399,7 +412,7 @@ struct GroupStart {
 constexpr auto kGroupStarts = std::to_array<GroupStart>({
     {Command::PlayOrPause, "keys.group_time"},
     {Command::ManualMode, "keys.group_manual"},
-    {Command::ContinueLesson, "keys.group_lessons"},
+    {Command::PressHighlighted, "keys.group_lessons"},
     {Command::SelectNode, "keys.group_nodes"},
     {Command::Request, "keys.group_cluster"},
     {Command::Undo, "keys.group_undo"},

@@ -20,8 +20,8 @@ namespace app {
 
 enum class Command : std::uint8_t {
     PlayOrPause,
-    NextEvent,
-    PreviousEvent,
+    Next,
+    Previous,
     NextOfKind,
     PreviousOfKind,
     RunUntil,
@@ -34,8 +34,7 @@ enum class Command : std::uint8_t {
     SelectAbove,
     SelectBelow,
     DropSelected,
-    ContinueLesson,
-    NextLesson,
+    PressHighlighted,
     LessonBack,
     AskWhy,
     GoToCause,
@@ -113,6 +112,8 @@ struct CommandState {
     bool has_lesson = lesson != nullptr; // menus and buttons set this too
     bool is_on_page = false;             // the screen shows no run
     bool has_own_picture = false;        // but a picture that can be exported
+    bool offers_next_item = false;       // the run is at its end, and a button leads to the next item of the course
+    bool is_repeat = false;              // the key is being held down
 
     // Returns whether the lesson, rather than the user, decides what comes next.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }

@@ -188,14 +188,13 @@ const CourseItem* Course::item_at(const std::string& path) const {
     return path.empty() || found == items_.end() ? nullptr : &found->second;
 }
 
-const CourseItem* Course::after(const CourseItem* item, const Topic* list, bool is_lesson) const {
+const CourseItem* Course::after(const CourseItem* item, const Topic* list) const {
     const bool is_listed = list != nullptr && list->place != "learn" && list->section_of(item) != nullptr;
     bool has_passed = false;
     for (const Topic& candidate : topics_) {
         if (is_listed ? &candidate != list : candidate.place != "learn") continue;
         for (const CourseItem* other : candidate.items()) {
-            const bool is_wanted = other != item && (!is_lesson || other->kind == ItemKind::Lesson);
-            if (has_passed && is_wanted && (is_listed || topic_of(other) == &candidate)) return other;
+            if (has_passed && other != item && (is_listed || topic_of(other) == &candidate)) return other;
             has_passed |= other == item;
         }
     }

@@ -62,9 +62,8 @@ class Course {
     const CourseItem* find(std::string_view key) const;
     const CourseItem* item_at(const std::string& path) const;
 
-    // Returns the next item in `list` or, if that lacks `item`, in the topics of Learn; nullptr at their end. With
-    // `is_lesson`, it skips everything but lessons.
-    const CourseItem* after(const CourseItem* item, const Topic* list = nullptr, bool is_lesson = false) const;
+    // Returns the next item in `list` or, if that lacks `item`, in the topics of Learn; nullptr at their end.
+    const CourseItem* after(const CourseItem* item, const Topic* list = nullptr) const;
     // Returns the item that the user opened last or, if that is done, the next one that is not.
     const CourseItem* item_to_continue() const;
     bool is_done(const CourseItem& item) const;

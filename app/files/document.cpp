@@ -33,10 +33,8 @@ std::optional<Notice> Document::apply(const SessionAction& action) {
 
 void Document::apply(const LessonAction& action, const LessonOptions& options) {
     std::visit(raft::Overloaded{
-                   [&](ContinueLesson) {
-                       if (lesson_->at_end()) return leave_lesson();
-                       lesson_->proceed(session_, options);
-                   },
+                   [&](ContinueLesson) { lesson_->proceed(session_, options); },
+                   [&](ReplayStep) { lesson_->replay(session_); },
                    [&](LessonBack) { lesson_->go_back(session_); },
                    [&](const GoToStep& to) { lesson_->go_to(session_, to.step, options); },
                    [&](const ChooseAnswer& choice) { lesson_->choose(session_, choice.choice); },

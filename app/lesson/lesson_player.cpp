@@ -130,6 +130,14 @@ void LessonPlayer::proceed(Session& session, const LessonOptions& options) {
     }
 }
 
+bool LessonPlayer::can_replay() const {
+    return !taken_over() && phase_ != Phase::Asking && compiled_step().start != compiled_step().end;
+}
+
+void LessonPlayer::replay(Session& session) {
+    if (can_replay()) play(session);
+}
+
 // Questions are asked again after going back, because a teacher may repeat the lesson with another class.
 void LessonPlayer::forget_answers_from(std::size_t step) {
     answers_.erase(answers_.lower_bound(step), answers_.end());
@@ -222,8 +230,8 @@ std::optional<Notice> LessonPlayer::apply_playback(Session& session, const Sessi
     }
     if (phase_ == Phase::Playing) return session.apply(action);
     if (phase_ != Phase::Finished) return std::nullopt;
-    if (compiled_step().start == compiled_step().end) return Notice{.key = "keys.why_still", .values = {}};
-    play(session); // replay the step
+    if (!can_replay()) return Notice{.key = "keys.why_still", .values = {}};
+    replay(session);
     return std::nullopt;
 }
 

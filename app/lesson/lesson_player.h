@@ -55,7 +55,7 @@ class LessonPlayer {
     bool taken_over() const { return return_point_.has_value(); }
     bool is_asking() const { return phase_ == Phase::Asking && !taken_over(); }
 
-    // Returns whether the lesson is over, so that continuing leads to free exploration.
+    // Returns whether the lesson is over, so that continuing leads to the next item of the course.
     bool at_end() const { return is_last_step() && phase_ == Phase::Finished && !taken_over() && !changed_just_now(); }
 
     // The question that this step has just answered, and what the user chose.
@@ -82,6 +82,11 @@ class LessonPlayer {
     // Moves on: skips a question, jumps to the end of a playing step, goes to the next step, or returns from the user's
     // own branch.
     void proceed(Session& session, const LessonOptions& options);
+
+    // Returns whether time passes in this step, and its question, if any, has been answered or skipped.
+    bool can_replay() const;
+    // Plays the step again from its start. The user's answer stays.
+    void replay(Session& session);
 
     // Shows the end of the previous step.
     void go_back(Session& session);

@@ -206,7 +206,8 @@ void Program::frame(double seconds) {
                                        .lesson = lesson(),
                                        .why = data().why,
                                        .is_on_page = is_on_page(),
-                                       .has_own_picture = !top.picture_name().empty()});
+                                       .has_own_picture = !top.picture_name().empty(),
+                                       .offers_next_item = memory().offers_next_item});
     const std::string path = suggested_path(view_state_.dialog);
     window_.draw(style(), panel_context(path, elapsed), top, plan_top_bar(style(), top, can_go_back(), is_embedded_),
                  actions);

@@ -53,11 +53,11 @@ void Program::open_page(const std::string& parameter) {
 }
 
 // Follows the list from which the user came, such as a lecture plan.
-const CourseItem* Program::next_item(bool is_lesson) const {
+const CourseItem* Program::next_item() const {
     const auto list = std::find_if(stack_.rbegin(), stack_.rend(),
                                    [](const Visit& earlier) { return earlier.screen->item() == nullptr; });
     const Topic* topic = list == stack_.rend() ? nullptr : list->screen->topic();
-    return screen().item() == nullptr ? nullptr : course_.after(screen().item(), topic, is_lesson);
+    return screen().item() == nullptr ? nullptr : course_.after(screen().item(), topic);
 }
 
 void Program::handle(const NavigationAction& action) {
@@ -71,9 +71,8 @@ void Program::handle(const NavigationAction& action) {
                    [&](const ShowPlace& place) { open_page("place=" + place.id); },
                    [&](const ShowTopic& topic) { open_page("topic=" + topic.id); },
                    [&](ShowRun) { push(run_); },
-                   [&](OpenNextItem wanted) {
-                       if (const CourseItem* next = next_item(wanted.is_lesson))
-                           return apply(course_.action_to_open(*next, 0));
+                   [&](OpenNextItem) {
+                       if (const CourseItem* next = next_item()) return apply(course_.action_to_open(*next, 0));
                        apply(screen().item() == nullptr ? Action(GoBack{}) : ShowPlace{screen().place()});
                    },
                },

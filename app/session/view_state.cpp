@@ -212,6 +212,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                    [&](const ZoomToNode& zoom) {
                        const bool zooms_out = !zoom.node || view_state.zoomed_node == zoom.node;
                        view_state.zoomed_node = zooms_out ? std::nullopt : zoom.node;
+                       view_state.card_open = false; // it would stay where the node was
                    },
                    [&](const Compare& compare) {
                        view_state.compared_branch = compare.branch;

@@ -6,6 +6,7 @@
 #include "app/ui/notices.h"
 #include "app/ui/play/responsive_layout.h"
 #include "app/ui/play/status_bars.h"
+#include "app/ui/shared/shortcuts.h"
 
 namespace app {
 namespace {
@@ -51,6 +52,7 @@ void MainWindow::draw(const Style& style, const PanelContext& context, Screen& s
     ImGui::SetNextWindowSize(size);
     ImGui::Begin("###raftarium", nullptr, kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus);
     ImGui::SetCursorPos({0, bar.height});
+    if (context.is_on_page) claim_arrow_keys(context.view_state);
     const ScreenLayout layout = screen.draw(style, context, actions);
 
     ImGui::SetCursorPos({0, 0});

@@ -419,7 +419,7 @@ constexpr std::array kHelps{
     GestureHelp{"help.gesture_select", draw_select_help},
     GestureHelp{"help.gesture_select_also", draw_add_to_selection_help, Press::Click, false, true},
     GestureHelp{"help.gesture_lasso", draw_lasso_help, Press::Drag, false, true},
-    GestureHelp{"help.gesture_closer", draw_zoom_to_node_help, Press::DoubleClick},
+    GestureHelp{"help.gesture_closer", draw_zoom_to_node_help, Press::Wheel, true},
     GestureHelp{"help.gesture_cut", draw_cut_help, Press::Drag, true},
     GestureHelp{"help.gesture_menu", draw_menu_help, Press::RightClick},
     GestureHelp{"help.gesture_scrub", draw_scrub_help, Press::Drag},

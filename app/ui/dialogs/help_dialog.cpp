@@ -351,11 +351,11 @@ void page_tabs(const Style& style, HelpPage current, Actions& actions) {
 
 void common_keys_page(const Style& style, Actions& actions) {
     KeyGroup group{"keys.group_common", {}};
-    for (const Command command : {Command::Palette, Command::PlayOrPause, Command::NextEvent, Command::PreviousEvent,
+    for (const Command command : {Command::Palette, Command::PlayOrPause, Command::Next, Command::Previous,
                                   Command::Slower, Command::SelectNode, Command::KillOrRestart, Command::Heal,
-                                  Command::AskWhy, Command::Undo, Command::ContinueLesson})
+                                  Command::AskWhy, Command::Undo, Command::PressHighlighted})
         group.rows.push_back(&info(command));
-    key_group(style, group, key_cap_width(style, info(Command::ContinueLesson).keys_in_help()) + style.em);
+    key_group(style, group, key_cap_width(style, info(Command::Next).keys_in_help()) + style.em);
     if (ImGui::Button(style.imgui_label("help.all_keys", "all_keys").c_str()))
         actions.emplace_back(ShowHelpPage{HelpPage::AllKeys});
 }

@@ -135,6 +135,9 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
         part_ = wanted->part;
     } else if (action.get_if<ContinueLesson>() != nullptr) {
         go_forward(consequences);
+    } else if (const auto* answer = action.get_if<ChooseAnswer>()) {
+        if (part_ == Part::Prediction && answer->choice < experiment.prediction->choices.size())
+            consequences.emplace_back(Predict{{}, answer->choice});
     } else if (action.get_if<LessonBack>() != nullptr) {
         go_back();
     } else if (action.get_if<SaveTrials>() != nullptr) {

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 
 #include "app/text/languages.h"
 #include "app/text/text_analysis.h"
 #include "app/ui/shared/widgets.h"
+#include "third_party/imgui/outlines.h"
 
 namespace app {
 namespace {
@@ -16,7 +18,17 @@ float row_button_width(const Style& style, std::string_view key) {
     return text_width(style.text(key)) + style.em * 1.5F;
 }
 
-enum class Arrow { None, Before, After }; // position relative to the text
+enum class Arrow { None, Before, After, Round }; // the round one, for Replay, is before the text
+
+// Draws an arrow that turns counterclockwise, as the icon for replay does in media players.
+void draw_round_arrow(ImDrawList& draw, ImVec2 center, float radius, ImU32 color) {
+    constexpr float kTop = -std::numbers::pi_v<float> / 2;
+    draw.PathArcTo(center, radius, kTop, kTop + 1.55F * std::numbers::pi_v<float>, 20);
+    outlines::path(draw, color, 0.36F * radius);
+    const ImVec2 top{center.x + 0.1F * radius, center.y - radius};
+    const float size = 0.6F * radius;
+    draw.AddTriangleFilled({top.x, top.y + size}, {top.x - 1.3F * size, top.y}, {top.x, top.y - size}, color);
+}
 
 struct RowButton {
     const char* id;
@@ -43,16 +55,17 @@ bool row_button(const Style& style, const RowButton& button) {
     const ImVec2 min = ImGui::GetItemRectMin();
     const ImVec2 max = ImGui::GetItemRectMax();
     const float middle = (min.y + max.y) / 2;
-    const float arrow_size = arrow == Arrow::None ? 0 : style.em * 0.5F;
-    const float gap = arrow == Arrow::None ? 0 : style.em * 0.5F;
+    const float arrow_size = arrow == Arrow::None ? 0 : style.em * (arrow == Arrow::Round ? 0.76F : 0.5F);
+    const float gap = arrow == Arrow::None || text.empty() ? 0 : style.em * 0.5F;
     const float left = (min.x + max.x - text_width(text) - arrow_size - gap) / 2;
-    const float text_x = std::round(arrow == Arrow::Before ? left + arrow_size + gap : left);
+    const float text_x = std::round(arrow == Arrow::After ? left : left + arrow_size + gap);
     const float tip_x = arrow == Arrow::Before ? left : left + text_width(text) + gap + arrow_size;
     const float base_x = arrow == Arrow::Before ? left + arrow_size : tip_x - arrow_size;
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     draw.AddText({text_x, std::round(middle - ImGui::GetTextLineHeight() / 2)}, color, text.data(),
                  text.data() + text.size());
-    if (arrow == Arrow::None) return pressed;
+    if (arrow == Arrow::Round) draw_round_arrow(draw, {left + arrow_size / 2, middle}, arrow_size / 2, color);
+    if (arrow == Arrow::None || arrow == Arrow::Round) return pressed;
     const ImVec2 above{base_x, middle - arrow_size * 0.6F};
     const ImVec2 below{base_x, middle + arrow_size * 0.6F};
     // ImGui smooths the edges only of triangles whose corners are in clockwise order.
@@ -71,7 +84,7 @@ std::string continue_text(const Style& style, const LessonPlayer& lesson) {
                          : std::string(style.text("lesson.continue"));
 }
 
-// The one button to the left of Back.
+// The one button to the left of Replay.
 struct ExtraButton {
     const char* id;
     std::string_view key;
@@ -102,7 +115,8 @@ float width_for_dots(const Style& style, const PanelContext& context, const Less
     return width - plan.gap - (extra ? row_button_width(style, extra->key) : 0);
 }
 
-LessonButtonsPlan plan_lesson_buttons(const Style& style) {
+LessonButtonsPlan plan_lesson_buttons(const Style& style, float row_width) {
+    constexpr float kMinWidthForReplayText = 34; // em
     const float arrow = style.em;
     const float widest_next =
         std::max(row_button_width(style, "lesson.continue") + arrow, row_button_width(style, "lesson.skip"));
@@ -110,7 +124,9 @@ LessonButtonsPlan plan_lesson_buttons(const Style& style) {
                            .back_width = std::round(row_button_width(style, "lesson.back") + arrow),
                            .next_width = std::round(std::max(widest_next, style.em * 7)),
                            .gap = std::round(style.em * 0.5F)};
-    // The button that returns to the lesson replaces both buttons.
+    const bool has_replay_text = row_width >= kMinWidthForReplayText * style.em;
+    plan.replay_width = has_replay_text ? std::round(row_button_width(style, "lesson.replay") + arrow) : plan.height;
+    // The button that returns to the lesson replaces Back and Next.
     plan.next_width = std::max(plan.next_width, row_button_width(style, "lesson.return") - plan.back_width - plan.gap);
     return plan;
 }
@@ -122,14 +138,23 @@ void lesson_buttons(const Style& style, const PanelContext& context, const Lesso
     const float width = extra ? row_button_width(style, extra->key) : 0;
     // In a narrow card, the last step's Next gives up some of its width to Explore.
     const float shift = extra ? std::max(0.0F, width + plan.gap + plan.total_width() - row.width) : 0;
-    const float back_x = row.right() - plan.total_width() + shift;
+    const float replay_x = row.right() - plan.total_width() + shift;
     if (extra) {
-        ImGui::SetCursorScreenPos({back_x - plan.gap - width, row.y});
+        ImGui::SetCursorScreenPos({replay_x - plan.gap - width, row.y});
         if (row_button(style, {extra->id, style.text(extra->key), {width, plan.height}}))
             actions.push_back(extra->action);
         if (context.is_finished) item_tooltip(style, style.text("help.lesson_explore"));
     }
-    ImGui::SetCursorScreenPos({back_x, row.y});
+    ImGui::SetCursorScreenPos({replay_x, row.y});
+    if (row_button(style, {.id = "###lesson_replay",
+                           .text = plan.replay_width > plan.height ? style.text("lesson.replay") : "",
+                           .size = {plan.replay_width, plan.height},
+                           .arrow = Arrow::Round,
+                           .enabled = lesson.can_replay()}))
+        actions.emplace_back(ReplayStep{});
+    item_tooltip(style, style.text("help.lesson_replay"));
+
+    ImGui::SetCursorScreenPos({replay_x + plan.replay_width + plan.gap, row.y});
     if (row_button(style, {"###lesson_back",
                            style.text("lesson.back"),
                            {plan.back_width, plan.height},
@@ -159,12 +184,13 @@ void lesson_buttons(const Style& style, const PanelContext& context, const Lesso
 
 void exploring_row(const Style& style, const LessonButtonsPlan& plan, const render::Rect& row, bool focus,
                    Actions& actions) {
-    const float button_x = row.right() - plan.total_width();
+    const float width = plan.back_width + plan.gap + plan.next_width;
+    const float button_x = row.right() - width;
     ImGui::SetCursorScreenPos({button_x, row.y});
     if (focus) ImGui::SetKeyboardFocusHere();
     if (row_button(style, {.id = "###lesson_return",
                            .text = style.text("lesson.return"),
-                           .size = {plan.total_width(), plan.height},
+                           .size = {width, plan.height},
                            .primary = true})) {
         actions.emplace_back(ReturnToLesson{});
     }

@@ -1,4 +1,4 @@
-// The bottom row of the lesson card: the Back and Next buttons, which never move, and at most one more.
+// The bottom row of the lesson card: the Replay, Back and Next buttons, which never move, and at most one more.
 #pragma once
 
 #include "app/actions/action.h"
@@ -8,17 +8,18 @@
 
 namespace app {
 
-// The sizes of the Back and Next buttons at the right end of the row.
+// The sizes of the three buttons at the right end of the row.
 struct LessonButtonsPlan {
     float height = 0;
+    float replay_width = 0; // as wide as high if it has only its icon
     float back_width = 0;
     float next_width = 0;
     float gap = 0;
 
-    float total_width() const { return back_width + gap + next_width; }
+    float total_width() const { return replay_width + gap + back_width + gap + next_width; }
 };
 
-LessonButtonsPlan plan_lesson_buttons(const Style& style);
+LessonButtonsPlan plan_lesson_buttons(const Style& style, float row_width);
 
 // Returns the width that the buttons leave for the chapter's step dots.
 float width_for_dots(const Style& style, const PanelContext& context, const LessonButtonsPlan& plan, float row_width);

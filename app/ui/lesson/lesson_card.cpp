@@ -132,10 +132,10 @@ ChoiceLayout layout_choices(const Style& style, const CardBody& body, float size
 LessonCardPlan layout_card(const Style& style, float window_width, std::optional<float> text_height) {
     const float em = style.em;
     const float width = card_width(style, window_width);
-    LessonCardPlan plan{.card = {std::round((window_width - width) / 2), std::round(em * kMarginTop), width, 0},
-                        .buttons = plan_lesson_buttons(style)};
+    LessonCardPlan plan{.card = {std::round((window_width - width) / 2), std::round(em * kMarginTop), width, 0}};
     const float left = plan.card.x + std::round(em * kCardPaddingX);
     const float inner = width - 2 * std::round(em * kCardPaddingX);
+    plan.buttons = plan_lesson_buttons(style, inner);
     float y = plan.card.y + std::round(em * kCardPaddingY);
     if (text_height) {
         const TextStyle text_style(style, kSmall);
@@ -185,6 +185,30 @@ std::string waiting_text(const Style& style, const PanelContext& context) {
     return style.catalog.fill("lesson.plays_until", {{"time", seconds_text(step.end)}});
 }
 
+std::string step_number_text(const Style& style, const LessonPlayer& lesson, std::size_t step) {
+    return style.catalog.fill("lesson.beat_of", {{"beat", std::to_string(step + 1)},
+                                                 {"count", std::to_string(lesson.lesson().steps.size())}});
+}
+
+// Draws a bar along the card's top edge that shows how far the whole lesson has got.
+void lesson_progress_bar(const Style& style, const LessonPlayer& lesson, const render::Rect& card, float rounding) {
+    const float done = static_cast<float>(lesson.step() + 1) / static_cast<float>(lesson.lesson().steps.size());
+    const float thickness = std::max(2.0F, std::round(style.em * 0.2F));
+    const float left = card.x + rounding;
+    ImGui::GetWindowDrawList()->AddRectFilled({left, card.y},
+                                              {left + done * (card.width - 2 * rounding), card.y + thickness},
+                                              to_u32(style.theme.accent), thickness / 2);
+}
+
+// A step with a question shows that, because its text gives the answer.
+std::string dot_tooltip_text(const Style& style, const PanelContext& context, std::size_t step) {
+    const lesson::Step& content = context.lesson->lesson().step(step);
+    const lesson::Texts& texts = content.question ? content.question->text : content.text;
+    return style.catalog.fill("act.part",
+                              {{"title", step_number_text(style, *context.lesson, step)},
+                               {"detail", lesson::strip_markup(localized_text(texts, context.card_languages.first))}});
+}
+
 void chapter_row(const Style& style, const PanelContext& context, float width) {
     const LessonPlayer& lesson = *context.lesson;
     const std::string_view language = context.card_languages.first;
@@ -200,6 +224,7 @@ void chapter_row(const Style& style, const PanelContext& context, float width) {
     const std::size_t chapter = lesson.compiled_step().chapter;
     std::string title = localized_text(chapters[chapter].title, language);
     if (chapters.size() > 1) title = std::to_string(chapter + 1) + "   " + title;
+    title += "  ·  " + step_number_text(style, lesson, lesson.step());
 
     float available_width = width;
     const auto draw_right_aligned = [&](const std::string& remark) {
@@ -227,7 +252,8 @@ void chapter_row(const Style& style, const PanelContext& context, float width) {
 }
 
 // Draws a dot for each step of the chapter. A click on a dot goes to that step.
-void step_dots(const Style& style, const LessonPlayer& lesson, ImVec2 size, Actions& actions) {
+void step_dots(const Style& style, const PanelContext& context, ImVec2 size, Actions& actions) {
+    const LessonPlayer& lesson = *context.lesson;
     const float em = style.em;
     const std::size_t first = lesson.lesson().first_step(lesson.compiled_step().chapter);
     const std::size_t count = lesson.lesson().chapter_of(lesson.step()).steps.size();
@@ -250,8 +276,7 @@ void step_dots(const Style& style, const LessonPlayer& lesson, ImVec2 size, Acti
         // Align the first dot with the text above.
         const ImVec2 center{x + radius, corner.y + size.y / 2};
         draw.AddCircleFilled(center, current || hovered ? radius * 1.5F : radius, to_u32(color), 16);
-        item_tooltip(style, style.catalog.fill("lesson.beat_of",
-                                               {{"beat", std::to_string(i + 1)}, {"count", std::to_string(count)}}));
+        item_tooltip(style, hovered ? dot_tooltip_text(style, context, first + i) : std::string());
     }
 }
 
@@ -387,6 +412,7 @@ void lesson_card(const Style& style, const PanelContext& context, const LessonCa
     const render::Rect row = on_screen(plan.row);
     if (lesson.taken_over()) return exploring_row(style, plan.buttons, row, focus, actions);
 
+    lesson_progress_bar(style, lesson, card, em * 0.75F);
     ImGui::SetCursorPos({plan.chapter.x, plan.chapter.y});
     chapter_row(style, context, plan.chapter.width);
     ImGui::SetCursorPos({plan.text.x, plan.text.y});
@@ -397,7 +423,7 @@ void lesson_card(const Style& style, const PanelContext& context, const LessonCa
     }
     ImGui::EndChild();
     ImGui::SetCursorPos({plan.row.x, plan.row.y});
-    step_dots(style, lesson, {width_for_dots(style, context, plan.buttons, row.width), row.height}, actions);
+    step_dots(style, context, {width_for_dots(style, context, plan.buttons, row.width), row.height}, actions);
     lesson_buttons(style, context, plan.buttons, row, focus, actions);
 }
 

@@ -15,10 +15,10 @@ namespace app {
 struct LessonCardPlan {
     float height = 0; // of the strip
     render::Rect card;
-    render::Rect chapter;
-    render::Rect text;
-    render::Rect row; // the row with the dots and the buttons
-    LessonButtonsPlan buttons;
+    render::Rect chapter = {};
+    render::Rect text = {};
+    render::Rect row = {}; // the row with the dots and the buttons
+    LessonButtonsPlan buttons = {};
     float text_size = 1; // for this step, relative to Style::em
 };
 

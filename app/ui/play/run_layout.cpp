@@ -342,7 +342,7 @@ void RunLayout::draw_stage(const render::Rect& rect) {
     ImGui::SetCursorPos({0, 0});
     memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
                           {memory_.node_positions, memory_.gesture, memory_.stage_painter}, actions_);
-    corner_buttons(style_, context_, focus_, memory_.stage, actions_);
+    memory_.offers_next_item = corner_buttons(style_, context_, focus_, memory_.stage, actions_);
     if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
         stage_controls(style_, context_, controls, {memory_.stage, memory_.stage_corner, memory_.value}, actions_);
@@ -430,6 +430,7 @@ ScreenLayout draw_run(const Style& style, const PanelContext& context, FrameMemo
     }
     advance_seat_change(style, context, memory);
     memory.value.rect = {};
+    memory.offers_next_item = false;
 
     const ScreenLayout layout = RunLayout(style, context, memory, actions).draw();
 

@@ -48,6 +48,7 @@ struct FrameMemory {
     bool panel_collapsible = false;        // see ResponsiveLayout
     bool panel_and_request_box_fit = true; // see ResponsiveLayout
     bool shows_log_view = false;           // on the stage
+    bool offers_next_item = false;         // with a button on the stage
     render::Rect card_rect;                // the screen rectangle of the lesson card's strip; empty without a lesson
 };
 

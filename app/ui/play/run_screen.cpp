@@ -313,7 +313,13 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
     } else if (const auto* situation = action.get_if<CreateSituation>()) {
         handle(*situation);
     } else if (const auto on_lesson = action.as<LessonAction>()) {
-        lesson() != nullptr ? handle(*on_lesson) : handle_after_lesson(*on_lesson, consequences);
+        if (lesson() == nullptr) {
+            handle_after_lesson(*on_lesson, consequences);
+        } else if (lesson()->at_end() && std::holds_alternative<ContinueLesson>(*on_lesson)) {
+            consequences.emplace_back(OpenNextItem{});
+        } else {
+            handle(*on_lesson);
+        }
     } else {
         const auto on_view = action.as<ViewAction>();
         const auto implied = on_view ? document_.as_lesson_action(*on_view) : std::nullopt;
@@ -393,20 +399,14 @@ void RunScreen::handle(const LessonAction& action) {
         }
         return save_progress();
     }
-    show_notice(view_state_, {.key = item_ != nullptr ? "lesson.left" : "lesson.left_last", .values = {}});
+    show_notice(view_state_, {.key = "lesson.left", .values = {}});
 }
 
-// After the end of a lesson: "back" returns to the lesson, "next" opens the next one.
+// After the user has left a lesson, "back" returns to it.
 void RunScreen::handle_after_lesson(const LessonAction& action, Actions& consequences) {
-    const bool back = std::holds_alternative<LessonBack>(action);
-    if (!back && !std::holds_alternative<ContinueLesson>(action)) return;
-    if (back && !last_lesson_.file.empty()) {
-        consequences = {OpenLesson{last_lesson_.file, {}}, GoToStep{last_lesson_.step}};
-    } else if (!last_lesson_.file.empty() && item_ != nullptr) {
-        consequences = {OpenNextItem{.is_lesson = true}};
-    } else {
-        show_notice(view_state_, {.key = "keys.why_lesson", .values = {}});
-    }
+    if (!std::holds_alternative<LessonBack>(action)) return;
+    if (last_lesson_.file.empty()) return show_notice(view_state_, {.key = "keys.why_lesson", .values = {}});
+    consequences = {OpenLesson{last_lesson_.file, {}}, GoToStep{last_lesson_.step}};
 }
 
 void RunScreen::save_progress() {

@@ -51,7 +51,8 @@ void sign_in_form(const PracticeContext& context, lesson::SignIn kind) {
     prose(style, style.text(problem == nullptr ? "practice.name_first" : problem),
           problem == nullptr ? style.theme.text : style.theme.trouble_text, kSmall);
     const bool is_valid = !plain.empty() && problem == nullptr;
-    if (page_button(style, {.key = "practice.begin", .is_enabled = is_valid, .is_primary = true, .begins_row = true}) ||
+    if (page_button(context,
+                    {.key = "practice.begin", .is_enabled = is_valid, .is_primary = true, .begins_row = true}) ||
         (is_entered && is_valid))
         context.actions.emplace_back(SetStudent{std::exchange(name, {})});
     action_button(context, {"practice.resume"}, ShowDialog{Dialog::Open});
@@ -63,9 +64,10 @@ void conflict_question(const PracticeContext& context) {
         prose(style,
               style.catalog.fill("practice.conflicts", {{"count", std::to_string(context.practice.conflict_count())}}),
               style.theme.text);
-        action_button(context, {.key = "practice.keep_own", .is_primary = true, .begins_row = true},
+        action_button(context, {.key = "practice.keep_own", .is_primary = true, .begins_row = true, .choice = 0},
                       ResolveConflicts{false});
-        action_button(context, {.key = "practice.take_opened", .is_primary = true}, ResolveConflicts{true});
+        action_button(context, {.key = "practice.take_opened", .is_primary = true, .choice = 1},
+                      ResolveConflicts{true});
     });
 }
 
@@ -90,15 +92,15 @@ void hand_in_section(const PracticeContext& context) {
     if (wanted && !is_confirmed) {
         prose(style, style.catalog.fill("practice.still_open", {{"count", std::to_string(open)}}),
               style.theme.trouble_text, kSmall);
-        if (page_button(style, {.key = "practice.keep_working", .is_primary = true, .begins_row = true}))
+        if (page_button(context, {.key = "practice.keep_working", .is_primary = true, .begins_row = true}))
             wanted.reset();
-        is_confirmed = page_button(style, {"practice.hand_in_anyway"});
+        is_confirmed = page_button(context, {"practice.hand_in_anyway"});
     } else {
         wanted.reset();
         prose(style, style.text("practice.hand_in_about"), style.theme.text, kSmall);
-        if (page_button(style, {.key = "practice.save_answers", .is_primary = true, .begins_row = true}))
+        if (page_button(context, {.key = "practice.save_answers", .is_primary = true, .begins_row = true}))
             wanted = To::File;
-        if (page_button(style, {"practice.copy_answers"})) wanted = To::Clipboard;
+        if (page_button(context, {"practice.copy_answers"})) wanted = To::Clipboard;
     }
     if (wanted && is_confirmed) {
         context.actions.emplace_back(

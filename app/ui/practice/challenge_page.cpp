@@ -224,8 +224,9 @@ class ChallengePage {
 
     void draw_prediction_buttons() const {
         ImGui::PushStyleVarX(ImGuiStyleVar_FramePadding, style_.em * 2.5F);
-        action_button(context_, {.key = "quiz.yes", .is_primary = true, .begins_row = true}, GiveAnswer{"yes"});
-        action_button(context_, {.key = "quiz.no", .is_primary = true}, GiveAnswer{"no"});
+        action_button(context_, {.key = "quiz.yes", .is_primary = true, .begins_row = true, .choice = 0},
+                      GiveAnswer{"yes"});
+        action_button(context_, {.key = "quiz.no", .is_primary = true, .choice = 1}, GiveAnswer{"no"});
         ImGui::PopStyleVar();
     }
 
@@ -389,7 +390,10 @@ class ChallengePage {
 
     void draw_suspects() const {
         section_heading(style_, style_.text("practice.name_mistake"));
-        for (const raft::Mistake suspect : attempt_.challenge().suspects) {
+        const std::vector<raft::Mistake>& suspects = attempt_.challenge().suspects;
+        if (const auto choice = context_.memory.keys.choice; choice && *choice < suspects.size())
+            context_.actions.emplace_back(GiveAnswer{practice::write_suspect(suspects[*choice])});
+        for (const raft::Mistake suspect : suspects) {
             const bool is_named = player_.suspect() == suspect;
             const std::string answer = practice::write_suspect(suspect);
             if (list_row(style_, {.id = answer,

@@ -101,10 +101,10 @@ class MarksPage {
     void draw_buttons() const {
         const bool has_marks = !marking_.rows().empty();
         ImGui::Spacing();
-        if (page_button(style_, {.key = "marks.save",
-                                 .is_enabled = has_marks && !teaching_.is_busy(),
-                                 .is_primary = true,
-                                 .begins_row = true}))
+        if (page_button(context_, {.key = "marks.save",
+                                   .is_enabled = has_marks && !teaching_.is_busy(),
+                                   .is_primary = true,
+                                   .begins_row = true}))
             ImGui::OpenPopup("###outputs");
         if (begin_menu_at_item(style_, "###outputs")) {
             const auto item = [&](const char* key, What what, bool is_enabled) {

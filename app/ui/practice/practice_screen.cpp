@@ -13,6 +13,7 @@ namespace app {
 namespace {
 
 constexpr float kAssignmentWidth = 38; // em
+constexpr std::string_view kNextKey = "practice.next";
 
 void home_page(const PracticeContext& context) {
     const Style& style = context.style;
@@ -48,7 +49,8 @@ void home_page(const PracticeContext& context) {
 
 } // namespace
 
-bool page_button(const Style& style, const ActionButton& button) {
+bool page_button(const PracticeContext& context, const ActionButton& button) {
+    const Style& style = context.style;
     const std::string label = style.imgui_label(button.key, button.key);
     if (!button.begins_row) continue_row(style, label);
     ImGui::BeginDisabled(!button.is_enabled);
@@ -56,11 +58,16 @@ bool page_button(const Style& style, const ActionButton& button) {
                                 ? primary_button(style, label.c_str())
                                 : ImGui::Button(label.c_str(), {button_width(style, label), 0});
     ImGui::EndDisabled();
-    return is_pressed;
+    PageKeys& keys = context.memory.keys;
+    const bool has_key = button.choice ? keys.choice == button.choice
+                                       : (keys.enter && button.is_primary) || (keys.next && button.key == kNextKey);
+    const bool is_pressed_by_key = has_key && button.is_enabled;
+    if (is_pressed_by_key) keys = {};
+    return is_pressed || is_pressed_by_key;
 }
 
 void action_button(const PracticeContext& context, const ActionButton& button, const Action& action) {
-    if (page_button(context.style, button)) context.actions.push_back(action);
+    if (page_button(context, button)) context.actions.push_back(action);
 }
 
 void next_item_row(const PracticeContext& context, bool is_over) {
@@ -143,6 +150,11 @@ bool PracticeScreen::apply(const Action& action, Actions& consequences) {
         practice_.apply(opening_);
         return true;
     }
+    if (const auto* next = action.get_if<ContinueLesson>()) memory_.keys = {.next = true, .enter = next->is_enter};
+    if (const auto* answer = action.get_if<ChooseAnswer>()) memory_.keys = {.choice = answer->choice};
+    if (action.get_if<LessonBack>() != nullptr && task() != nullptr && !is_finished() &&
+        std::holds_alternative<ChallengePlayer>(task()->player))
+        consequences.emplace_back(UndoAnswer{});
     if (action.get_if<ContinueTask>() == nullptr || task() == nullptr) return false;
     if (!practice_.continue_task()) consequences.push_back(item() != nullptr ? Action(OpenNextItem{}) : GoBack{});
     memory_.challenge = {};
@@ -173,6 +185,7 @@ ScreenLayout PracticeScreen::draw(const Style& style, const PanelContext& window
             break;
     }
     ImGui::PopStyleVar();
+    memory_.keys = {};
     return {};
 }
 

@@ -20,8 +20,16 @@ struct ChallengeMemory {
     std::optional<std::size_t> reviewed_turn;     // at which a student's run stands unless it is replayed
 };
 
+// The keys that press a button of the page in the next frame.
+struct PageKeys {
+    bool next = false;
+    bool enter = false;
+    std::optional<std::size_t> choice = {}; // 0 for the key 1
+};
+
 // The state that the pages keep between frames.
 struct PracticeMemory {
+    PageKeys keys;
     render::LayoutCache node_positions;
     std::string chosen_nodes;   // of a question whose answer is a set
     bool hides_answers = false; // about typed logs
@@ -90,8 +98,10 @@ struct ActionButton {
     bool is_enabled = true;
     bool is_primary = false;
     bool begins_row = false;
+    std::optional<std::size_t> choice = {}; // it is this answer to a question, counted from 0
 };
-bool page_button(const Style& style, const ActionButton& button);
+// Returns whether the button is pressed, or its key: its digit, Enter if it is primary, or → for Next.
+bool page_button(const PracticeContext& context, const ActionButton& button);
 // Adds the action if the button is pressed.
 void action_button(const PracticeContext& context, const ActionButton& button, const Action& action);
 

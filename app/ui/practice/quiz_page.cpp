@@ -68,6 +68,18 @@ void draw_quiz_picture(const Style& style, const QuizPlayer& player) {
     ImGui::EndChild();
 }
 
+// A digit picks the choice at that position, unless the choices are numbers themselves.
+bool is_chosen_by_digit(const PracticeContext& context, const Quiz& quiz, const std::string& choice) {
+    const std::optional<std::size_t> position = context.memory.keys.choice;
+    // The table of commands has no key 0, because no node has that number.
+    const bool is_zero_typed =
+        context.window.view_state.dialog == Dialog::None && ImGui::GetIO().InputQueueCharacters.contains('0');
+    if (!position) return is_zero_typed && choice == "0";
+    const auto is_number = [](const std::string& text) { return text.front() >= '0' && text.front() <= '9'; };
+    if (std::ranges::any_of(quiz.choices, is_number)) return choice == std::to_string(*position + 1);
+    return *position < quiz.choices.size() && choice == quiz.choices[*position];
+}
+
 void draw_quiz_choices(const PracticeContext& context, const QuizPlayer& player) {
     const Quiz& quiz = player.quiz();
     const bool is_set = quiz.kind == Quiz::Kind::Electable;
@@ -90,7 +102,7 @@ void draw_quiz_choices(const PracticeContext& context, const QuizPlayer& player)
                                                : is_correct ? theme.leader_text
                                                             : theme.trouble_text);
         ImGui::EndDisabled();
-        if (!is_pressed || is_final) continue;
+        if (is_final || !(is_pressed || is_chosen_by_digit(context, quiz, choice))) continue;
         std::string answer = is_set ? chosen + choice : choice;
         if (is_set && is_chosen) std::erase(answer, choice.front());
         if (is_set) std::ranges::sort(answer);

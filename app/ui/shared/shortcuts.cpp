@@ -85,6 +85,7 @@ void handle_key(std::string key, bool repeated, CommandState state, Actions& act
         actions.emplace_back(
             PressedKey{state.digit > 0 ? pressed_key : std::string(command->keys_in_help()), command->help});
     }
+    state.is_repeat = repeated;
     Outcome outcome = outcome_of(command->command, state);
     if (outcome.why_not)
         std::tie(outcome.why_not->refused, outcome.why_not->digit) = std::pair(command->command, state.digit);
@@ -135,6 +136,13 @@ bool is_anything_pressed() {
 void claim_tab_key(const ViewState& view_state) {
     const bool should_claim = !view_state.keyboard_focus && !view_state.menu_open && view_state.dialog == Dialog::None;
     if (should_claim && !ImGui::GetIO().WantTextInput) ImGui::SetKeyOwner(ImGuiKey_Tab, ImGui::GetID("###our_tab"));
+}
+
+void claim_arrow_keys(const ViewState& view_state) {
+    const ImGuiIO& io = ImGui::GetIO();
+    if (io.NavVisible || io.WantTextInput || view_state.menu_open || view_state.dialog != Dialog::None) return;
+    for (const ImGuiKey key : {ImGuiKey_LeftArrow, ImGuiKey_RightArrow})
+        ImGui::SetKeyOwner(key, ImGui::GetID("###arrows"));
 }
 
 void claim_remote_keys() {

@@ -20,4 +20,8 @@ void claim_tab_key(const ViewState& view_state);
 // Keeps Dear ImGui from scrolling or moving the focus on PgUp and PgDn. Call in every frame, inside a window.
 void claim_remote_keys();
 
+// Call in each frame of a page. ← and → then mean "back" and "next", unless the user has begun to move between its
+// controls with Tab, ↑ or ↓.
+void claim_arrow_keys(const ViewState& view_state);
+
 } // namespace app

@@ -117,13 +117,21 @@ bool is_mouse_near(const Style& style, render::Rect rect) {
            mouse.y < rect.bottom() + margin;
 }
 
+// On a phone, a node's buttons need a second row.
+bool card_button(const Style& style, std::string_view key) {
+    const std::string label = style.imgui_label(key, key);
+    const float max_width = ImGui::GetIO().DisplaySize.x - 2 * style.em;
+    if (ImGui::GetCursorPosX() + button_width(style, label) > max_width) ImGui::NewLine();
+    return ImGui::Button(label.c_str());
+}
+
 void command_button(const Style& style, const PanelContext& context, Command command, std::string_view key,
                     raft::NodeId node, Actions& actions) {
     CommandState state = command_state(context);
     state.nodes.insert(node);
     Outcome outcome = outcome_of(command, state);
     ImGui::BeginDisabled(outcome.why_not.has_value());
-    const bool pressed = ImGui::Button(style.imgui_label(key, key).c_str());
+    const bool pressed = card_button(style, key);
     ImGui::EndDisabled();
     explain_disabled(style, outcome.why_not, actions);
     ImGui::SameLine(0, style.em * 0.4F);
@@ -140,6 +148,8 @@ void node_buttons(const Style& style, const PanelContext& context, raft::NodeId 
     command_button(style, context, Command::KillOrRestart, up ? "card.kill" : "card.restart", node, actions);
     command_button(style, context, Command::IsolateOrRejoin,
                    is_isolated(world, node) ? "card.reconnect" : "card.isolate", node, actions);
+    if (up && world.servers[node].node.role != raft::Role::Leader)
+        command_button(style, context, Command::FireTimer, "card.time_out", node, actions);
     command_button(style, context, Command::AskWhy, "card.why", node, actions);
 }
 
@@ -213,7 +223,7 @@ void action_card(const Style& style, const PanelContext& context, const render::
         } else {
             target_question_buttons(style, context, target, actions);
         }
-        if (ImGui::Button(style.imgui_label("card.more", "card.more").c_str())) {
+        if (card_button(style, "card.more")) {
             actions.emplace_back(OpenMenu{target});
         }
         ImGui::BringWindowToDisplayFront(ImGui::GetCurrentWindow());

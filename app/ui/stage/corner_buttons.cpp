@@ -68,7 +68,7 @@ void scroll_buttons(const Style& style, const render::LogTable& table, ImVec2 si
 
 } // namespace
 
-void corner_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
+bool corner_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
                     const render::Scene& stage, Actions& actions) {
     render::View view = view_of(style, context.view_state, context.session.speed(), focus);
     view.violation = context.data.violation;
@@ -90,6 +90,17 @@ void corner_buttons(const Style& style, const PanelContext& context, const Lesso
         ImGui::BeginChild(id, size, ImGuiChildFlags_NavFlattened, ImGuiWindowFlags_NoScrollbar);
     };
 
+    // The zoomed stage has no free corner, and the way back must always be there.
+    if (context.view_state.zoomed_node && !shows_log_view) {
+        const std::string label = style.imgui_label("menu.look_at_all", "show_all_nodes");
+        const ImVec2 button_size{button_width(style, label), height};
+        begin_buttons("###zoom_button", {std::round(free_area.right() - button_size.x), std::round(free_area.y)},
+                      button_size);
+        if (ImGui::Button(label.c_str(), button_size)) actions.emplace_back(ZoomToNode{});
+        ImGui::EndChild();
+        return false;
+    }
+
     const ImVec2 size{logs_width + (scrolls ? 2 * (height + gap) : 0), height};
     const auto at = offers_logs ? position_of(stage, free_area, size, shows_log_view, std::nullopt) : std::nullopt;
     if (at) {
@@ -102,7 +113,7 @@ void corner_buttons(const Style& style, const PanelContext& context, const Lesso
     }
     const render::Rect taken = at ? render::Rect{at->x, at->y, size.x, size.y} : render::Rect{};
     const bool offers_next = context.is_finished && context.next_item != nullptr;
-    if (shows_log_view || context.lesson != nullptr || (style.presenting && !offers_next)) return;
+    if (shows_log_view || context.lesson != nullptr || (style.presenting && !offers_next)) return false;
     // If the title of the next item has no free corner, a shorter button may still have one.
     const std::string next = offers_next ? next_item_text(style, context.course, *context.next_item) : "";
     for (const std::string& text : {next, std::string(style.text(offers_next ? "course.next" : "break.title"))}) {
@@ -114,8 +125,10 @@ void corner_buttons(const Style& style, const PanelContext& context, const Lesso
         if (segment_button(style, text + (offers_next ? "###next_item" : "###break_it"), offers_next))
             actions.push_back(offers_next ? Action(OpenNextItem{}) : ShowDialog{Dialog::BreakIt});
         item_tooltip(style, offers_next ? next : style.text("help.break_it"));
-        return ImGui::EndChild();
+        ImGui::EndChild();
+        return offers_next;
     }
+    return false;
 }
 
 } // namespace app

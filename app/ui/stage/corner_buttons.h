@@ -10,8 +10,9 @@
 
 namespace app {
 
-// Call after the stage has been drawn in the current window. `stage` is its scene.
-void corner_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
+// Call after the stage has been drawn in the current window. `stage` is its scene. Returns whether a button leads to
+// the next item of the course.
+bool corner_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
                     const render::Scene& stage, Actions& actions);
 
 } // namespace app

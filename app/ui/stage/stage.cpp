@@ -191,8 +191,6 @@ void handle_stage_mouse(const Pointer& pointer, const PanelContext& context, boo
         if (!in_multi_selection) actions.emplace_back(Select{target});
         actions.emplace_back(OpenMenu{*target});
     }
-    if (drawing || !ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) return;
-    if (node != nullptr) actions.emplace_back(ZoomToNode{node->node});
 }
 
 // Ctrl with the wheel, which is also how a pinch is reported, zooms in on the nearest node and out again.

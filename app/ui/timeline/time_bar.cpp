@@ -98,10 +98,10 @@ void playback_buttons(const Style& style, const PanelContext& context, float gap
         if (is_pressed) append(actions, std::move(outcome));
         ImGui::SameLine(0, gap);
     };
-    button("###step_back", Icon::Back, Command::PreviousEvent, "help.step_back");
+    button("###step_back", Icon::Back, Command::Previous, "help.step_back");
     button("###play", context.session.playing() ? Icon::Pause : Icon::Play, Command::PlayOrPause,
            manual && !manual->replays ? "help.hand_play" : "help.play");
-    button("###step", Icon::Step, Command::NextEvent,
+    button("###step", Icon::Step, Command::Next,
            manual && context.session.waits_for_user() ? "help.hand_step" : "help.step");
 }
 

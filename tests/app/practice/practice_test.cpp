@@ -111,7 +111,6 @@ TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
     EXPECT_EQ(practice::write_logs(logs), "1 2\n1 2\n1 3");
     ui.click("exam.play_origin");
     ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
-    ui.apply(app::ContinueLesson{});
     for (raft::NodeId node = 0; node < logs.size(); ++node)
         EXPECT_EQ(practice::terms_of(ui.world().servers[node].node.log), logs[node].terms);
     ui.click("back");

@@ -101,17 +101,17 @@ TEST(Calm, play_shows_at_most_fourteen_controls) {
     }
 }
 
-TEST(Calm, a_lesson_shows_at_most_five_controls_and_its_answers) {
+TEST(Calm, a_lesson_shows_at_most_six_controls_and_its_answers) {
     Interface ui({.size = {1280, 720}});
     for (const std::string& name : shipped_names("lessons")) {
         ui.apply(app::OpenLink{"#lesson=" + name});
-        for (bool is_over = false; !is_over; ui.program().apply(app::ContinueLesson{})) {
+        for (;; ui.program().apply(app::ContinueLesson{})) {
             ui.run_frames(1);
             std::set<std::string> controls = visible_controls(ui);
             std::erase_if(controls, [](const std::string& id) { return id.starts_with("choice"); });
-            EXPECT_THAT(controls, testing::AllOf(testing::SizeIs(testing::Le(5)), testing::Contains("lesson_back")))
+            EXPECT_THAT(controls, testing::AllOf(testing::SizeIs(testing::Le(6)), testing::Contains("lesson_back")))
                 << ui.program().screen().address();
-            is_over = ui.program().screen().is_finished();
+            if (ui.program().screen().is_finished()) break;
         }
     }
 }

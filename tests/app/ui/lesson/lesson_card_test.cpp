@@ -316,7 +316,7 @@ TEST(LessonWindow, cluster_can_be_explored_after_the_last_step) {
     finish_step(ui);
     const std::uint64_t digest = digest_at_end_of(ui, last);
     const sim::Time at = ui.session().now();
-    ui.key(ImGuiKey_Enter); // same as the Explore button
+    ui.click("lesson_explore");
     EXPECT_EQ(ui.program().lesson(), nullptr);
     EXPECT_EQ(sim::digest(history::replay(ui.session().run(), {ui.session().position().branch, at}).world()), digest);
     EXPECT_TRUE(ui.exists("send"));
@@ -329,7 +329,7 @@ TEST(LessonWindow, only_the_users_own_run_is_autosaved) {
     go_to(ui, "silence");
     finish_step(ui);
     EXPECT_FALSE(std::filesystem::exists(file));
-    ui.key(ImGuiKey_LeftArrow); // moves in time, but changes nothing
+    ui.apply(app::StepToPreviousEvent{}); // moves in time, but changes nothing
     EXPECT_FALSE(std::filesystem::exists(file));
     ui.program().apply(app::ApplyInputs{sim::Kill{0}});
     EXPECT_TRUE(std::filesystem::exists(file));

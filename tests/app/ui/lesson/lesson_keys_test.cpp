@@ -126,23 +126,23 @@ TEST(LessonKeys, remote_goes_forward_and_back) {
     EXPECT_EQ(lesson_of(ui).step() + 2, lesson_of(ui).lesson().steps.size());
     while (!lesson_of(ui).at_end())
         ui.key(ImGuiKey_PageDown);
+    const app::CourseItem* next = ui.program().course().after(ui.program().screen().item());
     ui.key(ImGuiKey_PageDown);
-    EXPECT_EQ(ui.program().lesson(), nullptr) << "continuing at the end leaves the lesson";
-    EXPECT_EQ(ui.view_state().notice->key, "lesson.left");
-    ui.key(ImGuiKey_PageUp);
-    ASSERT_NE(ui.program().lesson(), nullptr) << "going back reopens the lesson";
-    EXPECT_TRUE(lesson_of(ui).is_last_step());
+    EXPECT_EQ(ui.program().screen().item(), next) << "continuing at the end opens the next item";
 }
 
-TEST(LessonKeys, remote_opens_the_next_lesson_from_the_explored_cluster) {
+TEST(LessonKeys, in_the_explored_cluster_the_remote_steps_and_backspace_reopens_the_lesson) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "vote-refused"});
-    ui.program().apply(app::LeaveLesson{});
-    ui.key(ImGuiKey_Enter);
-    ASSERT_EQ(ui.program().lesson(), nullptr) << "Enter does not open the next lesson";
+    ui.key(ImGuiKey_End);
+    ui.apply(app::LeaveLesson{});
+    EXPECT_EQ(ui.view_state().notice->key, "lesson.left");
+    const sim::Time before = ui.session().now();
     ui.key(ImGuiKey_PageDown);
+    ASSERT_EQ(ui.program().lesson(), nullptr);
+    EXPECT_GT(ui.session().now(), before);
+    ui.key(ImGuiKey_Backspace);
     ASSERT_NE(ui.program().lesson(), nullptr);
-    EXPECT_EQ(ui.program().screen().item()->id, "old-term-commit");
-    EXPECT_EQ(lesson_of(ui).step(), 0U);
+    EXPECT_TRUE(lesson_of(ui).is_last_step());
 }
 
 TEST(LessonKeys, continuing_clears_the_selection) {
@@ -163,7 +163,7 @@ TEST(LessonKeys, home_and_end_go_to_the_first_and_last_step) {
     ui.key(ImGuiKey_Home);
     EXPECT_EQ(lesson_of(ui).step(), 0U);
     go_to(ui, "silence");
-    ui.key(ImGuiKey_RightArrow);
+    ui.apply(app::StepToNextEvent{});
     ASSERT_TRUE(lesson_of(ui).taken_over());
     ui.key(ImGuiKey_Home);
     EXPECT_TRUE(lesson_of(ui).taken_over()) << "Home now applies to the user's own run";

@@ -88,7 +88,7 @@ TEST(Keys, key_without_effect_explains_why) {
     EXPECT_EQ(notice_of(ui), "keys.why_undo");
     ui.key(ImGuiKey_Y, ImGuiMod_Ctrl);
     EXPECT_EQ(notice_of(ui), "keys.why_redo");
-    ui.key(ImGuiKey_Enter);
+    ui.key(ImGuiKey_Backspace);
     EXPECT_EQ(notice_of(ui), "keys.why_lesson");
     ui.type("2");
     ui.key(ImGuiKey_Z);
