@@ -167,7 +167,7 @@ picture_timeline() {
 picture_interfering() {
     open_window '' "$story" --at 1100
     close_introduction
-    click 510 372 # the leader, C
+    click 500 335 # the leader, C
     save
 }
 
