@@ -18,7 +18,8 @@ struct Pause {
     double seconds = 0; // of real time since it began
     // What happened up to and including this time is at rest, and does not move again during this pause.
     sim::Time settled_until = -1;
-    // So are the messages with lower ids. An input during a pause sends new ones, although the time stays the same.
+    // Messages with lower ids are at rest, too. The time alone cannot tell, because an input during a pause sends new
+    // messages while the time stays the same.
     sim::MessageId first_new_message = 0;
 
     // Returns a pause in which everything is at rest, as after a jump in time.

@@ -113,8 +113,8 @@ struct View {
 };
 
 // The durations of effects, in real seconds at any playback speed. An effect is a short animation for a recent event.
-// It advances with simulated time. While playback is paused it finishes in real time, so that a
-// paused picture is never left in mid-animation, and it does not begin again when playback resumes.
+// It advances with simulated time. While playback is paused it finishes in real time, so that a paused picture is never
+// left in mid-animation. It does not begin again when playback resumes.
 inline constexpr double kRoleChangeDuration = 0.4;
 inline constexpr double kCommitDuration = 0.25;
 inline constexpr double kVoteLingerDuration = 0.25; // a new leader's votes stay this long, and during a pause

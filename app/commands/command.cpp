@@ -31,7 +31,8 @@ Outcome open_or_close(const CommandState& state) {
 }
 
 using State = const CommandState&;
-// Without a lesson, the highlighted button of a run leads to the next item at its end, and otherwise plays or pauses.
+// Presses the highlighted button. In a run without a lesson, that is Next if the next item of the course is offered,
+// and otherwise Play or Pause.
 Outcome press_highlighted(State s) {
     if (s.lesson != nullptr || s.is_on_page) return {{ContinueLesson{.is_enter = true}}};
     return s.offers_next_item ? Outcome{{OpenNextItem{}}} : play_or_pause(s);
@@ -40,7 +41,8 @@ Outcome lesson_back(State s) {
     return only_if(s.is_on_page || !s.lesson_in_control() || s.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
 }
 
-// A key that is held down runs through events, but not through a lesson and on to the items after it.
+// In a run, a key that is held down keeps stepping. Lessons and pages ignore key repeats, because the user would
+// otherwise race through the course.
 Outcome go_forward(State s) {
     if (!s.lesson_in_control() && !s.is_on_page) return next_event(s);
     return s.is_repeat ? Outcome{} : Outcome{{ContinueLesson{}}};

@@ -7,7 +7,8 @@
 namespace app {
 namespace {
 
-// An important event replaces a caption after the first of these times, and any other event after the second.
+// During playback, an important event may replace a caption that has been visible for kMinCaptionSeconds. Any other
+// event has to wait for kUsualCaptionSeconds.
 constexpr double kMinCaptionSeconds = 1.5;
 constexpr double kUsualCaptionSeconds = 2.2;
 constexpr double kSecondsUntilPast = 6;
@@ -22,7 +23,8 @@ Relevance relevance_of(const history::History& history, const history::Highlight
     if (highlight.similar_step == history::SimilarStep::LoadReplication) return Relevance::None;
     if (highlight.starts_election || highlight.starts_pre_vote) return Relevance::Normal;
     if (highlight.similar_step == history::SimilarStep::ElectionWithoutMajority) return Relevance::None;
-    // A losing candidate changes its role with its vote. The vote of a deposed leader is no "similar step".
+    // A vote gets no caption, even if a candidate becomes a follower by granting it. This does not hide a leader that
+    // steps down to vote, because that highlight is not marked as GrantsVote.
     if (highlight.similar_step == history::SimilarStep::GrantsVote) return Relevance::None;
     if (highlight.is(history::EventKind::Fault) || highlight.is(history::EventKind::Commit) ||
         highlight.is(history::EventKind::RoleChange))
@@ -56,7 +58,8 @@ std::optional<sim::Time> next_news(const history::History& history, sim::Time an
         if (!important.empty() && important.back()->row == highlight.row) important.pop_back();
         important.push_back(&highlight);
     }
-    // Two important events get a caption each. More would leave the captions far behind the picture.
+    // If up to two important events are waiting, they get their captions in order. If there are more, only the newest
+    // gets one, because the captions would otherwise fall far behind the picture.
     if (!important.empty()) return (important.size() <= 2 ? important.front() : important.back())->at;
     return newest != nullptr ? std::optional(newest->at) : std::nullopt;
 }
@@ -78,7 +81,7 @@ const Caption& CaptionTrack::update(const Frame& frame, const render::Catalog& c
     } else if (frame.playback == Playback::Playing) {
         show_news(frame, catalog);
     }
-    // The user has read it before the run goes on.
+    // A caption that was visible during a pause counts as read, so the next event may replace it at once.
     if (frame.playback == Playback::Paused) seconds_visible_ = kUsualCaptionSeconds;
     return caption_;
 }

@@ -10,7 +10,8 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
     const sim::Time now = session.now();
     const bool panel_open = !view_state.tabs.empty() && (!view_state.panel_collapsed || view_state.panel_revealed);
     const auto is_open = [&](Tab tab) { return panel_open && view_state.tabs.or_first(view_state.tab) == tab; };
-    // A step that leads into the unknown has been simulated already, but must not be given away.
+    // A step is simulated before it is played. If it has extended the known history, the list hides the future events,
+    // which would reveal its outcome.
     const StepPlayback* step = session.step();
     RowLimits limits = view.limits;
     if (step != nullptr && step->span().max == history.known_until()) limits.after = 0;

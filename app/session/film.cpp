@@ -78,7 +78,8 @@ double FilmMoments::seconds_frozen(int frame) const {
     return static_cast<double>(std::max(0, frame - last)) / kFilmFrameRate;
 }
 
-// A film begins with a picture at rest and ends with a pause, so that those of consecutive steps of a lesson join.
+// A film begins with a picture at rest and ends with a pause, so that the films of consecutive lesson steps can be
+// joined without a jump.
 render::Motion FilmMoments::motion(int frame, const sim::World& world, const sim::InputSequence& inputs) const {
     render::Pause pause = render::Pause::settled_at(times_.front());
     if (world.now == times_.back()) pause = {world.now, seconds_frozen(frame), times_.front()};

@@ -24,7 +24,8 @@ constexpr std::size_t kMaxCheckpoints = 16;
 constexpr sim::Time kManualStep = 10 * sim::kMillisecond;
 static_assert(kManualStep >= render::kDepartureTime + render::kApproachTime);
 
-// Returns whether the action may continue or take back a series of steps.
+// Returns whether the times at which the recent steps began, to which a backward step returns, stay valid after this
+// action.
 bool keeps_step_origins(const SessionAction& action, sim::TimeMode time_mode) {
     return std::holds_alternative<StepToRow>(action) || std::holds_alternative<StepToNextEvent>(action) ||
            std::holds_alternative<StepToPreviousEvent>(action) || is_annotation(action) ||

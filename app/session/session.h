@@ -74,7 +74,8 @@ class Session {
     // If this is set, a step forward takes about a second of real time, in which now() moves to the step's end. The
     // session is not playing() meanwhile. Otherwise a step is immediate.
     void set_plays_steps(bool plays_steps) { plays_steps_ = plays_steps; }
-    // Makes steps slow enough to follow this branch as well.
+    // Sets the branch that is shown beside the current one. The speed of a step then allows for the messages and rings
+    // of both branches.
     void set_compared_branch(std::optional<history::BranchId> branch) { compared_branch_ = branch; }
     // Steps forward to this time.
     void step_to(sim::Time at);
@@ -85,7 +86,8 @@ class Session {
     // Returns what the stage needs in order to draw `world`, which is at now() on a branch with these inputs.
     render::Motion motion_of(const sim::World& world, const sim::InputSequence& inputs) const;
     render::Motion motion() const { return motion_of(world_, run_.inputs(branch_)); }
-    // Returns whether the stage changes in the next frame, because of playback, a step, or the glide after either.
+    // Returns whether the next frame will differ from this one: the run is playing, a step is being played, or the
+    // messages are still gliding to their resting positions.
     bool is_moving() const { return playing_ || step_ || pause_.seconds < render::kGlideSeconds; }
 
     // Simulates another branch a little further toward now(). Returns whether it has caught up.

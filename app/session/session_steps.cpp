@@ -82,7 +82,7 @@ void Session::step_to(sim::Time at) {
     world_ = current_world();
 }
 
-// The run has already got to the end of the step.
+// Starts to play a step from `from` to the current time. The caller has already simulated up to the end of the step.
 void Session::play_step_from(sim::Time from) {
     if (!plays_steps_) return;
     std::vector branches{branch_};
@@ -107,7 +107,8 @@ void Session::begin_pause() {
     if (pause_.at != now_) pause_ = {.at = now_, .settled_until = pause_.at};
 }
 
-// A lesson's step does not give away the inputs of the next one.
+// Messages approach their receivers only for inputs up to the stop time, so that a step of a lesson does not reveal the
+// deliveries of the next step.
 render::Motion Session::motion_of(const sim::World& world, const sim::InputSequence& inputs) const {
     return {.pause = pause_,
             .approaches = approaches_of(inputs, world, stop_.value_or(sim::kNever)),

@@ -9,19 +9,20 @@
 namespace app {
 namespace {
 
-// All of these are real seconds. The glide of the new messages follows a step, and makes it about a second long.
+// These durations are in real seconds. They do not include the glide of the new messages, which follows the step.
 constexpr double kMinStepSeconds = 0.6;
 constexpr double kMaxStepSeconds = 1.5; // a longer step gets a time-lapse
 constexpr double kFadeSeconds = 0.1;
 constexpr double kTimeLapseSeconds = 0.35;
 constexpr double kSecondsAfterTimeLapse = 0.75;
 
-// The minimum real seconds for the whole path of a message, or for a whole ring.
+// A message must take at least this many real seconds to travel its path, and a timeout ring to run down.
 constexpr double kRoutineSeconds = 4.0 / 60; // anything faster would seem to jump
 constexpr double kNewsSeconds = 0.45;
 constexpr double kElectionRingSeconds = 0.8;
 
-// Of a step with more events, the earlier ones always pass in the time-lapse. This bounds the work of planning.
+// A step shows at most this many of its last events, and passes the earlier ones in the time-lapse. This bounds the
+// work of planning it.
 constexpr std::uint64_t kMaxPlayedEvents = 2'000;
 
 // A part of a step in which time passes at a constant speed.
@@ -31,7 +32,8 @@ struct Stretch {
 
     double seconds() const { return seconds_per_tick * static_cast<double>(span.max - span.min); }
 
-    // Limits the speed and the end of the stretch, for something that moves `during` a time and needs `min_seconds`.
+    // Accounts for a message or ring that moves `during` a range of time, which must last at least `min_seconds` of
+    // real time. The stretch ends where that movement begins or ends, and slows down if it overlaps the movement.
     void make_visible(sim::Range during, double min_seconds) {
         if (during.max <= span.min) return;
         span.max = std::min(span.max, during.min > span.min ? during.min : during.max);

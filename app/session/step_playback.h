@@ -22,7 +22,7 @@ class StepPlayback {
 
     // Lets `seconds` of real time pass.
     void advance(double seconds) { seconds_ += seconds; }
-    // A step in which nothing moves is over from the start.
+    // Returns whether the step has been played to its end. A step that has nothing to animate takes no time.
     bool is_over() const { return seconds_ >= keyframes_.back().seconds; }
 
     sim::Range span() const { return {keyframes_.front().at, keyframes_.back().at}; }

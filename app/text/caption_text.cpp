@@ -71,7 +71,7 @@ Caption caption_of_grouped_row(const history::History& history, const history::E
     if (is_repetition) return caption;
     for (const history::Highlight& highlight : highlights.all().slice(row.first, row.count))
         caption.subjects.insert(highlight.node);
-    // Each node has a reason of its own. The last one stands for all.
+    // Each node of the row has its own reason, but the caption has room for one. It gives that of the last node.
     std::string reason = reason_of(main_sentence(text_of_moment(history, row.to, false, catalog), &last), catalog);
     if (!reason.empty() && caption.subjects.size() > 1)
         reason = catalog.fill("act.part", {{"title", node_name(last.node, catalog)}, {"detail", reason}});

@@ -42,8 +42,8 @@ Caption caption_of_last_row(const history::History& history, sim::Time now, cons
 // Describes what happened at exactly this time, even if it is too minor for a row.
 Caption caption_of_moment(const history::History& history, sim::Time at, const render::Catalog& catalog);
 
-// Returns the term in which several candidates have shared the votes so that none of them can get a majority from the
-// nodes that it reaches, although those are a majority (§5.2). Returns nullopt for a flawed cluster or a trace.
+// Returns the term of a split vote (§5.2): several candidates reach a majority of the nodes, but the votes are so
+// divided that none of them can win. Returns nullopt if there is none, and always for a flawed cluster or a trace.
 std::optional<raft::Term> split_term(const sim::World& world);
 
 // `term` must be the result of split_term().

@@ -28,7 +28,7 @@ float progress_of(const sim::InFlight& message, sim::Time now) {
     return static_cast<float>(static_cast<double>(progress.elapsed) / static_cast<double>(duration));
 }
 
-// It stays true after manual mode has ended.
+// The result does not change when manual mode ends, so a message that is in flight then does not jump.
 bool is_sent_in_manual_mode(const sim::InFlight& message) {
     return message.progress.elapsed == 0 && (message.due == sim::kNever || message.progress.remaining > 0);
 }

@@ -86,7 +86,8 @@ bool fits_narration(const StageCanvas& canvas, const raft::Node& leader, raft::I
             std::ranges::none_of(canvas.world.servers, has_uncounted_copy));
 }
 
-// The count that has just decided something stays for as long as playback stands at that moment.
+// Returns whether a tally that reached its majority at `at` is still shown. It lingers for `duration`, and for as long
+// as playback is paused at that time.
 bool has_just_decided(const StageCanvas& canvas, sim::Time at, double duration) {
     const bool stands_there = canvas.view.motion && at == canvas.world.now && at > 0;
     return stands_there || effect_progress(canvas.view, canvas.world.now, at, duration) < 1;

@@ -1,4 +1,5 @@
-// The bottom row of the lesson card: the Replay, Back and Next buttons, which never move, and at most one more.
+// The bottom row of the lesson card. The Replay, Back and Next buttons keep their positions in every step. A step may
+// add one further button.
 #pragma once
 
 #include "app/actions/action.h"

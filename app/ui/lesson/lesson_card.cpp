@@ -200,7 +200,7 @@ void lesson_progress_bar(const Style& style, const LessonPlayer& lesson, const r
                                               to_u32(style.theme.accent), thickness / 2);
 }
 
-// A step with a question shows that, because its text gives the answer.
+// If the step has a question, the tooltip shows the question, because the text of the step would reveal the answer.
 std::string dot_tooltip_text(const Style& style, const PanelContext& context, std::size_t step) {
     const lesson::Step& content = context.lesson->lesson().step(step);
     const lesson::Texts& texts = content.question ? content.question->text : content.text;

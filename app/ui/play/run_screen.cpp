@@ -188,7 +188,7 @@ double RunScreen::speed() const {
 void RunScreen::tick(const Style& style, double seconds) {
     Session& session = document_.session();
     const sim::Groups groups = view_state_.held_requests.empty() ? sim::Groups{} : sim::groups_of(session.world());
-    // Keys and buttons then act on the end of the step, so that quick presses never lag.
+    // A press first skips to the end of the step that is being played, so that quick presses do not queue up.
     if (is_anything_pressed()) session.finish_step();
     session.set_plays_steps(!style.reduced_motion);
     session.tick(seconds, frozen() ? 0 : speed());

@@ -96,7 +96,8 @@ class ChallengePage {
         move_picture_to(turn);
     }
 
-    // The next move or two, as of a request and its reply, are played as a step. Other turns are shown at once.
+    // Going forward by one or two turns, such as a request and its reply, is animated as a step. Any other turn is
+    // shown at once.
     void move_picture_to(std::size_t turn) {
         std::optional<Session>& picture = memory_.picture;
         const std::vector<Turn>& turns = player_.turns();

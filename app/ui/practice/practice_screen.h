@@ -20,7 +20,8 @@ struct ChallengeMemory {
     std::optional<std::size_t> reviewed_turn;     // at which a student's run stands unless it is replayed
 };
 
-// The keys that press a button of the page in the next frame.
+// The shortcut keys that the user has just pressed. When the page is next drawn, the matching button acts as if it had
+// been clicked.
 struct PageKeys {
     bool next = false;
     bool enter = false;
@@ -100,7 +101,8 @@ struct ActionButton {
     bool begins_row = false;
     std::optional<std::size_t> choice = {}; // it is this answer to a question, counted from 0
 };
-// Returns whether the button is pressed, or its key: its digit, Enter if it is primary, or → for Next.
+// Draws the button, and returns whether the user has clicked it or pressed its key. The key is a digit for a choice,
+// Enter for the primary button, and → for Next.
 bool page_button(const PracticeContext& context, const ActionButton& button);
 // Adds the action if the button is pressed.
 void action_button(const PracticeContext& context, const ActionButton& button, const Action& action);

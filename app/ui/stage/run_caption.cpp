@@ -14,7 +14,7 @@ constexpr float kMinWideCaptionWidth = 44; // both texts of a narrower caption m
 constexpr float kMinCaptionWidthBesideBox = 15;
 constexpr float kOneHintWidth = 9;
 
-// The height of a caption, and the height that the nodes must have left for it. Both are in em.
+// The height of a caption, and the minimum height that must remain for the nodes if it is shown. All are in em.
 struct CaptionSize {
     float wide_height = 0;
     float narrow_height = 0;

@@ -140,7 +140,7 @@ app_tests::Setup paused(file::Scenario scenario, sim::Time at) {
 
 class StepsOfScenario : public testing::TestWithParam<std::string> {};
 
-// RAFTARIUM_RUNS=100 steps through all of each scenario.
+// By default, only the first steps of each scenario are checked. A larger RAFTARIUM_RUNS, such as 100, checks more.
 TEST_P(StepsOfScenario, show_each_cause_first_and_never_jump) {
     const auto path = app_tests::assets() / "scenarios" / (GetParam() + ".json");
     const auto scenario = std::get<file::Scenario>(app::open_file(path.string()));
