@@ -29,6 +29,13 @@ void draw_cross(Scene& scene, Point center, float half_size, Stroke stroke) {
     scene.shapes.emplace_back(Line{center - up, center + up, stroke});
 }
 
+void draw_answer(Scene& scene, Point center, float radius, bool is_positive, Color color) {
+    const Stroke stroke{color, 0.25F * radius};
+    if (!is_positive) return draw_cross(scene, center, 0.4F * radius, stroke);
+    const auto at = [&](float x, float y) { return center + Point{x, y} * radius; };
+    scene.shapes.emplace_back(Polyline{{at(-0.48F, 0.02F), at(-0.13F, 0.38F), at(0.48F, -0.36F)}, stroke});
+}
+
 void draw_star(Scene& scene, Point center, float radius, Color color) {
     constexpr int kPoints = 5;
     constexpr float kInnerRadiusRatio = 0.42F;

@@ -25,6 +25,9 @@ void write_centered(Scene& scene, Point at, std::string text, const TextFormat& 
 // Draws a cross: two diagonal strokes through `center`, which extend `half_size` pixels to each side.
 void draw_cross(Scene& scene, Point center, float half_size, Stroke stroke);
 
+// Draws the ✓ or ✕ of a reply, in a size that fits into a circle of this radius.
+void draw_answer(Scene& scene, Point center, float radius, bool is_positive, Color color);
+
 void draw_star(Scene& scene, Point center, float radius, Color color);
 
 // Draws the head of an arrow from `from` to `tip`.

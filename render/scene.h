@@ -140,7 +140,7 @@ struct Scene {
     std::vector<HitArea> hits;     // in painting order: the last one that contains a point wins
     std::vector<Rect> halos;       // the rectangles of the halos around highlighted targets, in painting order
     std::vector<Rect> struck = {}; // the entries and votes that are struck through
-    Rect heal_button = {};         // on the line of a partition; empty unless View::interactive is set
+    Rect heal_button = {};         // empty unless there is a partition and View::interactive is set
 
     friend bool operator==(const Scene&, const Scene&) = default;
 };

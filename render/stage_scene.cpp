@@ -69,25 +69,9 @@ void apply_camera(const StageCanvas& canvas) {
     scene.shapes.emplace_back(Box{.rect = log_area, .rounding = 0, .fill = canvas.theme.background, .stroke = {}});
 }
 
-// Moves the nodes back towards their earlier seats, while they glide. They keep to the right, so that two nodes that
-// swap seats pass each other.
-void apply_seat_change(StageLayout& layout, const StageLayout& earlier, float progress) {
-    const float remaining = 1 - eased(progress);
-    for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
-        NodeLayout& seat = layout.nodes[i];
-        const Point back = earlier.nodes[i].center - seat.center;
-        const Point shift = back * remaining + Point{back.y, -back.x} * (remaining * (1 - remaining));
-        seat.center = seat.center + shift;
-        seat.label.x += shift.x;
-        seat.label.y += shift.y;
-    }
-}
-
 // Draws the icon for fast-forward in the middle of the ring, in place of the messages.
 void draw_time_lapse_icon(const StageCanvas& canvas, float opacity) {
-    Point center;
-    for (const NodeLayout& seat : canvas.layout.nodes)
-        center = center + seat.center * (1 / static_cast<float>(canvas.layout.nodes.size()));
+    const Point center = canvas.layout.ring_center();
     const float size = canvas.em(1.2F);
     for (const float left : {-size, 0.0F}) {
         const Point base = center + Point{left, 0};
@@ -117,13 +101,9 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
     scene.hits.reserve(64);
     const Rect lease_area{area.x, area.y, area.width, leases_height(world, view)};
     const Rect below_leases{area.x, lease_area.bottom(), area.width, area.height - lease_area.height};
-    const StageLayout& seats = layout_cache.get(world.node_count(), below_leases, view);
+    const StageLayout& layout = layout_cache.get(world.node_count(), below_leases, view);
     const Groups groups = groups_of(world);
-    StageLayout layout = seated_by_groups(seats, groups);
     const std::vector<Curve> partition_lines = partition_lines_of(layout, groups);
-    if (view.seat_change.progress < 1)
-        apply_seat_change(layout, seated_by_groups(seats, view.seat_change.from), view.seat_change.progress);
-
     FreeSpace space(below_leases);
     const StageThemes themes = stage_themes(view, world);
     const StageCanvas canvas{world, view, themes.normal, *view.catalog, layout, scene, space, themes};

@@ -59,12 +59,6 @@ struct Camera {
     friend bool operator==(const Camera&, const Camera&) = default;
 };
 
-// The nodes take other seats when the groups of a partition change, and glide there.
-struct SeatChange {
-    sim::Groups from;
-    float progress = 1; // 0 at the seats for `from`, 1 at those for the world's groups
-};
-
 // The text of the current lesson step. Optional marks, such as votes and matchIndex, appear only if it mentions them.
 struct Narration {
     std::string text;    // in English
@@ -102,7 +96,6 @@ struct View {
     raft::Index logs_from = 0; // its first column; 0: follow the focused or the newest entries
 
     bool interactive = false; // a click on the stage can heal a partition
-    SeatChange seat_change = {};
     std::optional<Narration> narration = {};
     std::optional<Mention> hovered_mention = {}; // in a sentence beside the picture
 

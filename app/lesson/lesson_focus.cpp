@@ -183,7 +183,6 @@ render::View view_with_focus(render::View view, const LessonFocus& focus) {
     view.highlighted = focus.pointed_spots;
     view.dim_rest = focus.dim_rest;
     view.narration = focus.narration;
-    view.seat_change = focus.seat_change;
     view.camera = focus.camera;
     view.log_view = focus.log_view;
     return view;

@@ -30,7 +30,6 @@ struct LessonFocus {
     bool has_symbols = false; // in the text
     bool log_view = false;
     render::Camera camera; // the target that the camera moves to
-    render::SeatChange seat_change;
 
     // The parts of the window around the stage.
     bool timeline = true;

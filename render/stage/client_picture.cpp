@@ -22,6 +22,7 @@ namespace {
 
 // In em.
 constexpr float kLineHeight = 1.2F;         // distance between two lines of a client's text
+constexpr float kOverflowLineHeight = 1.5F; // for the number of the clients that do not fit
 constexpr float kMinSingleLineWidth = 7.6F; // a narrower column cannot show the longest state in one line
 
 bool has_third_line(const StageLayout& layout) {
@@ -33,9 +34,11 @@ float client_spacing(const StageLayout& layout) {
     return (has_third_line(layout) ? 7.1F : 6.5F) * layout.em;
 }
 
-std::size_t client_capacity(const StageLayout& layout) {
-    const float slots = layout.client_column.height / client_spacing(layout);
-    return static_cast<std::size_t>(std::max(slots, 1.0F));
+// The part of the column that the clients may use. The button that heals a partition is below it.
+Rect client_area(const StageLayout& layout, const View& view) {
+    Rect area = layout.client_column;
+    if (view.interactive) area.height -= layout.heal_button.height;
+    return area;
 }
 
 // The clients that the user has not hidden.
@@ -65,8 +68,9 @@ std::vector<const sim::Client*> highest_priority(std::vector<const sim::Client*>
     return clients;
 }
 
+// The number of the clients that do not fit is at the top of the column.
 Point overflow_point(const StageLayout& layout) {
-    return {layout.client_column.center().x, layout.client_column.bottom() - 0.6F * layout.em};
+    return {layout.client_column.center().x, layout.client_column.y + layout.em};
 }
 
 struct StateLabel {
@@ -220,91 +224,32 @@ Rect client_box(const StageLayout& layout, Point center) {
     return {text_rect.x, center.y - radius, text_rect.width, text_rect.bottom() - center.y + radius};
 }
 
-namespace {
-
-// The range in which the centers of the clients lie.
-struct Column {
-    float top = 0;
-    float bottom = 0;
-    float spacing = 0; // minimum distance between two clients
-};
-
-// Returns the y coordinate nearest to `preferred` that is far enough from the clients already placed.
-std::optional<float> nearest_free_y(const Column& column, const std::vector<ClientPosition>& placed, float preferred) {
-    std::vector<float> candidates{std::clamp(preferred, column.top, column.bottom)};
-    for (const ClientPosition& other : placed) {
-        candidates.push_back(other.center.y + column.spacing);
-        candidates.push_back(other.center.y - column.spacing);
-    }
-    constexpr float kEpsilon = 0.01F;
-    std::erase_if(candidates, [&](float y) {
-        return y < column.top - kEpsilon || y > column.bottom + kEpsilon ||
-               std::any_of(placed.begin(), placed.end(), [&](const ClientPosition& other) {
-                   return std::abs(other.center.y - y) < column.spacing - kEpsilon;
-               });
-    });
-    if (candidates.empty()) return std::nullopt;
-    return *std::min_element(candidates.begin(), candidates.end(), [&](float a, float b) {
-        const float difference = std::abs(a - preferred) - std::abs(b - preferred);
-        return std::abs(difference) > kEpsilon ? difference < 0 : a > b; // if both are equally near, the lower one
-    });
-}
-
-// Places the clients in order of their numbers, each as near as possible to its target node, so that no client moves
-// when one with a higher number appears. Returns an empty list if one of them does not fit.
-std::vector<ClientPosition> place_by_number(const Column& column, std::vector<ClientPosition> preferred) {
-    std::vector<ClientPosition> placed;
-    placed.reserve(preferred.size());
-    std::ranges::sort(preferred, {}, &ClientPosition::client);
-    for (const ClientPosition& position : preferred) {
-        const std::optional<float> y = nearest_free_y(column, placed, position.center.y);
-        if (!y) return {};
-        placed.push_back({position.client, {position.center.x, *y}});
-    }
-    return placed;
-}
-
-// Places the clients in the order of their target nodes and pushes them apart: first downwards, then upwards from the
-// end of the column.
-std::vector<ClientPosition> push_apart(const Column& column, std::vector<ClientPosition> preferred) {
-    std::ranges::sort(preferred, [](const ClientPosition& a, const ClientPosition& b) {
-        return std::tuple(a.center.y, a.client) < std::tuple(b.center.y, b.client);
-    });
-    float next = column.top;
-    for (ClientPosition& position : preferred) {
-        position.center.y = std::max(position.center.y, next);
-        next = position.center.y + column.spacing;
-    }
-    next = column.bottom;
-    for (auto position = preferred.rbegin(); position != preferred.rend(); ++position) {
-        position->center.y = std::min(position->center.y, next);
-        next = position->center.y - column.spacing;
-    }
-    return preferred;
-}
-
-} // namespace
-
 std::vector<ClientPosition> place_clients(const sim::World& world, const StageLayout& layout, const View& view) {
-    std::vector<const sim::Client*> candidates = visible_clients(world, view);
-    const std::size_t count = candidates.size();
-    std::size_t capacity = client_capacity(layout);
-    if (count > capacity && capacity > 1) --capacity; // leave a slot for the number of clients that do not fit
-    const std::vector<const sim::Client*> clients = highest_priority(std::move(candidates), view, capacity);
+    // The column has fixed slots. That of the first client is level with the first node, if the column allows it.
+    const Rect area = client_area(layout, view);
+    const float spacing = client_spacing(layout);
+    const float top = area.y + kOverflowLineHeight * layout.em + client_radius(layout);
+    const float bottom = std::max(top, area.bottom() - spacing + client_radius(layout) + 0.6F * layout.em);
+    const float preferred = std::clamp(layout.nodes.front().center.y - layout.em, top, bottom);
+    const float first_y = top + std::fmod(preferred - top, spacing);
+    const auto slots = static_cast<std::size_t>((bottom - first_y) / spacing) + 1;
+    const auto first_slot = static_cast<std::size_t>((preferred - top) / spacing);
 
+    // A client's number decides its slot, so it stays there whichever node it asks and whoever else comes or goes. Only
+    // if there are more clients than slots can it find its slot taken, and then it uses the next free one.
+    std::vector<const sim::Client*> clients = highest_priority(visible_clients(world, view), view, slots);
+    std::ranges::sort(clients, {}, &sim::Client::id);
+    std::vector<bool> is_taken(slots);
     std::vector<ClientPosition> positions;
     positions.reserve(clients.size());
     for (const sim::Client* client : clients) {
-        const float y = client->target < layout.nodes.size() ? layout.nodes[client->target].center.y : 0;
-        positions.push_back({client->id, {layout.client_column.center().x, y - layout.em}});
+        std::size_t slot = (first_slot + client->id + slots - 1) % slots;
+        while (is_taken[slot])
+            slot = (slot + 1) % slots;
+        is_taken[slot] = true;
+        positions.push_back({client->id, {area.center().x, first_y + spacing * static_cast<float>(slot)}});
     }
-    const float spacing = client_spacing(layout);
-    const float top = layout.client_column.y + client_radius(layout) + 0.3F * layout.em;
-    float lowest = layout.client_column.bottom() - spacing + client_radius(layout) + 0.6F * layout.em;
-    if (count > positions.size()) lowest -= 1.6F * layout.em;
-    const Column column{top, std::max(lowest, top), spacing};
-    std::vector<ClientPosition> placed = place_by_number(column, positions);
-    return placed.empty() ? push_apart(column, std::move(positions)) : placed;
+    return positions;
 }
 
 Point client_point(const std::vector<ClientPosition>& positions, const StageLayout& layout, raft::ClientId client) {

@@ -1,4 +1,4 @@
-// Draws the clients: circles at the right, near the nodes they talk to, with their requests and the results.
+// Draws the clients: circles in a column at the right, with their requests and the results.
 #pragma once
 
 #include <vector>

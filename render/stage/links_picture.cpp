@@ -66,18 +66,28 @@ void draw_cut_marker(const StageCanvas& canvas, Point at) {
 }
 
 // Draws a link that is cut in one direction. Each direction has its own line, on the side where its messages travel.
-// The working one has an arrow, and the cut one has a cross where messages are lost.
+// The working one has an arrow. The cut one has an arrow that runs into a bar, at the point where messages are lost.
 void draw_one_way_cut(const StageCanvas& canvas, Point sender, Point receiver, float fraction) {
     const Point along = direction(sender, receiver);
-    const Point side_offset = Point{-along.y, along.x} * canvas.em(0.26F);
-    const Stroke working_line = working_stroke(canvas);
+    const Point right{-along.y, along.x};
+    const Point side_offset = right * canvas.em(0.4F);
     const Point tip = sender - side_offset + along * canvas.em(0.15F);
-    canvas.scene.shapes.emplace_back(Line{receiver - side_offset, tip + along * canvas.em(0.4F), working_line});
+    canvas.scene.shapes.emplace_back(
+        Line{receiver - side_offset, tip + along * canvas.em(0.4F), working_stroke(canvas)});
     draw_arrow_head(canvas.scene, receiver - side_offset, tip, canvas.em(0.75F), canvas.theme.muted_text);
-    canvas.scene.shapes.emplace_back(Line{sender + side_offset, receiver + side_offset, cut_stroke(canvas)});
+
+    const Point start = sender + side_offset;
+    const Point bar = between(sender, receiver, fraction) + side_offset;
+    const Point blocked_tip = bar - along * canvas.em(0.15F);
+    const Color color = canvas.theme.trouble;
+    canvas.scene.shapes.emplace_back(Line{start, blocked_tip - along * canvas.em(0.6F), {color, canvas.em(0.15F)}});
+    draw_arrow_head(canvas.scene, start, blocked_tip, canvas.em(1), color);
+    const Point half_bar = right * canvas.em(0.6F);
+    canvas.scene.shapes.emplace_back(Line{bar - half_bar, bar + half_bar, {color, canvas.em(0.25F)}});
+    canvas.scene.shapes.emplace_back(Line{bar, receiver + side_offset, cut_stroke(canvas)});
     for (const float side : {1.0F, -1.0F})
         canvas.space.add_line(sender + side_offset * side, receiver + side_offset * side);
-    draw_cut_marker(canvas, between(sender, receiver, fraction) + side_offset);
+    canvas.space.occupy_disc(bar, canvas.em(0.7F));
 }
 
 void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const CutPositions& cuts,

@@ -43,8 +43,7 @@ constexpr float kDistanceStep = 0.7F; // em between the distances to try
 constexpr float kFarDistance = 1.6F;  // em; a label further from its message may seem to belong to a node
 constexpr int kDistanceSteps = 3;     // number of distances to try
 constexpr int kDistanceStepsIfNeeded = 6;
-constexpr std::size_t kMaxLabels = 24;    // more labels are unreadable, and positioning each takes time
-constexpr std::size_t kCrowdedCount = 10; // with more messages than this, a sender's repeated text is written only once
+constexpr std::size_t kMaxLabels = 24; // more labels are unreadable, and positioning each takes time
 
 // A position for a label: the side of the dot, and the fractions of the label to the left of and above that point.
 struct Anchor {
@@ -79,11 +78,12 @@ const raft::Message& content(const LabeledMessage& message) {
     return message.position->message->message;
 }
 
-// True if the label of one message also applies to the other: same path, same text, and near each other.
-bool shares_label(const LabeledMessage& message, const LabeledMessage& other, float sharing_distance) {
-    return content(message).from == content(other).from && content(message).to == content(other).to &&
-           message.texts.full == other.texts.full &&
-           distance(message.position->at, other.position->at) < sharing_distance;
+// Returns whether one label serves both messages: they have the same text, and are parts of a broadcast or the replies
+// to one.
+bool shares_label(const LabeledMessage& message, const LabeledMessage& other) {
+    const bool has_common_end =
+        content(message).from == content(other).from || content(message).to == content(other).to;
+    return has_common_end && message.texts.full == other.texts.full;
 }
 
 class LabelPlacer {
@@ -103,11 +103,10 @@ class LabelPlacer {
             return content(*a).body.index() < content(*b).body.index();
         };
         std::ranges::stable_sort(candidates, is_before);
-        const bool is_crowded = !focused && candidates.size() > kCrowdedCount;
         candidates.resize(std::min(candidates.size(), kMaxLabels));
         for (auto similar = candidates.begin(); similar != candidates.end();) {
             const auto next = std::upper_bound(similar, candidates.end(), *similar, is_before);
-            place_similar({similar, next}, is_crowded);
+            place_similar({similar, next});
             similar = next;
         }
     }
@@ -120,14 +119,8 @@ class LabelPlacer {
     }
 
   private:
-    float sharing_distance() const { return canvas_.em(3); }
-
-    bool has_label(const LabeledMessage& message, bool once_per_sender) const {
-        return std::ranges::any_of(placed_, [&](const Label& label) {
-            if (shares_label(*label.message, message, sharing_distance())) return true;
-            return once_per_sender && content(*label.message).from == content(message).from &&
-                   label.message->texts.full == message.texts.full;
-        });
+    bool has_label(const LabeledMessage& message) const {
+        return std::ranges::any_of(placed_, [&](const Label& label) { return shares_label(*label.message, message); });
     }
 
     // True if the label cannot be mistaken for that of another message. Messages in the same colour need more
@@ -143,7 +136,7 @@ class LabelPlacer {
         return std::ranges::none_of(messages_, [&](const LabeledMessage& other) {
             const bool is_rival = other.color == message.color && other.texts.priority >= message.texts.priority;
             const float min_gap = is_rival ? own_gap : 0.5F * own_gap;
-            return &other != &message && gap(other) < min_gap && !shares_label(message, other, sharing_distance());
+            return &other != &message && gap(other) < min_gap && !shares_label(message, other);
         });
     }
 
@@ -196,12 +189,12 @@ class LabelPlacer {
 
     // Places the labels of similar messages in one form: the full form if all of them fit, otherwise the form in which
     // fewer are omitted.
-    void place_similar(const std::vector<const LabeledMessage*>& similar, bool once_per_sender) {
+    void place_similar(const std::vector<const LabeledMessage*>& similar) {
         const std::size_t old_count = placed_.size();
         const auto try_all = [&](Form form, FreeSpace& space) {
             int omitted = 0;
             for (const LabeledMessage* message : similar) {
-                if (has_label(*message, once_per_sender)) continue;
+                if (has_label(*message)) continue;
                 if (const std::optional<Label> label = find_position(space, *message, form)) {
                     add_label(space, *label);
                 } else {
@@ -235,9 +228,8 @@ class LabelPlacer {
     std::vector<Label> placed_;
 };
 
-// Draws the text next to messages. A label must be nearer to its own message than to
-// any other and must not cover anything; otherwise it is left out. All messages of a kind use the same form, full or
-// brief, and repeated text of several similar messages is written once.
+// Draws the text next to messages. A label must be nearer to its own message than to any other and must not cover
+// anything; otherwise it is left out. All messages of a kind use the same form, full or brief.
 void draw_message_labels(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages) {
     LabelPlacer labels(canvas, messages);
     labels.place_labels(true);
@@ -255,7 +247,7 @@ struct MessageStyle {
     float radius = 0;
     RoleColors colors;
     bool hollow = false;
-    bool positive = true; // only for hollow ones: + or −
+    bool positive = true; // only for hollow ones: ✓ or ✕
 };
 
 RoleColors sender_colors(const StageCanvas& canvas, const sim::InFlight& in_flight) {
@@ -266,25 +258,25 @@ RoleColors sender_colors(const StageCanvas& canvas, const sim::InFlight& in_flig
     return colors_of(theme, displayed_role_of(in_flight.sender_role, true));
 }
 
-MessageStyle message_style(const StageCanvas& canvas, const sim::InFlight& in_flight) {
-    const raft::Message& message = in_flight.message;
-    MessageStyle style{.radius = canvas.em(0.5F), .colors = sender_colors(canvas, in_flight)};
-    if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
-        style.radius = canvas.em(append->entries.empty() ? 0.36F : 0.56F);
-    } else if (const auto* appended = std::get_if<raft::AppendEntriesReply>(&message.body)) {
-        style = {canvas.em(0.44F), style.colors, true, appended->success};
-    } else if (std::holds_alternative<raft::InstallSnapshot>(message.body)) {
-        style.radius = canvas.em(0.95F);
-    } else if (const auto* installed = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
-        style = {canvas.em(0.44F), style.colors, true, installed->match_index != 0 || installed->next_part != 0};
-    } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
-        style = {canvas.em(0.5F), style.colors, true, vote->vote_granted};
-    } else if (const auto* pre_vote = std::get_if<raft::RequestPreVoteReply>(&message.body)) {
-        style = {canvas.em(0.5F), style.colors, true, pre_vote->vote_granted};
-    } else if (const auto* answer = std::get_if<raft::ClientReply>(&message.body)) {
-        style = {canvas.em(0.5F), style.colors, true, answer->outcome == raft::Outcome::Done};
-    }
-    return style;
+// Returns whether the message is a reply that says yes or one that says no; nullopt for a request.
+std::optional<bool> answer_of(const raft::Body& body) {
+    if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&body)) return reply->success;
+    if (const auto* reply = std::get_if<raft::InstallSnapshotReply>(&body))
+        return reply->match_index != 0 || reply->next_part != 0;
+    if (const auto* reply = std::get_if<raft::RequestVoteReply>(&body)) return reply->vote_granted;
+    if (const auto* reply = std::get_if<raft::RequestPreVoteReply>(&body)) return reply->vote_granted;
+    if (const auto* reply = std::get_if<raft::ClientReply>(&body)) return reply->outcome == raft::Outcome::Done;
+    return std::nullopt;
+}
+
+// Heartbeats and their replies are routine, and smaller than the messages that change something.
+MessageStyle message_style(const StageCanvas& canvas, const sim::InFlight& in_flight, bool is_routine) {
+    const raft::Body& body = in_flight.message.body;
+    const RoleColors colors = sender_colors(canvas, in_flight);
+    if (const std::optional<bool> answer = answer_of(body))
+        return {canvas.em(is_routine ? 0.46F : 0.78F), colors, true, *answer};
+    if (std::holds_alternative<raft::InstallSnapshot>(body)) return {canvas.em(0.95F), colors};
+    return {canvas.em(is_routine ? 0.36F : 0.52F), colors};
 }
 
 // Returns how close a message is to being lost: 0 when it is sent, 1 where it is lost. Returns 0 for a message that
@@ -311,13 +303,6 @@ void draw_trail(const StageCanvas& canvas, const MessagePosition& position, cons
                                                 faded(style.colors.line, kOpacity[i] * opacity_of(position)),
                                                 {}});
     }
-}
-
-void draw_plus_or_minus(const StageCanvas& canvas, Point at, float radius, bool positive, Color color) {
-    const Stroke stroke{color, 0.26F * radius};
-    const float half = 0.5F * radius;
-    canvas.scene.shapes.emplace_back(Line{at - Point{half, 0}, at + Point{half, 0}, stroke});
-    if (positive) canvas.scene.shapes.emplace_back(Line{at - Point{0, half}, at + Point{0, half}, stroke});
 }
 
 void draw_loss(const StageCanvas& canvas, const MessagePosition& position) {
@@ -375,7 +360,8 @@ void draw_dot(const StageCanvas& canvas, const MessagePosition& position, const 
     if (style.hollow) {
         canvas.scene.shapes.emplace_back(
             Circle{position.at, style.radius, faded(canvas.theme.surface, opacity), {color, canvas.em(0.13F)}});
-        draw_plus_or_minus(canvas, position.at, style.radius, style.positive, faded(style.colors.text, opacity));
+        draw_answer(canvas.scene, position.at, style.radius, style.positive,
+                    faded(style.positive ? canvas.theme.leader : canvas.theme.text, opacity));
     } else {
         if (std::holds_alternative<raft::InstallSnapshot>(position.message->message.body)) {
             const Point half{0.9F * style.radius, 0.75F * style.radius};
@@ -421,8 +407,11 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         const raft::Message& message = position.message->message;
         if (!is_message_visible(canvas.view.visible, message)) continue;
         const MessageTarget target{position.message->id};
-        const StageCanvas themed = canvas.for_target(target);
-        const MessageStyle style = message_style(themed, *position.message);
+        // What moves draws the eye anyway, and is hard to follow if it is pale. So only a comparison dims messages.
+        const StageCanvas themed = canvas.view.compared_with != nullptr ? canvas.for_target(target) : canvas;
+        MessageTexts texts = message_texts(canvas.world, *position.message, canvas.catalog);
+        const bool is_routine = texts.priority == MessagePriority::Routine;
+        const MessageStyle style = message_style(themed, *position.message, is_routine);
         draw_trail(themed, position, {std::min(style.radius, canvas.em(0.56F)), style.colors, style.hollow});
         Rect bounds = draw_carried_entries(themed, position, messages, space_for_entries);
         if (bounds.width <= 0) {
@@ -434,8 +423,6 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         canvas.space.occupy(bounds);
         if (position.just_lost) continue;
         add_message_target(themed, position, bounds);
-        MessageTexts texts = message_texts(canvas.world, *position.message, canvas.catalog);
-        const bool routine = texts.priority == MessagePriority::Routine && style.hollow;
         // Stepping stops when a rare message is sent, so that one has its label from the start.
         const bool is_early =
             position.progress < kLabelStart && !position.is_waiting && texts.priority != MessagePriority::Rare;
@@ -445,8 +432,8 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
              .color = style.colors.text,
              .texts = std::move(texts),
              .focused = canvas.is_highlighted(target) || canvas.is_selected(target) || canvas.is_hovered(target),
-             .is_minor =
-                 routine || is_early || (canvas.view.dim_rest && !is_emphasized(canvas.view, canvas.world, target))});
+             .is_minor = is_routine || is_early ||
+                         (canvas.view.dim_rest && !is_emphasized(canvas.view, canvas.world, target))});
     }
     draw_message_labels(canvas, labeled);
 }

@@ -79,13 +79,14 @@ constexpr float kTableRowHeight = 1.6F;
 constexpr float kMinTableWidth = 12;
 constexpr float kMinClientWidth = 4.9F; // for a request in one line
 constexpr float kMaxClientWidth = 9.2F;
-constexpr float kMinClientHeight = 14.3F; // for two clients
-constexpr float kClientDistance = 12;     // from a ring without labels at that side
-constexpr float kClientCorridor = 0.85F;  // for messages, between the logs and the clients
-constexpr float kMinLink = 3.4F;          // for a message, and a click beside it
-constexpr float kPairLink = 1.6F;         // relative to Candidate::min_link; all messages share one link
-constexpr float kPresentingLabel = 0.8F;  // relative to Candidate::label_width
-constexpr float kPresentingLink = 0.5F;   // relative to Candidate::min_link
+constexpr float kMinClientHeight = 15.3F; // for two clients
+constexpr Point kHealButtonSize{4.6F, 2};
+constexpr float kClientDistance = 12;    // from a ring without labels at that side
+constexpr float kClientCorridor = 0.85F; // for messages, between the logs and the clients
+constexpr float kMinLink = 3.4F;         // for a message, and a click beside it
+constexpr float kPairLink = 1.6F;        // relative to Candidate::min_link; all messages share one link
+constexpr float kPresentingLabel = 0.8F; // relative to Candidate::label_width
+constexpr float kPresentingLink = 0.5F;  // relative to Candidate::min_link
 
 // With up to this many nodes, the ring is stretched so little that messages of equal latency move about equally fast.
 constexpr int kMaxRoundNodes = 5;
@@ -232,21 +233,20 @@ bool place_ring(StageLayout& layout, const Candidate& candidate, const RingShape
     layout.ring_area = {axis - reach, area.y, 2 * reach, area.height};
     layout.client_column.x -= area.right() - layout.ring_area.right();
 
+    const Point button = kHealButtonSize * em;
+    const Rect clients = layout.client_column;
+    layout.heal_button = {clients.right() - std::max(button.x, (clients.width + button.x) / 2),
+                          clients.bottom() - button.y, button.x, button.y};
     const float top = area.center().y - height / 2; // the middle of the first band
     for (int node = 0; node < nodes; ++node) {
         const auto row = static_cast<std::size_t>(node == 0 ? 0 : std::min(node - 1, nodes - node));
         const bool on_left = nodes > 1 && (node == 0 || node > (nodes + 1) / 2);
         NodeLayout& seat = layout.nodes.emplace_back();
-        seat.row = row;
         seat.center = {on_left ? axis - corners[row].x : axis + corners[row].x,
                        top + corners[row].y - (beside ? 0 : label / 2)};
         seat.side = !beside ? Side::Below : on_left ? Side::Left : Side::Right;
         seat.label = label_of(layout, seat, label_width);
     }
-    layout.row_borders = {top - band / 2};
-    for (std::size_t row = 1; row < corners.size(); ++row)
-        layout.row_borders.push_back(top + (corners[row - 1].y + corners[row].y) / 2);
-    layout.row_borders.push_back(top + height + band / 2);
     return true;
 }
 
@@ -261,6 +261,13 @@ std::optional<StageLayout> with_largest_nodes(StageLayout layout, const Candidat
 }
 
 } // namespace
+
+Point StageLayout::ring_center() const {
+    Point center;
+    for (const NodeLayout& seat : nodes)
+        center = center + seat.center * (1 / static_cast<float>(nodes.size()));
+    return center;
+}
 
 StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisibleParts& visible, bool presenting) {
     assert(nodes >= 1);

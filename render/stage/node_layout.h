@@ -32,7 +32,6 @@ struct NodeLayout {
     Point center;
     Side side = Side::Right;
     Rect label;
-    std::size_t row = 0;
 };
 
 struct StageLayout {
@@ -40,14 +39,15 @@ struct StageLayout {
     float radius = 60; // of a node with its timer ring, in pixels
     LabelDetail detail = LabelDetail::Full;
     std::vector<NodeLayout> nodes;
-    std::vector<float> row_borders; // the y coordinates above, between and below the rows
-    Rect ring_area;                 // of the nodes and their labels; the ring's axis is in its middle
-    Rect client_column;             // at the right
-    Rect log_table;                 // empty if the logs are in the labels
+    Rect ring_area;     // of the nodes and their labels; the ring's axis is in its middle
+    Rect client_column; // at the right
+    Rect heal_button;   // below the clients
+    Rect log_table;     // empty if the logs are in the labels
 
     float outer_radius() const { return radius; }
     float body_radius() const { return 0.935F * radius; } // the timer ring lies on this circle
     float ring_width() const { return 0.13F * radius; }
+    Point ring_center() const;
     bool has_logs_in_labels() const { return detail == LabelDetail::Full || detail == LabelDetail::Flat; }
 };
 

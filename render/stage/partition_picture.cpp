@@ -4,7 +4,6 @@
 #include <cmath>
 #include <limits>
 #include <numbers>
-#include <numeric>
 #include <optional>
 
 #include "raft/sim/cuts.h"
@@ -14,8 +13,11 @@ namespace render {
 namespace {
 
 constexpr float kUnbounded = std::numeric_limits<float>::max();
-constexpr float kMinNodeRadius = 1.6F; // em
 constexpr float kMinStripWidth = 0.3F; // em
+
+Point unit_vector(float angle) {
+    return {std::cos(angle), std::sin(angle)};
+}
 
 // The strip between two groups, as distances along `normal`. Its width is negative if they overlap in that direction.
 struct Strip {
@@ -78,7 +80,7 @@ std::optional<Curve> straight_line(const StageLayout& layout, const Groups& grou
         std::optional<Strip> best;
         for (int i = 0; i < directions; ++i) {
             const float angle = 2 * std::numbers::pi_v<float> * static_cast<float>(i) / static_cast<float>(directions);
-            const Strip strip = strip_between(layout, groups, {std::cos(angle), std::sin(angle)}, avoids_labels);
+            const Strip strip = strip_between(layout, groups, unit_vector(angle), avoids_labels);
             if (strip.width() > (best ? best->width() : kMinStripWidth * layout.em)) best = strip;
         }
         if (best) return line_in(layout, groups, *best);
@@ -86,35 +88,66 @@ std::optional<Curve> straight_line(const StageLayout& layout, const Groups& grou
     return std::nullopt;
 }
 
-// Gives the groups, in this order, the seats from `first_seat` on. A node that already has a seat of its group stays.
-StageLayout seated_from(const StageLayout& layout, const Groups& groups, const std::vector<std::uint8_t>& order,
-                        std::size_t first_seat) {
-    const std::size_t count = layout.nodes.size();
-    std::vector<std::uint8_t> owners = order; // by seat
-    std::rotate(owners.begin(), owners.end() - static_cast<std::ptrdiff_t>(first_seat), owners.end());
-    std::vector<NodeLayout> seats = layout.nodes;
-    // The label of the lowest node turns towards its own group.
-    if (const std::size_t lowest = (count + 1) / 2; count % 2 == 1 && seats[lowest].side == Side::Right &&
-                                                    owners[lowest] != owners[lowest - 1] &&
-                                                    owners[lowest] == owners[(lowest + 1) % count]) {
-        seats[lowest].side = Side::Left;
-        seats[lowest].label.x = 2 * seats[lowest].center.x - seats[lowest].label.right();
+// In em.
+constexpr float kOutlineMargin = 0.45F;     // between a node and its outline
+constexpr float kCorridorHalfWidth = 0.75F; // of the part of an outline that leads from a node to the others
+
+// Returns the point at which the corridors from the nodes of a group meet. It is their centre, moved towards the centre
+// of the ring until no corridor touches another node.
+Point hub_of(const StageLayout& layout, const std::vector<Point>& members) {
+    constexpr int kSteps = 8;
+    Point group_center;
+    for (const Point member : members)
+        group_center = group_center + member * (1 / static_cast<float>(members.size()));
+    const float clearance = layout.outer_radius() + (kOutlineMargin + kCorridorHalfWidth) * layout.em;
+    const auto is_clear = [&](Point hub) {
+        for (const NodeLayout& seat : layout.nodes) {
+            for (const Point member : members) {
+                const Point along = direction(member, hub);
+                const float nearest = std::clamp(dot(seat.center - member, along), 0.0F, distance(member, hub));
+                if (seat.center != member && distance(seat.center, member + along * nearest) < clearance) return false;
+            }
+        }
+        return true;
+    };
+    for (int step = 0; step < kSteps; ++step) {
+        const Point hub = between(group_center, layout.ring_center(), static_cast<float>(step) / kSteps);
+        if (is_clear(hub)) return hub;
     }
-    StageLayout seated = layout;
-    std::vector<bool> taken(count);
-    for (std::size_t node = 0; node < count; ++node) {
-        std::size_t seat = node;
-        while (owners[seat] != groups.by_node[node] || taken[seat] ||
-               (seat != node && owners[seat] == groups.by_node[seat]))
-            seat = (seat + 1) % count;
-        taken[seat] = true;
-        seated.nodes[node] = seats[seat];
+    return layout.ring_center();
+}
+
+// Returns a closed curve around the nodes at these points, which must be in clockwise order. It encloses no other node,
+// because it narrows to corridors between them.
+Curve outline_around(const StageLayout& layout, const std::vector<Point>& members) {
+    constexpr int kArcSteps = 28;
+    constexpr float kTurn = 2 * std::numbers::pi_v<float>;
+    const float radius = layout.outer_radius() + kOutlineMargin * layout.em;
+    const float half_width = members.size() > 1 ? kCorridorHalfWidth * layout.em : 0;
+    const float half_opening = std::asin(half_width / radius);
+    const Point hub = hub_of(layout, members);
+    const auto angle_of = [&](std::size_t i) {
+        const Point outward = members[i % members.size()] - hub;
+        return std::atan2(outward.y, outward.x);
+    };
+    Curve outline;
+    for (std::size_t i = 0; i < members.size(); ++i) {
+        const float first = angle_of(i) + kTurn / 2 + half_opening;
+        for (int step = 0; step <= kArcSteps; ++step) {
+            const float turned = (kTurn - 2 * half_opening) * static_cast<float>(step) / kArcSteps;
+            outline.push_back(members[i] + unit_vector(first + turned) * radius);
+        }
+        if (members.size() == 1) break;
+        // This is the corner in which this node's corridor meets that of the next node.
+        const float half_angle = std::fmod(angle_of(i + 1) - angle_of(i) + kTurn, kTurn) / 2;
+        outline.push_back(hub + unit_vector(angle_of(i) + half_angle) * (half_width / std::sin(half_angle)));
     }
-    return seated;
+    outline.push_back(outline.front());
+    return outline;
 }
 
 // Returns the first free position on a line, from its left end, where the caption covers no link. Positions beside a
-// line come next, the nearest first.
+// line come next, the nearest first. For an outline, the line is the one from its leftmost to its rightmost point.
 std::optional<Rect> caption_position(const StageCanvas& canvas, const std::vector<Curve>& lines, Point size) {
     constexpr int kSteps = 24;
     constexpr float kGap = 0.6F; // em; for messages on a link, and for the rays around a node
@@ -134,33 +167,30 @@ std::optional<Rect> caption_position(const StageCanvas& canvas, const std::vecto
             }
         }
     }
-    for (const float x : {area.x, area.right() - size.x}) {
-        if (const Rect corner{x, area.bottom() - size.y, size.x, size.y}; canvas.space.is_free(corner)) return corner;
-    }
     return std::nullopt;
 }
 
+// The caption is left out if it has no free position.
 Rect draw_partition_caption(const StageCanvas& canvas, const std::vector<Curve>& lines) {
-    constexpr float kMinWidthForBoth = 40; // em
-    const bool heals = canvas.view.interactive;
-    std::string text(canvas.catalog.get(heals ? "stage.heal" : "stage.partition"));
-    if (heals && canvas.layout.ring_area.width > canvas.em(kMinWidthForBoth))
-        text = std::string(canvas.catalog.get("stage.partition")) + " · " + text;
+    const std::string text(canvas.catalog.get("stage.partition"));
     const TextFormat format{crisp_size(canvas.em()), Weight::SemiBold, Align::Center, canvas.theme.trouble_text};
-    const Point size{text_width(text, format.size, format.weight) + canvas.em(heals ? 1.6F : 0.8F),
-                     canvas.em(heals ? 1.9F : 1.3F)};
-    const std::optional<Rect> position = caption_position(canvas, lines, size);
-    if (!position && !heals) return {};
-    const Rect box = position.value_or(rect_around(canvas.layout.ring_area.center(), size.x, size.y));
-    // Only a caption that can be clicked looks like a button.
-    canvas.scene.shapes.emplace_back(Box{box,
-                                         size.y / 2,
-                                         heals ? canvas.theme.surface : canvas.theme.background,
-                                         {canvas.theme.trouble, heals ? canvas.em(0.1F) : 0}});
-    write_centered(canvas.scene, box.center(), text, format);
+    const Point size{text_width(text, format.size, format.weight) + canvas.em(0.8F), canvas.em(1.3F)};
+    const std::optional<Rect> box = caption_position(canvas, lines, size);
+    if (!box) return {};
+    canvas.scene.shapes.emplace_back(Box{*box, size.y / 2, canvas.theme.background, {}});
+    write_centered(canvas.scene, box->center(), text, format);
+    canvas.space.occupy(*box);
+    return *box;
+}
+
+void draw_heal_button(const StageCanvas& canvas) {
+    const Rect box = canvas.layout.heal_button;
+    canvas.scene.shapes.emplace_back(
+        Box{box, box.height / 2, canvas.theme.surface, {canvas.theme.trouble, canvas.em(0.12F)}});
+    write_centered(canvas.scene, box.center(), std::string(canvas.catalog.get("stage.heal")),
+                   {canvas.em(), Weight::SemiBold, Align::Center, canvas.theme.trouble_text});
     canvas.space.occupy(box);
-    if (heals) canvas.scene.heal_button = box;
-    return box;
+    canvas.scene.heal_button = box;
 }
 
 } // namespace
@@ -180,51 +210,18 @@ std::string group_names(const Groups& groups, int nodes) {
     return names;
 }
 
-StageLayout seated_by_groups(const StageLayout& layout, const Groups& groups) {
-    if (groups.count < 2) return layout;
-    const std::size_t count = layout.nodes.size();
-    std::vector<std::uint8_t> order(groups.by_node.begin(),
-                                    groups.by_node.begin() + static_cast<std::ptrdiff_t>(count));
-    std::ranges::sort(order);
-    std::vector<std::size_t> first_seats(count);
-    std::iota(first_seats.begin(), first_seats.end(), 0);
-    std::ranges::stable_sort(first_seats, {}, [&](std::size_t first) {
-        int moved = 0;
-        for (std::size_t i = 0; i < count; ++i)
-            moved += groups.by_node[(first + i) % count] != order[i] ? 1 : 0;
-        return moved;
-    });
-    // In a tight ring, a line can cut off one node only if all are a little smaller.
-    for (const float scale : {1.0F, 0.9F, 0.8F, 0.7F}) {
-        if (scale < 1 && scale * layout.radius < kMinNodeRadius * layout.em) break;
-        for (const std::size_t first : first_seats) {
-            StageLayout seated = seated_from(layout, groups, order, first);
-            seated.radius *= scale;
-            if (groups.count > 2 || straight_line(seated, groups)) return seated;
-        }
-    }
-    return seated_from(layout, groups, order, first_seats.front());
-}
-
 std::vector<Curve> partition_lines_of(const StageLayout& layout, const Groups& groups) {
     if (groups.count < 2) return {};
     if (std::optional<Curve> line = straight_line(layout, groups)) return {std::move(*line)};
-    const Rect area = layout.ring_area;
-    const float axis = area.center().x;
-    std::vector<Curve> lines;
-    for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
-        for (std::size_t j = 0; j < layout.nodes.size(); ++j) {
-            const NodeLayout& a = layout.nodes[i];
-            const NodeLayout& b = layout.nodes[j];
-            if (groups.by_node[i] == groups.by_node[j]) continue;
-            const float bottom = layout.row_borders[a.row + 1];
-            const bool on_left = a.center.x < axis;
-            const bool is_next_below = b.row == a.row + 1 && (on_left ? b.center.x < axis + 1 : b.center.x > axis - 1);
-            if (b.row == a.row && on_left) lines.push_back({{axis, layout.row_borders[a.row]}, {axis, bottom}});
-            if (is_next_below) lines.push_back({{axis, bottom}, {on_left ? area.x : area.right(), bottom}});
-        }
-    }
-    return lines;
+    std::vector<std::vector<Point>> members(static_cast<std::size_t>(groups.count));
+    for (std::size_t node = 0; node < layout.nodes.size(); ++node)
+        members[groups.by_node[node]].push_back(layout.nodes[node].center);
+    members.erase(std::ranges::max_element(members, {}, &std::vector<Point>::size));
+    std::vector<Curve> outlines;
+    outlines.reserve(members.size());
+    for (const std::vector<Point>& group : members)
+        outlines.push_back(outline_around(layout, group));
+    return outlines;
 }
 
 Rect draw_partition(const StageCanvas& base_canvas, const Groups& groups, const std::vector<Curve>& partition_lines) {
@@ -234,13 +231,16 @@ Rect draw_partition(const StageCanvas& base_canvas, const Groups& groups, const 
     const bool is_dimmed = other != nullptr && sim::groups_of(*other) == groups;
     const StageCanvas canvas =
         base_canvas.with_theme(is_dimmed ? base_canvas.themes.dimmed : base_canvas.themes.normal);
+    if (canvas.view.interactive) draw_heal_button(canvas);
     for (const Curve& line : partition_lines) {
         canvas.scene.shapes.emplace_back(
             Polyline{line, {canvas.theme.trouble, canvas.em(0.14F), canvas.em(0.62F), canvas.em(0.45F)}});
     }
     const Rect caption = draw_partition_caption(canvas, partition_lines);
-    for (const Curve& line : partition_lines)
-        canvas.space.add_line(line.front(), line.back());
+    for (const Curve& line : partition_lines) {
+        for (std::size_t i = 1; i < line.size(); ++i)
+            canvas.space.add_line(line[i - 1], line[i]);
+    }
     return caption;
 }
 

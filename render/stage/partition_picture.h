@@ -1,4 +1,4 @@
-// Seats the groups of a partition together, and draws the lines between them.
+// Draws a partition: a line between two groups, or outlines around the smaller groups. No node moves for it.
 #pragma once
 
 #include <string>
@@ -14,16 +14,12 @@ using Curve = std::vector<Point>;
 // The groups as text: "A B | C D E".
 std::string group_names(const Groups& groups, int nodes);
 
-// Returns the layout in which each group has adjacent seats and, if possible, a straight line separates two groups. As
-// few nodes as possible change their seats.
-StageLayout seated_by_groups(const StageLayout& layout, const Groups& groups);
-
-// Returns one straight line if there is one, and otherwise lines between the rows and along the ring's axis. They touch
-// no node or label.
+// Returns one straight line if that separates two groups. Otherwise each group except the largest gets a closed
+// outline.
 std::vector<Curve> partition_lines_of(const StageLayout& layout, const Groups& groups);
 
-// Draws the lines and their caption, which is Scene::heal_button in an interactive view. Returns the rectangle of the
-// caption; empty if there is none.
+// Draws the lines and their caption, and Scene::heal_button in an interactive view. Returns the rectangle of the
+// caption, which is empty if there is none.
 Rect draw_partition(const StageCanvas& canvas, const Groups& groups, const std::vector<Curve>& partition_lines);
 
 } // namespace render

@@ -108,6 +108,14 @@ bool is_strike(const Scene& scene, const Line& line, const Rect& bounds) {
     });
 }
 
+// The ✓ of a reply is a part of its message, which may follow its link across a label.
+bool is_answer_on_link(const Scene& scene, const Polyline& line, const Rect& bounds) {
+    return std::ranges::any_of(scene.hits, [&](const HitArea& area) {
+        const auto is_inside = [&](Point point) { return distance(point, area.a) < area.radius; };
+        return std::ranges::all_of(line.points, is_inside) && follows_link(scene, bounds, area.a);
+    });
+}
+
 // No line runs through text, either over it or behind it, except the one that strikes it through.
 void expect_no_line_through(const Scene& scene, std::size_t index) {
     const auto& text = std::get<Text>(scene.shapes[index]);
@@ -124,6 +132,7 @@ void expect_no_line_through(const Scene& scene, std::size_t index) {
                 continue;
             EXPECT_FALSE(line_touches(bounds, line->from, line->to)) << "a line runs through \"" << text.text << "\"";
         } else if (const auto* polyline = std::get_if<Polyline>(&scene.shapes[i])) {
+            if (is_answer_on_link(scene, *polyline, bounds)) continue;
             for (std::size_t p = 1; p < polyline->points.size(); ++p) {
                 EXPECT_FALSE(line_touches(bounds, polyline->points[p - 1], polyline->points[p]))
                     << "a curve runs through \"" << text.text << "\"";

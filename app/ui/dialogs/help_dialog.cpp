@@ -12,6 +12,7 @@
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/tab_bar.h"
 #include "app/ui/shared/widgets.h"
+#include "render/draw.h"
 #include "render/stage/gesture_picture.h"
 #include "render/symbols.h"
 #include "third_party/imgui/outlines.h"
@@ -215,7 +216,10 @@ void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
         case Symbol::Leader: node(render::DisplayedRole::Leader); break;
         case Symbol::Stopped: node(render::DisplayedRole::Stopped); break;
         case Symbol::Request: draw.AddCircleFilled(center, r * 0.7F, to_u32(theme.leader), 32); break;
-        case Symbol::Reply: draw.AddCircle(center, r * 0.7F, to_u32(theme.follower), 32, thin * 1.6F); break;
+        case Symbol::Reply:
+            scene.shapes.emplace_back(render::Circle{{}, r, theme.surface, {theme.follower, thin}});
+            render::draw_answer(scene, {}, r, true, theme.leader);
+            break;
         case Symbol::Entry: entry(render::EntryBorder::Solid, true); break;
         case Symbol::UnknownEntry: entry(render::EntryBorder::Solid, false); break;
         case Symbol::UncommittedEntry: entry(render::EntryBorder::Dashed, false); break;

@@ -26,7 +26,6 @@
 #include "app/ui/timeline/time_bar.h"
 #include "app/ui/timeline/timeline.h"
 #include "raft/sim/capabilities.h"
-#include "raft/sim/cuts.h"
 
 namespace app {
 namespace {
@@ -38,17 +37,6 @@ constexpr ImGuiWindowFlags kNoScrolling = ImGuiWindowFlags_NoScrollbar | ImGuiWi
 render::Camera camera_at_node(raft::NodeId node) {
     const raft::NodeSet nodes{node};
     return {.from = nodes, .to = nodes, .progress = 1};
-}
-
-void advance_seat_change(const Style& style, const PanelContext& context, FrameMemory& memory) {
-    render::SeatChange& change = memory.seat_change;
-    change.progress = std::min(1.0F, change.progress + static_cast<float>(context.seconds / kCameraMoveSeconds));
-    const std::optional<sim::Groups> before = std::exchange(memory.groups, sim::groups_of(context.world));
-    if (!before || style.reduced_motion || context.data.comparison != nullptr) {
-        change = {};
-    } else if (before != memory.groups) {
-        change = {.from = *before, .progress = 0};
-    }
 }
 
 // A click finishes the step that is playing, so manual mode must already offer what is possible after it.
@@ -231,7 +219,6 @@ void RunLayout::lay_out() {
     if (context_.view_state.zoomed_node) focus_.camera = camera_at_node(*context_.view_state.zoomed_node);
     if (!style_.reduced_motion) focus_.camera = advance_camera(memory_.camera, focus_.camera.to, context_.seconds);
     memory_.camera = focus_.camera;
-    focus_.seat_change = memory_.seat_change;
     // A lesson makes the moves itself.
     if (!context_.lesson_in_control())
         manual_mode_ = manual_mode_of(context_.session, world_of_choices(context_.session), context_.view_state);
@@ -359,10 +346,6 @@ float RunLayout::draw_unusual_settings(float width) {
     if (context_.lesson_in_control()) return reserved_height;
     auto labels = unusual_settings(context_.world, style_.catalog);
     if (manual_mode_) std::erase(labels, style_.text("conditions.by_hand")); // the manual mode bar shows this
-    // A client's request to the minority may be redirected to a leader on the other side.
-    const bool partitioned =
-        sim::Capabilities(context_.world).knows_clients() && sim::groups_of(context_.world).count > 1;
-    if (partitioned) labels.emplace_back(style_.text("conditions.clients_reach"));
     const bool hidden = !notice_covers_bar(style_) && plan_notice(style_, context_, width);
     if (hidden) labels.clear();
     return std::max(reserved_height, unusual_settings_line(style_, labels, width));
@@ -424,11 +407,7 @@ ScreenLayout RunLayout::draw() {
 
 ScreenLayout draw_run(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions) {
     const history::Identity& run = context.session.run().identity(0);
-    if (std::exchange(memory.run, run) != run) {
-        memory.gesture = {};
-        memory.groups.reset();
-    }
-    advance_seat_change(style, context, memory);
+    if (std::exchange(memory.run, run) != run) memory.gesture = {};
     memory.value.rect = {};
     memory.offers_next_item = false;
 
@@ -436,7 +415,7 @@ ScreenLayout draw_run(const Style& style, const PanelContext& context, FrameMemo
 
     // What was not drawn does not go on moving.
     if (memory.value.rect.width <= 0) memory.value = {};
-    memory.is_animating = memory.gesture.has_pending_click() || memory.seat_change.progress < 1;
+    memory.is_animating = memory.gesture.has_pending_click();
     return layout;
 }
 

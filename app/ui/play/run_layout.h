@@ -33,8 +33,6 @@ struct FrameMemory {
     HandsDialog hands_dialog;
     LessonCard lesson_card;
     render::Camera camera;
-    render::SeatChange seat_change;
-    std::optional<sim::Groups> groups;  // in the last frame of this run
     render::LayoutCache node_positions; // on the stage
     render::LayoutCache compared_node_positions;
     StageGesture gesture;                  // on the stage

@@ -1,4 +1,4 @@
-// Tests the positions of clients: each is beside its target node, and does not move because of other clients.
+// Tests the positions of clients: each keeps its place, whichever node it asks and whoever else appears.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -44,6 +44,12 @@ TEST(ClientPositions, client_does_not_move_when_a_later_client_appears) {
             EXPECT_FLOAT_EQ(client_y(world_with_requests({target, other}), layout).at(1), alone)
                 << int{target} << ' ' << int{other};
     }
+}
+
+TEST(ClientPositions, client_does_not_move_when_it_asks_another_node) {
+    const StageLayout layout = layout_nodes(5, kArea, 16);
+    for (raft::NodeId target = 1; target < 5; ++target)
+        EXPECT_EQ(client_y(world_with_requests({target, 0}), layout), client_y(world_with_requests({0, 0}), layout));
 }
 
 TEST(ClientPositions, clients_are_inside_the_column_and_do_not_overlap) {

@@ -232,6 +232,35 @@ TEST(Message, requests_are_filled_and_replies_are_hollow) {
 }
 
 // Throughout a busy run, message labels never overlap a node, a node's label or each other.
+std::ptrdiff_t count_texts_with(const Scene& scene, std::string_view words) {
+    return std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
+        const auto* text = std::get_if<Text>(&shape);
+        return text != nullptr && text->text.find(words) != std::string::npos;
+    });
+}
+
+TEST(Message, broadcast_has_one_label_and_a_heartbeat_none) {
+    history::Run run = render_tests::with_leader_c();
+    const View view = render_tests::view();
+    ASSERT_EQ(std::ranges::distance(run.at(ms(105)).network.in_flight()), 4);
+    EXPECT_EQ(count_texts_with(stage_scene(run.at(ms(105)), view, kArea), "RequestVote"), 1);
+    for (sim::Time at = ms(200); at < ms(300); at += ms(3))
+        EXPECT_EQ(count_texts_with(stage_scene(run.at(at), view, kArea), "heartbeat"), 0);
+}
+
+TEST(Message, keeps_its_color_while_the_rest_is_dimmed) {
+    history::Run run = render_tests::with_leader_c();
+    View view = render_tests::view();
+    view.dim_rest = true;
+    view.highlighted = {Target(NodeTarget{0})};
+    const Scene scene = stage_scene(run.at(ms(105)), view, kArea);
+    const auto is_vote_request = [&](const Shape& shape) {
+        const auto* dot = std::get_if<Circle>(&shape);
+        return dot != nullptr && dot->fill == view.theme->candidate && dot->stroke.width == 0;
+    };
+    EXPECT_EQ(std::ranges::count_if(scene.shapes, is_vote_request), 4);
+}
+
 TEST(Message, labels_overlap_nothing) {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
                                                     {ms(300), sim::FireTimer{0}},

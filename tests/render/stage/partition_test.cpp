@@ -74,39 +74,92 @@ TEST(Partition, line_between_the_upper_and_the_lower_nodes_is_horizontal) {
     }
 }
 
-TEST(Partition, any_two_groups_are_separated_by_one_straight_line_that_can_be_healed) {
-    View view = render_tests::view();
-    view.font_size = 14;
-    view.interactive = true;
-    for (int nodes = 2; nodes <= 7; ++nodes) {
-        for (unsigned sides = 1; sides < 1U << (nodes - 1); ++sides) {
-            sim::World world = sim::make_world(render_tests::config(nodes));
-            sim::Partition partition;
-            for (int node = 0; node < nodes; ++node)
-                partition.group[node] = static_cast<std::uint8_t>(sides >> node & 1U);
+// Returns whether a closed curve encloses the point, or on which side of a straight line it lies.
+bool is_inside(const std::vector<Point>& curve, Point at) {
+    if (curve.size() == 2) return dot(at - curve[0], {curve[1].y - curve[0].y, curve[0].x - curve[1].x}) > 0;
+    bool inside = false;
+    for (std::size_t i = 1; i < curve.size(); ++i) {
+        const Point a = curve[i - 1];
+        const Point b = curve[i];
+        if ((a.y > at.y) != (b.y > at.y) && at.x < a.x + (b.x - a.x) * (at.y - a.y) / (b.y - a.y)) inside = !inside;
+    }
+    return inside;
+}
+
+std::vector<HitArea> seats_in(const Scene& scene) {
+    std::vector<HitArea> seats;
+    std::ranges::copy_if(scene.hits, std::back_inserter(seats),
+                         [](const HitArea& hit) { return std::holds_alternative<NodeTarget>(hit.target); });
+    return seats;
+}
+
+// Advances to the next way of dividing the nodes into groups. Returns false after the last.
+bool next_partition(sim::Partition& partition, int nodes) {
+    const auto first = partition.group.begin();
+    for (auto node = first + nodes - 1; node != first; --node) {
+        if (*node <= *std::max_element(first, node)) {
+            ++*node;
+            return true;
+        }
+        *node = 0;
+    }
+    return false;
+}
+
+class EveryPartition : public testing::TestWithParam<int> {};
+
+TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
+    const int nodes = GetParam();
+    for (const auto& [area, presenting] :
+         {std::pair{Rect{0, 0, 904, 520}, false}, {{0, 0, 393, 480}, false}, {{0, 0, 1280, 560}, true}}) {
+        View view = render_tests::view();
+        view.font_size = presenting ? 17 : 14;
+        view.presenting = presenting;
+        view.interactive = true;
+        LayoutCache cache;
+        const sim::World whole = sim::make_world(render_tests::config(nodes));
+        const std::vector<HitArea> seats = seats_in(stage_scene(whole, view, area, cache));
+        std::optional<Rect> heal_button;
+        for (sim::Partition partition{}; next_partition(partition, nodes);) {
+            sim::World world = whole;
             sim::apply(world, partition);
-            for (const Rect area : {Rect{0, 0, 904, 520}, Rect{0, 0, 393, 480}}) {
-                SCOPED_TRACE(testing::Message()
-                             << group_names(groups_of(world), nodes) << ", " << area.width << " wide");
-                const Scene scene = stage_scene(world, view, area);
-                std::vector<Point> ends;
-                for (const Shape& shape : scene.shapes) {
-                    const auto* line = std::get_if<Polyline>(&shape);
-                    if (line != nullptr && line->stroke.dash > 0)
-                        ends.insert(ends.end(), line->points.begin(), line->points.end());
-                }
-                ASSERT_EQ(ends.size(), 2U);
-                const auto side_of = [&](raft::NodeId node) {
-                    const Point at = std::ranges::find(scene.hits, Target(NodeTarget{node}), &HitArea::target)->a;
-                    return dot(at - ends[0], {ends[1].y - ends[0].y, ends[0].x - ends[1].x}) > 0;
-                };
-                for (raft::NodeId node = 1; node < nodes; ++node)
-                    EXPECT_EQ(side_of(node) == side_of(0), partition.group[node] == partition.group[0]);
-                picture_tests::expect_no_overlaps(scene, world, view);
-                EXPECT_GT(scene.heal_button.width, 0);
+            const Groups groups = groups_of(world);
+            // Nine nodes have 21,146 partitions, so those into many groups are drawn in only one size.
+            if (groups.count > 2 && nodes > 7 && !presenting) continue;
+            SCOPED_TRACE(testing::Message() << group_names(groups, nodes) << ", " << area.width << " wide");
+            const Scene scene = stage_scene(world, view, area, cache);
+            ASSERT_EQ(seats_in(scene), seats);
+            ASSERT_GT(scene.heal_button.width, 0);
+            ASSERT_EQ(scene.heal_button, heal_button.value_or(scene.heal_button));
+            heal_button = scene.heal_button;
+
+            // Two nodes are on the same side of all lines exactly if they are in the same group.
+            std::vector<std::vector<bool>> sides(seats.size());
+            for (const Shape& shape : scene.shapes) {
+                const auto* line = std::get_if<Polyline>(&shape);
+                if (line == nullptr || line->stroke.dash == 0) continue;
+                for (std::size_t node = 0; node < seats.size(); ++node)
+                    sides[node].push_back(is_inside(line->points, seats[node].a));
             }
+            for (std::size_t a = 0; a < seats.size(); ++a) {
+                for (std::size_t b = 0; b < a; ++b)
+                    ASSERT_EQ(sides[a] == sides[b], groups.by_node[a] == groups.by_node[b]);
+            }
+            if (groups.count == 2) picture_tests::expect_no_overlaps(scene, world, view);
         }
     }
+}
+
+INSTANTIATE_TEST_SUITE_P(Nodes, EveryPartition, testing::Range(2, 10));
+
+TEST(Partition, outline_is_around_the_smaller_group) {
+    sim::World world = sim::make_world(render_tests::config(5));
+    sim::apply(world, sim::Partition{{0, 1, 0, 1, 1}});
+    const StageLayout layout = layout_nodes(5, {0, 0, 904, 520}, 14);
+    const std::vector<Curve> lines = partition_lines_of(layout, groups_of(world));
+    ASSERT_EQ(lines.size(), 1U);
+    for (std::size_t node = 0; node < 5; ++node)
+        EXPECT_EQ(is_inside(lines[0], layout.nodes[node].center), node == 0 || node == 2) << node;
 }
 
 } // namespace

@@ -466,7 +466,6 @@ const Registration kClusterStatements([](Registry& registry) {
     add_command_predicates(registry);
     add_heading_predicates(registry);
     registry.labels({"conditions.links", "conditions.more"}); // parts of other texts
-    registry.general_texts({"conditions.clients_reach"});
     registry.rare({"chapter.election_won_twice", "faults.leader_outside", "keys.why_no_node", "keys.why_nothing_next",
                    "keys.why_paused.finger", "keys.why_stopped.finger", "keys.why_timed.finger"});
     registry.source("settings", check_settings);
