@@ -13,7 +13,10 @@ namespace {
 // Relative to LogCanvas::text_size.
 constexpr float kCountGap = 0.35F;
 constexpr float kEllipsisWidth = 1.05F; // also for the icon of a hidden snapshot
-constexpr float kMinGap = 0.14F;
+constexpr float kMinGap = 0.1F;
+constexpr float kMinCellWidth = 1.04F;
+
+constexpr raft::Index kMaxFullyNumbered = 20; // in a table
 
 float number_width(const LogCanvas& canvas, const std::string& text) {
     return text_width(text, crisp_size(canvas.text_size), Weight::Regular);
@@ -44,7 +47,7 @@ class ColumnLayout {
           start_(rows.front().snapshot.last) {
         for (const LogRow& row : rows) {
             start_ = std::min(start_, row.snapshot.last);
-            newest_ = std::max(newest_, row.last);
+            newest_ = std::max({newest_, row.last, row.removed.last});
         }
         // Beside a node, a snapshot takes one column. In a table, it spans those of the entries that it covers.
         if (start_ == 0 || rows.size() > 1) start_ = 1;
@@ -73,9 +76,10 @@ class ColumnLayout {
     };
 
     Slot measure(raft::Index index) const {
-        Slot slot{{.index = index, .width = 1.15F * canvas_.text_size}};
-        // Longer indexes are written only for some columns, starting with the newest.
-        if (index < 100 || index == newest_)
+        Slot slot{{.index = index, .width = kMinCellWidth * canvas_.text_size}};
+        // If there are many indexes or they are long, only some columns get theirs, starting with the newest.
+        const bool is_numbered = rows_.size() == 1 ? index < 100 : newest_ <= kMaxFullyNumbered;
+        if (is_numbered || index == newest_)
             slot.width = std::max(slot.width, number_width(canvas_, std::to_string(index)));
         for (const LogRow& row : rows_) {
             if (index == row.snapshot.last) {
@@ -282,6 +286,7 @@ void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
 }
 
 void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, bool is_snapshot, bool is_dimmed) {
+    const float min_gap = columns.columns.size() > kMaxFullyNumbered ? 0.5F : 0.9F * kMinGap;
     float free_until = canvas.scene.area.right();
     for (auto column = columns.columns.rbegin(); column != columns.columns.rend(); ++column) {
         const bool is_range = is_snapshot && column + 1 == columns.columns.rend();
@@ -289,38 +294,37 @@ void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, 
         const float x = at.x + column->x + column->width / 2;
         const float half = number_width(canvas, text) / 2;
         if (x + half > free_until) continue;
-        free_until = x - half - 0.9F * kMinGap * canvas.text_size;
+        free_until = x - half - min_gap * canvas.text_size;
         write_number(canvas, {x, at.y}, std::move(text), Align::Center, is_dimmed);
     }
 }
 
-LogColumns removed_columns(const LogCanvas& canvas, const LogRow& row, float width, bool with_commands) {
-    LogColumns result;
-    float x = 3 * canvas.gap();
-    for (const EntrySymbol& entry : row.removed.entries) {
-        const std::size_t done = result.columns.size();
-        const float own = std::max(0.9F * canvas.height, entry_width(with_commands ? entry : EntrySymbol{entry.term},
-                                                                     canvas.height, canvas.text_size));
-        const float end = x + own + count_width(canvas, row.removed.count - done - 1);
-        if (end > width && with_commands) return removed_columns(canvas, row, width, false);
-        if (end > width && done > 0) break;
-        result.columns.push_back({row.removed.first + done, x, own, with_commands});
-        result.width = end;
-        x += own + canvas.gap();
-    }
-    return result;
-}
-
-void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner) {
+void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner,
+                  const RemovedStrip& strip) {
     const LogRow::Removed& removed = row.removed;
+    const Theme& theme = canvas.theme(removed.is_dimmed);
+    // Between the rows of a tight table there is no space for text, so only the colour tells the term.
+    const bool fits_text = strip.height >= 1.1F * canvas.text_size;
+    const std::size_t first_shape = canvas.scene.shapes.size();
     for (const LogColumn& column : columns.columns) {
-        const Rect box = box_of(canvas, column, corner);
-        draw_cell(canvas, {.entry = removed.entries[column.index - removed.first], .is_dimmed = removed.is_dimmed},
-                  column, box);
-        strike_through(canvas.scene, canvas.theme(removed.is_dimmed), box);
-        const std::size_t hidden = removed.count - columns.columns.size();
-        if (&column == &columns.columns.back() && hidden > 0) write_later_count(canvas, box, hidden, removed.is_dimmed);
+        if (!removed.contains(column.index)) continue;
+        const EntrySymbol entry = removed.entry_at(column.index);
+        const Rect cell = box_of(canvas, column, corner);
+        const float width = std::min(cell.width + (column.index == removed.last ? strip.overhang : 0),
+                                     fits_text ? entry_width(entry, strip.height, canvas.text_size) : 2 * strip.height);
+        const float left = std::max(cell.x, cell.right() - width);
+        const float fall = removed.fall;
+        const Rect box{std::lerp(cell.x, left, fall), std::lerp(cell.y, strip.top, fall),
+                       std::lerp(cell.width, width, fall), std::lerp(cell.height, strip.height, fall)};
+        // The text goes first when the entry fades, because pale text cannot be read.
+        if (fits_text && removed.opacity >= 1) {
+            draw_entry(canvas.scene, theme, entry, box, canvas.text_size);
+        } else {
+            canvas.scene.shapes.emplace_back(Box{box, canvas.gap(), term_fill(theme, entry.term), {theme.trouble, 1}});
+        }
+        strike_through(canvas.scene, theme, box);
     }
+    fade(std::span(canvas.scene.shapes).subspan(first_shape), removed.opacity);
 }
 
 } // namespace render

@@ -52,8 +52,15 @@ void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
 // holds only snapshots, `is_snapshot` makes its index a range.
 void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, bool is_snapshot, bool is_dimmed);
 
-// The same two steps for the entries that a log has lost. They are struck through.
-LogColumns removed_columns(const LogCanvas& canvas, const LogRow& row, float width, bool with_commands);
-void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner);
+// The strip below a row in which the entries that it has lost come to rest.
+struct RemovedStrip {
+    float top = 0;
+    float height = 0;
+    float overhang = 0; // by how much the last of them may be wider than its cell
+};
+
+// Draws those entries, struck through, each below its own cell. `corner` is the same as for draw_log_row().
+void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner,
+                  const RemovedStrip& strip);
 
 } // namespace render

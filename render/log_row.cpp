@@ -19,13 +19,6 @@ bool replaces_committed_entry(const sim::Server& server, raft::Index index) {
            removal.entries.entries()[index - removal.first] != sim::log_of(server).at(index);
 }
 
-bool is_committed_somewhere(const sim::World& world, raft::Index index, const raft::Entry& entry) {
-    return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
-        return index <= std::min(server.node.commit_index, sim::log_of(server).last_index()) &&
-               sim::log_of(server).at(index) == entry && !replaces_committed_entry(server, index);
-    });
-}
-
 // Returns the selected or the first highlighted index or, while a whole log is highlighted, the first index at which
 // logs conflict. It is the same for all logs, so that they can be compared.
 raft::Index focused_index(const sim::World& world, const View& view) {
@@ -39,32 +32,35 @@ raft::Index focused_index(const sim::World& world, const View& view) {
     return first == 0 && highlights_logs(view) ? sim::first_conflict(world) : first;
 }
 
+// Returns the opacity of entries that a log has lost at this time. They fade with simulated time alone, so that a
+// change of speed cannot bring them back. In a lesson they stay for as long as its steps show that change.
+float opacity_of_removed(const sim::World& world, const View& view, sim::Time removed_at) {
+    constexpr sim::Time kVisibleTime = 100 * sim::kMillisecond;
+    constexpr sim::Time kFadeTime = 30 * sim::kMillisecond; // at the end of that
+    if (view.step) return removed_at >= view.step->changes_since ? 1 : 0;
+    const sim::Time time_left = std::clamp<sim::Time>(removed_at + kVisibleTime - world.now, 0, kFadeTime);
+    return static_cast<float>(time_left) / kFadeTime;
+}
+
 LogRow::Removed removed_entries(const sim::World& world, const View& view, raft::NodeId node) {
-    constexpr std::size_t kMaxEntries = 8;
-    constexpr double kSeconds = 6;                          // of real time
-    constexpr sim::Time kMinTime = 300 * sim::kMillisecond; // so that slowing down does not hide them
     const sim::Server& server = world.servers[node];
     const sim::RecentRemoval& removal = server.recent.removal;
-    const sim::Time duration = std::max(kMinTime, static_cast<sim::Time>(kSeconds * view.speed * sim::kSecond));
-    if (removal.first == 0 || world.now - removal.at > duration) return {};
-    const bool is_dimmed = !is_emphasized(view, world, NodeTarget{node});
-    if (view.narration && (is_dimmed || removal.at < view.narration->changes_since)) return {};
-    const raft::EntryRange entries = removal.entries.entries();
+    const float opacity = opacity_of_removed(world, view, removal.at);
+    if (removal.first == 0 || opacity <= 0) return {};
     const raft::Log& log = sim::log_of(server);
-    const bool is_back = removal.first <= log.last_index() && log.at(removal.first) == entries[0];
+    const bool is_back = removal.first <= log.last_index() && log.at(removal.first) == removal.entries.entries()[0];
     if (is_back) return {};
-
-    LogRow::Removed removed{.first = removal.first,
-                            .count = entries.size(),
-                            .is_dimmed = is_dimmed,
-                            .is_overwritten = removal.first <= log.last_index() && removal.at > server.up_since};
-    for (std::size_t i = 0; i < std::min(entries.size(), kMaxEntries); ++i) {
-        const raft::Index index = removal.first + i;
-        // A crash makes the node forget its commit index, so the others are asked too.
-        const bool was_committed = index <= removal.commit_index || is_committed_somewhere(world, index, entries[i]);
-        removed.entries.push_back(symbol_of(entries[i], was_committed ? EntryBorder::Solid : EntryBorder::Dashed));
-    }
-    return removed;
+    const auto entry_at = [&removal](raft::Index index) {
+        return symbol_of(removal.entries.entries()[index - removal.first],
+                         index <= removal.commit_index ? EntryBorder::Solid : EntryBorder::Dashed);
+    };
+    return {.first = removal.first,
+            .last = removal.first + removal.entries.size() - 1,
+            .entry_at = entry_at,
+            .fall = view.motion ? effect_progress(view, world.now, removal.at) : 1,
+            .opacity = opacity,
+            .is_dimmed = !is_emphasized(view, world, NodeTarget{node}),
+            .is_overwritten = removal.first <= log.last_index() && removal.at > server.up_since};
 }
 
 LogCell cell_of(const sim::World& world, const View& view, const sim::AuthoritativeLog& logs,
@@ -74,7 +70,6 @@ LogCell cell_of(const sim::World& world, const View& view, const sim::Authoritat
     LogCell cell{.entry = symbol_of(sim::log_of(server).at(index), border_of(world, logs, target)),
                  .is_dimmed = !is_emphasized(view, world, target),
                  .has_halo = has_halo(view, world, target)};
-    cell.entry.is_applied = server.up && index <= server.node.last_applied && !replaces_committed_entry(server, index);
     if (const sim::RecentCommit& commit = server.recent.commit; commit.first <= index && index <= commit.last)
         cell.entry.flash = 1 - effect_progress(view, world.now, commit.at, kCommitDuration);
     if (is_highlighted(view, target)) cell.need = CommandNeed::Preferred;
@@ -82,21 +77,18 @@ LogCell cell_of(const sim::World& world, const View& view, const sim::Authoritat
         return contains_words(fact.text, cell.entry.command);
     };
     if (cell.entry.is_configuration || std::ranges::any_of(view.violation.facts, names_it) ||
-        view.names(cell.entry.command))
+        view.is_about(cell.entry.command))
         cell.need = CommandNeed::Required;
-    if (!view.narration && logs.differs(target.node, index)) cell.underline = view.theme->trouble;
+    if (!view.step && logs.differs(target.node, index)) cell.underline = view.theme->trouble;
     return cell;
 }
 
 } // namespace
 
 EntryBorder border_of(const sim::World& world, const sim::AuthoritativeLog& logs, const EntryTarget& entry) {
-    if (logs.commitments().status_of(entry.node, entry.index) == sim::Commitment::NotCommitted)
-        return EntryBorder::Dashed;
-    const bool is_committed =
-        !logs.differs(entry.node, entry.index) ||
-        is_committed_somewhere(world, entry.index, sim::log_of(world.servers[entry.node]).at(entry.index));
-    return is_committed ? EntryBorder::Solid : EntryBorder::Dashed;
+    const bool is_known = logs.commitments().status_of(entry.node, entry.index) == sim::Commitment::Known;
+    return is_known && !replaces_committed_entry(world.servers[entry.node], entry.index) ? EntryBorder::Solid
+                                                                                         : EntryBorder::Dashed;
 }
 
 LogRow log_row_of(const sim::World& world, const View& view, raft::NodeId node) {
@@ -106,7 +98,7 @@ LogRow log_row_of(const sim::World& world, const View& view, raft::NodeId node) 
                .removed = removed_entries(world, view, node),
                .focus = focused_index(world, view),
                .is_dimmed = !is_emphasized(view, world, NodeTarget{node}),
-               .has_halo = !view.dim_rest && !view.narration && is_highlighted(view, node, NodePart::Log),
+               .has_halo = !view.dim_rest && !view.step && is_highlighted(view, node, NodePart::Log),
                .node_has_halo = has_halo(view, world, NodeTarget{node})};
     row.cell_at = [&world, &view, node, logs = sim::AuthoritativeLog(world)](raft::Index index) {
         return cell_of(world, view, logs, {node, index});

@@ -41,13 +41,17 @@ struct LogRow {
         bool is_dimmed = false;
     } snapshot = {};
 
-    // The entries that the log has just lost.
+    // The entries that the log has just lost. They fall out of their cells and fade.
     struct Removed {
         raft::Index first = 0;
-        std::size_t count = 0;
-        std::vector<EntrySymbol> entries = {}; // the first few
+        raft::Index last = 0;                                  // 0: there are none
+        std::function<EntrySymbol(raft::Index)> entry_at = {}; // for an index from `first` to `last`
+        float fall = 1;                                        // from 0, in their cells, to 1, at rest below them
+        float opacity = 1;
         bool is_dimmed = false;
         bool is_overwritten = false; // and not just deleted, or lost in a crash
+
+        bool contains(raft::Index index) const { return first <= index && index <= last; }
     } removed = {};
 
     raft::Index focus = 0; // an index that must be visible; 0: none
@@ -56,9 +60,9 @@ struct LogRow {
 
     // Only a table shows the rest.
     bool node_has_halo = false;
-    std::string label = {}; // replaces the symbol of the node
-    std::string role = {};
+    std::string label = {};           // replaces the symbol of the node
     LogNote remark = {};              // after the entries
+    std::string brief_remark = {};    // replaces the text of the remark if that does not fit
     std::vector<LogNote> fields = {}; // one for each of LogTableOptions::headers
     raft::Index match_index = 0;      // 0: no marker
     raft::Index next_index = 0;       // 0: no marker
@@ -67,7 +71,7 @@ struct LogRow {
 // The row refers to the world and the view, which must outlive it.
 LogRow log_row_of(const sim::World& world, const View& view, raft::NodeId node);
 
-// The node's log must contain the entry.
+// The border is solid only if this node knows the entry to be committed. Its log must contain the entry.
 EntryBorder border_of(const sim::World& world, const sim::AuthoritativeLog& logs, const EntryTarget& entry);
 
 // Returns the snapshot's value as "= 12", or "…" if an imported trace does not report it.

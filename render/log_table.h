@@ -1,10 +1,12 @@
 // The table of logs, as in Figures 6 to 8 of the paper: a row for each node and a column for each index. It takes plain
-// rows. log_view.h fills it from a world, and term_table.h from an exam question.
+// rows. cluster_logs.h fills it from a world, and term_table.h from an exam question.
 #pragma once
 
 #include <span>
 #include <string>
 #include <vector>
+
+#include <optional>
 
 #include "render/log_columns.h"
 
@@ -19,21 +21,27 @@ struct LogTableOptions {
     bool shows_all = false;  // no entry or field is left out, even if the table gets wider than its area
     Commands commands = Commands::AllOrPreferred;
     std::vector<std::string> headers = {}; // of LogRow::fields, in order of importance; as many as fit are shown
+
+    // If set, there is a line below the rows, with a bar that reaches up to this index; 0: nothing is committed yet.
+    std::optional<raft::Index> committed = {};
+    // The table is for logs that grow while it is shown. It fills its area from the start, with pale cells for the
+    // entries to come, and it keeps space for remarks. So little moves when something is added.
+    bool fills_area = false;
 };
 
 struct LogTable {
-    Scene scene;
+    Scene scene;      // Scene::logs says which indexes are visible
     Rect bounds = {}; // the part of the area that is in use
-    // The visible indexes; first > last if there are no entries.
-    raft::Index first = 1;
-    raft::Index last = 0;
-    raft::Index newest = 0; // the highest index in any log
-    std::size_t field_count = 0;
 };
 
-// The full height and the minimum useful height in pixels. `em`: font size in pixels.
-float log_table_height(int nodes, float em);
-float min_log_table_height(int nodes, float em);
+// Returns the height in pixels of a table whose rows are `pitch` em apart, with the bar of the committed entries. `em`
+// is the font size in pixels.
+float log_table_height(int nodes, float pitch, float em);
+
+// Some values for that pitch.
+inline constexpr float kTightRowPitch = 1.5F; // with less, the text shrinks
+inline constexpr float kRowPitch = 2.7F;
+inline constexpr float kLargeRowPitch = 4.2F;
 
 // There must be at least one row.
 LogTable log_table(std::span<const LogRow> rows, const View& view, const StageThemes& themes,
@@ -41,18 +49,19 @@ LogTable log_table(std::span<const LogRow> rows, const View& view, const StageTh
 
 // The markers below the entries.
 enum class LogMarker {
-    Safe,     // the entry cannot be lost
-    Conflict, // the entry differs from the authoritative log and will be replaced
-    Match,    // match_index: the last entry that the follower is known to have
-    Next,     // next_index: the next entry that the leader sends to the follower
-    NewEntry, // only in a legend: the pale cell that appends an entry
+    Committed, // the bar below the table
+    Safe,      // the entry cannot be lost
+    Conflict,  // the entry differs from the authoritative log and will be replaced
+    Match,     // match_index: the last entry that the follower is known to have
+    Next,      // next_index: the next entry that the leader sends to the follower
+    NewEntry,  // only in a legend: the pale cell that appends an entry
 };
 void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point center, float em);
 
-// Draws markers with the texts of their catalog keys, in one or two lines.
+// Draws markers with their texts, in one or two lines.
 struct LegendItem {
     LogMarker marker;
-    std::string_view key;
+    std::string text;
 };
 void draw_log_legend(Scene& scene, const View& view, std::span<const LegendItem> items, Rect area);
 

@@ -132,6 +132,19 @@ struct HitArea {
     friend bool operator==(const HitArea&, const HitArea&) = default;
 };
 
+// The part of the logs that a table shows.
+struct LogWindow {
+    Rect area = {}; // of the table; empty if there is none
+    // The visible indexes; first > last if there are no entries.
+    raft::Index first = 1;
+    raft::Index last = 0;
+    raft::Index newest = 0; // the highest index in any log
+
+    bool hides_entries() const { return first > 1 || last < newest; }
+
+    friend bool operator==(const LogWindow&, const LogWindow&) = default;
+};
+
 // A picture as plain data: shapes in painting order, and areas that react to the mouse. The layouts create scenes;
 // svg.h and paint/ output them.
 struct Scene {
@@ -141,6 +154,7 @@ struct Scene {
     std::vector<Rect> halos;       // the rectangles of the halos around highlighted targets, in painting order
     std::vector<Rect> struck = {}; // the entries and votes that are struck through
     Rect heal_button = {};         // empty unless there is a partition and View::interactive is set
+    LogWindow logs = {};
 
     friend bool operator==(const Scene&, const Scene&) = default;
 };

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include <cmath>
+
 #include "raft/sim/cuts.h"
+#include "render/cluster_logs.h"
 #include "render/draw.h"
-#include "render/log_view.h"
 #include "render/stage/annotations.h"
 #include "render/stage/camera.h"
 #include "render/stage/canvas.h"
@@ -40,6 +42,30 @@ std::vector<PartitionCuts> cut_positions(const StageCanvas& canvas, const Groups
     return cuts;
 }
 
+// How the area of a stage is divided.
+struct StageAreas {
+    Rect ring;      // with the clients and the leases
+    Rect table;     // empty unless the table of logs is outside `ring`; the layout of the ring may then include one
+    Rect violation; // the caption of a violation is at its bottom
+};
+
+StageAreas areas_of(const View& view, Rect whole) {
+    constexpr float kMinWidth = 42; // em; in a narrower stage, the layout of the ring finds a place for the table
+    constexpr float kMinAspectRatio = 1.3F;
+    constexpr float kTableShare = 0.42F; // of the width
+    if (view.log_panel.width > 0) return {area_above_violation(view, whole), view.log_panel, whole};
+    const bool is_wide = whole.width >= std::max(kMinWidth * view.font_size, kMinAspectRatio * whole.height);
+    if (!view.visible.log_table || !view.visible.log_space || !is_wide)
+        return {area_above_violation(view, whole), {}, whole};
+    const float table_width = std::round(kTableShare * whole.width);
+    Rect ring{whole.x, whole.y, whole.width - table_width, whole.height};
+    const Rect table{ring.right(), whole.y, table_width, whole.height};
+    // A caption below the table leaves the nodes in their seats. Only if it does not fit there must they make way.
+    if (view.violation.facts.empty() || area_above_violation(view, table) != table) return {ring, table, table};
+    ring.height = area_above_violation(view, whole).height;
+    return {ring, table, whole};
+}
+
 // The part of the stage above or beside the table of logs.
 Rect node_area(const StageLayout& layout, Rect area) {
     const Rect& logs = layout.log_table;
@@ -49,16 +75,15 @@ Rect node_area(const StageLayout& layout, Rect area) {
                   : Rect{area.x, area.y, area.width, logs.y - area.y};
 }
 
-// Zooms in on nodes. The table of logs is drawn later and is not zoomed, so that all entries remain visible.
-void apply_camera(const StageCanvas& canvas) {
+// Zooms in on nodes. The table of logs is drawn later and is not zoomed, so that all entries remain visible. `area`
+// contains the table and the scene's area.
+void apply_camera(const StageCanvas& canvas, Rect area) {
     Scene& scene = canvas.scene;
-    const Rect area = scene.area;
-    const Rect zoomed_area = node_area(canvas.layout, area);
+    const Rect zoomed_area = node_area(canvas.layout, scene.area);
     const Viewport viewport = viewport_of(canvas.view.camera, canvas.layout, zoomed_area);
     if (viewport.zoom <= 1) return;
     scene.area = zoomed_area;
     apply_zoom(scene, viewport);
-    scene.area = area;
     if (zoomed_area == area) return;
     std::erase_if(scene.hits, [&](const HitArea& hit) {
         return !zoomed_area.contains(hit.rect ? hit.rect->center() : between(hit.a, hit.b, 0.5F));
@@ -67,6 +92,25 @@ void apply_camera(const StageCanvas& canvas) {
                               ? Rect{zoomed_area.right(), area.y, area.right() - zoomed_area.right(), area.height}
                               : Rect{area.x, zoomed_area.bottom(), area.width, area.bottom() - zoomed_area.bottom()};
     scene.shapes.emplace_back(Box{.rect = log_area, .rounding = 0, .fill = canvas.theme.background, .stroke = {}});
+}
+
+// A panel has the colour of the window's other panels, and lines that separate it from the stage and from them.
+void draw_panel(Scene& scene, const Theme& theme, Rect panel) {
+    scene.shapes.emplace_back(Box{panel, 0, theme.surface, {}});
+    scene.shapes.emplace_back(Box{{panel.x, panel.y, 1, panel.height}, 0, theme.border, {}});
+    scene.shapes.emplace_back(Box{{panel.x, panel.bottom() - 1, panel.width, 1}, 0, theme.border, {}});
+}
+
+void draw_table(const StageCanvas& canvas, const StageAreas& areas) {
+    const View& view = canvas.view;
+    if (view.log_panel.width > 0) draw_panel(canvas.scene, *view.theme, view.log_panel);
+    const Rect area =
+        areas.table.width > 0 ? grown(areas.table, -kLogPanelMargin * view.font_size) : canvas.layout.log_table;
+    // Where the table only stands in for the logs beside the nodes, it is absent until they would be there.
+    const bool has_content = view.visible.log_table || highlights_logs(view) || newest_index(canvas.world) > 0;
+    if (!view.visible.logs || area.height <= 0 || !has_content) return;
+    const bool shares_area = overlap(area, areas.violation);
+    draw_cluster_logs(canvas, area, shares_area ? area_above_violation(view, areas.violation).bottom() : area.bottom());
 }
 
 // Draws the icon for fast-forward in the middle of the ring, in place of the messages.
@@ -90,18 +134,16 @@ Scene stage_scene(const sim::World& world, const View& view, Rect area) {
 }
 
 Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, LayoutCache& layout_cache) {
-    const Rect area = area_above_violation(view, whole_area);
-    if (view.shows_log_view()) {
-        Scene logs = log_view(world, view, area).scene;
-        draw_violation(logs, view, whole_area);
-        return logs;
-    }
+    const StageAreas areas = areas_of(view, whole_area);
+    const Rect area = areas.ring;
     Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
     scene.shapes.reserve(256);
     scene.hits.reserve(64);
     const Rect lease_area{area.x, area.y, area.width, leases_height(world, view)};
     const Rect below_leases{area.x, lease_area.bottom(), area.width, area.height - lease_area.height};
-    const StageLayout& layout = layout_cache.get(world.node_count(), below_leases, view);
+    VisibleParts in_ring_area = view.visible;
+    if (areas.table.width > 0) in_ring_area.log_space = false;
+    const StageLayout& layout = layout_cache.get(world.node_count(), below_leases, view, in_ring_area);
     const Groups groups = groups_of(world);
     const std::vector<Curve> partition_lines = partition_lines_of(layout, groups);
     FreeSpace space(below_leases);
@@ -132,10 +174,11 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
         if (opacity < 1) fade(std::span(scene.shapes).subspan(first_shape), opacity);
     }
     if (opacity < 1) draw_time_lapse_icon(canvas, 1 - opacity);
-    apply_camera(canvas);
-    if (view.visible.logs && layout.log_table.height > 0) draw_stage_log_table(canvas);
+    apply_camera(canvas, areas.table.width > 0 ? bounding_rect(area, areas.table) : area);
+    scene.area = view.log_panel.width > 0 ? bounding_rect(whole_area, view.log_panel) : whole_area;
+    draw_table(canvas, areas);
     draw_number_badges(scene, view);
-    draw_violation(scene, view, whole_area);
+    draw_violation(scene, view, areas.violation);
     return scene;
 }
 

@@ -1,5 +1,5 @@
 // Draws the stage: nodes, links, messages, clients, logs and faults of a world. A pure function: the same world, view
-// and area give the same scene. If the view asks for the log view (log_view.h), that takes the place of all these.
+// and area give the same scene.
 #pragma once
 
 #include "raft/sim/world.h"
@@ -8,6 +8,9 @@
 #include "render/view.h"
 
 namespace render {
+
+// The space in em between the table of logs and the edges of View::log_panel.
+inline constexpr float kLogPanelMargin = 0.6F;
 
 Scene stage_scene(const sim::World& world, const View& view, Rect area);
 

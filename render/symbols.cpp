@@ -12,7 +12,7 @@ namespace {
 
 // Relative to the size of an entry's command.
 constexpr float kEntryPadding = 0.42F;
-constexpr float kTermPadding = 0.2F; // of an entry without a command
+constexpr float kTermPadding = 0.12F; // of an entry without a command
 constexpr float kCommandGap = 0.4F;
 constexpr float kMinStackedHeight = 2.9F; // of an entry whose command is below its term
 
@@ -35,21 +35,16 @@ void write_to_fit(Scene& scene, Rect box, const std::string& text, float size, C
                    {std::max(1.0F, std::min(size, fitting)), Weight::Bold, Align::Center, color});
 }
 
-Stroke entry_stroke(const Theme& theme, const EntrySymbol& entry, float height) {
-    const float unit = std::max(1.0F, 0.75F + 0.016F * height);
+Stroke entry_stroke(const Theme& theme, const EntrySymbol& entry, Rect box) {
+    const float unit = std::max(1.0F, 0.75F + 0.016F * box.height);
+    // In a narrow cell, a thick border would leave no space for the term.
+    const float solid = std::clamp(0.085F * box.width, 1.2F, 1.8F * unit);
     switch (entry.border) {
         case EntryBorder::Dashed: return {theme.entry_border, unit, 3 * unit, 2.6F * unit};
-        case EntryBorder::Solid: return {theme.entry_border, (1.6F + 2 * entry.flash) * unit};
+        case EntryBorder::Solid: return {theme.entry_border, solid + 2 * entry.flash * unit};
         case EntryBorder::Plain: break;
     }
     return {faded(theme.link, 0.7F), 1};
-}
-
-void draw_check_mark(Scene& scene, const Theme& theme, Rect box) {
-    const float unit = std::min({0.055F * box.height, 0.07F * box.width, 1 + 0.02F * box.height});
-    const Point at{box.right() - 5.4F * unit, box.y + 3.2F * unit};
-    scene.shapes.emplace_back(Polyline{{at, at + Point{1.1F, 1.1F} * unit, at + Point{3.2F, -1.1F} * unit},
-                                       {theme.entry_border, 0.85F * unit}});
 }
 
 Stroke node_stroke(const NodeSymbol& node, Color color, float width) {
@@ -78,11 +73,7 @@ float entry_width(const EntrySymbol& entry, float height, float text_size) {
 void draw_entry(Scene& scene, const Theme& theme, const EntrySymbol& entry, Rect box, float text_size) {
     const float shorter_side = std::min(box.width, box.height);
     const float rounding = entry.is_configuration ? shorter_side / 2 : 2 + 0.07F * shorter_side;
-    scene.shapes.emplace_back(Box{box, rounding, term_fill(theme, entry.term), entry_stroke(theme, entry, box.height)});
-    if (entry.is_applied) {
-        draw_check_mark(scene, theme,
-                        {box.x, box.y, box.width - (entry.is_configuration ? 0.45F * rounding : 0), box.height});
-    }
+    scene.shapes.emplace_back(Box{box, rounding, term_fill(theme, entry.term), entry_stroke(theme, entry, box)});
     const std::string digits = digits_of(entry);
     const TextFormat term{term_size_for(box.height, text_size), Weight::Bold, Align::Center, theme.text};
     if (entry.command.empty() || box.width + 0.5F < entry_width(entry, box.height, text_size))

@@ -12,8 +12,8 @@ namespace render {
 
 enum class EntryBorder : std::uint8_t {
     Plain,  // the picture does not say whether the entry is committed
-    Dashed, // not committed
-    Solid,  // committed
+    Dashed, // the node that holds it does not know it to be committed
+    Solid,  // that node knows it to be committed
 };
 
 struct EntrySymbol {
@@ -21,8 +21,7 @@ struct EntrySymbol {
     std::string command = {};      // empty: only the term is drawn
     bool is_configuration = false; // it has round ends
     EntryBorder border = EntryBorder::Plain;
-    bool is_applied = false; // it has a check mark
-    float flash = 0;         // 0 to 1: the border is thicker, because the node has just learned of the commit
+    float flash = 0; // 0 to 1: the border is thicker, because the node has just learned of the commit
 };
 EntrySymbol symbol_of(const raft::Entry& entry, EntryBorder border = EntryBorder::Plain);
 

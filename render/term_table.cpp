@@ -55,7 +55,7 @@ Scene term_table_scene(const TermTable& table, const View& view, Point space) {
     constexpr float kLegendItemWidth = 7; // em
     const float em = view.font_size;
     const float footer = table.safe || table.growable_to > 0 ? kLegendHeight * em : 0;
-    const float min_height = 0.75F * min_log_table_height(static_cast<int>(table.rows.size()), em);
+    const float min_height = (1 + 1.61F * static_cast<float>(table.rows.size())) * em;
     LogTableOptions options{.area = {1, 0, space.x - 2, std::max(space.y - footer, min_height)},
                             .large = true,
                             .has_markers = table.safe.has_value(),
@@ -63,7 +63,8 @@ Scene term_table_scene(const TermTable& table, const View& view, Point space) {
                             .headers = {"", ""}};
     std::vector<LogRow> rows;
     std::vector<LegendItem> legend;
-    if (table.safe && !table.safe->empty()) legend.push_back({LogMarker::Safe, "exam.safe"});
+    if (table.safe && !table.safe->empty())
+        legend.push_back({LogMarker::Safe, std::string(view.catalog->get("exam.safe"))});
     for (const TermTable::Row& row : table.rows) {
         rows.push_back(plain_row(table, row, view));
         if (row.current_term) options.headers[0] = view.catalog->get("logs.term");
@@ -71,9 +72,10 @@ Scene term_table_scene(const TermTable& table, const View& view, Point space) {
         if (!row.note_key.empty()) options.has_markers = true;
         if (row.voters) options.headers[1] = view.catalog->get("exam.elected_by");
         if (safety_of(table, row).second && legend.size() == 1)
-            legend.push_back({LogMarker::Conflict, "exam.will_be_lost"});
+            legend.push_back({LogMarker::Conflict, std::string(view.catalog->get("exam.will_be_lost"))});
     }
-    if (table.growable_to > 0) legend.push_back({LogMarker::NewEntry, "exam.add_entry"});
+    if (table.growable_to > 0)
+        legend.push_back({LogMarker::NewEntry, std::string(view.catalog->get("exam.add_entry"))});
     LogTable drawn = log_table(rows, view, {*view.theme, *view.theme, *view.theme}, options);
     const float width =
         std::max(drawn.bounds.right() + 1, (2 + kLegendItemWidth * static_cast<float>(legend.size())) * em);

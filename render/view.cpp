@@ -15,6 +15,10 @@ bool is_hidden(std::span<const HiddenClient> hidden_clients, const sim::Client& 
            std::ranges::find(hidden_clients, HiddenClient{client.id, client.request}) != hidden_clients.end();
 }
 
+bool View::is_about(std::string_view command) const {
+    return step && std::ranges::find(step->commands, command) != step->commands.end();
+}
+
 float effect_progress(const View& view, sim::Time now, sim::Time since, double duration) {
     // The state at time 0 is not a change.
     if (view.reduced_motion || since <= 0 || now < since || view.speed <= 0) return 1;

@@ -8,6 +8,7 @@
 
 #include "raft/core/node.h"
 #include "raft/core/types.h"
+#include "raft/lesson/marks.h"
 #include "raft/sim/world.h"
 #include "render/catalog.h"
 #include "render/mentions.h"
@@ -43,6 +44,7 @@ struct VisibleParts {
     bool messages = true;
     bool client_column = true; // reserve space for clients even if there are none; otherwise the nodes are centred
     bool log_space = true;     // reserve space for logs even while they are hidden; visible logs need it
+    bool log_table = false;    // the logs form a table, even if they would fit beside the nodes
 
     friend bool operator==(const VisibleParts&, const VisibleParts&) = default;
 };
@@ -59,13 +61,21 @@ struct Camera {
     friend bool operator==(const Camera&, const Camera&) = default;
 };
 
-// The text of the current lesson step. Optional marks, such as votes and matchIndex, appear only if it mentions them.
-struct Narration {
-    std::string text;    // in English
-    raft::NodeSet nodes; // that it names
-    sim::Time step_start = 0;
-    sim::Time step_end = 0;
+// What the current step of a lesson is about.
+struct LessonStep {
+    raft::NodeSet nodes = {};               // they keep their colours, although the step may not point at them
+    std::vector<std::string> commands = {}; // such as "SET 5"; their entries keep their colours and show the command
+    lesson::Marks marks = {};
+    sim::Time start = 0;
+    sim::Time end = 0;
     sim::Time changes_since = 0; // entries that were lost earlier are no longer shown
+};
+
+// A small picture of the logs that a lesson has kept from one of its steps.
+struct KeptLogs {
+    std::string label;
+    std::vector<std::vector<raft::Term>> logs = {}; // empty until the lesson gets there; the picture's place stays free
+    bool is_current = false;
 };
 
 struct View {
@@ -92,17 +102,18 @@ struct View {
     ViolationMarks violation;
     std::optional<Motion> motion = {}; // nullopt: a still picture
 
-    bool log_view = false;     // the table of all logs takes the place of the nodes, unless the logs are hidden
-    raft::Index logs_from = 0; // its first column; 0: follow the focused or the newest entries
+    raft::Index logs_from = 0; // the first column of the table of logs; 0: follow the focused or the newest entries
+    // If not empty, the table of logs fills this panel outside the stage's area, and the scene includes the panel.
+    Rect log_panel = {};
+    std::vector<KeptLogs> kept_logs = {}; // below the table
 
     bool interactive = false; // a click on the stage can heal a partition
-    std::optional<Narration> narration = {};
+    std::optional<LessonStep> step = {};
     std::optional<Mention> hovered_mention = {}; // in a sentence beside the picture
 
-    bool names(std::string_view words) const { return narration && contains_words(narration->text, words); }
-    bool shows_mark(std::string_view name) const { return !narration || names(name); }
+    // Returns whether the entries with this command belong to the subject of a lesson's step.
+    bool is_about(std::string_view command) const;
     float motion_opacity() const { return motion ? motion->opacity : 1; }
-    bool shows_log_view() const { return log_view && visible.logs; }
 };
 
 // The durations of effects, in real seconds at any playback speed. An effect is a short animation for a recent event.

@@ -75,6 +75,7 @@ struct PropertyViolated { // one of the five properties of Figure 3 is violated
 using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, PropertyViolated, lesson::Condition>;
 
 // What the panel on the right can show, in order. Its tab bar has Events, Node and Rules, which hold those after them.
+// Logs is no longer among the tabs, because the table of logs is above them. Settings and links may still name it.
 enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Rules, Safety };
 inline constexpr int kTabCount = 7;
 // In the order of Tab. These names must stay stable: files, links, control ids and catalog keys ("panel.NAME") use
@@ -89,7 +90,7 @@ class TabSet {
   public:
     static constexpr TabSet all() {
         TabSet tabs;
-        tabs.bits_ = (1U << static_cast<unsigned>(kTabCount)) - 1;
+        tabs.bits_ = (1U << static_cast<unsigned>(kTabCount)) - 1 - bit_of(Tab::Logs);
         return tabs;
     }
 
@@ -208,7 +209,7 @@ enum class Dialog {
 
 // The pictures whose items react to the mouse. Side is text in the side panel that refers to items in the other
 // pictures.
-enum class Picture { Stage, ComparisonStage, Logs, Roles, Timeline, Side };
+enum class Picture { Stage, ComparisonStage, Roles, Timeline, Side };
 struct Select {
     std::optional<render::Target> target;
     Picture picture = Picture::Stage; // needed because different branches reuse the same message ids
@@ -264,7 +265,7 @@ struct ShowAllMessages {}; // Clears the timeline's message filters.
 struct ShowLogsFrom {      // Sets the first column of the log table. 0 shows the newest entries or the selection.
     raft::Index index = 0;
 };
-struct ShowLogView { // Shows the log view on the stage, or the nodes.
+struct ShowLogTable { // Shows the logs as a table, or beside the nodes.
     bool visible = true;
 };
 // The tool that the next line drawn on the stage uses when no modifier key is held. It is chosen in the stage's menu.
@@ -318,7 +319,7 @@ using ViewAction =
                  ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
                  ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind, DismissNotice,
                  ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients,
-                 SetLineTool, RequestForm, HoldRequest, ShowLogView>;
+                 SetLineTool, RequestForm, HoldRequest, ShowLogTable>;
 
 // --- Lesson actions, handled by the LessonPlayer of Document ---
 // Pages take ContinueLesson, LessonBack and ChooseAnswer too, as the keys for "next", "back" and the digits.

@@ -84,8 +84,8 @@ Outcome redo(State s) {
 Outcome next_tab(State s) {
     return only_if(!s.view_state.tabs.empty(), ShowNextTab{}, "keys.why_no_panel");
 }
-Outcome toggle_log_view(State s) {
-    return {{ShowLogView{!s.view_state.shows_log_view}}};
+Outcome toggle_log_table(State s) {
+    return {{ShowLogTable{!s.view_state.shows_log_table}}};
 }
 Outcome toggle_zoom(State s) {
     return {{ZoomToNode{s.view_state.zoomed_node ? std::nullopt : s.view_state.selected_node()}}};
@@ -328,7 +328,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::IsolateOrRejoin, {"I"}, "keys.isolate", "", link_command<isolate_or_rejoin>, ChangesCluster},
     {Command::SeparateOrReunite, {"S"}, "keys.separate", "", link_command<separate_or_reunite>, ChangesCluster},
     {Command::ZoomToNode, {"N"}, "keys.look_closer", "menu.look_at_all", toggle_zoom},
-    {Command::LogView, {"V"}, "keys.log_view", "menu.log_view", toggle_log_view},
+    {Command::LogTable, {"V"}, "keys.log_table", "menu.log_table", toggle_log_table},
     {Command::OpenMenu, {"Menu", "Shift F10"}, "keys.menu", "", open_menu},
     {Command::Request, {"C"}, "keys.request", "menu.ask", always<FocusRequestBox>, ChangesCluster},
     {Command::Heal, {"H"}, "keys.heal", "faults.heal", heal, ChangesCluster},

@@ -51,7 +51,7 @@ enum class Command : std::uint8_t {
     IsolateOrRejoin,
     SeparateOrReunite,
     ZoomToNode,
-    LogView,
+    LogTable,
     OpenMenu,
     Request,
     Heal,

@@ -6,6 +6,7 @@
 #include "app/text/flaw_text.h"
 #include "app/text/practice_text.h"
 #include "app/text/quiz_text.h"
+#include "render/log_row.h"
 
 namespace app {
 namespace {
@@ -151,6 +152,7 @@ lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, con
     LessonBuilder builder(languages);
     builder.lesson().lesson.title =
         builder.texts([&](const Catalog& catalog) { return counterexample_title(flaws, catalog); });
+    builder.lesson().lesson.log_view = render::newest_index(story.run.history(0).newest_world()) > 0;
     add_flawed_chapter(builder, scenario, story, flaws, explorer);
     add_correct_chapter(builder, scenario, story, flaws);
     return std::move(builder.lesson());
@@ -162,6 +164,7 @@ lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::st
     const explore::Story story = explore::story_of(run.scenario);
     LessonBuilder builder(languages);
     builder.lesson().lesson.title = builder.texts_of(title_key);
+    builder.lesson().lesson.log_view = true;
     builder.begin_chapter("run", builder.lesson().lesson.title, run.scenario, story.begin);
     const auto introduction = [&](const Catalog& catalog) {
         const std::string start(
@@ -170,17 +173,15 @@ lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::st
                    ? start
                    : catalog.fill("exam.with_letters", {{"text", start}, {"letters", letters_text(labels, catalog)}});
     };
-    builder.add_step(builder.texts(introduction), story.begin, kMoveSpeed).log_view = true;
+    builder.add_step(builder.texts(introduction), story.begin, kMoveSpeed);
     sim::Time begin = story.begin;
     for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
         const sim::Time duration = story.step_ends[i] - std::exchange(begin, story.step_ends[i]);
         const auto text = [&](const Catalog& catalog) { return played_run_texts(run, catalog)[i]; };
-        builder
-            .add_step(builder.texts(text), story.step_ends[i],
-                      std::max(kMoveSpeed, duration / sim::kMillisecond / kSecondsPerStep))
-            .log_view = true;
+        builder.add_step(builder.texts(text), story.step_ends[i],
+                         std::max(kMoveSpeed, duration / sim::kMillisecond / kSecondsPerStep));
     }
-    builder.add_step(builder.texts_of("exam.run_ends"), begin, kMoveSpeed).log_view = true;
+    builder.add_step(builder.texts_of("exam.run_ends"), begin, kMoveSpeed);
     return std::move(builder.lesson());
 }
 
@@ -193,15 +194,12 @@ lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::opti
     LessonBuilder builder(languages);
     builder.lesson().lesson.title = builder.texts_of(quiz.is_about_reply() ? "quiz.kind_lead" : "quiz.kind_reply");
     builder.begin_chapter("run", builder.lesson().lesson.title, scenario, *scenario.now);
-    const bool log_view = quiz.kind != practice::Quiz::Kind::Vote && quiz.kind != practice::Quiz::Kind::Read;
-    builder
-        .add_step(builder.texts([&](const Catalog& catalog) { return quiz_facts(quiz, catalog).back(); }),
-                  *scenario.now, kMoveSpeed)
-        .log_view = log_view;
-    builder
-        .add_step(builder.texts([&](const Catalog& catalog) { return quiz_reason(quiz, catalog); }), *scenario.until,
-                  kMoveSpeed)
-        .log_view = log_view;
+    builder.lesson().lesson.log_view =
+        quiz.kind != practice::Quiz::Kind::Vote && quiz.kind != practice::Quiz::Kind::Read;
+    builder.add_step(builder.texts([&](const Catalog& catalog) { return quiz_facts(quiz, catalog).back(); }),
+                     *scenario.now, kMoveSpeed);
+    builder.add_step(builder.texts([&](const Catalog& catalog) { return quiz_reason(quiz, catalog); }), *scenario.until,
+                     kMoveSpeed);
     return std::move(builder.lesson());
 }
 

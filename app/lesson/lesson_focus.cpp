@@ -5,6 +5,8 @@
 #include <span>
 #include <utility>
 
+#include "render/format.h"
+
 namespace app {
 namespace {
 
@@ -16,7 +18,7 @@ constexpr std::array kLayers{
     Layer{"links", &render::VisibleParts::links}, Layer{"messages", &render::VisibleParts::messages},
 };
 
-// In the order of Panel. Only the first kHideablePanelCount can be hidden; the log table is hidden with the inspector.
+// In the order of Panel. Only the first kHideablePanelCount can be hidden; the log table is hidden with the logs.
 constexpr std::array<std::string_view, 6> kPanels{"timeline", "inspector", "events", "top_bar", "request", "log_table"};
 constexpr std::size_t kHideablePanelCount = 3;
 
@@ -57,12 +59,35 @@ render::VisibleParts layers_without(const lesson::HiddenParts& hidden) {
     return layers;
 }
 
-// A chapter that never shows clients or logs reserves no space for them. Other chapters reserve it from the start, so
-// that the nodes do not move when they appear.
-bool ever_shows(const lesson::CompiledLesson& lesson, std::size_t chapter, std::string_view layer) {
+// Returns whether a step of this chapter shows the layer, or a step of any chapter if `chapter` is nullopt.
+bool ever_shows(const lesson::CompiledLesson& lesson, std::optional<std::size_t> chapter, std::string_view layer) {
     return std::ranges::any_of(lesson.steps, [&](const lesson::CompiledStep& step) {
-        return step.chapter == chapter && !step.hidden.contains(layer);
+        return step.chapter == chapter.value_or(step.chapter) && !step.hidden.contains(layer);
     });
+}
+
+// A lesson keeps one layout, so a single step that needs the table decides for all.
+bool has_log_table(const lesson::CompiledLesson& lesson) {
+    if (lesson.lesson.log_view) return true;
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        if (lesson.step(i).log_view) return true;
+        for (const lesson::Pointer& pointer : lesson.step(i).pointers) {
+            const auto* part = std::get_if<lesson::PartPointer>(&pointer);
+            if (part != nullptr && part->name == name_of(Panel::LogTable)) return true;
+        }
+    }
+    return false;
+}
+
+// A picture appears when its step has played to its end, so that it gives nothing away.
+std::vector<render::KeptLogs> kept_logs_of(const lesson::CompiledLesson& lesson, std::size_t step, bool has_ended) {
+    std::vector<render::KeptLogs> pictures;
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        if (lesson.step(i).keep_as.empty()) continue;
+        pictures.push_back({.label = lesson.step(i).keep_as, .is_current = i == step});
+        if (i < step || (i == step && has_ended)) pictures.back().logs = lesson.steps[i].kept_logs;
+    }
+    return pictures;
 }
 
 LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::CompiledStep& compiled) {
@@ -70,15 +95,17 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     LessonFocus focus;
     focus.request_box = false;
     focus.layers = layers_without(compiled.hidden);
-    focus.layers.client_column = ever_shows(lesson, compiled.chapter, "clients");
-    focus.layers.log_space = ever_shows(lesson, compiled.chapter, "logs");
+    focus.layers.log_table = has_log_table(lesson);
+    // Space for clients and logs is reserved from the start, so that the nodes do not move when they appear. With a
+    // table that holds for the whole lesson, and otherwise for each chapter.
+    const auto chapter = focus.layers.log_table ? std::nullopt : std::optional(compiled.chapter);
+    focus.layers.client_column = ever_shows(lesson, chapter, "clients");
+    focus.layers.log_space = ever_shows(lesson, chapter, "logs");
     focus.has_symbols = lesson.lesson.has_symbols;
-    focus.log_view = lesson.lesson.chapters[compiled.chapter].steps[compiled.index_in_chapter].log_view;
     focus.timeline = is_visible(Panel::Timeline);
     focus.tabs = {};
     if (is_visible(Panel::Events)) focus.tabs.insert(Tab::Events);
     if (is_visible(Panel::Inspector)) focus.tabs.insert(Tab::Node);
-    if (is_visible(Panel::Inspector) && focus.layers.logs) focus.tabs.insert(Tab::Logs);
     if (is_visible(Panel::Inspector) && focus.layers.clients) focus.tabs.insert(Tab::Clients);
     // The tabs Why, Rules and Safety cite the paper's summaries, which assume that roles, terms and logs are known.
     const bool knows_basics = focus.layers.roles && focus.layers.terms && focus.layers.logs;
@@ -90,24 +117,21 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     return focus;
 }
 
-// Only a step that dims the rest has one subject. It also shows what the step before it has changed.
-std::optional<render::Narration> narration_of(const lesson::CompiledLesson& lesson, std::size_t step,
-                                              const lesson::Texts& texts, const sim::World& world) {
-    // The stage looks for English keywords in the text, and only in lessons that set "symbols".
-    const bool is_read = lesson.lesson.has_symbols && std::ranges::count(lesson.lesson.languages, "en") > 0;
-    if (!is_read || !lesson.step(step).dim_rest) return std::nullopt;
+// A step that neither dims nor names its marks shows everything, as outside a lesson.
+std::optional<render::LessonStep> subject_of(const lesson::CompiledLesson& lesson, std::size_t step) {
+    if (!lesson.step(step).dim_rest && !lesson.step(step).marks) return std::nullopt;
     const lesson::CompiledStep& compiled = lesson.steps[step];
-    const bool continues = step > 0 && lesson.steps[step - 1].episode == compiled.episode;
-    render::Narration narration{.text = lesson::strip_markup(texts.in("en")),
-                                .nodes = {},
-                                .step_start = compiled.start,
-                                .step_end = compiled.end,
-                                .changes_since = continues ? lesson.steps[step - 1].start + 1 : compiled.start};
-    for (const render::Mention& mention : render::find_mentions(narration.text, world.node_count())) {
-        if (mention.kind == render::Mention::Kind::Node)
-            narration.nodes.insert(static_cast<raft::NodeId>(mention.number()));
-    }
-    return narration;
+    // A step in which no time passes talks about the step before it, so it still shows what that one has changed.
+    const bool looks_back =
+        compiled.start == compiled.end && step > 0 && lesson.steps[step - 1].episode == compiled.episode;
+    render::LessonStep subject{.nodes = compiled.subject_nodes,
+                               .marks = compiled.marks,
+                               .start = compiled.start,
+                               .end = compiled.end,
+                               .changes_since = (looks_back ? lesson.steps[step - 1].start : compiled.start) + 1};
+    for (const raft::Command& command : compiled.subject_commands)
+        subject.commands.push_back(render::short_command(command));
+    return subject;
 }
 
 void add_choice_targets(LessonFocus& focus, const lesson::Question& question) {
@@ -138,7 +162,6 @@ TabSet LessonFocus::pointed_tabs() const {
     TabSet result;
     if (points_at(Panel::Events)) result.insert(Tab::Events);
     if (points_at(Panel::Inspector)) result.insert(Tab::Node);
-    if (points_at(Panel::LogTable)) result.insert(Tab::Logs);
     return result;
 }
 
@@ -153,8 +176,10 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
     // Show the tabs that the lesson refers to, whichever tab the user had open.
     if (const TabSet tabs = focus.pointed_tabs(); !tabs.empty()) focus.tabs = tabs;
     focus.dim_rest = content.dim_rest;
-    focus.narration = narration_of(lesson, step, content.text, world);
-    const raft::NodeSet camera = lesson.steps[step].camera;
+    focus.step = subject_of(lesson, step);
+    focus.kept_logs = kept_logs_of(lesson, step, world.now >= lesson.steps[step].end);
+    // A step that asks for the table of logs wants an overview, so its camera does not apply.
+    const raft::NodeSet camera = content.log_view ? raft::NodeSet{} : lesson.steps[step].camera;
     focus.camera = {.from = camera, .to = camera, .progress = 1};
     focus.request_box = focus.points_at(Panel::Request);
     return focus;
@@ -164,7 +189,8 @@ LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t 
     LessonFocus focus = visible_parts(lesson, lesson.steps[step]);
     add_choice_targets(focus, *lesson.step(step).question);
     add_logs(focus, lesson.step(step), world);
-    focus.narration = narration_of(lesson, step, lesson.step(step).question->text, world);
+    focus.step = subject_of(lesson, step);
+    focus.kept_logs = kept_logs_of(lesson, step, false);
     return focus;
 }
 
@@ -174,7 +200,8 @@ LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world) {
     if (!lesson.expects_answer()) return focus_of(lesson.lesson(), lesson.step(), world);
     LessonFocus focus = visible_parts(lesson.lesson(), lesson.compiled_step());
     add_logs(focus, lesson.content(), world);
-    focus.narration = narration_of(lesson.lesson(), lesson.step(), lesson.content().text, world);
+    focus.step = subject_of(lesson.lesson(), lesson.step());
+    focus.kept_logs = kept_logs_of(lesson.lesson(), lesson.step(), false);
     return focus;
 }
 
@@ -182,9 +209,9 @@ render::View view_with_focus(render::View view, const LessonFocus& focus) {
     view.visible = focus.layers;
     view.highlighted = focus.pointed_spots;
     view.dim_rest = focus.dim_rest;
-    view.narration = focus.narration;
+    view.step = focus.step;
+    view.kept_logs = focus.kept_logs;
     view.camera = focus.camera;
-    view.log_view = focus.log_view;
     return view;
 }
 

@@ -23,13 +23,13 @@ std::string_view name_of(Panel panel);
 
 // Which parts of the stage and of the window a lesson shows, and what it points at.
 struct LessonFocus {
-    render::VisibleParts layers;
+    render::VisibleParts layers = {.log_table = true};
     std::vector<sim::TextTarget> pointed_spots;
     bool dim_rest = false;
-    std::optional<render::Narration> narration;
+    std::optional<render::LessonStep> step;
+    std::vector<render::KeptLogs> kept_logs;
     bool has_symbols = false; // in the text
-    bool log_view = false;
-    render::Camera camera; // the target that the camera moves to
+    render::Camera camera;    // the target that the camera moves to
 
     // The parts of the window around the stage.
     bool timeline = true;

@@ -129,7 +129,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                        view_state.multi_selection = {};
                        // Scroll the log table to a selected entry, unless the user has just clicked it there.
                        const bool entry = select.target && std::holds_alternative<render::EntryTarget>(*select.target);
-                       if (entry && !(select.opens_card && view_state.shows_log_view)) view_state.logs_from = 0;
+                       if (entry && !select.opens_card) view_state.logs_from = 0;
                    },
                    [&](CloseActionCard) { view_state.card_open = false; },
                    [&](const ToggleSelected& toggle) {
@@ -153,6 +153,10 @@ void apply(ViewState& view_state, const ViewAction& action) {
                        view_state.menu_requested = true;
                    },
                    [&](const ShowTab& show) {
+                       if (show.tab == Tab::Logs) {
+                           view_state.log_table = true;
+                           return;
+                       }
                        view_state.tab = show.tab;
                        // The hovered text disappears with the previous tab.
                        if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();
@@ -190,10 +194,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                    },
                    [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
                    [&](ShowAllMessages) { view_state.message_filter = {}; },
-                   [&](const ShowLogView& show) {
-                       view_state.log_view = show.visible;
-                       if (show.visible) view_state.compared_branch.reset(); // both need the whole stage
-                   },
+                   [&](const ShowLogTable& show) { view_state.log_table = show.visible; },
                    [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
                    [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
                    [&](const ToggleEventExpanded& toggle) {
@@ -216,7 +217,6 @@ void apply(ViewState& view_state, const ViewAction& action) {
                    },
                    [&](const Compare& compare) {
                        view_state.compared_branch = compare.branch;
-                       if (compare.branch && view_state.shows_log_view) view_state.log_view = false;
                        if (compare.branch) view_state.notice.reset(); // the notice may offer to show the same branch
                        // A selected message belonged only to the other branch.
                        if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))

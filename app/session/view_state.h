@@ -34,8 +34,9 @@ struct RunView {
     std::optional<raft::Entry> question_entry; // the entry that the question is about; another one may replace it later
     std::optional<why::Claim> question;        // the claim for which the user asks "why not?"
     raft::Index logs_from = 0; // the first column of the log table; 0: follow the selection or the newest entries
-    // Whether the user chose the log view or the nodes; nullopt: the lesson decides.
-    std::optional<bool> log_view;
+    // Whether the user wants the logs as a table or beside the nodes; nullopt: as the lesson says, or else as a table.
+    std::optional<bool> log_table;
+
     std::set<std::uint64_t> expanded;                 // the numbers of the expanded events in the list
     std::optional<history::BranchId> compared_branch; // the branch shown next to the current one
     std::optional<raft::NodeId> zoomed_node;
@@ -69,7 +70,7 @@ struct ViewState : RunView {
     bool panel_revealed = false;                      // the user has opened the collapsed panel
     bool request_revealed = false;         // the user has opened the request box, so it is shown even in a small window
     bool panel_and_request_box_fit = true; // side by side, as of the last frame
-    bool shows_log_view = false;           // as of the last frame
+    bool shows_log_table = false;          // as of the last frame
 
     // The user's question opens the Why tab even in a step of a lesson that hides it.
     bool is_why_revealed() const { return panel_revealed && tab == Tab::Why; }

@@ -27,7 +27,7 @@ void view_items(const Style& style, const PanelContext& context, Actions& action
     item(Command::Present, settings.presenting);
     item(Command::TogglePanels, settings.panels_hidden);
     item(Command::ShowTimeline, settings.timeline);
-    item(Command::LogView, context.view_state.shows_log_view);
+    item(Command::LogTable, context.view_state.shows_log_table);
     menu_separator();
     command_item(style, context, Command::Theme, actions);
     item(Command::PointerHalo, settings.pointer_halo);

@@ -8,6 +8,7 @@
 #include "raft/lesson/condition.h"
 #include "raft/lesson/lesson.h"
 #include "raft/sim/cursor.h"
+#include "raft/sim/logs.h"
 
 namespace lesson {
 RAFTARIUM_ABI_BEGIN
@@ -86,6 +87,60 @@ bool Player::play_until(const Condition& condition, sim::Time latest) {
         play(next);
     }
     return true;
+}
+
+// --- What a step shows ---
+
+// By default a step is about the nodes that stop, start, change their role or change their log in it, and about the
+// commands that its clients send. `before` holds the servers at the start of the step, and `world` is at its end.
+void set_subject(CompiledStep& compiled, const Step& step, const std::vector<sim::Server>& before,
+                 const sim::World& world) {
+    if (step.subject) {
+        for (const Group& group : step.subject->groups)
+            compiled.subject_nodes = compiled.subject_nodes.union_with(members(group, world));
+        compiled.subject_commands = step.subject->commands;
+        return;
+    }
+    for (const sim::Server& now : world.servers) {
+        const sim::Server& then = before[now.node.id];
+        const bool has_same_log = sim::log_of(now).last_index() == sim::log_of(then).last_index() &&
+                                  sim::log_of(now).last_term() == sim::log_of(then).last_term();
+        if (now.up != then.up || now.node.role != then.node.role || !has_same_log)
+            compiled.subject_nodes.insert(now.node.id);
+    }
+    for (const sim::TimedInput& timed : step.inputs) {
+        if (const auto* request = std::get_if<sim::Request>(&timed.input))
+            compiled.subject_commands.push_back(request->command);
+    }
+}
+
+// By default a step shows the votes if a node casts one, and the leader's indexes if it lowers a nextIndex (§5.3).
+Marks default_marks(const std::vector<sim::Server>& before, const sim::World& world) {
+    Marks marks;
+    for (const sim::Server& server : world.servers) {
+        const raft::Node& now = server.node;
+        const raft::Node& then = before[now.id].node;
+        const bool has_same_term = now.current_term == then.current_term;
+        if (now.voted_for != raft::kNobody && (now.voted_for != then.voted_for || !has_same_term)) marks.votes = true;
+        if (now.role != raft::Role::Leader || then.role != raft::Role::Leader || !has_same_term) continue;
+        for (raft::NodeId follower = 0; follower < world.node_count(); ++follower) {
+            if (now.next_index[follower] < then.next_index[follower]) marks.match_index = true;
+        }
+    }
+    return marks;
+}
+
+std::vector<std::vector<raft::Term>> newest_terms(const sim::World& world) {
+    raft::Index newest = kMaxKeptEntries;
+    for (const sim::Server& server : world.servers)
+        newest = std::max(newest, sim::log_of(server).last_index());
+    std::vector<std::vector<raft::Term>> logs(world.servers.size());
+    for (const sim::Server& server : world.servers) {
+        const raft::Log& log = sim::log_of(server);
+        for (raft::Index index = newest - kMaxKeptEntries + 1; index <= log.last_index(); ++index)
+            logs[server.node.id].push_back(log.term_at(index));
+    }
+    return logs;
 }
 
 // --- Compiling ---
@@ -198,11 +253,15 @@ class ChapterCompiler {
         compiled.start = compiled.end = player.world().now;
         if (step.question) compiled.choice_commands = choice_commands(*step.question, player.world());
         if (stuck_) return out_.steps.push_back(compiled);
+        const std::vector<sim::Server> before = player.world().servers;
         player.begin_step(step.inputs);
         play_step(player, step, step_index);
         compiled.end = player.world().now;
         compiled.condition_met_at = condition_met_at_.value_or(compiled.end);
         if (step.camera) compiled.camera = members(*step.camera, player.world());
+        set_subject(compiled, step, before, player.world());
+        compiled.marks = step.marks.value_or(default_marks(before, player.world()));
+        if (!step.keep_as.empty()) compiled.kept_logs = newest_terms(player.world());
         out_.steps.push_back(compiled);
         if (stuck_) return;
 
@@ -403,9 +462,6 @@ struct PartNameOfPointer {
     std::string_view operator()(const PartPointer& pointer) const { return pointer.name; }
 };
 
-constexpr std::array<std::string_view, 7> kPartsNotInLogView{"roles",   "values", "terms",   "rings",
-                                                             "clients", "links",  "messages"};
-
 void check_step(const Step& step, const HiddenParts& hidden, const TextLocation& location,
                 std::vector<Defect>& defects) {
     if (step.until && step.until->condition && step.waits_for.empty()) {
@@ -418,8 +474,7 @@ void check_step(const Step& step, const HiddenParts& hidden, const TextLocation&
     }
     for (std::size_t i = 0; i < step.pointers.size(); ++i) {
         const std::string_view part = std::visit(PartNameOfPointer{}, step.pointers[i]);
-        const bool is_replaced = step.log_view && std::ranges::count(kPartsNotInLogView, part) > 0;
-        if (!hidden.contains(part) && !is_replaced) continue;
+        if (!hidden.contains(part)) continue;
         defects.push_back({location.step, location.path + "point[" + std::to_string(i) + ']',
                            "points at something that is hidden here, expected something visible"});
     }

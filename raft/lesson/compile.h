@@ -53,6 +53,14 @@ struct CompiledStep {
     // One element per choice: if the choice is a log entry that exists when the question is asked, the entry's command;
     // otherwise nullopt.
     std::vector<std::optional<raft::Command>> choice_commands;
+
+    // What the step is about and which details it shows, with the defaults filled in.
+    raft::NodeSet subject_nodes = {};
+    std::vector<raft::Command> subject_commands = {};
+    Marks marks = {};
+    // For a step with Step::keep_as: the terms in each node's log at the step's end. Long logs keep only the last
+    // kMaxKeptEntries indexes, which are the same for all nodes.
+    std::vector<std::vector<raft::Term>> kept_logs = {};
 };
 
 struct CompiledLesson {

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "raft/lesson/condition.h"
+#include "raft/lesson/marks.h"
 #include "raft/lesson/selector.h"
 #include "raft/lesson/task.h"
 #include "raft/lesson/texts.h"
@@ -69,6 +70,18 @@ struct Question {
     friend bool operator==(const Question&, const Question&) = default;
 };
 
+// What a step is about, besides the things that it points at. It keeps its colours when the rest is dimmed.
+struct Subject {
+    std::vector<Group> groups;
+    std::vector<raft::Command> commands; // each stands for all entries that hold it
+
+    friend bool operator==(const Subject&, const Subject&) = default;
+};
+
+// The limits for the small pictures of the logs that a lesson keeps; see Step::keep_as.
+inline constexpr std::size_t kMaxKeptLabelBytes = 9;
+inline constexpr raft::Index kMaxKeptEntries = 4;
+
 inline constexpr int kMaxPoints = 100;
 
 struct Step {
@@ -77,7 +90,7 @@ struct Step {
     std::vector<Pointer> pointers;
     bool dim_rest = false; // dim everything that is not pointed at
 
-    bool log_view = false;       // the table of all logs takes the place of the nodes during the step
+    bool log_view = false;       // if any step sets it, that has the effect of Lesson::log_view
     std::optional<Group> camera; // nodes to zoom in on during the step; nullopt: show the whole stage
 
     std::int64_t speed = 50;             // simulated ms per real second, from 1 to 4000
@@ -93,6 +106,12 @@ struct Step {
     std::optional<Question> question;
     std::optional<Task> task; // if one step has a task, all must have one
     int points = 1;           // what the task is worth in homework, from 0 to kMaxPoints
+
+    // If one of these two is not set, it follows from what happens in the step. The text never affects the picture.
+    std::optional<Subject> subject = {};
+    std::optional<Marks> marks = {};
+    // If not empty, a small picture of the logs at the end of this step stays visible under this label, such as "(a)".
+    std::string keep_as = {};
 
     friend bool operator==(const Step&, const Step&) = default;
 };
@@ -158,6 +177,7 @@ struct Lesson {
     bool has_symbols = false; // the nodes, entries and terms that its texts name are drawn as small pictures
     HomeworkSettings homework = {};
     std::string source = {}; // only of a lesson of tasks: its file as strict JSON with normalized keys
+    bool log_view = false;   // the logs form a table beside the ring in all steps, instead of standing beside the nodes
 
     friend bool operator==(const Lesson&, const Lesson&) = default;
 };

@@ -6,6 +6,7 @@
 #include "raft/file/scenario/format.h"
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/scenario/scenario.h"
+#include "raft/file/text/command_text.h"
 #include "raft/file/text/field.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/lesson/condition_json.h"
@@ -124,10 +125,41 @@ std::vector<std::string> read_parts(const Field& field, const PartNames& parts) 
     return names;
 }
 
+Subject read_subject(const Field& field, int nodes) {
+    constexpr std::string_view kExpected = "nodes such as \"AB\", or a command such as \"SET 5\"";
+    Subject subject;
+    for_each_element(field, "a list of nodes and commands", [&](const Field& item) {
+        if (const std::optional<raft::Command> command = file::parse_command(item.text(kExpected))) {
+            subject.commands.push_back(*command);
+        } else {
+            subject.groups.push_back(read_group(item, nodes));
+        }
+    });
+    return subject;
+}
+
+Marks read_marks(const Field& field) {
+    constexpr std::array<Keyword<bool Marks::*>, 4> kMarks{{{"votes", &Marks::votes},
+                                                            {"replica_count", &Marks::replica_count},
+                                                            {"commit_index", &Marks::commit_index},
+                                                            {"match_index", &Marks::match_index}}};
+    Marks marks;
+    for_each_element(field, "a list of marks", [&](const Field& name) { marks.*read_keyword(name, kMarks) = true; });
+    return marks;
+}
+
+std::string read_kept_label(const Field& field) {
+    constexpr std::string_view kExpected = "a short label such as \"(a)\"";
+    const std::string& label = field.text(kExpected);
+    if (label.empty() || label.size() > kMaxKeptLabelBytes) field.reject(kExpected);
+    return label;
+}
+
 Step read_step(const Field& field, const StepContext& context, bool dims_by_default) {
     const Fields fields(field);
-    fields.allow_only({"id", "world", "text", "point", "dim_rest", "log_view", "camera", "speed", "inputs", "until",
-                       "waits_for", "goes_on", "show", "hide", "expect", "ask", "task", "points"});
+    fields.allow_only({"id",     "world",  "text",  "point",     "dim_rest", "log_view", "camera",
+                       "speed",  "inputs", "until", "waits_for", "goes_on",  "show",     "hide",
+                       "expect", "ask",    "task",  "points",    "subject",  "marks",    "keep_as"});
     Step step;
     step.id = read_id(fields["id"]);
     if (fields["task"].present()) step.task = read_task(fields["task"], context.nodes, context.languages);
@@ -138,6 +170,9 @@ Step read_step(const Field& field, const StepContext& context, bool dims_by_defa
     });
     step.dim_rest = fields["dim_rest"].present() ? fields["dim_rest"].boolean() : dims_by_default;
     if (fields["log_view"].present()) step.log_view = fields["log_view"].boolean();
+    if (fields["subject"].present()) step.subject = read_subject(fields["subject"], context.nodes);
+    if (fields["marks"].present()) step.marks = read_marks(fields["marks"]);
+    if (fields["keep_as"].present()) step.keep_as = read_kept_label(fields["keep_as"]);
     if (fields["camera"].present()) step.camera = read_group(fields["camera"], context.nodes);
     if (fields["speed"].present()) step.speed = fields["speed"].integer(1, 4000);
     step.inputs = file::read_relative_inputs(fields["inputs"], context.nodes, context.current_timing);
@@ -280,8 +315,8 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     const Fields fields(Field(&root, "", problem));
     check_format(fields["raftarium"], problem);
     fields.allow_only({"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "homework",
-                       "dim_rest", "symbols", "id", "fingerprint", "original_tasks", "sign_in", "for_students",
-                       "chapters"});
+                       "dim_rest", "symbols", "log_view", "id", "fingerprint", "original_tasks", "sign_in",
+                       "for_students", "chapters"});
     Lesson lesson;
     read_languages(fields["languages"], lesson.languages);
     lesson.title = read_texts(fields["title"], lesson.languages);
@@ -293,6 +328,7 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
     if (fields["homework"].present()) lesson.is_homework = fields["homework"].boolean();
     lesson.homework = read_homework_settings(fields);
     if (fields["symbols"].present()) lesson.has_symbols = fields["symbols"].boolean();
+    if (fields["log_view"].present()) lesson.log_view = fields["log_view"].boolean();
     const bool dims_by_default = fields["dim_rest"].present() && fields["dim_rest"].boolean();
     const Field chapters = fields["chapters"];
     const std::size_t count = chapters.list("a list of chapters").size();

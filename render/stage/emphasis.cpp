@@ -67,26 +67,13 @@ std::vector<Target> ends_of(const sim::World& world, const Target* target) {
     return {end(in_flight->message.from), end(in_flight->message.to)};
 }
 
-bool is_named_in_narration(const View& view, const sim::World& world, raft::NodeId node) {
-    if (!view.narration) return false;
-    return view.narration->nodes.contains(node) ||
-           (sim::leader_even_if_paused(world) == node && (view.names("the leader") || view.names("The leader")));
-}
-
-bool is_about_logs(const View& view) {
-    constexpr std::array kWords{"log", "logs", "entry", "entries", "configuration"};
-    return view.shows_log_view() ||
-           std::ranges::any_of(kWords, [&](const char* word) { return view.shows_mark(word); });
-}
-
 // Returns whether the target is needed to understand what is highlighted.
 bool is_part_of_subject(const View& view, const sim::World& world, const Target& target) {
     const std::optional<raft::NodeId> node = sim::node_of(target);
-    const bool is_named = node && is_named_in_narration(view, world, *node);
+    const bool is_subject = node && view.step && view.step->nodes.contains(*node);
     if (const raft::Entry* entry = entry_at(world, target)) {
-        if (is_highlighted(view, *node, NodePart::Log) || view.names(short_command(entry->command))) return true;
-        return !highlights_logs(view) && (is_named || is_highlighted(view, *node, NodePart::Node)) &&
-               is_about_logs(view);
+        if (is_highlighted(view, *node, NodePart::Log) || view.is_about(short_command(entry->command))) return true;
+        return !highlights_logs(view) && (is_subject || is_highlighted(view, *node, NodePart::Node));
     }
     if (std::holds_alternative<MessageTarget>(target)) {
         for (const Target& end : ends_of(world, &target)) {
@@ -96,10 +83,10 @@ bool is_part_of_subject(const View& view, const sim::World& world, const Target&
             return std::get_if<MessageTarget>(std::get_if<Target>(&highlighted)) != nullptr;
         });
         // While a step plays, its messages show how the subject comes about.
-        const bool is_playing = view.narration && world.now < view.narration->step_end;
+        const bool is_playing = view.step && world.now < view.step->end;
         return is_playing && !is_about_others;
     }
-    return is_named || std::ranges::any_of(view.highlighted, [&](const sim::TextTarget& highlighted) {
+    return is_subject || std::ranges::any_of(view.highlighted, [&](const sim::TextTarget& highlighted) {
                return std::ranges::count(ends_of(world, std::get_if<Target>(&highlighted)), target) > 0;
            });
 }

@@ -19,7 +19,7 @@ bool highlights_logs(const View& view);
 bool has_halo(const View& view, const sim::World& world, const Target& target);
 
 // Returns whether the target keeps its colours while others are dimmed, because it is highlighted or belongs to
-// something that is, the narration names it, it is part of a violation, or it differs from the compared world.
+// something that is, a lesson's step is about it, it is part of a violation, or it differs from the compared world.
 bool is_emphasized(const View& view, const sim::World& world, const Target& target);
 
 bool is_client_message(const raft::Message& message);

@@ -28,26 +28,27 @@ void draw_empty_log(const StageCanvas& canvas, const LogRow& row) {
 
 void draw_log(const StageCanvas& canvas, raft::NodeId node) {
     const LogRow row = log_row_of(canvas.world, canvas.view, node);
-    if (row.last + row.removed.count == 0 && canvas.is_highlighted(node, NodePart::Log))
+    if (row.last + row.removed.last == 0 && canvas.is_highlighted(node, NodePart::Log))
         return draw_empty_log(canvas, row);
 
     const Rect label = canvas.layout_of(node).label;
     const LogCanvas logs{canvas.scene,           canvas.view, canvas.themes, canvas.space, canvas.em(kEntryHeight),
                          small_text_size(canvas)};
-    const LogColumns removed = removed_columns(logs, row, 0.48F * label.width, true);
-    const LogColumns columns = log_columns(logs, {&row, 1}, label.width - removed.width, Commands::Newest);
-    const Rect box = strip_box(canvas, node, columns.width + removed.width);
+    LogColumns columns = log_columns(logs, {&row, 1}, label.width, Commands::Newest);
+    const Rect box = strip_box(canvas, node, columns.width);
     draw_log_row(logs, row, columns, {box.x, box.y});
-    draw_removed(logs, row, removed, {box.x + columns.width, box.y});
 
     const LogColumn* tallied = columns.find(tallied_index(canvas, node));
     const std::optional<float> tally_x =
         tallied == nullptr ? std::nullopt : std::optional(box.x + tallied->x + tallied->width / 2);
     const bool replaces_indexes = draw_tally(canvas.for_target(NodeTarget{node}), node, tally_x);
     if (replaces_indexes) return;
+    // An entry that the log has lost comes to rest in the place of its index.
     const float y = label.y + canvas.em(kIndexLine);
+    const float height = 2 * (y - box.bottom());
+    draw_removed(logs, row, columns, {box.x, box.y}, {.top = y - 0.55F * height, .height = 0.9F * height});
+    std::erase_if(columns.columns, [&](const LogColumn& column) { return row.removed.contains(column.index); });
     draw_indexes(logs, columns, {box.x, y}, columns.find(row.snapshot.last) != nullptr, row.is_dimmed);
-    draw_indexes(logs, removed, {box.x + columns.width, y}, false, row.is_dimmed);
 }
 
 } // namespace render

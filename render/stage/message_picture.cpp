@@ -136,7 +136,7 @@ class LabelPlacer {
         return std::ranges::none_of(messages_, [&](const LabeledMessage& other) {
             const bool is_rival = other.color == message.color && other.texts.priority >= message.texts.priority;
             const float min_gap = is_rival ? own_gap : 0.5F * own_gap;
-            return &other != &message && gap(other) < min_gap && !shares_label(message, other);
+            return &other != &message && gap(other) < (shares_label(message, other) ? gap(message) : min_gap);
         });
     }
 

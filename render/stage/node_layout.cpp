@@ -61,6 +61,15 @@ constexpr Candidate kCandidates[]{
     {0.7F,  kTableBelow,  LabelDetail::None,      0,     1.2F, 0.4F},
     {0.7F,  kTableBeside, LabelDetail::None,      0,     1.2F, 0.4F},
 };
+
+// These are tried first if the logs form a table outside the ring's area. The labels then need little width.
+constexpr Candidate kCandidatesBesideTable[]{
+    {1.2F,  kTableBeside, LabelDetail::Role,      6.5F,  3.8F, 1.5F},
+    {1.1F,  kTableBeside, LabelDetail::Role,      6.5F,  3.8F, 1.4F},
+    {1,     kTableBeside, LabelDetail::Role,      5.6F,  3.4F, 1.1F},
+    {1,     kTableBeside, LabelDetail::RoleBelow, 6,     3.2F, 1.1F},
+    {1,     kTableBeside, LabelDetail::Role,      5.6F,  2.7F, 0.9F},
+};
 // clang-format on
 
 constexpr float kStageMargin = 0.7F;
@@ -75,7 +84,7 @@ constexpr float kPairHalfWidth = 11;       // of two nodes
 constexpr float kPreferredLabelWidth = 19; // for four commands, or the terms of Figure 7
 constexpr float kMaxLabelWidth = 28;
 constexpr float kRoleLabelWidth = 10.5F;
-constexpr float kTableRowHeight = 1.6F;
+constexpr float kTableRowHeight = 1.5F;
 constexpr float kMinTableWidth = 12;
 constexpr float kMinClientWidth = 4.9F; // for a request in one line
 constexpr float kMaxClientWidth = 9.2F;
@@ -147,7 +156,7 @@ StageLayout divide_area(const Candidate& candidate, int nodes, Rect area, float 
     layout.em = em;
     layout.detail = candidate.detail;
     Rect rest = grown(area, -kStageMargin * em);
-    const float table_height = kTableRowHeight * static_cast<float>(nodes + 1) * em;
+    const float table_height = kTableRowHeight * static_cast<float>(nodes + 2) * em;
     if (!visible.log_space) {
         if (layout.has_logs_in_labels()) layout.detail = LabelDetail::Role;
     } else if (candidate.logs == kTableBelow) {
@@ -201,7 +210,7 @@ bool place_ring(StageLayout& layout, const Candidate& candidate, const RingShape
     const Rect area = layout.ring_area;
     const bool has_logs = layout.has_logs_in_labels();
     const bool beside = has_logs || layout.detail == LabelDetail::Role;
-    const float min_label = (layout.detail == LabelDetail::Role ? kRoleLabelWidth : candidate.label_width) * em;
+    const float min_label = (layout.detail != candidate.detail ? kRoleLabelWidth : candidate.label_width) * em;
     const float label = label_height(layout.detail) * em;
     const float band = beside ? std::max(2 * radius, label) : 2 * radius + label;
     const float min_pitch = band + kRowGap * em;
@@ -225,8 +234,9 @@ bool place_ring(StageLayout& layout, const Candidate& candidate, const RingShape
     if (nodes > 1 && shortest_link(corners) < min_distance) return false;
 
     // With space to spare, the ring moves to the middle of the stage and the clients move towards it.
+    const float max_label = (has_logs ? kMaxLabelWidth : kRoleLabelWidth) * em;
     const float label_width =
-        has_logs ? std::min(kMaxLabelWidth * em, area.width / 2 - half_width - overhang + min_label) : min_label;
+        beside ? std::min(max_label, area.width / 2 - half_width - overhang + min_label) : min_label;
     const float reach = std::min(
         area.width / 2, half_width + std::max(overhang - min_label + label_width, radius + kClientDistance * em));
     const float axis = area.center().x + std::min(area.width / 2 - reach, layout.client_column.width / 2);
@@ -275,10 +285,16 @@ StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisiblePar
     area.height = std::max(1.0F, area.height);
     // The space that the logs do not need must not go to the labels at the cost of the nodes.
     const float min_radius =
-        visible.log_space
+        visible.log_space || visible.log_table
             ? 0
             : layout_nodes(nodes, area, font_size, {.client_column = visible.client_column}, presenting).radius;
-    for (Candidate candidate : kCandidates) {
+    std::vector<Candidate> candidates;
+    if (visible.log_table && !visible.log_space)
+        candidates.assign(std::begin(kCandidatesBesideTable), std::end(kCandidatesBesideTable));
+    for (const Candidate& candidate : kCandidates) {
+        if (!visible.log_table || candidate.logs != kInLabels) candidates.push_back(candidate);
+    }
+    for (Candidate candidate : candidates) {
         if (nodes == 2) candidate.min_link *= kPairLink;
         if (presenting) {
             candidate.min_link *= kPresentingLink;
@@ -292,9 +308,9 @@ StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisiblePar
     return layout_nodes(nodes, area, 0.8F * font_size, visible, presenting);
 }
 
-const StageLayout& LayoutCache::get(int nodes, Rect area, const View& view) {
-    const Arguments arguments{nodes, area, view.font_size, view.visible, view.presenting};
-    if (arguments != arguments_) layout_ = layout_nodes(nodes, area, view.font_size, view.visible, view.presenting);
+const StageLayout& LayoutCache::get(int nodes, Rect area, const View& view, const VisibleParts& visible) {
+    const Arguments arguments{nodes, area, view.font_size, visible, view.presenting};
+    if (arguments != arguments_) layout_ = layout_nodes(nodes, area, view.font_size, visible, view.presenting);
     arguments_ = arguments;
     return layout_;
 }

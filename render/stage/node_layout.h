@@ -42,7 +42,7 @@ struct StageLayout {
     Rect ring_area;     // of the nodes and their labels; the ring's axis is in its middle
     Rect client_column; // at the right
     Rect heal_button;   // below the clients
-    Rect log_table;     // empty if the logs are in the labels
+    Rect log_table;     // empty if the logs are in the labels, or outside the area
 
     float outer_radius() const { return radius; }
     float body_radius() const { return 0.935F * radius; } // the timer ring lies on this circle
@@ -58,7 +58,11 @@ StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisiblePar
 // Caches the result of layout_nodes() until one of its arguments changes.
 class LayoutCache {
   public:
-    const StageLayout& get(int nodes, Rect area, const View& view);
+    // `visible` is used in place of View::visible.
+    const StageLayout& get(int nodes, Rect area, const View& view, const VisibleParts& visible);
+
+    // Returns the result of the last call of get().
+    const StageLayout& last() const { return layout_; }
 
   private:
     struct Arguments {

@@ -239,6 +239,8 @@ void draw_label_text(const StageCanvas& canvas, raft::NodeId node, DisplayedRole
                             (sim::Capabilities(canvas.world).knows_state(node) || !sim::is_member(canvas.world, node));
     if (!knows_role && role != DisplayedRole::Stopped) return;
     const std::string_view key = role_label_key(canvas.world, node);
+    // Beside a table the picture is fuller, so only the roles that stand out are named.
+    if (key == "role.follower" && canvas.view.visible.log_table) return;
     const bool is_long = text_width(canvas.catalog.get(key), canvas.em(), Weight::SemiBold) > seat.label.width;
     const TextFormat format{canvas.em(is_long && !canvas.view.presenting ? kSmallText : kNormalText),
                             key == "role.follower" ? Weight::Regular : Weight::SemiBold, align,

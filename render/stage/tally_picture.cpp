@@ -73,16 +73,16 @@ bool counts_votes(const StageCanvas& canvas, const sim::Server& server) {
 }
 
 // Beside a lesson's text, a count of replicas must not be taken for one of votes. Nor may the leader's count contradict
-// the text, which counts the copies that exist unless it says what the leader knows.
-bool fits_narration(const StageCanvas& canvas, const raft::Node& leader, raft::Index index) {
+// the text, which counts the copies that exist unless the step asks for what the leader knows.
+bool fits_step(const StageCanvas& canvas, const raft::Node& leader, raft::Index index) {
     const View& view = canvas.view;
-    if (!view.narration) return true;
+    if (!view.step) return true;
     const auto has_uncounted_copy = [&](const sim::Server& server) {
         return index <= sim::log_of(server).last_index() && sim::log_of(server).at(index) == leader.log.at(index) &&
                server.node.id != leader.id && leader.match_index[server.node.id] < index;
     };
     return highlights_logs(view) && is_emphasized(view, canvas.world, EntryTarget{leader.id, index}) &&
-           (canvas.world.now < view.narration->step_end || view.names("knows") ||
+           (canvas.world.now < view.step->end || view.step->marks.replica_count ||
             std::ranges::none_of(canvas.world.servers, has_uncounted_copy));
 }
 
@@ -94,13 +94,6 @@ bool has_just_decided(const StageCanvas& canvas, sim::Time at, double duration) 
 }
 
 // --- Ballots ---
-
-bool is_about_elections(const View& view) {
-    constexpr std::array kStems{" vot", "Vote", " elect", " win", "candidate", "becomes"};
-    return !view.narration || std::ranges::any_of(kStems, [&](const char* stem) {
-        return view.narration->text.find(stem) != std::string::npos;
-    });
-}
 
 float ballot_text_size(const StageCanvas& canvas) {
     return crisp_size(std::max(small_text_size(canvas), 0.22F * canvas.layout.body_radius()));
@@ -144,13 +137,13 @@ Rect draw_votes(const StageCanvas& canvas, raft::NodeId node, const std::vector<
 // A vote matters until the node knows the winner of its term, and as long as anybody else still claims that term.
 bool vote_matters(const StageCanvas& canvas, const sim::Server& voter) {
     const sim::World& world = canvas.world;
-    if (!is_about_elections(canvas.view)) return false;
+    if (canvas.view.step && !canvas.view.step->marks.votes) return false;
     const auto claims_term = [&](const sim::Server& other) {
         return other.up && other.node.current_term == voter.node.current_term &&
                (other.node.role == raft::Role::Candidate ||
                 (other.node.role == raft::Role::Leader && voter.up && other.node.id != voter.node.leader));
     };
-    const bool awaits_leader = !canvas.view.narration && voter.up && voter.node.leader == raft::kNobody &&
+    const bool awaits_leader = !canvas.view.step && voter.up && voter.node.leader == raft::kNobody &&
                                sim::Capabilities(world).knows(sim::Detail::Leader, voter.node.id);
     return awaits_leader || std::ranges::any_of(world.servers, claims_term);
 }
@@ -163,10 +156,10 @@ Rect draw_own_vote(const StageCanvas& canvas, raft::NodeId node, float min_top) 
     // A lost vote stays at least until the winner of its term has reached the node's log.
     const bool shows_lost = lost.term != 0 && lost.term >= server.node.current_term && lost.candidate != vote &&
                             (matters || server.node.log.last_term() < lost.term);
-    const bool is_named =
+    const bool is_subject =
         canvas.is_highlighted(node, NodePart::Votes) ||
-        (canvas.is_highlighted(node, NodePart::Node) && (canvas.view.names("vote") || canvas.view.names("voted")));
-    const bool shows_vote = vote != raft::kNobody && (shows_lost || is_named || matters);
+        (canvas.is_highlighted(node, NodePart::Node) && canvas.view.step && canvas.view.step->marks.votes);
+    const bool shows_vote = vote != raft::kNobody && (shows_lost || is_subject || matters);
     if (!shows_lost && !shows_vote) return {};
 
     const float size = ballot_text_size(canvas);
@@ -200,7 +193,8 @@ raft::Index tallied_index(const StageCanvas& canvas, raft::NodeId node) {
         return 0;
     const sim::RecentCommit& commit = server.recent.commit;
     const bool is_recent = has_just_decided(canvas, commit.at, kCommitDuration) ||
-                           (canvas.view.names("knows") && commit.at == canvas.world.now && commit.first > 0);
+                           (canvas.view.step && canvas.view.step->marks.replica_count &&
+                            commit.at == canvas.world.now && commit.first > 0);
     const raft::Index first = is_recent ? commit.first : server.node.commit_index + 1;
     const raft::Index last = server.node.log.last_index();
     raft::Index index = last;
@@ -208,14 +202,16 @@ raft::Index tallied_index(const StageCanvas& canvas, raft::NodeId node) {
         const auto* entry = std::get_if<EntryTarget>(std::get_if<Target>(&highlighted));
         if (entry != nullptr && entry->node == node && first <= entry->index) index = std::min(index, entry->index);
     }
-    return first <= last && fits_narration(canvas, server.node, index) ? index : 0;
+    return first <= last && fits_step(canvas, server.node, index) ? index : 0;
 }
 
-std::string replica_count_text(const StageCanvas& canvas, raft::NodeId node) {
+std::string replica_count_text(const StageCanvas& canvas, raft::NodeId node, bool is_brief) {
     const raft::Index index = tallied_index(canvas, node);
     if (index == 0) return {};
-    return furthest_from_majority(tallies_of(canvas, node, raft::nodes_storing(canvas.world.servers[node].node, index)))
-        .text;
+    const std::vector<Tally> tallies =
+        tallies_of(canvas, node, raft::nodes_storing(canvas.world.servers[node].node, index));
+    if (is_brief || tallies.size() == 1) return furthest_from_majority(tallies).text;
+    return tallies.front().text + " · " + tallies.back().text;
 }
 
 bool has_tally(const StageCanvas& canvas, raft::NodeId node) {
@@ -274,9 +270,9 @@ Rect draw_ballot(const StageCanvas& canvas, raft::NodeId node, float min_top) {
     }
 
     const sim::RecentElection& votes = server.recent.election; // empty if an imported trace does not report it
-    const bool has_just_won =
-        canvas.view.narration ? server.role_since > canvas.view.narration->step_start && !highlights_logs(canvas.view)
-                              : has_just_decided(canvas, server.role_since, kVoteLingerDuration);
+    const bool has_just_won = canvas.view.step
+                                  ? server.role_since > canvas.view.step->start && !highlights_logs(canvas.view)
+                                  : has_just_decided(canvas, server.role_since, kVoteLingerDuration);
     return has_just_won && !votes.granted.empty() ? draw(votes.granted, votes.refused, canvas.theme.leader) : Rect{};
 }
 

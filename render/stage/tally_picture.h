@@ -13,8 +13,9 @@ namespace render {
 // there is none.
 raft::Index tallied_index(const StageCanvas& canvas, raft::NodeId node);
 
-// Returns how many nodes store that entry, as "2 of 5"; empty if there is none.
-std::string replica_count_text(const StageCanvas& canvas, raft::NodeId node);
+// Returns how many nodes store that entry, as "2 of 5"; empty if there is none. In joint consensus there are two
+// counts, and the brief text has only the one that is further from a majority.
+std::string replica_count_text(const StageCanvas& canvas, raft::NodeId node, bool is_brief);
 
 // Returns whether the last line of the node's label is needed for draw_tally().
 bool has_tally(const StageCanvas& canvas, raft::NodeId node);

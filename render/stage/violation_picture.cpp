@@ -22,14 +22,9 @@ constexpr float kCaptionMargin = 0.4F; // around the caption
 constexpr float kPadding = 0.5F;       // inside it
 constexpr float kIndent = 1.8F;        // of a fact, after its number
 constexpr float kFactRowGap = 0.2F;
-constexpr float kTitleGap = 1.2F;       // between the title and facts beside it
-constexpr float kMinWidthBeside = 24;   // of facts beside the title; with less they are below it
-constexpr float kMaxHeightShare = 0.3F; // of the stage
-
-// In a lesson's log view, the facts stand beside their rows, and only the title remains.
-bool has_only_title(const View& view) {
-    return view.narration && view.shows_log_view();
-}
+constexpr float kTitleGap = 1.2F;        // between the title and facts beside it
+constexpr float kMinWidthBeside = 24;    // of facts beside the title; with less they are below it
+constexpr float kMaxHeightShare = 0.36F; // of its area
 
 struct CaptionLayout {
     Rect box;
@@ -43,7 +38,7 @@ float title_size(const View& view) {
 
 std::optional<CaptionLayout> layout_caption(const View& view, Rect area) {
     const ViolationMarks& violation = view.violation;
-    if (violation.facts.empty() || has_only_title(view)) return std::nullopt;
+    if (violation.facts.empty()) return std::nullopt;
     const float em = view.font_size;
     const float max_width = area.width - 2 * (kCaptionMargin + 2 * kPadding) * em;
     const float title_width = text_width(violation.title, title_size(view), Weight::Bold);
@@ -151,24 +146,14 @@ Rect area_above_violation(const View& view, Rect area) {
 }
 
 void draw_violation(Scene& scene, const View& view, Rect area) {
-    scene.area = area;
     const float em = view.font_size;
-    if (has_only_title(view)) {
-        constexpr float kButtonWidth = 7; // em, in the lower right corner
-        const float width = text_width(view.violation.title, 1, Weight::Bold);
-        if (width <= 0) return;
-        const float size = std::clamp((area.width - (kButtonWidth + 1) * em) / width, 1.0F, title_size(view));
-        const float right = std::min(area.center().x + width * size / 2, area.right() - kButtonWidth * em);
-        return write(scene, {right, area.bottom() - em}, view.violation.title,
-                     {size, Weight::Bold, Align::Right, view.theme->trouble_text});
-    }
     const HitArea* previous = nullptr;
     for (std::size_t i = 0; i < view.violation.facts.size(); ++i) {
         const HitArea* item = hit_area_of_fact(scene, view.violation.facts[i]);
         if (item == nullptr) continue;
         Point center = draw_outline(scene, view, *item);
         if (std::exchange(previous, item) == item) center.y += 1.5F * em;
-        center = {std::min(center.x, area.right() - em), std::min(center.y, area.bottom() - em)};
+        center = {std::min(center.x, scene.area.right() - em), std::min(center.y, scene.area.bottom() - em)};
         draw_number_badge(scene, view, center, i + 1, view.theme->trouble_text);
     }
     if (const std::optional<CaptionLayout> caption = layout_caption(view, area)) draw_caption(scene, view, *caption);

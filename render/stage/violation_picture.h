@@ -12,7 +12,7 @@ namespace render {
 Rect area_above_violation(const View& view, Rect area);
 
 // Must be called when the scene is complete, because it finds the facts by their hit areas. `area` is the same as for
-// area_above_violation(), and becomes the scene's.
+// area_above_violation().
 void draw_violation(Scene& scene, const View& view, Rect area);
 
 } // namespace render

@@ -240,10 +240,10 @@ TEST(LessonDefects, include_a_pointer_at_a_hidden_part) {
               "step 1 'a': point[0]: points at something that is hidden here, expected something visible\n");
 }
 
-TEST(LessonDefects, include_what_the_log_view_cannot_show) {
-    EXPECT_EQ(
-        defects_of(lesson_with_steps(step("a", R"("log_view": true, "point": [{ "log": "A" }, { "ring": "B" }])"))),
-        "step 1 'a': point[1]: points at something that is hidden here, expected something visible\n");
+TEST(LessonDefects, include_a_table_of_hidden_logs) {
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("log_view": true, "point": [{ "ring": "B" }])"))), "");
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("log_view": true, "hide": ["logs"])"))),
+              "step 1 'a': log_view: is true while the logs are hidden, expected them to be shown\n");
 }
 
 TEST(LessonDefects, exclude_a_pointer_at_a_node_message_while_clients_are_hidden) {

@@ -185,7 +185,7 @@ void expect_terms(const Scene& scene, const sim::World& world, const View& view)
 // Dimming singles out nodes, logs, entries, links and clients. Smaller items always need a halo.
 bool needs_halo(const View& view, const sim::TextTarget& spot) {
     if (const auto* part = std::get_if<PartTarget>(&spot)) {
-        if (part->part == NodePart::Log) return !view.dim_rest && !view.narration;
+        if (part->part == NodePart::Log) return !view.dim_rest && !view.step;
         return part->part != NodePart::Node || !view.dim_rest;
     }
     return !view.dim_rest || std::holds_alternative<MessageTarget>(std::get<Target>(spot));
@@ -224,11 +224,6 @@ void expect_highlights(const Scene& scene, const View& view) {
 void expect_stage(const Scene& scene, const sim::World& world, const View& view) {
     const HitAreas hits(scene);
     expect_terms(scene, world, view);
-    if (view.shows_log_view()) {
-        EXPECT_EQ(hits.nodes.size(), world.servers.size());
-        expect_logs(scene, hits, world, view);
-        return expect_halos(scene, world, view);
-    }
     expect_roles(scene, hits, world, view);
     if (view.visible.logs) expect_logs(scene, hits, world, view);
     expect_messages(scene, hits, world, view);

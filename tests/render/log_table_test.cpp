@@ -1,5 +1,4 @@
 // The log table matches the world.
-#include "render/log_view.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +6,7 @@
 
 #include "raft/sim/logs.h"
 #include "raft/sim/random.h"
-#include "render/log_view.h"
+#include "render/cluster_logs.h"
 #include "render/stage_scene.h"
 #include "render/theme.h"
 #include "tests/picture/scene_checks.h"
@@ -18,8 +17,20 @@ namespace {
 
 using render_tests::ms;
 
-Rect area(const sim::World& world, const View& view, float width = 440) {
-    return {3, 5, width, log_table_height(world.node_count(), view.font_size)};
+// Returns the stage with the table in a panel of this size beside it.
+Scene with_table(const sim::World& world, View view, float width = 440, float height = 0) {
+    view.visible.log_table = true;
+    view.visible.messages = view.visible.clients = false;
+    if (height == 0) height = cluster_logs_height(world.node_count(), kRowPitch, view.font_size) + 20;
+    view.log_panel = {900, 0, width, height};
+    return stage_scene(world, view, {0, 0, 900, 700});
+}
+
+bool has_text(const Scene& scene, std::string_view expected) {
+    return std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
+        const auto* text = std::get_if<Text>(&shape);
+        return text != nullptr && text->text == expected;
+    });
 }
 
 const HitArea* hit_area_of(const Scene& scene, const Target& target) {
@@ -43,21 +54,25 @@ bool has_bar_below(const Scene& scene, const Theme& theme, const Rect& rect) {
     });
 }
 
-// Expects each entry in a visible column to have the colour of its term, and a bar below it if it will be overwritten.
-void expect_cells(const LogTable& table, const sim::World& world, const View& view) {
+// Expects each entry in a visible column to have the colour of its term, a solid border if its node knows it to be
+// committed, and a bar below it if it will be overwritten.
+void expect_cells(const Scene& scene, const sim::World& world, const View& view) {
+    const LogWindow& table = scene.logs;
     const sim::AuthoritativeLog authoritative_log(world);
     for (int i = 0; i < world.node_count(); ++i) {
         const auto node = static_cast<raft::NodeId>(i);
         const raft::Log& log = sim::log_of(world.servers[node]);
         for (raft::Index index = 1; index <= table.newest; ++index) {
-            const HitArea* hit_area = hit_area_of(table.scene, EntryTarget{node, index});
+            const HitArea* hit_area = hit_area_of(scene, EntryTarget{node, index});
             const bool is_visible = table.first <= index && index <= std::min(table.last, log.last_index());
             ASSERT_EQ(hit_area != nullptr, is_visible) << index;
             if (!is_visible) continue;
-            const Box* box = box_at(table.scene, *hit_area->rect);
+            const Box* box = box_at(scene, *hit_area->rect);
             ASSERT_NE(box, nullptr);
             EXPECT_EQ(box->fill, term_fill(*view.theme, log.term_at(index)));
-            EXPECT_EQ(has_bar_below(table.scene, *view.theme, *hit_area->rect), authoritative_log.differs(node, index));
+            const bool knows_commit = world.servers[node].up && index <= world.servers[node].node.commit_index;
+            EXPECT_EQ(box->stroke.dash == 0, knows_commit);
+            EXPECT_EQ(has_bar_below(scene, *view.theme, *hit_area->rect), authoritative_log.differs(node, index));
         }
     }
 }
@@ -92,11 +107,10 @@ TEST(LogTable, matches_every_entry_and_is_readable) {
         for (sim::Time at = 0; at <= ms(2600); at += ms(130)) {
             const sim::World& world = run.at(at);
             const float width = static_cast<float>(random.between(300, 900));
-            const auto height = static_cast<float>(random.between(260, 700));
-            const LogTable table = random.between(0, 1) == 0 ? panel_log_table(world, view, area(world, view, width))
-                                                             : log_view(world, view, {3, 5, 1.3F * width, height});
-            expect_cells(table, world, view);
-            picture_tests::expect_readable(table.scene, *view.theme);
+            const auto height = static_cast<float>(random.between(0, 1) == 0 ? 0 : random.between(360, 700));
+            const Scene scene = with_table(world, view, width, height);
+            expect_cells(scene, world, view);
+            picture_tests::expect_readable(scene, *view.theme);
             ASSERT_FALSE(HasFailure()) << "seed " << seed << " at " << at << ", " << width << " wide";
             conflicts += sim::first_conflict(world) > 0 ? 1 : 0;
         }
@@ -108,26 +122,52 @@ TEST(LogTable, draws_only_the_visible_few_of_thousands_of_entries) {
     std::vector<raft::Term> terms(5000, 1);
     terms.back() = 2;
     history::Run run = render_tests::with_logs({terms, {1, 1, 1}, {}});
-    const View view = render_tests::view();
+    View view = render_tests::view();
     const sim::World& world = run.at(0);
-    const LogTable newest = panel_log_table(world, view, area(world, view, 640));
-    EXPECT_EQ(newest.last, 5000U);
-    EXPECT_GE(newest.last - newest.first, 2U);
-    EXPECT_LT(newest.scene.shapes.size(), 150U);
-    picture_tests::expect_readable(newest.scene, *view.theme);
+    const Scene newest = with_table(world, view, 640);
+    EXPECT_EQ(newest.logs.last, 5000U);
+    EXPECT_GE(newest.logs.last - newest.logs.first, 2U);
+    EXPECT_LT(newest.shapes.size(), 300U);
+    picture_tests::expect_readable(newest, *view.theme);
 
-    const LogTable scrolled_back = panel_log_table(world, view, area(world, view), 2);
-    EXPECT_EQ(scrolled_back.first, 2U);
-    EXPECT_NE(hit_area_of(scrolled_back.scene, EntryTarget{1, 3}), nullptr);
-    EXPECT_EQ(panel_log_table(world, view, area(world, view), 4999).last, 5000U);
+    view.logs_from = 2;
+    const Scene scrolled_back = with_table(world, view);
+    EXPECT_EQ(scrolled_back.logs.first, 2U);
+    EXPECT_NE(hit_area_of(scrolled_back, EntryTarget{1, 3}), nullptr);
+    view.logs_from = 4999;
+    EXPECT_EQ(with_table(world, view).logs.last, 5000U);
 }
 
 TEST(LogTable, shows_all_of_figure_7_in_the_side_panel) {
     history::Run run = render_tests::with_logs(render_tests::figure_7());
     const View view = render_tests::view();
-    const LogTable table = panel_log_table(run.at(0), view, area(run.at(0), view, 23 * view.font_size));
+    const LogWindow table = with_table(run.at(0), view, 23 * view.font_size).logs;
     EXPECT_EQ(table.first, 1U);
     EXPECT_EQ(table.last, 12U);
+}
+
+TEST(LogTable, bar_shows_a_commit_that_no_running_node_knows_of) {
+    std::vector<sim::TimedInput> inputs{{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}};
+    for (raft::NodeId node = 0; node < 5; ++node)
+        inputs.push_back({ms(300), sim::Kill{node}});
+    history::Run run = render_tests::with_leader_c(inputs);
+    const View view = render_tests::view();
+    EXPECT_FALSE(has_text(with_table(run.at(ms(165)), view), "committed"));
+    const Scene scene = with_table(run.at(ms(301)), view);
+    EXPECT_TRUE(has_text(scene, "committed"));
+    expect_cells(scene, run.at(ms(301)), view);
+}
+
+TEST(LogTable, says_which_of_two_leaders_the_indexes_belong_to) {
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Isolate{2}},
+                                                    {ms(150), sim::Request{1, 2, {raft::Op::Set, 3}, false}},
+                                                    {ms(160), sim::FireTimer{0}},
+                                                    {ms(220), sim::Request{2, 0, {raft::Op::Set, 8}}}});
+    View view = render_tests::view();
+    view.selected = NodeTarget{1};
+    EXPECT_TRUE(has_text(with_table(run.at(ms(350)), view), "A’s matchIndex"));
+    view.selected = NodeTarget{2};
+    EXPECT_TRUE(has_text(with_table(run.at(ms(350)), view), "C’s nextIndex"));
 }
 
 TEST(LogTable, configuration_has_round_ends_and_a_write_does_not) {
@@ -135,8 +175,8 @@ TEST(LogTable, configuration_has_round_ends_and_a_write_does_not) {
         {{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(300), sim::ChangeMembers{raft::NodeSet{0, 1, 2, 3}}}});
     const sim::World& world = run.at(ms(600));
     View view = render_tests::view();
-    for (const bool shows_log_view : {false, true}) {
-        view.log_view = shows_log_view;
+    for (const bool has_table : {false, true}) {
+        view.visible.log_table = has_table;
         const Scene scene = stage_scene(world, view, {0, 0, 1130, 690});
         const auto is_round = [&](raft::Index index) {
             const Box* box = box_at(scene, hit_area_of(scene, EntryTarget{2, index})->rect.value());
@@ -153,8 +193,7 @@ TEST(LogTable, scrolls_selected_entry_into_view) {
     View view = render_tests::view();
     view.selected = EntryTarget{1, 3};
     const sim::World& world = run.at(0);
-    const LogTable table = panel_log_table(world, view, area(world, view));
-    EXPECT_NE(hit_area_of(table.scene, EntryTarget{1, 3}), nullptr);
+    EXPECT_NE(hit_area_of(with_table(world, view), EntryTarget{1, 3}), nullptr);
 }
 
 } // namespace

@@ -16,7 +16,7 @@ using render_tests::ms;
 
 constexpr Rect kArea{0, 0, 1130, 690};
 
-TEST(EntryStyle, is_dashed_until_committed_and_always_has_the_fill_of_its_term) {
+TEST(EntryStyle, is_dashed_until_its_node_knows_of_the_commit_and_always_has_the_fill_of_its_term) {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     sim::Time committed_at = ms(150);
     while (run.at(committed_at).servers[2].node.commit_index == 0)
@@ -41,41 +41,12 @@ TEST(EntryStyle, is_dashed_until_committed_and_always_has_the_fill_of_its_term) 
     const Box on_follower = box_at(committed_at, 0);
     EXPECT_GT(uncommitted.stroke.dash, 0);
     EXPECT_EQ(on_leader.stroke.dash, 0);
-    EXPECT_EQ(on_follower.stroke.dash, 0);
+    EXPECT_GT(on_follower.stroke.dash, 0) << "the follower does not know yet";
+    EXPECT_EQ(box_at(ms(600), 0).stroke.dash, 0);
     EXPECT_EQ(on_leader.fill, term_fill(*view.theme, 1));
     EXPECT_EQ(on_follower.fill, on_leader.fill);
     EXPECT_EQ(on_follower.fill, uncommitted.fill);
     EXPECT_EQ(box_at(ms(600), 0).fill, on_leader.fill);
-}
-
-// In the flat rows below the nodes of a portrait picture, the check mark does not fit above the command.
-TEST(EntryStyle, check_mark_of_applied_entry_does_not_touch_its_command) {
-    history::Run run = render_tests::with_leader_c(
-        {{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(160), sim::Request{2, 2, {raft::Op::Add, 2}}}});
-    View view = render_tests::view();
-    for (const float em : {13.F, 14.F, 16.F}) {
-        view.font_size = em;
-        const Scene scene = stage_scene(run.at(ms(600)), view, {0, 0, 393, 460});
-        int check_mark_count = 0;
-        for (const HitArea& area : scene.hits) {
-            if (!std::holds_alternative<EntryTarget>(area.target) || !area.rect) continue;
-            for (const Shape& shape : scene.shapes) {
-                const auto* check_mark = std::get_if<Polyline>(&shape);
-                if (check_mark == nullptr || !area.rect->contains(check_mark->points.front())) continue;
-                ++check_mark_count;
-                for (const Shape& other : scene.shapes) {
-                    const auto* command = std::get_if<Text>(&other);
-                    if (command == nullptr || !area.rect->contains(command->at)) continue;
-                    const Rect text_bounds = grown(picture_tests::glyph_bounds(*command), check_mark->stroke.width / 2);
-                    EXPECT_FALSE(line_touches(text_bounds, check_mark->points[0], check_mark->points[1]))
-                        << command->text << em;
-                    EXPECT_FALSE(line_touches(text_bounds, check_mark->points[1], check_mark->points[2]))
-                        << command->text << em;
-                }
-            }
-        }
-        EXPECT_GE(check_mark_count, 10) << em;
-    }
 }
 
 // A selected item is outlined, not painted over, so a cut link keeps its dots and its cross.

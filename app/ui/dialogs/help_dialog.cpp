@@ -13,6 +13,7 @@
 #include "app/ui/shared/tab_bar.h"
 #include "app/ui/shared/widgets.h"
 #include "render/draw.h"
+#include "render/log_table.h"
 #include "render/stage/gesture_picture.h"
 #include "render/symbols.h"
 #include "third_party/imgui/outlines.h"
@@ -182,7 +183,7 @@ enum class Symbol {
     Request,
     Reply,
     Entry,
-    UnknownEntry,
+    CommitBar,
     UncommittedEntry,
     LostEntry,
     Commit,
@@ -206,9 +207,8 @@ void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
         render::draw_node_symbol(scene, theme, {0, role}, {}, 1.2F * r);
     };
     const render::Rect box = render::rect_around({}, 3 * r, 2.3F * r);
-    const auto entry = [&](render::EntryBorder border, bool is_applied) {
-        render::draw_entry(scene, theme, {.term = 1, .border = border, .is_applied = is_applied}, box,
-                           style.em * kSmall);
+    const auto entry = [&](render::EntryBorder border) {
+        render::draw_entry(scene, theme, {.term = 1, .border = border}, box, style.em * kSmall);
     };
     switch (symbol) {
         case Symbol::Follower: node(render::DisplayedRole::Follower); break;
@@ -220,11 +220,11 @@ void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
             scene.shapes.emplace_back(render::Circle{{}, r, theme.surface, {theme.follower, thin}});
             render::draw_answer(scene, {}, r, true, theme.leader);
             break;
-        case Symbol::Entry: entry(render::EntryBorder::Solid, true); break;
-        case Symbol::UnknownEntry: entry(render::EntryBorder::Solid, false); break;
-        case Symbol::UncommittedEntry: entry(render::EntryBorder::Dashed, false); break;
+        case Symbol::Entry: entry(render::EntryBorder::Solid); break;
+        case Symbol::CommitBar: render::draw_log_marker(scene, theme, render::LogMarker::Committed, {}, 3 * r); break;
+        case Symbol::UncommittedEntry: entry(render::EntryBorder::Dashed); break;
         case Symbol::LostEntry:
-            entry(render::EntryBorder::Dashed, false);
+            entry(render::EntryBorder::Dashed);
             render::strike_through(scene, theme, box);
             break;
         case Symbol::Commit:
@@ -291,8 +291,8 @@ void legend(const Style& style) {
          {Symbol::Request, "help.sign_request"},
          {Symbol::Reply, "help.sign_reply"},
          {Symbol::Entry, "help.sign_entry"},
-         {Symbol::UnknownEntry, "help.sign_unknown_entry"},
          {Symbol::UncommittedEntry, "help.sign_open_entry"},
+         {Symbol::CommitBar, "help.sign_commit_bar"},
          {Symbol::LostEntry, "help.sign_lost_entry"},
          {Symbol::Tally, "help.sign_tally"},
          {Symbol::Commit, "help.sign_commit"},

@@ -59,7 +59,7 @@ bool add_requested_why_tab(LessonFocus& focus, const PanelContext& context) {
     if (!context.view_state.is_why_revealed() || (focus.tabs.contains(Tab::Why) && !shows_two_runs)) return false;
     focus.tabs.insert(Tab::Why);
     // The answer covers the tab that the step points at.
-    for (const Panel panel : {Panel::Events, Panel::Inspector, Panel::LogTable})
+    for (const Panel panel : {Panel::Events, Panel::Inspector})
         std::erase(focus.pointed_panels, panel);
     return true;
 }
@@ -99,7 +99,7 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
         visible.request_box = height_left >= kRequestBoxHeight * em || is_required;
     }
     result.panel_and_request_box_fit =
-        window.x - side_panel_width(style, window.x) >= min_request_box_width(style) + em;
+        window.x - side_panel_width(style, window.x, visible.layers.log_table) >= min_request_box_width(style) + em;
     if (visible.side_panel() && !result.panel_and_request_box_fit && !visible.points_at(Panel::Request))
         visible.request_box = false;
     return result;

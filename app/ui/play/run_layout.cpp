@@ -26,6 +26,8 @@
 #include "app/ui/timeline/time_bar.h"
 #include "app/ui/timeline/timeline.h"
 #include "raft/sim/capabilities.h"
+#include "render/cluster_logs.h"
+#include "render/stage_scene.h"
 
 namespace app {
 namespace {
@@ -56,6 +58,8 @@ class RunLayout {
   private:
     // Lesson files call the playback controls "top_bar".
     bool has_time_bar() const { return !context_.lesson_in_control() || focus_.points_at(Panel::TopBar); }
+    bool has_log_table() const { return focus_.layers.log_table && focus_.layers.log_space; }
+
     // Returns the height of the top bar, the lesson card and the time bar, until lay_out_below().
     float used_height() const {
         return top_ + height_of(below_) + (has_time_bar() ? plan_time_bar(style_, false, false).height : 0);
@@ -72,7 +76,8 @@ class RunLayout {
     void begin_region(const char* id, const render::Rect& rect, render::Color background, std::optional<Region> region);
     void end_region(Edge edge, bool highlighted);
     render::Rect draw_strip(const Strip& strip, float y);
-    void draw_stage(const render::Rect& rect);
+    float log_panel_height(float column_height) const;
+    void draw_stage(const render::Rect& rect, ImVec2 log_panel_size);
     float draw_unusual_settings(float width);
     void draw_side_panel(const render::Rect& rect);
 
@@ -209,13 +214,15 @@ void RunLayout::lay_out_side_panel() {
     constexpr float kMinWidthBesideCard = 15; // em; three columns of numbers
     const float remaining_width = card_beside_stage_ ? size_.x - card_beside_stage_->width : size_.x;
     const float width = card_beside_stage_ ? std::max(std::round(remaining_width / 2), kMinWidthBesideCard * style_.em)
-                                           : side_panel_width(style_, size_.x);
+                                           : side_panel_width(style_, size_.x, has_log_table());
     side_ = plan_side_panel(style_, focus_.tabs, context_, width,
                             context_.lesson_in_control() && !context_.view_state.panel_revealed);
 }
 
 void RunLayout::lay_out() {
     focus_ = context_.lesson == nullptr ? LessonFocus{} : focus_of(*context_.lesson, context_.world);
+    focus_.layers.log_table = context_.view_state.log_table.value_or(focus_.layers.log_table);
+    memory_.shows_log_table = focus_.layers.log_table;
     if (context_.view_state.zoomed_node) focus_.camera = camera_at_node(*context_.view_state.zoomed_node);
     if (!style_.reduced_motion) focus_.camera = advance_camera(memory_.camera, focus_.camera.to, context_.seconds);
     memory_.camera = focus_.camera;
@@ -309,10 +316,26 @@ render::Rect RunLayout::draw_strip(const Strip& strip, float y) {
     return rect;
 }
 
-void RunLayout::draw_stage(const render::Rect& rect) {
-    begin_region("###stage", rect, style_.theme.background, Region::Stage);
+// Returns the height of the table of logs above the side panel, or 0 if the column is too short for both.
+float RunLayout::log_panel_height(float column_height) const {
+    // In em.
+    constexpr float kMinSidePanelHeight = 12;
+    constexpr float kPreferredRowPitch = 3.1F;
+    const auto height_with = [&](float pitch) {
+        return render::cluster_logs_height(context_.world.node_count(), pitch, style_.em) +
+               2 * render::kLogPanelMargin * style_.em;
+    };
+    const float available = std::min(0.56F * column_height, column_height - kMinSidePanelHeight * style_.em);
+    if (available < height_with(render::kTightRowPitch) - 2 * style_.em) return 0;
+    return std::floor(std::min(available, height_with(kPreferredRowPitch)));
+}
+
+// The table of logs is a part of the stage's scene, so the stage's window includes the column that the table is in. The
+// side panel lies on top of the rest of that column.
+void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size) {
+    begin_region("###stage", {rect.x, rect.y, rect.width + log_panel_size.x, rect.height}, style_.theme.background,
+                 Region::Stage);
     memory_.stage_corner = {rect.x, rect.y};
-    memory_.shows_log_view = focus_.layers.logs && context_.view_state.log_view.value_or(focus_.log_view);
     if (comparison_) {
         memory_.stage_corner.y += comparison_->header_height;
         memory_.stage = comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height},
@@ -327,9 +350,9 @@ void RunLayout::draw_stage(const render::Rect& rect) {
         context_.data.caption == nullptr ? RunCaptionPlan{} : plan_run_caption(style_, size, controls);
     const float available_height = std::max(1.0F, rect.height - controls.height - caption.height);
     ImGui::SetCursorPos({0, 0});
-    memory_.stage = stage(style_, context_, focus_, {rect.width, available_height}, top_margin,
+    memory_.stage = stage(style_, context_, focus_, {{rect.width, available_height}, top_margin, log_panel_size},
                           {memory_.node_positions, memory_.gesture, memory_.stage_painter}, actions_);
-    memory_.offers_next_item = corner_buttons(style_, context_, focus_, memory_.stage, actions_);
+    memory_.offers_next_item = corner_buttons(style_, context_, memory_.stage, memory_.node_positions.last(), actions_);
     if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
         stage_controls(style_, context_, controls, {memory_.stage, memory_.stage_corner, memory_.value}, actions_);
@@ -383,9 +406,10 @@ ScreenLayout RunLayout::draw() {
     const float side_width = side_ && !side_below ? side_->width : 0;
     const float stage_width =
         std::max(1.0F, size_.x - side_width - (card_beside_stage_ ? card_beside_stage_->width : 0));
-    draw_stage({0, y, stage_width, stage_height});
+    const float logs_height = side_width > 0 && has_log_table() ? log_panel_height(middle_height) : 0;
+    draw_stage({0, y, stage_width, stage_height}, {logs_height > 0 ? side_width : 0, logs_height});
     if (side_below) draw_side_panel({0, y + stage_height, size_.x, middle_height - stage_height});
-    if (side_ && !side_below) draw_side_panel({stage_width, y, side_width, middle_height});
+    if (side_ && !side_below) draw_side_panel({stage_width, y + logs_height, side_width, middle_height - logs_height});
     memory_.card_rect = {0, size_.y, size_.x, 0};
     if (card_beside_stage_) memory_.card_rect = draw_strip(*card_beside_stage_, y);
     y = size_.y - height_of(below_);

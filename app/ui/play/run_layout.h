@@ -45,7 +45,7 @@ struct FrameMemory {
     TabSet tabs = TabSet::all();           // of the side panel
     bool panel_collapsible = false;        // see ResponsiveLayout
     bool panel_and_request_box_fit = true; // see ResponsiveLayout
-    bool shows_log_view = false;           // on the stage
+    bool shows_log_table = false;          // and not the logs beside the nodes
     bool offers_next_item = false;         // with a button on the stage
     render::Rect card_rect;                // the screen rectangle of the lesson card's strip; empty without a lesson
 };

@@ -241,7 +241,7 @@ ScreenLayout RunScreen::draw(const Style& style, const PanelContext& context, Ac
     view_state_.panel_collapsed = memory_.panel_collapsible;
     if (!view_state_.panel_collapsed) view_state_.panel_revealed = false; // the panel is not collapsed
     view_state_.panel_and_request_box_fit = memory_.panel_and_request_box_fit;
-    view_state_.shows_log_view = memory_.shows_log_view;
+    view_state_.shows_log_table = memory_.shows_log_table;
     view_state_.drawing = memory_.gesture.active() || memory_.value.is_dragged;
     view_state_.focus_request_box = false;
     view_state_.focus = ViewState::Focus::Unchanged;
@@ -388,7 +388,6 @@ void RunScreen::handle(const LessonAction& action) {
     const bool was_asking = lesson()->is_asking();
     const bool had_user_changes = lesson()->taken_over() && !document_.session().undo_history().empty();
     view_state_.zoomed_node.reset();
-    view_state_.log_view.reset();
     view_state_.logs_from = 0;
     document_.apply(action, lesson_options());
     sync_with_session(view_state_, document_.session());

@@ -14,7 +14,7 @@
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
 #include "raft/sim/logs.h"
-#include "render/log_view.h"
+#include "render/cluster_logs.h"
 
 namespace app {
 namespace {
@@ -30,13 +30,16 @@ constexpr double kSecondsBeforeReplay = 3;
 constexpr double kSecondsPerMove = 1.6;
 constexpr double kSecondsPerCrux = 4;
 
-bool is_about_logs(const practice::Attempt& attempt) {
+// The answer is the same for all moves of a challenge, so that its layout does not change.
+bool is_about_logs(const practice::Attempt& start) {
     const auto has_entries = [](const sim::Server& server) { return sim::log_of(server).last_index() > 0; };
     const auto shows_entries = [](const lesson::Challenge::GoalNode& wanted) {
         return !wanted.log.empty() || wanted.lacks;
     };
-    return std::ranges::any_of(attempt.world().servers, has_entries) ||
-           std::ranges::any_of(attempt.challenge().picture, shows_entries);
+    const lesson::Challenge& challenge = start.challenge();
+    return challenge.moves.writes || challenge.moves.changes ||
+           std::ranges::any_of(start.world().servers, has_entries) ||
+           std::ranges::any_of(challenge.picture, shows_entries);
 }
 
 class ChallengePage {
@@ -183,7 +186,7 @@ class ChallengePage {
         const practice::Attempt& attempt = player_.turns()[memory_.turn].attempt;
         const sim::World& world = memory_.picture->world();
         render::View view = cluster_view();
-        const bool has_table = is_about_logs(attempt_);
+        const bool has_table = is_about_logs(player_.turns().front().attempt);
         if (attempt.is_solved() && !is_compact_ && !has_table)
             view.violation = violation_marks(player_.history(), world, style_.catalog);
         const float ring_width = !has_table                    ? area.width
@@ -194,10 +197,8 @@ class ChallengePage {
             scene = render::stage_scene(world, view, {0, 0, ring_width, area.height}, context_.memory.node_positions);
         if (has_table) {
             view.visible = {};
-            const render::Scene table =
-                render::challenge_log_table(
-                    world, view, {ring_width + style_.em / 2, 0, area.width - ring_width - style_.em, area.height})
-                    .scene;
+            const render::Scene table = render::challenge_log_table(
+                world, view, {ring_width + style_.em / 2, 0, area.width - ring_width - style_.em, area.height});
             scene.shapes.insert(scene.shapes.end(), table.shapes.begin(), table.shapes.end());
             scene.hits.insert(scene.hits.end(), table.hits.begin(), table.hits.end());
         }

@@ -20,8 +20,4 @@ struct ClientStateLabel {
 };
 ClientStateLabel client_state_label(const Style& style, sim::Client::State state);
 
-// Draws the legend below a table of logs. It explains only the marks that the table currently shows. Set
-// `shows_progress` if the table also shows the leader's nextIndex and matchIndex.
-void log_legend(const Style& style, const sim::World& world, bool shows_progress);
-
 } // namespace app

@@ -27,7 +27,7 @@ render::View view_of(const Style& style, const ViewState& view_state, double spe
                             .hovered = view_state.hovered,
                             .hidden_clients = view_state.hidden_clients};
     render::View focused = view_with_focus(view, focus);
-    focused.log_view = view_state.log_view.value_or(focus.log_view);
+    focused.visible.log_table = view_state.log_table.value_or(focus.layers.log_table);
     focused.logs_from = view_state.logs_from;
     focused.hovered_mention = hovered_mention();
     return focused;

@@ -7,7 +7,6 @@
 #include "app/ui/shared/widgets.h"
 #include "app/ui/side_panel/clients_tab.h"
 #include "app/ui/side_panel/events_tab.h"
-#include "app/ui/side_panel/logs_tab.h"
 #include "app/ui/side_panel/node_tab.h"
 #include "app/ui/side_panel/rules_tab.h"
 #include "app/ui/side_panel/safety_tab.h"
@@ -36,8 +35,9 @@ void node_tab(const Style& style, const PanelContext& context, bool highlighted,
 
 } // namespace
 
-float side_panel_width(const Style& style, float window_width) {
+float side_panel_width(const Style& style, float window_width, bool has_log_table) {
     if (window_width < style.em * kMinWindowWidthBeside) return window_width;
+    if (has_log_table) return std::round(std::clamp(window_width * 0.4F, style.em * 21, style.em * 46));
     return std::round(std::clamp(window_width * 0.294F, style.em * 21, style.em * 34));
 }
 
@@ -101,7 +101,7 @@ void side_panel(const Style& style, const PanelContext& context, const SidePanel
         switch (plan.current_tab) {
             case Tab::Events: memory.events.show(style, context, actions); break;
             case Tab::Node: node_tab(style, context, highlighted, actions); break;
-            case Tab::Logs: logs_tab(style, context, actions); break;
+            case Tab::Logs: break;
             case Tab::Clients: clients_tab(style, context, actions); break;
             // After a tab switch, the new tab's data is available only in the next frame.
             case Tab::Why:

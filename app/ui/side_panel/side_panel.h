@@ -24,8 +24,8 @@ struct SidePanelPlan {
     float footer_height = 0;      // of the summary with its margins; 0 if there is no summary
 };
 
-// On a phone the panel takes the whole width of the window.
-float side_panel_width(const Style& style, float window_width);
+// On a phone the panel takes the whole width of the window. It is wider if it shares its column with the table of logs.
+float side_panel_width(const Style& style, float window_width, bool has_log_table = false);
 
 // `tabs` must not be empty. If the selected tab is not among them, another one is shown. `width` is the width of the
 // panel. `only_content` omits the tab bar and the summary.

@@ -14,7 +14,6 @@
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
-#include "app/ui/side_panel/logs_tab.h"
 
 namespace app {
 namespace {
@@ -100,23 +99,6 @@ void what_if_section(const Style& style, const PanelData& data, Actions& actions
         what_if_row(style, (*data.trials)[i], i + 1, actions);
 }
 
-// For claims about entries or logs, the tab also shows all logs.
-bool is_about_logs(const why::Claim& claim) {
-    return !std::holds_alternative<why::HasLeader>(claim) && !std::holds_alternative<why::IsAnswered>(claim) &&
-           !std::holds_alternative<why::Arrives>(claim) && !std::holds_alternative<why::HasSteppedDown>(claim) &&
-           !std::holds_alternative<why::SurvivesFailure>(claim);
-}
-
-void logs_of_claim(const Style& style, const PanelContext& context, Actions& actions) {
-    gap(style);
-    const ImVec2 size{ImGui::GetContentRegionAvail().x,
-                      std::round(render::min_log_table_height(context.world.node_count(), style.em))};
-    const render::View view = view_of(style, context.view_state, context.session.speed());
-    log_table(style, context.view_state, {.world = context.world, .view = view, .id = "###why_logs", .size = size},
-              actions);
-    log_legend(style, context.world, false);
-}
-
 void answer_view(const Style& style, const PanelContext& context, const AnswerText& answer, Actions& actions) {
     title(style, answer.title);
     std::istringstream details(answer.details);
@@ -137,7 +119,6 @@ void answer_view(const Style& style, const PanelContext& context, const AnswerTe
         text_wrapped(answer.outcome, style.theme.text);
     }
     what_if_section(style, context.data, actions);
-    if (is_about_logs(*context.view_state.question)) logs_of_claim(style, context, actions);
 }
 
 void event_section(const Style& style, const ViewState& view_state, std::string_view key,

@@ -4,10 +4,7 @@
 #include <cmath>
 #include <string>
 
-#include "app/text/client_text.h"
-#include "app/text/short_text.h"
 #include "app/ui/shared/fact_table.h"
-#include "app/ui/shared/labels.h"
 #include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
 #include "app/ui/stage/stage.h"
@@ -16,61 +13,6 @@
 
 namespace app {
 namespace {
-
-// In em.
-constexpr float kTableWidth = 19.5F;
-constexpr float kMinStageWidth = 24; // the stage needs this width for full-size text and large nodes
-constexpr int kMaxTableNodes = 5;
-constexpr float kComparisonMargin = 1;
-constexpr float kClientLineHeight = 1.5F;
-
-void client_line(const Style& style, const sim::Client& client, ImVec2 corner, float width) {
-    const std::string id = std::to_string(client.id);
-    const std::string op = client.request == 0 ? "" : command_text(client.command);
-    const std::string state = timed_client_state_text(client, style.catalog);
-    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
-    const auto write = [&](float x, std::string_view label, render::Color color) {
-        draw_list.AddText({std::round(corner.x + x), corner.y}, to_u32(color), label.data(),
-                          label.data() + label.size());
-    };
-    const float op_x = style.em * 2.3F;
-    const float state_x = std::max(op_x + text_width(op) + style.em, style.em * 8);
-    write(0, id, style.theme.client_text);
-    write(op_x, op, style.theme.text);
-    write(state_x, ellipsize(state, width - state_x), client_state_label(style, client.state).color);
-}
-
-// The width that the table of logs takes from a stage of this size; 0 if there is not enough space.
-float compared_logs_width(const Style& style, int nodes, ImVec2 stage) {
-    const float em = style.em;
-    const bool fits = nodes <= kMaxTableNodes && stage.x >= em * (kTableWidth + kMinStageWidth) &&
-                      stage.y >= render::min_log_table_height(nodes, em);
-    return fits ? std::round(em * kTableWidth) : 0;
-}
-
-// Draws a table of one branch's logs beside its stage, and the state of its clients, at ImGui's cursor and in the size
-// `params.size`.
-void compared_logs(const Style& style, const ViewState& view_state, const LogTableParams& params, Actions& actions) {
-    const float em = style.em;
-    const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const int nodes = params.world.node_count();
-    const auto clients = static_cast<float>(params.world.clients.size());
-    // If the clients need the space, the rows of the table are flatter.
-    const float min_height = render::min_log_table_height(nodes, em);
-    const float full_height = render::log_table_height(nodes, em);
-    const float height = params.size.y - em * kClientLineHeight * clients >= full_height ? full_height : min_height;
-    LogTableParams table = params;
-    table.size = {params.size.x - em * kComparisonMargin, std::round(height)};
-    table.show_numbers = false;
-    log_table(style, view_state, table, actions);
-    const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
-    float y = corner.y + height + em * 0.4F;
-    for (const sim::Client& client : params.world.clients) {
-        if (y + em * kClientLineHeight > corner.y + params.size.y) break;
-        client_line(style, client, {corner.x, y}, table.size.x);
-        y += em * kClientLineHeight;
-    }
-}
 
 constexpr float kMinHeaderHeight = 2.7F; // in em
 constexpr float kTitleOnlyHeight = 2;    // em
@@ -251,36 +193,18 @@ render::Scene comparison(const Style& style, const PanelContext& context, const 
                   {plan.stacked ? branch_width : branch_width - close_width, plan.header_height}, actions);
     if (can_end) close_button(style, corner, {size.x, plan.header_height}, actions);
 
-    // If there is enough space, the logs are in a table beside the stage, else on the stage.
-    const float logs_width = can_end ? compared_logs_width(style, context.world.node_count(), stage_size) : 0;
     LessonFocus stage_focus = focus;
-    if (logs_width > 0) stage_focus.layers.logs = stage_focus.layers.log_space = false;
     // On a projector half the picture is too narrow for the clients. Their requests are in the table below.
-    if (logs_width > 0 || style.presenting) stage_focus.layers.clients = stage_focus.layers.client_column = false;
-    const ImVec2 picture_size{stage_size.x - logs_width, stage_size.y};
+    if (style.presenting) stage_focus.layers.clients = stage_focus.layers.client_column = false;
     const float top = corner.y + plan.header_height;
     ImGui::SetCursorScreenPos({corner.x, top});
-    render::Scene scene = stage(style, context, stage_focus, picture_size, 0, memory, actions);
+    render::Scene scene = stage(style, context, stage_focus, {.size = stage_size}, memory, actions);
     render::View view = view_of(style, context.view_state, context.session.speed(), stage_focus);
     view.compared_with = &context.world;
     view.violation = compared.violation.get(*compared.history, context.data.comparison->world, style.catalog);
     clear_foreign_message_highlights(Picture::ComparisonStage, context.view_state, view);
     ImGui::SetCursorScreenPos({other_corner.x, other_corner.y + plan.header_height});
-    other_stage(style, context, view, picture_size, other_layout_cache, actions);
-    if (logs_width > 0) {
-        ImGui::SetCursorScreenPos({other_corner.x + picture_size.x, other_corner.y + plan.header_height});
-        compared_logs(style, context.view_state,
-                      {.world = compared.world,
-                       .view = view,
-                       .picture = Picture::ComparisonStage,
-                       .id = "###logs_beside",
-                       .size = {logs_width, stage_size.y}},
-                      actions);
-        view.compared_with = &compared.world;
-        ImGui::SetCursorScreenPos({corner.x + picture_size.x, top});
-        compared_logs(style, context.view_state,
-                      {.world = context.world, .view = view, .size = {logs_width, stage_size.y}}, actions);
-    }
+    other_stage(style, context, view, stage_size, other_layout_cache, actions);
     if (plan.row_height > 0)
         difference_table(style, compared, plan, {corner.x, corner.y + size.y - plan.table_height()}, size.x);
 

@@ -9,7 +9,6 @@
 #include "app/panel_data/branch_data.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
-#include "app/ui/side_panel/logs_tab.h"
 #include "app/ui/stage/stage.h"
 #include "render/scene.h"
 #include "render/stage/node_layout.h"

@@ -1,127 +1,101 @@
 #include "app/ui/stage/corner_buttons.h"
 
-#include <imgui.h>
-#include <array>
-
 #include <algorithm>
 #include <cmath>
 #include <optional>
-#include <variant>
+#include <string>
+
+#include <imgui.h>
 
 #include "app/ui/shared/cards.h"
-#include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/widgets.h"
-#include "app/ui/side_panel/logs_tab.h"
-#include "render/log_row.h"
-#include "render/log_view.h"
-#include "render/stage/violation_picture.h"
-#include "render/text_layout.h"
 
 namespace app {
-
 namespace {
 
-bool covers_something(const render::Scene& stage, const render::Rect& rect) {
-    const auto covers_item = [&](const render::HitArea& hit) {
-        // Messages pass by, and would make the buttons jump.
-        if (std::holds_alternative<render::MessageTarget>(hit.target) || (!hit.rect && hit.a != hit.b)) return false;
-        return render::overlap(rect, hit.rect.value_or(render::grown({hit.a.x, hit.a.y, 0, 0}, hit.radius)));
-    };
-    const auto covers_text = [&](const render::Shape& shape) {
-        const auto* text = std::get_if<render::Text>(&shape);
-        const bool is_level =
-            text != nullptr && text->at.y + text->size > rect.y && text->at.y - text->size < rect.bottom();
-        return is_level && render::overlap(rect, render::text_box(*text));
-    };
-    return std::ranges::any_of(stage.hits, covers_item) || std::ranges::any_of(stage.shapes, covers_text);
+// Buttons lie in a child window, so that the stage below them does not get their clicks.
+void begin_buttons(const char* id, const render::Rect& rect) {
+    ImGui::SetCursorPos({std::round(rect.x), std::round(rect.y)});
+    ImGui::BeginChild(id, {rect.width, rect.height}, ImGuiChildFlags_NavFlattened, ImGuiWindowFlags_NoScrollbar);
 }
 
-// Returns the upper left corner of the buttons. The log view keeps its lower right corner free. Among the nodes they
-// take the first free corner; if there is none, the menu has the same command. Buttons that come second, after those in
-// `taken`, try the corners in reverse, so that they need not move when the first ones appear.
-std::optional<ImVec2> position_of(const render::Scene& stage, render::Rect area, ImVec2 size, bool shows_log_view,
-                                  std::optional<render::Rect> taken) {
-    const float right = area.right() - size.x;
-    const float bottom = area.bottom() - size.y;
-    std::array corners{ImVec2{right, bottom}, ImVec2{right, area.y}, ImVec2{area.x, area.y}, ImVec2{area.x, bottom}};
-    if (taken) std::ranges::reverse(corners);
-    for (const ImVec2 at : corners) {
-        const render::Rect rect{at.x, at.y, size.x, size.y};
-        if (shows_log_view || !(covers_something(stage, rect) || (taken && render::overlap(rect, *taken))))
-            return ImVec2{std::round(at.x), std::round(at.y)};
+// Returns the first corner of the ring's area in which a button covers no node and no label. It depends on the layout
+// alone, so the button keeps its place whatever happens in the run.
+std::optional<render::Rect> free_corner(const render::StageLayout& layout, float left, ImVec2 size) {
+    const render::Rect ring = layout.ring_area;
+    for (const float x : {left, ring.right() - size.x}) {
+        for (const float y : {ring.bottom() - size.y, ring.y}) {
+            const render::Rect button{x, y, size.x, size.y};
+            const auto is_covered = [&](const render::NodeLayout& seat) {
+                const float diameter = 2 * layout.outer_radius();
+                return render::overlap(button, seat.label) ||
+                       render::overlap(button, render::rect_around(seat.center, diameter, diameter));
+            };
+            if (size.x <= ring.width && std::ranges::none_of(layout.nodes, is_covered)) return button;
+        }
     }
     return std::nullopt;
 }
 
-// Scrolls by half of the visible columns.
-void scroll_buttons(const Style& style, const render::LogTable& table, ImVec2 size, float gap, Actions& actions) {
-    const raft::Index half = (table.last - table.first) / 2 + 1;
-    if (icon_button(style, "###earlier_entries", Icon::Back, size, table.first > 1))
-        actions.emplace_back(scroll_logs_to(table, table.first - std::min(table.first, half)));
+// Scrolls by a number of columns, to the right if it is positive. Once the newest entries are visible, the table
+// follows new ones again.
+void scroll_logs(const render::LogWindow& logs, std::int64_t columns, Actions& actions) {
+    const auto first =
+        static_cast<raft::Index>(std::max<std::int64_t>(1, static_cast<std::int64_t>(logs.first) + columns));
+    actions.emplace_back(ShowLogsFrom{first + (logs.last - logs.first) >= logs.newest ? 0 : first});
+}
+
+// The wheel scrolls by single columns, and the buttons by half of the visible ones.
+void log_scrolling(const Style& style, const render::LogWindow& logs, Actions& actions) {
+    const ImGuiIO& io = ImGui::GetIO();
+    const ImVec2 window = ImGui::GetWindowPos();
+    const float wheel = io.KeyCtrl ? 0 : io.MouseWheel + io.MouseWheelH;
+    if (wheel != 0 && ImGui::IsWindowHovered() &&
+        logs.area.contains({io.MousePos.x - window.x, io.MousePos.y - window.y}))
+        scroll_logs(logs, static_cast<std::int64_t>(wheel < 0 ? std::ceil(-wheel) : -std::ceil(wheel)), actions);
+
+    const float gap = std::round(0.3F * style.em);
+    const ImVec2 size{ImGui::GetFrameHeight(), std::max(std::round(1.5F * style.em), style.touch_size)};
+    const float width = 2 * size.x + gap;
+    const auto half = static_cast<std::int64_t>((logs.last - logs.first) / 2 + 1);
+    begin_buttons("###log_buttons", {logs.area.right() - width, logs.area.bottom() - size.y + gap, width, size.y});
+    if (icon_button(style, "###earlier_entries", Icon::Back, size, logs.first > 1)) scroll_logs(logs, -half, actions);
     item_tooltip(style, style.text("logs.earlier"));
     ImGui::SameLine(0, gap);
-    if (icon_button(style, "###later_entries", Icon::Forward, size, table.last < table.newest))
-        actions.emplace_back(scroll_logs_to(table, table.first + half));
+    if (icon_button(style, "###later_entries", Icon::Forward, size, logs.last < logs.newest))
+        scroll_logs(logs, half, actions);
     item_tooltip(style, style.text("logs.later"));
-    ImGui::SameLine(0, gap);
+    ImGui::EndChild();
 }
 
 } // namespace
 
-bool corner_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
-                    const render::Scene& stage, Actions& actions) {
-    render::View view = view_of(style, context.view_state, context.session.speed(), focus);
-    view.violation = context.data.violation;
-    const render::Rect area = render::area_above_violation(view, stage.area);
-    const bool shows_log_view = view.shows_log_view();
-    const bool offers_logs = shows_log_view || (view.visible.logs && render::newest_index(context.world) > 0);
-    const render::LogTable table = shows_log_view ? render::log_view(context.world, view, area) : render::LogTable{};
-    const bool scrolls = table.first > 1 || table.last < table.newest;
-    if (scrolls && ImGui::IsWindowHovered() && !ImGui::GetIO().KeyCtrl) scroll_logs_with_wheel(table, actions);
-
-    const char* key = shows_log_view ? "logs.show_nodes" : "logs.show_logs";
+bool corner_buttons(const Style& style, const PanelContext& context, const render::Scene& stage,
+                    const render::StageLayout& layout, Actions& actions) {
+    if (stage.logs.hides_entries()) log_scrolling(style, stage.logs, actions);
     const float height = ImGui::GetFrameHeight();
-    const float gap = std::round(0.3F * style.em);
-    const float logs_width = offers_logs ? button_width(style, style.text(key)) : 0;
-    const render::Rect free_area = render::grown(area, -gap);
-    const auto begin_buttons = [&](const char* id, ImVec2 at, ImVec2 size) {
-        ImGui::SetCursorPos(at);
-        // A child window, so that the stage below does not get the clicks.
-        ImGui::BeginChild(id, size, ImGuiChildFlags_NavFlattened, ImGuiWindowFlags_NoScrollbar);
-    };
+    const float left = std::round(0.5F * style.em);
 
     // The zoomed stage has no free corner, and the way back must always be there.
-    if (context.view_state.zoomed_node && !shows_log_view) {
+    if (context.view_state.zoomed_node) {
         const std::string label = style.imgui_label("menu.look_at_all", "show_all_nodes");
-        const ImVec2 button_size{button_width(style, label), height};
-        begin_buttons("###zoom_button", {std::round(free_area.right() - button_size.x), std::round(free_area.y)},
-                      button_size);
-        if (ImGui::Button(label.c_str(), button_size)) actions.emplace_back(ZoomToNode{});
+        const ImVec2 size{button_width(style, label), height};
+        begin_buttons("###zoom_button", {left, layout.ring_area.y, size.x, size.y});
+        if (ImGui::Button(label.c_str(), size)) actions.emplace_back(ZoomToNode{});
         ImGui::EndChild();
         return false;
     }
 
-    const ImVec2 size{logs_width + (scrolls ? 2 * (height + gap) : 0), height};
-    const auto at = offers_logs ? position_of(stage, free_area, size, shows_log_view, std::nullopt) : std::nullopt;
-    if (at) {
-        begin_buttons("###log_view_buttons", *at, size);
-        if (scrolls) scroll_buttons(style, table, {height, height}, gap, actions);
-        if (ImGui::Button(style.imgui_label(key, "log_view").c_str(), {logs_width, height}))
-            actions.emplace_back(ShowLogView{!shows_log_view});
-        item_tooltip(style, style.text("logs.switch"));
-        ImGui::EndChild();
-    }
-    const render::Rect taken = at ? render::Rect{at->x, at->y, size.x, size.y} : render::Rect{};
     const bool offers_next = context.is_finished && context.next_item != nullptr;
-    if (shows_log_view || context.lesson != nullptr || (style.presenting && !offers_next)) return false;
-    // If the title of the next item has no free corner, a shorter button may still have one.
+    if (context.lesson != nullptr || (style.presenting && !offers_next)) return false;
+    // If the title of the next item has no free corner, a shorter button may still have one. If that has none either,
+    // the menu has the same command.
     const std::string next = offers_next ? next_item_text(style, context.course, *context.next_item) : "";
     for (const std::string& text : {next, std::string(style.text(offers_next ? "course.next" : "break.title"))}) {
-        const ImVec2 button_size{button_width(style, text), height};
-        const bool may_fit = !text.empty() && button_size.x <= free_area.width;
-        const auto button_at = may_fit ? position_of(stage, free_area, button_size, false, taken) : std::nullopt;
-        if (!button_at) continue;
-        begin_buttons("###break_button", *button_at, button_size);
+        const auto corner =
+            text.empty() ? std::nullopt : free_corner(layout, left, {button_width(style, text), height});
+        if (!corner) continue;
+        begin_buttons("###break_button", *corner);
         if (segment_button(style, text + (offers_next ? "###next_item" : "###break_it"), offers_next))
             actions.push_back(offers_next ? Action(OpenNextItem{}) : ShowDialog{Dialog::BreakIt});
         item_tooltip(style, offers_next ? next : style.text("help.break_it"));

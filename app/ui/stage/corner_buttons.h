@@ -1,18 +1,18 @@
-// The buttons in the corners of the stage: one switches between the nodes and the log view, two scroll long logs, and
-// one opens the dialog "Break it" or, at the end of a scenario, the next item.
+// The buttons that lie on the stage: two scroll long logs, and one opens the dialog "Break it" or, at the end of a
+// scenario, the next item.
 #pragma once
 
 #include "app/actions/action.h"
-#include "app/lesson/lesson_focus.h"
 #include "app/ui/shared/panel_context.h"
 #include "app/ui/shared/style.h"
 #include "render/scene.h"
+#include "render/stage/node_layout.h"
 
 namespace app {
 
-// Call after the stage has been drawn in the current window. `stage` is its scene. Returns whether a button leads to
-// the next item of the course.
-bool corner_buttons(const Style& style, const PanelContext& context, const LessonFocus& focus,
-                    const render::Scene& stage, Actions& actions);
+// Call after the stage has been drawn in the current window, with its scene and its layout. Returns whether a button
+// leads to the next item of the course.
+bool corner_buttons(const Style& style, const PanelContext& context, const render::Scene& stage,
+                    const render::StageLayout& layout, Actions& actions);
 
 } // namespace app

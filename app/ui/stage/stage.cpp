@@ -108,7 +108,8 @@ struct Pointer {
 Pointer pointer_at(const Style& style, const PanelContext& context, const render::View& view,
                    const render::Scene& scene, render::Point mouse) {
     const bool is_asking = context.lesson_in_control() && context.lesson->is_asking();
-    if (!sim::Capabilities(context.world).accepts_inputs() || is_asking || !view.visible.links || view.shows_log_view())
+    const bool is_in_table = scene.logs.area.contains(mouse) || view.log_panel.contains(mouse);
+    if (!sim::Capabilities(context.world).accepts_inputs() || is_asking || !view.visible.links || is_in_table)
         return {mouse, render::hit_test(scene, mouse, style.touch_size)};
     const auto exact = render::hit_test(scene, mouse);
     const bool on_item = exact && !std::holds_alternative<render::LinkTarget>(*exact) &&
@@ -223,8 +224,8 @@ bool draw_card_if_open(const Style& style, const PanelContext& context, const St
 
 } // namespace
 
-render::Scene stage(const Style& style, const PanelContext& context, const LessonFocus& focus, ImVec2 size,
-                    float top_margin, const StageMemory& memory, Actions& actions) {
+render::Scene stage(const Style& style, const PanelContext& context, const LessonFocus& focus, const StageSpace& space,
+                    const StageMemory& memory, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const sim::World& world = context.world;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
@@ -246,8 +247,11 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     }
     view.interactive = sim::Capabilities(world).accepts_inputs() && !context.lesson_in_control();
     view.motion = context.session.motion();
-    const float top = std::min(top_margin, size.y / 2);
-    render::Scene scene = render::stage_scene(world, view, {0, top, size.x, size.y - top}, memory.layout_cache);
+    view.log_panel = {space.size.x, 0, space.log_panel_size.x, space.log_panel_size.y};
+    const float top = std::min(space.top_margin, space.size.y / 2);
+    render::Scene scene =
+        render::stage_scene(world, view, {0, top, space.size.x, space.size.y - top}, memory.layout_cache);
+    const ImVec2 size{space.size.x + space.log_panel_size.x, space.size.y};
 
     const ImVec2 at = ImGui::GetIO().MousePos;
     const render::Point mouse{at.x - corner.x, at.y - corner.y};

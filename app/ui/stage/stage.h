@@ -18,9 +18,15 @@ struct StageMemory {
     render::ScenePainter& painter;
 };
 
-// Draws at ImGui's cursor in this size, and leaves `top_margin` pixels for notices. Returns the painted scene, with its
-// origin at the upper left corner of the stage.
-render::Scene stage(const Style& style, const PanelContext& context, const LessonFocus& focus, ImVec2 size,
-                    float top_margin, const StageMemory& memory, Actions& actions);
+// The space that a stage gets, in pixels.
+struct StageSpace {
+    ImVec2 size;
+    float top_margin = 0;       // stays free for notices
+    ImVec2 log_panel_size = {}; // of the table of logs, to the right of `size`; 0 if the table is not in a panel
+};
+
+// Draws at ImGui's cursor. Returns the painted scene, with its origin at the upper left corner of the stage.
+render::Scene stage(const Style& style, const PanelContext& context, const LessonFocus& focus, const StageSpace& space,
+                    const StageMemory& memory, Actions& actions);
 
 } // namespace app

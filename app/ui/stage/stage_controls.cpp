@@ -92,7 +92,7 @@ StageControlsPlan plan_stage_controls(const Style& style, const PanelContext& co
     const render::Rect& frame = plan.request->frame;
     const bool has_hints =
         std::ranges::any_of(kHints, [&](const Hint& hint) { return !(context.settings.*hint.is_used); });
-    if (has_hints && context.lesson == nullptr && !style.presenting && !context.view_state.shows_log_view) {
+    if (has_hints && context.lesson == nullptr && !style.presenting) {
         const float left = frame.right() + em / 2;
         plan.hint_area = {left, plan.height + frame.y, size.x - left, frame.height};
     }

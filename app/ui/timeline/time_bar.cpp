@@ -45,7 +45,9 @@ void speed_slider(const Style& style, double speed, float width, Actions& action
     if (!active) item_tooltip(style, style.text("help.speed"));
 }
 
-constexpr float kSliderWidth = 9; // em
+// In em.
+constexpr float kSliderWidth = 9;
+constexpr float kMinWidthForLogsButton = 60;
 
 constexpr std::array<std::pair<StepKind, std::string_view>, 5> kStepKinds{{{StepKind::Election, "election"},
                                                                            {StepKind::Commit, "commit"},
@@ -159,6 +161,16 @@ void time_bar(const Style& style, const PanelContext& context, const TimeBarPlan
         if (flat_button(style, label.c_str())) actions.emplace_back(ToggleTimeline{});
         item_tooltip(style, style.text("help.toggle_timeline"));
     }
+    // A narrow window has the logs as a table in any case.
+    if (ImGui::GetWindowWidth() >= kMinWidthForLogsButton * style.em && !context.lesson_in_control()) {
+        const std::string logs_label = style.imgui_label("logs.show_logs", "log_table");
+        right -= button_width(style, logs_label);
+        ImGui::SetCursorPos({right, y});
+        if (flat_button(style, logs_label.c_str()))
+            actions.emplace_back(ShowLogTable{!context.view_state.shows_log_table});
+        item_tooltip(style, style.text("logs.switch"));
+    }
+
     // A narrow bar has the time above the strip.
     const TextStyle text_style(style, is_narrow ? kSmall : kNormal, render::Weight::SemiBold);
     const std::string time = seconds_text(context.session.now());

@@ -1,4 +1,5 @@
-// The bar at the bottom of a run: playback, the speed with its menu, the whole run, and the button for the timeline.
+// The bar at the bottom of a run: playback, the speed with its menu, the whole run, and the buttons for the logs and
+// the timeline.
 #pragma once
 
 #include "app/ui/timeline/overview_strip.h"

@@ -130,6 +130,22 @@ TEST_P(StepWindow, shows_what_each_text_and_question_names) {
     }
 }
 
+TEST_P(StepWindow, keeps_one_layout_if_it_has_a_table) {
+    Interface ui({.scenario = {}, .settings = {.reduced_motion = true}, .size = {1280, 720}, .lesson = GetParam()});
+    const app::LessonPlayer& player = *ui.program().lesson();
+    std::optional<render::Rect> first_area;
+    for (std::size_t step = 0; step < player.lesson().steps.size(); ++step) {
+        ui.program().apply(app::GoToStep{step});
+        ui.run_frames(2);
+        const render::VisibleParts layers = app::focus_of(player, ui.world()).layers;
+        EXPECT_EQ(layers.log_table, player.lesson().lesson.log_view);
+        if (!layers.log_table) continue;
+        const render::Rect area = ui.program().memory().stage.area;
+        EXPECT_EQ(area, first_area.value_or(area)) << player.content().id;
+        first_area = area;
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(Lessons, StepWindow, testing::ValuesIn(app_tests::shipped_names("lessons")),
                          [](const auto& test) { return app_tests::test_name(test.param); });
 

@@ -5,6 +5,7 @@
 #include "app/files/open_document.h"
 #include "app/lesson/lesson_focus.h"
 #include "app/lesson/lesson_player.h"
+#include "render/stage/emphasis.h"
 #include "render/stage_scene.h"
 #include "render/theme.h"
 #include "render/timeline_scene.h"
@@ -78,6 +79,50 @@ TEST_P(StepScene, ends_with_all_animations_complete) {
     }
 }
 
+render::View view_at_end(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world) {
+    const render::View view{.theme = &render::light_theme(), .catalog = &app_tests::languages().get("zh").catalog};
+    return app::view_with_focus(view, app::focus_of(lesson, step, world));
+}
+
+// Each text is replaced by nothing much, and by a sentence that names everything that a picture can show.
+TEST_P(StepScene, does_not_depend_on_the_wording) {
+    const lesson::CompiledLesson original = app_tests::shipped_lesson(GetParam());
+    for (const char* text : {"…", "The leader B knows that C voted for A: log entry SET 5, commitIndex, matchIndex."}) {
+        lesson::Lesson reworded = original.lesson;
+        for (lesson::Chapter& chapter : reworded.chapters) {
+            for (lesson::Step& step : chapter.steps) {
+                step.text = app::in_all_languages(app_tests::languages(), [&](const render::Catalog&) { return text; });
+                if (step.question) step.question->text = step.text;
+            }
+        }
+        const lesson::CompiledLesson other = lesson::compile(std::move(reworded));
+        for (std::size_t step = 0; step < original.steps.size(); ++step) {
+            const sim::World world = original.episodes[original.steps[step].episode].run().at(original.steps[step].end);
+            EXPECT_EQ(stage_scene(world, view_at_end(other, step, world), kWindows[0].stage),
+                      stage_scene(world, view_at_end(original, step, world), kWindows[0].stage))
+                << original.step(step).id;
+        }
+    }
+}
+
+// The picture does not read the text, so the lesson's keys must agree with it.
+TEST_P(StepScene, dims_no_node_that_its_text_names) {
+    const lesson::CompiledLesson lesson = app_tests::shipped_lesson(GetParam());
+    for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
+        const sim::World world = lesson.episodes[lesson.steps[step].episode].run().at(lesson.steps[step].end);
+        const render::View view = view_at_end(lesson, step, world);
+        if (!render::highlights_anything(view, world)) continue;
+        for (const std::string& language : lesson.lesson.languages) {
+            const std::string text = lesson::strip_markup(lesson.step(step).text.in(language));
+            for (const render::Mention& mention : render::find_mentions(text, world.node_count())) {
+                if (mention.kind != render::Mention::Kind::Node) continue;
+                EXPECT_TRUE(is_emphasized(view, world, render::NodeTarget{static_cast<raft::NodeId>(mention.number())}))
+                    << lesson.step(step).id << ": " << mention.text;
+            }
+        }
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(Lessons, StepScene, testing::ValuesIn(app_tests::shipped_names("lessons")),
                          [](const auto& test) { return app_tests::test_name(test.param); });
 
@@ -94,7 +139,12 @@ TEST_P(ScenarioScene, matches_the_world_and_is_readable) {
         const sim::Time from = std::max<sim::Time>(0, at - 1350 * sim::kMillisecond);
         const sim::Time to = from + 1500 * sim::kMillisecond;
         const render::Timeline timeline = render::timeline_of(run.history(0), from, to);
-        for_each_window([&](const Window& window, const render::View& view) {
+        for_each_window([&](const Window& window, render::View view) {
+            view.visible.log_table = true;
+            const render::Scene with_table = stage_scene(world, view, window.stage);
+            picture_tests::expect_stage(with_table, world, view);
+            picture_tests::expect_readable(with_table, *view.theme);
+            view.visible.log_table = false;
             const render::Scene stage = stage_scene(world, view, window.stage);
             const render::Scene timeline_picture = timeline_scene(timeline, view, window.timeline, from, to, at);
             picture_tests::expect_stage(stage, world, view);

@@ -118,11 +118,11 @@ TEST(FirstStart, shows_a_reduced_interface_and_remembers_opened_panels) {
         EXPECT_EQ(app_tests::window_of("###timeline"), nullptr);
         EXPECT_TRUE(ui.exists("tab_events"));
         EXPECT_TRUE(ui.exists("tab_rules"));
-        EXPECT_FALSE(ui.exists("tab_logs"));
+        EXPECT_FALSE(ui.exists("tab_clients"));
         ui.click("toggle_timeline");
         EXPECT_NE(app_tests::window_of("###timeline"), nullptr);
         ui.click("tab_node");
-        EXPECT_TRUE(ui.exists("tab_logs"));
+        EXPECT_TRUE(ui.exists("tab_clients"));
     }
     const auto& languages = app_tests::languages();
     const app::Settings saved =

@@ -57,25 +57,51 @@ TEST(Ballot, is_struck_through_only_if_a_crash_has_lost_it) {
     }
 }
 
-TEST(OverwrittenEntry, stays_for_a_while_and_is_struck_through) {
-    history::Run run = render_tests::with_leader_c({{ms(150), sim::Isolate{2}},
-                                                    {ms(150), sim::Request{1, 2, {raft::Op::Set, 3}, false}},
-                                                    {ms(160), sim::FireTimer{0}},
-                                                    {ms(220), sim::Request{2, 0, {raft::Op::Set, 8}}},
-                                                    {ms(400), sim::Heal{}}});
+history::Run run_with_overwritten_entry() {
+    return render_tests::with_leader_c({{ms(150), sim::Isolate{2}},
+                                        {ms(150), sim::Request{1, 2, {raft::Op::Set, 3}, false}},
+                                        {ms(160), sim::FireTimer{0}},
+                                        {ms(220), sim::Request{2, 0, {raft::Op::Set, 8}}},
+                                        {ms(400), sim::Heal{}}});
+}
+
+TEST(OverwrittenEntry, is_struck_through_below_its_own_cell) {
+    history::Run run = run_with_overwritten_entry();
+    const sim::Time overwritten_at = run.at(ms(600)).servers[2].recent.removal.at;
     View view = render_tests::view();
     view.font_size = 13;
-    for (const bool is_log_view : {false, true}) {
-        view.log_view = is_log_view;
+    for (const bool has_table : {false, true}) {
+        view.visible.log_table = has_table;
         for (const Rect area : {kDesktop, kPhone}) {
-            EXPECT_TRUE(stage_scene(run.at(ms(399)), view, area).struck.empty());
-            const Scene scene = stage_scene(run.at(ms(550)), view, area);
+            EXPECT_TRUE(stage_scene(run.at(overwritten_at - 1), view, area).struck.empty());
+            const Scene scene = stage_scene(run.at(overwritten_at), view, area);
             ASSERT_EQ(scene.struck.size(), 1U);
-            EXPECT_EQ(text_in(scene, scene.struck[0]), "1 SET 3");
+            const Rect cell = *std::ranges::find(scene.hits, Target(EntryTarget{2, 1}), &HitArea::target)->rect;
+            EXPECT_TRUE(cell.contains({scene.struck[0].center().x, cell.y}));
+            EXPECT_GT(scene.struck[0].center().y, cell.bottom());
+            if (area == kDesktop) {
+                EXPECT_EQ(text_in(scene, scene.struck[0]), "1 SET 3");
+            }
             picture_tests::expect_readable(scene, *view.theme);
-            EXPECT_TRUE(stage_scene(run.at(ms(1500)), view, area).struck.empty());
         }
     }
+}
+
+TEST(OverwrittenEntry, does_not_return_at_another_speed) {
+    history::Run run = run_with_overwritten_entry();
+    View view = render_tests::view();
+    bool was_visible = false;
+    bool has_faded = false;
+    for (sim::Time at = ms(400); at < ms(1000); at += ms(10)) {
+        for (const double speed : {0.001, 0.05, 4.0}) {
+            view.speed = speed;
+            const bool is_visible = !stage_scene(run.at(at), view, kDesktop).struck.empty();
+            EXPECT_FALSE(is_visible && has_faded) << at << " at speed " << speed;
+            has_faded = has_faded || (was_visible && !is_visible);
+            was_visible = is_visible;
+        }
+    }
+    EXPECT_TRUE(has_faded);
 }
 
 TEST(Leases, share_one_scale_and_keep_their_labels) {

@@ -331,7 +331,7 @@ TEST(LongLog, long_indexes_and_terms_fit) {
     }
 }
 
-TEST(NarrowEntry, is_dashed_until_committed_and_has_check_mark_when_applied) {
+TEST(NarrowEntry, is_dashed_until_committed) {
     std::vector<sim::TimedInput> inputs;
     inputs.reserve(9);
     for (int i = 0; i < 9; ++i)
@@ -356,18 +356,6 @@ TEST(NarrowEntry, is_dashed_until_committed_and_has_check_mark_when_applied) {
     EXPECT_EQ(dashed_count(stored_at), static_cast<std::ptrdiff_t>(9 - run.at(stored_at).servers[2].node.commit_index));
     EXPECT_GT(dashed_count(stored_at), 0);
     EXPECT_EQ(dashed_count(ms(600)), 0);
-
-    const Scene applied = stage_scene(run.at(ms(600)), view, kArea);
-    for (const auto& [entry, rect] : entries_of(applied)) {
-        EXPECT_EQ(std::ranges::count_if(applied.shapes,
-                                        [box = rect](const Shape& shape) {
-                                            const auto* check_mark = std::get_if<Polyline>(&shape);
-                                            return check_mark != nullptr && check_mark->points.size() == 3 &&
-                                                   std::ranges::all_of(check_mark->points,
-                                                                       [&](Point p) { return box.contains(p); });
-                                        }),
-                  1);
-    }
 }
 
 } // namespace

@@ -25,10 +25,9 @@ void add_labels(Registry& registry) {
                      "futures.new_name", "futures.title*"});
     registry.labels(
         {"hand.does*", "hand.drops*", "hand.ends*", "hand.next", "hand.others*", "hand.plays*", "hand.waits"});
-    registry.labels({"logs.commit", "logs.knows", "logs.match", "logs.newest", "logs.next", "logs.shown", "logs.term",
-                     "logs.value", "logs.vote"});
-    registry.labels({"logs.index", "logs.earlier", "logs.enlarge", "logs.later", "logs.name_*", "logs.show_logs",
-                     "logs.show_nodes", "logs.switch"});
+    registry.labels({"logs.commit", "logs.match", "logs.next", "logs.term", "logs.value", "logs.vote"});
+    registry.labels(
+        {"logs.index", "logs.earlier", "logs.later", "logs.name_*", "logs.show_logs", "logs.committed", "logs.switch"});
     registry.labels({"node.answer", "node.being_written", "node.client", "node.covered", "node.follower",
                      "node.followers", "node.in_memory", "node.last_request", "node.log", "node.needed", "node.on_disk",
                      "node.parts", "node.sessions", "node.votes", "node.written", "node.written_next"});
@@ -40,11 +39,10 @@ void add_labels(Registry& registry) {
 
 void add_general_texts(Registry& registry) {
     // About Raft, and the legends of pictures.
-    registry.general_texts({"term.*", "logs.key_*", "roles.adopts_term", "roles.all_begin", "roles.finds_leader*",
-                            "roles.restarts", "roles.stands*", "roles.wins", "setup.lease_needs",
-                            "setup.pre_vote_alone", "setup.rule", "means.request", "means.round",
-                            "means.append.entries", "means.append_reply.success", "means.install.part",
-                            "means.install.parts"});
+    registry.general_texts({"term.*", "roles.adopts_term", "roles.all_begin", "roles.finds_leader*", "roles.restarts",
+                            "roles.stands*", "roles.wins", "setup.lease_needs", "setup.pre_vote_alone", "setup.rule",
+                            "means.request", "means.round", "means.append.entries", "means.append_reply.success",
+                            "means.install.part", "means.install.parts"});
     // About the shipped scenarios and lessons, which have tests of their own.
     registry.general_texts({"scenario.*", "lesson.*", "classic.*", "trace.*"});
     // About the user's gesture, about the labels of a picture, and what a situation needs that was not found.

@@ -1,4 +1,4 @@
-// Statements about nodes, links and entries: tooltips, the Node and Logs tabs, the stage and the role diagram.
+// Statements about nodes, links and entries: tooltips, the Node tab, the table of logs, the stage and the role diagram.
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
@@ -9,7 +9,6 @@
 #include "app/text/node_text.h"
 #include "app/text/spoken_text.h"
 #include "app/text/violation_marks.h"
-#include "render/log_view.h"
 #include "render/role_diagram.h"
 #include "render/stage_scene.h"
 #include "tests/app/statements/panels/seen.h"
@@ -159,14 +158,6 @@ const Step& last_transition(const Seen& s) {
                 (after.role == Role::Candidate && after.current_term != step->before.current_term));
     });
     return required(found == steps.rend() ? nullptr : found->get());
-}
-
-bool logs_differ_at(const Seen& s, raft::Index index) {
-    return s.any_node([&](const Server& a) {
-        return index <= sim::log_of(a).last_index() && s.any_node([&](const Server& b) {
-            return index <= sim::log_of(b).last_index() && !holds(sim::log_of(b), index, sim::log_of(a).at(index));
-        });
-    });
 }
 
 void add_node_predicates(Registry& registry) {
@@ -407,18 +398,14 @@ void add_entry_predicates(Registry& registry) {
             {"facts.committed_nowhere node.uncommitted",
              [](const Seen& s) { return !is_known_committed(s, s.place.index, entry_of(s)); }},
             {"node.log_empty stage.empty_log", [](const Seen& s) { return sim::log_of(s.server()).last_index() == 0; }},
-            {"logs.none logs.none.finger",
-             [](const Seen& s) {
-                 return !s.any_node([](const Server& server) { return sim::log_of(server).last_index() > 0; });
-             }},
             {"logs.overwritten", [](const Seen& s) { return has_lost_entry(s, true); }},
             {"logs.lost", [](const Seen& s) { return has_lost_entry(s, false) || has_lost_entry(s, true); }},
-            {"logs.conflict",
+            {"logs.match_of logs.next_of",
              [](const Seen& s) {
-                 raft::Index first = 1;
-                 while (first <= s.number("index") && !logs_differ_at(s, first))
-                     ++first;
-                 return first == s.number("index");
+                 return s.any_node([&](const Server& server) {
+                     return server.up && server.node.role == raft::Role::Leader &&
+                            s.said.node("leader") == server.node.id;
+                 });
              }},
             {"spoken.snapshot", [](const Seen& s) { return s.says("index", snapshot_end(s)); }},
             {"spoken.log",
@@ -509,17 +496,14 @@ void check_stage(Moment& moment) {
     check(moment, app::violation_marks(moment.session().history(), moment.world(), nullptr, Moment::catalog()).title);
 }
 
-void check_logs_tab(Moment& moment) {
-    const sim::World& world = moment.world();
-    const render::Catalog& catalog = Moment::catalog();
-    const render::View view = marker_view();
-    const render::LogTable table = render::log_view(world, view, kLargeArea);
-    const std::vector<render::Text> texts = texts_of(table.scene);
+void check_log_table(Moment& moment) {
+    render::View view = marker_view();
+    view.visible.log_table = true;
+    const render::Scene scene = render::stage_scene(moment.world(), view, kLargeArea);
+    std::vector<render::Text> texts = texts_of(scene);
+    std::erase_if(texts, [&](const render::Text& text) { return !scene.logs.area.contains(text.at); });
     for (const render::Text& text : texts)
         check(moment, text.text, place_in_row(texts, text));
-    if (table.newest == 0) check(moment, catalog.get("logs.none"));
-    if (const raft::Index index = sim::first_conflict(world); index > 0)
-        check(moment, catalog.fill("logs.conflict", {{"index", std::to_string(index)}}));
 }
 
 void check_role_diagram(Moment& moment) {
@@ -539,13 +523,13 @@ void check_role_diagram(Moment& moment) {
 const Registration kNodeStatements([](Registry& registry) {
     add_node_predicates(registry);
     add_entry_predicates(registry);
-    registry.rare({"logs.none.finger", "roles.told", "stage.lease_expired", "stage.no_lease"});
+    registry.rare({"roles.told", "stage.lease_expired", "stage.no_lease"});
     registry.source("nodes", [](Moment& moment) {
         for (const Server& server : moment.world().servers)
             check_node(moment, server);
     });
     registry.source("stage", check_stage);
-    registry.source("Logs tab", check_logs_tab);
+    registry.source("table of logs", check_log_table);
     registry.source("role diagram", check_role_diagram);
 });
 

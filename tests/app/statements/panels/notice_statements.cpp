@@ -46,7 +46,7 @@ void add_trace_predicates(Registry& registry) {
     const auto is_trace = [](In context) { return !sim::Capabilities(context.world).can_simulate(); };
     registry.statements({"conditions.told", "keys.why_told", "rules.told", "facts.told_name"},
                         [=](Said, In context) { return is_trace(context); });
-    registry.statements({"logs.none_told", "node.log_not_told"}, [=](Said, In context) {
+    registry.statements({"node.log_not_told"}, [=](Said, In context) {
         return is_trace(context) && std::ranges::any_of(context.world.servers, [](const sim::Server& server) {
                    return server.node.log.last_index() == 0;
                });
@@ -171,9 +171,9 @@ const Registration kNotices([](Registry& registry) {
     registry.source("effect of a rule", check_effect_of_rule);
     registry.source("searches for conditions", check_search_notices);
     // No source produces these yet: drawing code or the program chooses most of them.
-    registry.rare({"rules.told", "rules.not_told", "logs.none_told", "node.log_not_told", "rules.off",
-                   "rules.switched_off", "rules.not_kept_to", "sought.none_row", "faults.why_drop_in_flight",
-                   "setup.own_latencies", "panel.no_events", "keys.why_no_cause", "compared.will_be_lost"});
+    registry.rare({"rules.told", "rules.not_told", "node.log_not_told", "rules.off", "rules.switched_off",
+                   "rules.not_kept_to", "sought.none_row", "faults.why_drop_in_flight", "setup.own_latencies",
+                   "panel.no_events", "keys.why_no_cause", "compared.will_be_lost"});
 });
 
 } // namespace

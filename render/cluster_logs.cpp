@@ -1,0 +1,239 @@
+#include "render/cluster_logs.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "raft/sim/capabilities.h"
+#include "raft/sim/cuts.h"
+#include "render/format.h"
+#include "render/stage/tally_picture.h"
+#include "render/text_layout.h"
+
+namespace render {
+namespace {
+
+// In em.
+constexpr float kLegendHeight = 1.4F;
+constexpr float kMaxStagePitch = 3.9F; // of the rows
+constexpr float kMinRoomyPitch = 1.9F; // the legend and the kept pictures give way before the rows get tighter
+constexpr float kKeptLabelHeight = 1.6F;
+constexpr float kKeptCellSize = 1.3F;
+constexpr float kKeptPadding = 0.35F; // inside the frame of a kept picture, and between two frames
+
+// Returns whether logs conflict and no partition keeps the leader from repairing them.
+bool is_repairing(const sim::World& world) {
+    return sim::first_conflict(world) > 0 && sim::groups_of(world).count == 1;
+}
+
+// Returns the leader whose matchIndex and nextIndex the table shows, or null. A lesson says when it wants them. Outside
+// lessons they appear during a repair and while a node is selected. Of several leaders, the one that is selected or
+// pointed at counts, and otherwise the one with the highest term.
+const raft::Node* leader_with_progress(const sim::World& world, const View& view) {
+    const bool has_selected_node = view.selected && std::holds_alternative<NodeTarget>(*view.selected);
+    const bool is_wanted = view.step ? view.step->marks.match_index : has_selected_node || is_repairing(world);
+    std::optional<raft::NodeId> leader = sim::leader_even_if_paused(world);
+    if (!is_wanted || !leader || world.node_count() == 1) return nullptr;
+    for (const sim::Server& server : world.servers) {
+        const Target target = NodeTarget{server.node.id};
+        const bool is_chosen =
+            view.step ? is_highlighted(view, server.node.id, NodePart::Node) : view.selected == target;
+        if (is_chosen && displayed_role_of(server) == DisplayedRole::Leader) leader = server.node.id;
+    }
+    return sim::Capabilities(world).knows(sim::Detail::Match, *leader) ? &world.servers[*leader].node : nullptr;
+}
+
+bool follows(const raft::Node* leader, raft::NodeId node) {
+    return leader != nullptr && leader->id != node && replicates_to(*leader, node);
+}
+
+void add_remark(const StageCanvas& canvas, LogRow& row) {
+    const raft::NodeId node = row.node.node;
+    if (row.removed.last > 0 && !(row.removed.is_dimmed && canvas.view.dim_rest)) {
+        row.remark = {std::string(canvas.catalog.get(row.removed.is_overwritten ? "logs.overwritten" : "logs.lost")),
+                      canvas.theme.trouble_text};
+    } else if (row.last == 0 && canvas.is_highlighted(node, NodePart::Log)) {
+        row.remark = {std::string(canvas.catalog.get("stage.empty_log")), canvas.theme.text};
+    } else {
+        row.remark = {replica_count_text(canvas, node, false), canvas.theme.leader_text};
+        row.brief_remark = replica_count_text(canvas, node, true);
+    }
+}
+
+std::vector<LogRow> rows_of(const StageCanvas& canvas, const raft::Node* leader) {
+    std::vector<LogRow> rows;
+    rows.reserve(canvas.world.servers.size());
+    for (raft::NodeId node = 0; node < canvas.world.node_count(); ++node) {
+        LogRow& row = rows.emplace_back(log_row_of(canvas.world, canvas.view, node));
+        add_remark(canvas, row);
+        if (!follows(leader, node)) continue;
+        row.match_index = leader->match_index[node];
+        if (sim::Capabilities(canvas.world).knows(sim::Detail::Next)) row.next_index = leader->next_index[node];
+    }
+    return rows;
+}
+
+// Adds the numbers that a step of a lesson asks for, and returns their headers.
+std::vector<std::string> add_fields(const StageCanvas& canvas, const raft::Node* leader, std::vector<LogRow>& rows) {
+    std::vector<std::string> headers;
+    if (!canvas.view.step) return headers;
+    const bool has_commit_index = canvas.view.step->marks.commit_index;
+    if (leader != nullptr)
+        headers = {std::string(canvas.catalog.get("logs.next")), std::string(canvas.catalog.get("logs.match"))};
+    if (has_commit_index) headers.emplace_back(canvas.catalog.get("logs.commit"));
+    for (LogRow& row : rows) {
+        const sim::Server& server = canvas.world.servers[row.node.node];
+        const auto add = [&](bool exists, raft::Index index) {
+            row.fields.push_back({exists ? std::to_string(index) : "",
+                                  (row.is_dimmed ? canvas.themes.dimmed : canvas.themes.normal).text});
+        };
+        if (leader != nullptr) {
+            add(follows(leader, row.node.node), row.next_index);
+            add(follows(leader, row.node.node), row.match_index);
+        }
+        if (has_commit_index) add(server.up, server.node.commit_index);
+    }
+    return headers;
+}
+
+// The legend explains only the markers that the table shows at the moment.
+std::vector<LegendItem> legend_of(const StageCanvas& canvas, const raft::Node* leader) {
+    const sim::World& world = canvas.world;
+    std::vector<LegendItem> legend;
+    if (leader != nullptr && newest_index(world) > 0) {
+        const std::string name = node_name(leader->id);
+        legend.push_back({LogMarker::Match, canvas.catalog.fill("logs.match_of", {{"leader", name}})});
+        if (sim::Capabilities(world).knows(sim::Detail::Next))
+            legend.push_back({LogMarker::Next, canvas.catalog.fill("logs.next_of", {{"leader", name}})});
+    }
+    const bool has_authoritative_log = sim::leader_even_if_paused(world) || world.committed.index > 0;
+    if (!canvas.view.step && has_authoritative_log && sim::first_conflict(world) > 0)
+        legend.push_back({LogMarker::Conflict, std::string(canvas.catalog.get("logs.name_conflict"))});
+    return legend;
+}
+
+// --- The pictures that a lesson keeps ---
+
+float kept_logs_height(int nodes, float em) {
+    return (kKeptLabelHeight + kKeptCellSize * static_cast<float>(nodes) + kKeptPadding) * em;
+}
+
+void draw_kept_picture(const StageCanvas& canvas, const KeptLogs& kept, Rect frame, float cell_width) {
+    const Theme& theme = canvas.theme;
+    const float em = canvas.view.font_size;
+    const float text_size = (canvas.view.presenting ? kNormalText : kSmallText) * em;
+    const Stroke border = kept.is_current ? Stroke{theme.text, 0.12F * em} : Stroke{theme.border, 1};
+    canvas.scene.shapes.emplace_back(Box{frame, 0.4F * em, theme.surface, border});
+    write_centered(canvas.scene, {frame.center().x, frame.y + kKeptLabelHeight * em / 2}, kept.label,
+                   {text_size, Weight::SemiBold, Align::Center, theme.text});
+    Rect cell{0, frame.y + kKeptLabelHeight * em, cell_width, kKeptCellSize * em};
+    for (const std::vector<raft::Term>& log : kept.logs) {
+        cell.x = frame.x + kKeptPadding * em;
+        for (const raft::Term term : log) {
+            draw_entry(canvas.scene, theme, {term}, grown(cell, -0.06F * em), text_size);
+            cell.x += cell.width;
+        }
+        cell.y += cell.height;
+    }
+}
+
+// Each picture has its place from the start, so that none moves when the next one appears.
+void draw_kept_logs(const StageCanvas& canvas, Rect area) {
+    constexpr float kMaxWidth = 7; // em
+    const std::vector<KeptLogs>& pictures = canvas.view.kept_logs;
+    const float em = canvas.view.font_size;
+    const float pitch = std::min(kMaxWidth * em, area.width / static_cast<float>(pictures.size()));
+    Rect frame{area.x, area.y, pitch - kKeptPadding * em, area.height};
+    for (const KeptLogs& kept : pictures) {
+        std::size_t columns = 3;
+        for (const std::vector<raft::Term>& log : kept.logs)
+            columns = std::max(columns, log.size());
+        if (!kept.logs.empty())
+            draw_kept_picture(canvas, kept, frame, (frame.width - 2 * kKeptPadding * em) / static_cast<float>(columns));
+        frame.x += pitch;
+    }
+}
+
+// Adds a table to the stage. Its nodes get no hit areas, because the ring has those.
+void add_to_stage(Scene table, Scene& stage) {
+    std::erase_if(table.hits, [](const HitArea& hit) { return std::holds_alternative<NodeTarget>(hit.target); });
+    std::ranges::move(table.shapes, std::back_inserter(stage.shapes));
+    std::ranges::copy(table.hits, std::back_inserter(stage.hits));
+    std::ranges::copy(table.halos, std::back_inserter(stage.halos));
+    std::ranges::copy(table.struck, std::back_inserter(stage.struck));
+    stage.logs = table.logs;
+}
+
+} // namespace
+
+float cluster_logs_height(int nodes, float pitch, float em) {
+    return log_table_height(nodes, pitch, em) + kLegendHeight * em;
+}
+
+void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
+    const sim::World& world = canvas.world;
+    const View& view = canvas.view;
+    const int nodes = world.node_count();
+    const float em = view.font_size;
+
+    // The table, its legend and the kept pictures are stacked in the middle of the area.
+    const float min_height = cluster_logs_height(nodes, kMinRoomyPitch, em);
+    const bool has_kept = !view.kept_logs.empty() && area.height >= min_height + kept_logs_height(nodes, em);
+    const float kept_height = has_kept ? kept_logs_height(nodes, em) : 0;
+    const float height = std::min(area.height - kept_height, cluster_logs_height(nodes, kMaxStagePitch, em));
+    Rect table_area{area.x, area.center().y - (height + kept_height) / 2, area.width, height};
+    const Rect kept_area{area.x, table_area.bottom(), area.width, kept_height};
+    table_area.height = std::min(height, bottom - table_area.y);
+    if (table_area.height < 2 * em || table_area.width < 4 * em) return;
+
+    const raft::Node* leader = leader_with_progress(world, view);
+    // Markers need their legend, which says whose they are. A tight table has them only if a lesson asks for them.
+    const bool has_legend = table_area.height >= min_height || (view.step && leader != nullptr);
+    if (!has_legend) leader = nullptr;
+    const float legend_height = has_legend ? kLegendHeight * em : 0;
+    std::vector<LogRow> rows = rows_of(canvas, leader);
+    // The logs that a lesson begins with are there for their terms, so their commands would only distract.
+    const bool has_commands = !view.step || world.config.disks.empty();
+    const LogTableOptions options{.area = {area.x, table_area.y, area.width, table_area.height - legend_height},
+                                  .from = view.logs_from,
+                                  .large = table_area.height > cluster_logs_height(nodes, kRowPitch, em) + 1,
+                                  .has_markers = has_legend,
+                                  .commands = has_commands ? Commands::AllOrPreferred : Commands::None,
+                                  .headers = add_fields(canvas, leader, rows),
+                                  .committed = world.committed.index,
+                                  .fills_area = true};
+    add_to_stage(log_table(rows, view, canvas.themes, options).scene, canvas.scene);
+    canvas.scene.logs.area = table_area;
+    if (has_legend) {
+        draw_log_legend(canvas.scene, view, legend_of(canvas, leader),
+                        {area.x, options.area.bottom(), area.width, legend_height});
+    }
+    if (has_kept && kept_area.bottom() <= bottom + 1) draw_kept_logs(canvas, kept_area);
+}
+
+Scene challenge_log_table(const sim::World& world, const View& view, Rect area) {
+    // Logs that a challenge begins with are given by their terms, so their commands mean nothing.
+    const bool has_commands = world.config.disks.empty();
+    std::vector<LogRow> rows;
+    rows.reserve(world.servers.size());
+    for (const sim::Server& server : world.servers) {
+        const raft::Node& node = server.node;
+        const Color color = view.theme->text;
+        LogRow& row = rows.emplace_back(log_row_of(world, view, node.id));
+        row.fields = {{std::to_string(node.current_term), color},
+                      {node.voted_for == raft::kNobody ? "–" : node_name(node.voted_for), color},
+                      {std::to_string(node.commit_index), color}};
+        if (has_commands) row.fields.push_back({std::to_string(node.machine.value), color});
+    }
+    LogTableOptions options{.area = area,
+                            .large = true,
+                            .centered = true,
+                            .has_markers = false,
+                            .commands = has_commands ? Commands::AllOrPreferred : Commands::None,
+                            .committed = world.committed.index};
+    for (const char* key : {"logs.term", "logs.vote", "logs.commit"})
+        options.headers.emplace_back(view.catalog->get(key));
+    if (has_commands) options.headers.emplace_back(view.catalog->get("logs.value"));
+    return log_table(rows, view, stage_themes(view, world), options).scene;
+}
+
+} // namespace render

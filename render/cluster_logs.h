@@ -1,0 +1,17 @@
+// The table of a cluster's logs, beside the ring or below it, with its legend and the pictures that a lesson keeps.
+#pragma once
+
+#include "render/log_table.h"
+
+namespace render {
+
+// Returns the height in pixels that the table with its legend needs if its rows are `pitch` em apart.
+float cluster_logs_height(int nodes, float pitch, float em);
+
+// Draws into the middle of `area`, and sets Scene::logs. Nothing is drawn below `bottom`, where a caption may begin.
+void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom);
+
+// For a challenge: each node with its term, its vote, its commit index and its value.
+Scene challenge_log_table(const sim::World& world, const View& view, Rect area);
+
+} // namespace render
