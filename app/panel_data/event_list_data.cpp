@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/panel_data/event_stories.h"
 #include "app/text/event_list_text.h"
 #include "app/text/short_text.h"
+#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
@@ -56,9 +58,12 @@ EventListPlan plan_event_list(const history::History& history, const EventListVi
                                                           view.limits.after, view.expanded),
                        .headings = {},
                        .language = std::string(view.language),
-                       .every_message = view.every_message};
+                       .every_message = view.every_message,
+                       .has_stories = !view.every_message && view.world != nullptr &&
+                                      sim::Capabilities(*view.world).knows_all_events(),
+                       .expanded = view.expanded};
     if (view.limits.after == 0) plan.rows.rows.resize(plan.rows.past); // also the rest of the current row
-    plan.headings = headings_of(history, plan.rows, view.now, catalog);
+    if (!plan.has_stories) plan.headings = headings_of(history, plan.rows, view.now, catalog);
     const bool shows_details = view.paused && !view.every_message && plan.rows.past > 0;
     if (shows_details && plan.rows.rows[plan.rows.past - 1].to != view.now) plan.detailed_at = view.now;
     const bool at_end = !plan.rows.rows.empty() && plan.rows.rows.back().to == history.known_until();
@@ -109,15 +114,38 @@ ListedEvent make_row(const history::History& history, const history::EventRow& r
     return event;
 }
 
-EventListData build_list(const history::History& history, const EventListPlan& plan, const render::Catalog& catalog) {
+// Later events would give away what a class is asked to predict, so they are folded.
+void add_later_lines(EventListData& data, const history::ExpandedRows& expanded, const render::Catalog& catalog) {
+    if (data.rows.size() == data.past_count) return;
+    data.lines.push_back({.id = kLaterEventsKey,
+                          .sentences = {{.title = std::string(catalog.get("panel.still_to_come"))}},
+                          .weight = ListedEvent::Weight::Quiet,
+                          .fold_key = kLaterEventsKey});
+    for (std::size_t i = data.past_count; i < data.rows.size() && expanded.contains(kLaterEventsKey); ++i)
+        data.lines.push_back(data.rows[i]);
+}
+
+EventListData build_list(const history::History& history, const EventListPlan& plan, const sim::World* world,
+                         const render::Catalog& catalog) {
     EventListData data{.rows = {}, .past_count = plan.rows.past};
     for (const history::EventRow& row : plan.rows.rows)
         data.rows.push_back(make_row(history, row, plan.every_message, catalog));
     for (std::size_t i = 0; i < plan.headings.size(); ++i)
         data.rows[i].heading = plan.headings[i];
-    if (plan.detailed_at < 0) return data;
+    if (plan.has_stories) {
+        add_story_lines(data, std::span(plan.rows.rows).first(data.past_count), history, *world, plan.expanded,
+                        catalog);
+    } else {
+        for (std::size_t i = 0; i < data.past_count; ++i) {
+            data.lines.push_back(data.rows[i]);
+            data.current_line = i;
+        }
+    }
+    data.past_line_count = data.lines.size();
+    add_later_lines(data, plan.expanded, catalog);
+    if (plan.detailed_at < 0 || data.past_line_count == 0) return data;
     for (const Sentence& sentence : text_of_moment(history, plan.detailed_at, true, catalog).sentences)
-        data.rows[data.past_count - 1].details.push_back(seconds_text(sentence.at) + "  " + sentence.title);
+        data.lines[data.current_line].details.push_back(seconds_text(sentence.at) + "  " + sentence.title);
     return data;
 }
 
@@ -138,7 +166,7 @@ const EventListData& list_events(EventListCache& cache, const history::History& 
                             view.limits.after};
     if (std::exchange(cache.planned_for, source) == source) return cache.value();
     EventListPlan plan = plan_event_list(history, view, catalog);
-    return cache.get(plan, [&] { return build_list(history, plan, catalog); });
+    return cache.get(plan, [&] { return build_list(history, plan, view.world, catalog); });
 }
 
 } // namespace app

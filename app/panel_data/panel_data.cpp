@@ -22,7 +22,8 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
                                 .every_message = view_state.minor_events,
                                 .expanded = view_state.expanded,
                                 .limits = limits,
-                                .paused = !session.playing() && !session.seek_target() && step == nullptr},
+                                .paused = !session.playing() && !session.seek_target() && step == nullptr,
+                                .world = &session.world()},
                                catalog);
     data.events_version = cache.events.version();
     data.timeline = render::timeline_of(history, view_state.visible_from, view_state.visible_to, &cache.messages);

@@ -232,13 +232,12 @@ std::string unsaved_state_text(const sim::UnsavedState& unsaved, const Catalog& 
     return text;
 }
 
-void describe_client(Sentence& sentence, const sim::ClientEvent& event, bool retries, const Catalog& catalog) {
+void describe_client(Sentence& sentence, const sim::ClientEvent& event, const Catalog& catalog) {
     const bool answered = event.kind < sim::ClientEvent::Kind::Failed;
     sentence.tone = answered ? history::Tone::Client : history::Tone::Trouble;
     // A read changes nothing, and may not need an entry.
     const bool is_unanswered_read = !answered && event.command.op == raft::Op::Get;
-    std::string key = is_unanswered_read ? "event.client_unknown_read" : event_key_for_name(name_of(event.kind));
-    if (event.kind == sim::ClientEvent::Kind::Asks && !retries) key = "event.client_asks_once";
+    const std::string key = is_unanswered_read ? "event.client_unknown_read" : event_key_for_name(name_of(event.kind));
     sentence.title = catalog.fill(key, {{"client", std::to_string(event.client)},
                                         {"node", node_name(event.node, catalog)},
                                         {"op", command_text(event.command)},
@@ -303,9 +302,7 @@ Sentence sentence_of(const history::Page& page, const history::Record& record, i
         case history::Record::Kind::Message: describe_message(sentence, page, record, catalog); break;
         case history::Record::Kind::Timer: describe_timer(sentence, record, catalog); break;
         case history::Record::Kind::Disk: describe_disk(sentence, record, catalog); break;
-        case history::Record::Kind::Client:
-            describe_client(sentence, page.client_event_of(record), !record.is(history::Record::kNoRetries), catalog);
-            break;
+        case history::Record::Kind::Client: describe_client(sentence, page.client_event_of(record), catalog); break;
         case history::Record::Kind::Input: describe_input(sentence, page, record, nodes, catalog); break;
     }
     return sentence;

@@ -175,11 +175,10 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
                 return catalog.fill("input.copy", {{"id", std::to_string(i.message)}});
             },
             [&](const sim::Request& i) {
-                return catalog.fill(
-                    i.retries ? "input.request" : "input.request_once",
-                    {{"client", std::to_string(i.client)},
-                     {"op", command_text(i.command)},
-                     {"to", i.to ? node_name(*i.to, catalog) : std::string(catalog.get("app.the_leader"))}});
+                return catalog.fill("input.request", {{"client", std::to_string(i.client)},
+                                                      {"op", command_text(i.command)},
+                                                      {"to", i.to ? node_name(*i.to, catalog)
+                                                                  : std::string(catalog.get("app.the_leader"))}});
             },
             [&](const sim::Load& i) {
                 return catalog.fill(

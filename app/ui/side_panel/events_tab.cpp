@@ -15,13 +15,13 @@ namespace {
 constexpr std::size_t kMaxCachedHeights = 5000;
 
 // In em.
-constexpr float kRowPadding = 0.26F;       // above and below the text
-constexpr float kCurrentRowPadding = 0.5F; // the same for the current row
+constexpr float kRowPadding = 0.36F; // above and below the text
 constexpr float kAboveHeading = 0.9F;
 constexpr float kBelowHeading = 0.3F;
-constexpr float kEventBarWidth = 0.27F;
-constexpr float kBarX = 0.65F;
-constexpr float kEventTextX = 1.6F;
+constexpr float kEventMargin = 0.6F;
+constexpr float kDotRadius = 0.25F;
+constexpr float kEventTextX = 1.7F;
+constexpr float kEventIndent = 1.1F;
 
 render::Color tone_color(const render::Theme& theme, history::Tone tone) {
     switch (tone) {
@@ -35,18 +35,29 @@ render::Color tone_color(const render::Theme& theme, history::Tone tone) {
     return theme.border;
 }
 
-// Returns the padding in em. On a touch screen a one-line row is as tall as a touch target.
-float padding_of(const Style& style, RowTime when) {
-    if (when == RowTime::Now) return kCurrentRowPadding;
-    return std::max(kRowPadding, (style.touch_size / style.em - kSmall) / 2);
+// Returns the padding in pixels. On a touch screen a one-line row is as tall as a touch target.
+float row_padding(const Style& style) {
+    return std::max(kRowPadding * style.em, (style.touch_size - kSmall * style.em) / 2);
 }
 
-float toggle_height(const Style& style) {
-    return std::max(std::round(ImGui::GetTextLineHeight() * 1.2F), style.touch_size);
-}
+// What the arrow at the right end of a row does.
+struct RowArrow {
+    const char* id = nullptr; // null if the row has no arrow
+    std::uint64_t key = 0;    // in ExpandedRows; 0 if the arrow lists every message instead
+    std::string_view tooltip_key = {};
+    std::size_t count = 0; // for the tooltip
+};
 
-TextStyle piece_style(const Style& style, bool small, bool strong) {
-    return {style, small ? kSmall : kNormal, strong ? render::Weight::SemiBold : render::Weight::Regular};
+RowArrow arrow_of(const ListedEvent& event) {
+    if (event.fold_key != 0)
+        return {event.fold_key == kLaterEventsKey ? "###later_events" : "###story", event.fold_key};
+    if (event.is_heartbeats) return {"###rounds", 0, "rounds.show"};
+    if (event.expand_key != 0)
+        return {"###steps", event.expand_key, event.steps_are_entries ? "act.entries" : "act.steps", event.step_count};
+    for (const Sentence& sentence : event.sentences) {
+        if (!sentence.parts.empty()) return {"###parts", sentence.number, "act.parts", sentence.parts.size()};
+    }
+    return {};
 }
 
 } // namespace
@@ -54,199 +65,176 @@ TextStyle piece_style(const Style& style, bool small, bool strong) {
 void EventRowPainter::begin_frame(const Style& style, float width, sim::Time latest, const LogClock& clock) {
     clock_ = clock;
     const TextStyle text_style(style, kSmall);
-    // Wide enough for every time in the list.
-    const float time_width = std::max(app::text_width("00.000 s"),
-                                      app::text_width(clock.is_known() ? "00:00:00.000" : seconds_text(latest)));
-    const Layout layout{.width = width, .em = style.em, .time_width = time_width};
-    if (layout == layout_) return;
-    layout_ = layout;
-    for (auto& heights : height_cache_)
-        heights.clear();
+    const Layout layout{.width = width,
+                        .em = style.em,
+                        // Wide enough for every time in the list.
+                        .time_width = std::max(text_width("00.000 s"),
+                                               text_width(clock.is_known() ? "00:00:00.000" : seconds_text(latest))),
+                        .why_width = std::max(text_width(style.text("why.title")) + style.em / 2, style.touch_size),
+                        .arrow_width = std::max(std::round(1.7F * style.em), style.touch_size)};
+    if (std::exchange(layout_, layout) != layout) height_cache_.clear();
 }
 
-float EventRowPainter::text_x(PieceKind kind) const {
-    if (kind == PieceKind::Heading) return layout_.em * kBarX;
-    return layout_.em * (kind == PieceKind::Part ? kEventTextX + 1 : kEventTextX);
-}
-
-// Titles leave space for the time at the right end.
-float EventRowPainter::text_width(PieceKind kind) const {
-    const bool beside_time = kind == PieceKind::Title || kind == PieceKind::Bold || kind == PieceKind::Minor;
-    return layout_.width - text_x(kind) - layout_.em * 0.6F -
-           (beside_time ? layout_.time_width + layout_.em * 0.6F : 0);
+TextStyle EventRowPainter::font_of(const Style& style, PieceKind kind) {
+    return {style, kind == PieceKind::Small ? kSmall : kNormal,
+            kind == PieceKind::Bold ? render::Weight::SemiBold : render::Weight::Regular};
 }
 
 float EventRowPainter::height_of(const Style& style, const Piece& piece) {
-    const bool small = piece.kind >= PieceKind::Minor;
-    const TextStyle font = piece_style(style, small, piece.kind == PieceKind::Heading || piece.kind == PieceKind::Bold);
-    if (piece.kind == PieceKind::Toggle) return toggle_height(style);
-    auto& cache = height_cache_.at(static_cast<std::size_t>(piece.kind));
-    if (const auto found = cache.find(piece.text); found != cache.end()) return found->second;
-    if (cache.size() > kMaxCachedHeights) cache.clear();
-    return cache.emplace(piece.text, wrapped_height(piece.text, text_width(piece.kind))).first->second;
-}
-
-// Adds the clickable and expandable pieces, such as the inputs of an input group or the steps that one row summarizes.
-void EventRowPainter::add_toggles(const Style& style, const ListedEvent& event, const Sentence& sentence,
-                                  const history::ExpandedRows& expanded, std::vector<Piece>& pieces) {
-    const render::Color muted = style.theme.muted_text;
-    const auto add_toggle = [&](std::string text, const Action& action, bool is_open) -> Piece& {
-        return pieces.emplace_back(Piece{
-            .kind = PieceKind::Toggle, .text = std::move(text), .color = muted, .action = action, .is_open = is_open});
-    };
-    const auto with_count = [&](std::string_view key, std::size_t count) {
-        return style.catalog.fill(key, {{"count", std::to_string(count)}});
-    };
-    add_toggle(std::string(style.text("why.title")), AskWhyNot{}, false).id = "###row_why";
-    if (event.is_heartbeats) add_toggle(std::string(style.text("rounds.show")), ToggleMinorEvents{}, false);
-    if (event.expand_key != 0) {
-        add_toggle(with_count(event.steps_are_entries ? "act.entries" : "act.steps", event.step_count),
-                   ToggleEventExpanded{event.expand_key}, event.is_child);
+    if (height_cache_.size() > kMaxCachedHeights) height_cache_.clear();
+    const std::string key =
+        piece.text + static_cast<char>(piece.kind) + std::to_string(static_cast<int>(piece.left + piece.right));
+    float& height = height_cache_[key];
+    if (height == 0) {
+        const TextStyle font = font_of(style, piece.kind);
+        height = wrapped_height(piece.text, layout_.width - piece.left - piece.right);
     }
-    if (sentence.parts.empty()) return;
-    const bool is_open = expanded.contains(sentence.number);
-    add_toggle(with_count("act.parts", sentence.parts.size()), ToggleEventExpanded{sentence.number}, is_open);
-    if (!is_open) return;
-    for (const std::string& part : sentence.parts)
-        pieces.push_back({.kind = PieceKind::Part, .text = part, .space_above = 0.1F, .color = style.theme.text});
+    return height;
 }
 
 std::vector<EventRowPainter::Piece> EventRowPainter::pieces_of(const Style& style, const ListedEvent& event,
-                                                               RowTime when, const history::ExpandedRows& expanded) {
+                                                               RowTime when,
+                                                               const history::ExpandedRows& expanded) const {
     using enum ListedEvent::Weight;
     const render::Theme& theme = style.theme;
+    const float em = layout_.em;
     const bool is_minor = event.weight == Quiet;
     const bool is_current = when == RowTime::Now;
-    const PieceKind title = is_minor                              ? PieceKind::Minor
+    const PieceKind title = is_minor                              ? PieceKind::Small
                             : event.weight == Heavy || is_current ? PieceKind::Bold
                                                                   : PieceKind::Title;
+    const float left = std::round(em * (kEventTextX + (event.is_in_story ? kEventIndent : 0)));
     std::vector<Piece> pieces;
+    const auto add_small = [&](const std::string& text, render::Color color) {
+        if (!text.empty()) pieces.push_back({PieceKind::Small, text, 0, color, left, em * kEventMargin});
+    };
+    const bool shows_parts = expanded.contains(arrow_of(event).key);
     for (const Sentence& sentence : event.sentences) {
         const bool muted = when == RowTime::Later || (is_minor && !is_current);
+        const float why_width = is_current && pieces.empty() ? layout_.why_width : 0;
         pieces.push_back({.kind = title,
                           .text = sentence.title,
                           .space_above = pieces.empty() ? 0 : 0.2F,
                           .color = muted ? theme.muted_text : theme.text,
+                          .left = left,
+                          .right = why_width + layout_.time_width + layout_.arrow_width,
                           .tone = when == RowTime::Later ? history::Tone::Quiet : sentence.tone});
-        if (!is_current) continue;
-        const auto add = [&](const std::string& text, render::Color color) {
-            if (!text.empty())
-                pieces.push_back({.kind = PieceKind::Small, .text = text, .space_above = 0.15F, .color = color});
-        };
-        add(sentence.detail, theme.text);
-        add(sentence.citation, theme.follower_text);
-        add_toggles(style, event, sentence, expanded, pieces);
+        if (is_current) add_small(sentence.detail, theme.text);
+        if (is_current) add_small(sentence.citation, theme.follower_text);
+        for (std::size_t i = 0; i < sentence.parts.size() && shows_parts; ++i)
+            add_small(sentence.parts[i], theme.text);
     }
     if (!is_current && !event.always_shows_details) return pieces;
     for (const std::string& note : event.details)
-        pieces.push_back({.kind = PieceKind::Small, .text = note, .space_above = 0.1F, .color = theme.muted_text});
+        add_small(note, theme.muted_text);
     return pieces;
+}
+
+EventRowPainter::Piece EventRowPainter::heading_of(const Style& style, const ListedEvent& event) const {
+    const float margin = layout_.em * kEventMargin;
+    return {PieceKind::Bold, event.heading, 0, style.theme.text, margin, margin};
 }
 
 float EventRowPainter::height_of_heading(const Style& style, const ListedEvent& event) {
     if (event.heading.empty()) return 0;
-    const float text_height = height_of(style, Piece{.kind = PieceKind::Heading, .text = event.heading});
-    return std::round(text_height + layout_.em * (kAboveHeading + kBelowHeading));
+    return std::round(height_of(style, heading_of(style, event)) + layout_.em * (kAboveHeading + kBelowHeading));
 }
 
 float EventRowPainter::height_of(const Style& style, const ListedEvent& event, RowTime when,
                                  const history::ExpandedRows& expanded) {
-    float height = layout_.em * padding_of(style, when) * 2;
+    float height = row_padding(style) * 2;
     for (const Piece& piece : pieces_of(style, event, when, expanded))
         height += height_of(style, piece) + piece.space_above * layout_.em;
     return std::round(height);
 }
 
 void EventRowPainter::draw_heading(const Style& style, const ListedEvent& event, ImVec2 corner) {
-    const TextStyle font = piece_style(style, false, true);
-    draw_wrapped({corner.x + text_x(PieceKind::Heading), std::round(corner.y + layout_.em * kAboveHeading)},
-                 text_width(PieceKind::Heading), event.heading, style.theme.text);
+    draw(style, heading_of(style, event), {corner.x, corner.y + layout_.em * kAboveHeading});
 }
 
-void EventRowPainter::draw(const Style& style, const Piece& piece, ImVec2 corner, Actions& actions) const {
-    const TextStyle font = piece_style(style, piece.kind >= PieceKind::Minor,
-                                       piece.kind == PieceKind::Heading || piece.kind == PieceKind::Bold);
-    if (piece.kind != PieceKind::Toggle) {
-        draw_wrapped(corner, text_width(piece.kind), piece.text, piece.color);
-        return;
-    }
-    const float em = style.em;
-    const float height = toggle_height(style);
-    const ImVec2 saved_cursor = ImGui::GetCursorScreenPos();
-    ImGui::SetCursorScreenPos(corner);
-    const float content_width = std::max(app::text_width(piece.text) + em * 1.2F, style.touch_size);
-    const ImVec2 size{std::min(text_width(PieceKind::Small), content_width), height};
-    if (ImGui::InvisibleButton(piece.id, size, ImGuiButtonFlags_EnableNav)) actions.emplace_back(*piece.action);
-    const ImU32 color = to_u32(ImGui::IsItemHovered() ? style.theme.text : piece.color);
-    ImGui::SetCursorScreenPos(saved_cursor);
-    ImGui::Dummy({0, 0});
-    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
-    const ImVec2 c{corner.x + em * 0.35F, corner.y + height / 2};
-    const float r = em * 0.26F;
-    if (piece.is_open) {
-        draw_list.AddTriangleFilled({c.x - r, c.y - r * 0.6F}, {c.x, c.y + r * 0.7F}, {c.x + r, c.y - r * 0.6F}, color);
-    } else {
-        draw_list.AddTriangleFilled({c.x - r * 0.6F, c.y - r}, {c.x - r * 0.6F, c.y + r}, {c.x + r * 0.7F, c.y}, color);
-    }
-    draw_list.AddText({corner.x + em, corner.y + (height - ImGui::GetTextLineHeight()) / 2}, color, piece.text.c_str());
+void EventRowPainter::draw(const Style& style, const Piece& piece, ImVec2 corner) const {
+    const TextStyle font = font_of(style, piece.kind);
+    draw_wrapped({std::round(corner.x + piece.left), std::round(corner.y)}, layout_.width - piece.left - piece.right,
+                 piece.text, piece.color);
+}
+
+// The dot, the time and the buttons are centered on the first line of a title.
+float EventRowPainter::first_line_height(const Style& style, const ListedEvent& event) {
+    const PieceKind kind = event.weight == ListedEvent::Weight::Quiet ? PieceKind::Small : PieceKind::Title;
+    return height_of(style, Piece{.kind = kind, .text = "x", .color = {}});
 }
 
 void EventRowPainter::draw(const Style& style, const ListedEvent& event, RowTime when,
                            const history::ExpandedRows& expanded, ImVec2 corner, float height,
-                           std::optional<render::Color> fill, Actions& actions) {
+                           std::optional<render::Color> fill) {
     const float em = layout_.em;
-    const float padding = em * padding_of(style, when);
-    const std::vector<Piece> pieces = pieces_of(style, event, when, expanded);
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     if (fill) draw_list.AddRectFilled(corner, {corner.x + layout_.width, corner.y + height}, to_u32(*fill), em * 0.45F);
-
-    // A colored bar beside the texts of each event.
-    float y = corner.y + padding;
-    std::optional<history::Tone> tone;
-    float bar_from = y;
-    const float bar_x = corner.x + std::round(em * kBarX);
-    const auto end_bar = [&](float to) {
-        if (!tone) return;
-        draw_list.AddRectFilled({bar_x, bar_from}, {bar_x + std::round(em * kEventBarWidth), to},
-                                to_u32(tone_color(style.theme, *tone)), em * kEventBarWidth / 2);
-    };
-    ImGui::PushID("###pieces");
-    for (std::size_t i = 0; i < pieces.size(); ++i) {
-        const Piece& piece = pieces[i];
-        if (piece.tone) end_bar(y);
+    const float top = corner.y + row_padding(style);
+    const float line_height = first_line_height(style, event);
+    float y = top;
+    for (const Piece& piece : pieces_of(style, event, when, expanded)) {
         y += piece.space_above * em;
         if (piece.tone) {
-            tone = piece.tone;
-            bar_from = y;
+            draw_list.AddCircleFilled({corner.x + piece.left - em * 0.85F, y + line_height / 2}, em * kDotRadius,
+                                      to_u32(tone_color(style.theme, *piece.tone)));
         }
-        if (piece.kind == PieceKind::Toggle) ImGui::PushID(static_cast<int>(i));
-        draw(style, piece, {corner.x + text_x(piece.kind), std::round(y)}, actions);
-        if (piece.kind == PieceKind::Toggle) ImGui::PopID();
+        draw(style, piece, {corner.x, y});
         y += height_of(style, piece);
     }
-    ImGui::PopID();
-    end_bar(y);
+    if (event.fold_key == kLaterEventsKey) return;
     const TextStyle text_style(style, kSmall);
     const std::string time = clock_.brief(event.at);
-    draw_list.AddText({corner.x + layout_.width - app::text_width(time) - em * 0.6F, corner.y + padding + em * 0.1F},
+    draw_list.AddText({corner.x + layout_.width - layout_.arrow_width - text_width(time),
+                       std::round(top + (line_height - ImGui::GetTextLineHeight()) / 2)},
                       to_u32(style.theme.muted_text), time.c_str());
+}
+
+void EventRowPainter::draw_buttons(const Style& style, const ListedEvent& event, RowTime when,
+                                   const history::ExpandedRows& expanded, ImVec2 corner, Actions& actions) {
+    const float height = std::round(first_line_height(style, event) + 2 * row_padding(style));
+    const float arrow_x = corner.x + layout_.width - layout_.arrow_width;
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
+    if (when == RowTime::Now) {
+        const TextStyle text_style(style, kSmall);
+        const float x = arrow_x - layout_.time_width - layout_.why_width;
+        ImGui::SetCursorScreenPos({x, corner.y});
+        if (ImGui::InvisibleButton("###row_why", {layout_.why_width, height}, ImGuiButtonFlags_EnableNav))
+            actions.emplace_back(AskWhyNot{});
+        const std::string_view why = style.text("why.title");
+        const ImVec2 at{std::round(x + layout_.em / 2),
+                        std::round(corner.y + (height - ImGui::GetTextLineHeight()) / 2)};
+        draw_list.AddText(at, to_u32(ImGui::IsItemHovered() ? style.theme.text : style.theme.accent), why.data(),
+                          why.data() + why.size());
+    }
+    const RowArrow arrow = arrow_of(event);
+    if (arrow.id == nullptr) return;
+    ImGui::SetCursorScreenPos({arrow_x, corner.y});
+    if (ImGui::InvisibleButton(arrow.id, {layout_.arrow_width, height}, ImGuiButtonFlags_EnableNav))
+        actions.push_back(arrow.key == 0 ? Action(ToggleMinorEvents{}) : ToggleEventExpanded{arrow.key});
+    const bool is_hovered = ImGui::IsItemHovered();
+    if (is_hovered && !arrow.tooltip_key.empty())
+        item_tooltip(style, style.catalog.fill(arrow.tooltip_key, {{"count", std::to_string(arrow.count)}}));
+    const ImU32 color = to_u32(is_hovered ? style.theme.text : style.theme.muted_text);
+    const ImVec2 c{arrow_x + layout_.arrow_width / 2, corner.y + height / 2};
+    const float r = layout_.em * 0.24F;
+    if (expanded.contains(arrow.key)) {
+        draw_list.AddTriangleFilled({c.x - r, c.y - r * 0.6F}, {c.x + r, c.y - r * 0.6F}, {c.x, c.y + r * 0.7F}, color);
+    } else {
+        draw_list.AddTriangleFilled({c.x - r * 0.6F, c.y - r}, {c.x + r * 0.7F, c.y}, {c.x - r * 0.6F, c.y + r}, color);
+    }
 }
 
 namespace {
 
 // When the list scrolls to the current row, it leaves these fractions of its height free above the row and, if later
-// events are known, below it.
+// events are unfolded, below it.
 constexpr float kMarginAbove = 0.15F;
 constexpr float kMarginBelow = 0.3F;
 
-render::Color fill_of(const render::Theme& theme, history::Tone tone) {
-    switch (tone) {
-        case history::Tone::Follower: return theme.follower_fill;
-        case history::Tone::Candidate: return theme.candidate_fill;
-        case history::Tone::Leader: return theme.leader_fill;
-        default: return theme.sunken;
-    }
-}
+constexpr float kLoadedScreens = 6;
+// A single story may have any number of events. Beyond this number, they are loaded only if the user scrolls to them.
+constexpr std::size_t kMaxRowsToFillTheList = 960;
 
 void empty_hint(const Style& style, bool playing) {
     ImGui::Spacing();
@@ -254,36 +242,27 @@ void empty_hint(const Style& style, bool playing) {
     if (!playing) text_wrapped(style.text("panel.press_play"), style.theme.muted_text);
 }
 
-RowTime row_time_of(std::size_t row, std::size_t past) {
-    if (row >= past) return RowTime::Later;
-    return row + 1 == past ? RowTime::Now : RowTime::Past;
+RowTime row_time_of(std::size_t line, const EventListData& events) {
+    if (line >= events.past_line_count) return RowTime::Later;
+    return line == events.current_line ? RowTime::Now : RowTime::Past;
 }
 
 } // namespace
 
 void EventList::layout_rows(const Style& style, const PanelContext& context) {
     const EventListData& events = *context.data.events;
-    const history::ExpandedRows& expanded = context.view_state.expanded;
-    const bool up_to_date = version_ == context.data.events_version && width_ == painter_.width() && em_ == style.em &&
-                            expanded_ == expanded;
-    if (up_to_date) return;
+    if (version_ == context.data.events_version && width_ == painter_.width() && em_ == style.em) return;
     version_ = context.data.events_version;
     width_ = painter_.width();
     em_ = style.em;
-    expanded_ = expanded;
-    {
-        const TextStyle text_style(style, kSmall);
-        later_label_height_ = std::round(ImGui::GetTextLineHeight() + style.em * 0.9F);
-    }
     row_layouts_.clear();
-    painted_rows_.assign(events.rows.size(), {});
+    painted_rows_.assign(events.lines.size(), {});
     float y = 0;
-    for (std::size_t i = 0; i < events.rows.size(); ++i) {
-        const ListedEvent& event = events.rows[i];
-        if (i == events.past_count) y += later_label_height_;
+    for (std::size_t i = 0; i < events.lines.size(); ++i) {
+        const ListedEvent& event = events.lines[i];
         const float row = y + painter_.height_of_heading(style, event);
         row_layouts_.push_back(
-            {y, row, row + painter_.height_of(style, event, row_time_of(i, events.past_count), expanded)});
+            {y, row, row + painter_.height_of(style, event, row_time_of(i, events), context.view_state.expanded)});
         y = row_layouts_.back().end_y;
     }
 }
@@ -293,24 +272,32 @@ void EventList::layout_rows(const Style& style, const PanelContext& context) {
 // grows or the list shrinks, it scrolls to keep the whole row visible.
 void EventList::follow_current_row(const PanelContext& context, float available_height) {
     const EventListData& events = *context.data.events;
-    const std::vector<ListedEvent>& rows = events.rows;
+    const std::vector<ListedEvent>& rows = events.lines;
     float scroll = scroll_;
     const auto first_visible = std::ranges::find(rows, first_visible_, &ListedEvent::id);
     if (first_visible != rows.end()) {
         scroll = row_layouts_[static_cast<std::size_t>(first_visible - rows.begin())].end_y - first_visible_end_;
     }
-    const std::uint64_t current = events.past_count == 0 ? 0 : rows[events.past_count - 1].id;
+    const std::uint64_t current = rows[events.current_line].id;
     const bool time_jumped = context.session.now() != now_ && !context.session.playing();
-    const RowLayout layout = events.past_count == 0 ? RowLayout{} : row_layouts_[events.past_count - 1];
+    const RowLayout layout = row_layouts_[events.current_line];
     // The rows of another branch may all be different.
     const bool branch_changed = branch_ != context.session.identity();
     branch_ = context.session.identity();
-    if (current != current_row_ || time_jumped || branch_changed) {
-        load_range_ = {};
-        const bool has_later_events = events.past_count < rows.size();
-        const float min_scroll = layout.end_y - available_height * (has_later_events ? 1 - kMarginBelow : 1);
-        const float max_scroll = layout.heading_y - (events.past_count <= 1 ? 0 : available_height * kMarginAbove);
-        scroll = std::min(std::max(scroll, min_scroll), max_scroll);
+    const bool showed_later_events = std::exchange(shows_later_events_, rows.size() > events.past_line_count + 1);
+    if (current != current_row_ || time_jumped || branch_changed || shows_later_events_ != showed_later_events) {
+        // A story has many events, so rows that are unloaded too soon would vanish from the screen for a frame.
+        if (layout.row_y > kLoadedScreens * available_height)
+            load_range_.before = std::max(RowLimits{}.before, load_range_.before / 2);
+        load_range_.after = RowLimits{}.after;
+        // The current row may be a story that began earlier. The end of the past is shown too, if both fit.
+        const float past_end = row_layouts_[std::min(events.past_line_count, rows.size() - 1)].end_y;
+        const float min_scroll = past_end - available_height * (shows_later_events_ ? 1 - kMarginBelow : 1);
+        const float max_scroll = layout.heading_y - available_height * kMarginAbove;
+        scroll = std::max(scroll, min_scroll);
+        // Playback does not leave the newest row for an old story, from which it would soon jump back.
+        const bool is_last = events.current_line + 1 >= events.past_line_count;
+        scroll = std::min(scroll, is_last || !context.session.playing() ? max_scroll : min_scroll);
     } else if (was_fully_visible_) {
         const float revealing_scroll = std::min(std::max(scroll, layout.end_y - available_height), layout.row_y);
         // Ignore fractions of a pixel, or rounding would keep the list from scrolling.
@@ -324,16 +311,18 @@ void EventList::follow_current_row(const PanelContext& context, float available_
 
 void EventList::update_scroll_state(const EventListData& events, float available_height) {
     scroll_ = ImGui::GetScrollY();
-    const RowLayout current = events.past_count == 0 ? RowLayout{} : row_layouts_[events.past_count - 1];
+    const RowLayout current = row_layouts_[events.current_line];
     was_fully_visible_ = current.row_y >= scroll_ - 1 && current.end_y <= scroll_ + available_height + 1;
     // The user has scrolled near an end of the loaded rows: load more.
-    if (scroll_ < available_height && events.past_count == load_range_.before) load_range_.before *= 2;
-    const bool near_end = scroll_ + 2 * available_height > row_layouts_.back().end_y;
+    const bool near_start = load_range_.before < kMaxRowsToFillTheList ? scroll_ < available_height
+                                                                       : scroll_ == 0 && ImGui::GetScrollMaxY() > 0;
+    if (near_start && events.past_count == load_range_.before) load_range_.before *= 2;
+    const bool near_end = shows_later_events_ && scroll_ + 2 * available_height > row_layouts_.back().end_y;
     if (near_end && events.rows.size() - events.past_count == load_range_.after) load_range_.after *= 2;
     const auto first =
         std::ranges::find_if(row_layouts_, [&](const RowLayout& layout) { return layout.end_y > scroll_; });
     if (first == row_layouts_.end()) return;
-    first_visible_ = events.rows[static_cast<std::size_t>(first - row_layouts_.begin())].id;
+    first_visible_ = events.lines[static_cast<std::size_t>(first - row_layouts_.begin())].id;
     first_visible_end_ = first->end_y - scroll_;
 }
 
@@ -343,11 +332,10 @@ void EventList::show(const Style& style, const PanelContext& context, Actions& a
     if (bool is_on = context.view_state.minor_events;
         is_on && checkbox(style, style.imgui_label("panel.every_message", "small_events").c_str(), &is_on))
         actions.emplace_back(ToggleMinorEvents{});
-    if (events.rows.empty()) {
+    if (events.lines.empty()) {
         empty_hint(style, context.session.playing());
         return;
     }
-    const SymbolScope symbols(style, context.world.node_count());
     const ImVec2 available = ImGui::GetContentRegionAvail();
     painter_.begin_frame(style, available.x - ImGui::GetStyle().ScrollbarSize, events.rows.back().at,
                          LogClock(context.world));
@@ -370,7 +358,6 @@ float EventList::show_latest(const Style& style, const PanelContext& context, co
                              Actions& actions) {
     const auto past = std::span(context.data.events->rows).first(context.data.events->past_count);
     if (past.empty()) return 0;
-    const SymbolScope symbols(style, context.world.node_count());
     painter_.begin_frame(style, space.width - ImGui::GetStyle().ScrollbarSize, past.back().at, LogClock(context.world));
     const auto height_of = [&](std::size_t row) { return painter_.height_of(style, past[row], RowTime::Past, {}); };
     std::size_t first = past.size() - 1;
@@ -388,56 +375,50 @@ float EventList::show_latest(const Style& style, const PanelContext& context, co
         if (ImGui::InvisibleButton(id.c_str(), {painter_.width(), height_of(row)}))
             actions.push_back(is_current ? Action(ShowTab{Tab::Events}) : GoTo{past[row].at});
         const auto fill = ImGui::IsItemHovered() ? std::optional(style.theme.sunken) : std::nullopt;
-        painter_.draw(style, past[row], RowTime::Past, {}, corner, height_of(row), fill, actions);
+        painter_.draw(style, past[row], RowTime::Past, {}, corner, height_of(row), fill);
     }
     return reserved_height + std::round(style.em * kRowPadding);
 }
 
 void EventList::draw_row(const Style& style, const PanelContext& context, std::size_t i, Actions& actions) {
     const EventListData& events = *context.data.events;
-    const ListedEvent& event = events.rows[i];
+    const ListedEvent& event = events.lines[i];
     const RowLayout& layout = row_layouts_[i];
-    const RowTime when = row_time_of(i, events.past_count);
+    const RowTime when = row_time_of(i, events);
     ImGui::SetCursorPos({0, layout.heading_y});
     const ImVec2 top = ImGui::GetCursorScreenPos();
     const ImVec2 size{painter_.width(), layout.end_y - layout.row_y};
     // With keyboard navigation every row needs its ImGui item, because the focus may move to any of them. Otherwise
     // invisible rows are skipped.
     const bool keyboard_navigation = (ImGui::GetIO().ConfigFlags & ImGuiConfigFlags_NavEnableKeyboard) != 0;
-    const bool visible = ImGui::IsRectVisible({size.x, layout.end_y - layout.heading_y + later_label_height_});
+    const bool visible = ImGui::IsRectVisible({size.x, layout.end_y - layout.heading_y});
     if (!keyboard_navigation && !visible) return;
     if (!event.heading.empty()) painter_.draw_heading(style, event, top);
-    if (i == events.past_count) {
-        const TextStyle text_style(style, kSmall);
-        const float y = std::round(top.y - later_label_height_ + style.em * 0.5F);
-        draw_wrapped({top.x + style.em * 0.65F, y}, size.x, style.text("panel.still_to_come"), style.theme.muted_text);
-    }
     ImGui::SetCursorPos({0, layout.row_y});
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     // The Tab key stops only at the current row; the arrow keys move on from there.
     ImGui::PushItemFlag(ImGuiItemFlags_NoTabStop, when != RowTime::Now);
-    ImGui::PushID(static_cast<int>(event.id));
+    ImGui::PushID(std::to_string(event.id).c_str());
     ImGui::SetNextItemAllowOverlap();
     const raft::NodeId node = event.sentences.front().node;
     const bool has_node = node < raft::kMaxNodes;
-    if (ImGui::InvisibleButton("###event", size, ImGuiButtonFlags_EnableNav)) {
-        actions.emplace_back(GoTo{event.at});
-        if (has_node) actions.emplace_back(Select{render::NodeTarget{node}});
-    }
+    const bool has_time = event.fold_key != kLaterEventsKey;
+    const bool is_pressed =
+        ImGui::InvisibleButton("###event", {size.x - painter_.arrow_width(), size.y}, ImGuiButtonFlags_EnableNav);
+    if (is_pressed) actions.push_back(has_time ? Action(GoTo{event.at}) : ToggleEventExpanded{event.fold_key});
+    if (is_pressed && has_node) actions.emplace_back(Select{render::NodeTarget{node}});
     const bool right_clicked = ImGui::IsItemHovered() && ImGui::IsMouseClicked(ImGuiMouseButton_Right);
-    if (right_clicked || (keyboard_navigation && ImGui::IsItemFocused() && menu_key_pressed())) {
+    if (has_time && (right_clicked || (keyboard_navigation && ImGui::IsItemFocused() && menu_key_pressed()))) {
         actions.emplace_back(OpenMenu{render::TimeTarget{event.at}, has_node ? std::optional(node) : std::nullopt});
     }
-    std::optional<render::Color> fill;
-    if (when == RowTime::Now) fill = fill_of(style.theme, event.sentences.back().tone);
-    if (when != RowTime::Now && ImGui::IsItemHovered()) fill = style.theme.sunken;
-    const auto draw = [&] {
-        painter_.draw(style, event, when, context.view_state.expanded, corner, size.y, fill, actions);
-    };
-    // Only a filled row has buttons or reacts to the pointer.
+    const history::ExpandedRows& expanded = context.view_state.expanded;
+    const auto fill = when == RowTime::Now || ImGui::IsItemHovered() ? std::optional(style.theme.sunken) : std::nullopt;
+    const auto draw = [&] { painter_.draw(style, event, when, expanded, corner, size.y, fill); };
+    // Only the text of a filled row reacts to the pointer.
     if (visible && fill) draw();
     if (visible && !fill)
         painted_rows_[i].draw(*ImGui::GetWindowDrawList(), {{corner.x, corner.y}, style.theme.dark}, draw);
+    painter_.draw_buttons(style, event, when, expanded, corner, actions);
     ImGui::PopID();
     ImGui::PopItemFlag();
 }

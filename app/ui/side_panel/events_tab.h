@@ -1,7 +1,6 @@
 // The Events tab: the list of events and its rows.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -34,45 +33,49 @@ class EventRowPainter {
     void draw_heading(const Style& style, const ListedEvent& event, ImVec2 corner);
     // `height` is the result of height_of().
     void draw(const Style& style, const ListedEvent& event, RowTime when, const history::ExpandedRows& expanded,
-              ImVec2 corner, float height, std::optional<render::Color> fill, Actions& actions);
+              ImVec2 corner, float height, std::optional<render::Color> fill);
+    // Draws the buttons beside the first line of text: "Why?" in the current row, and the arrow that unfolds a row.
+    void draw_buttons(const Style& style, const ListedEvent& event, RowTime when, const history::ExpandedRows& expanded,
+                      ImVec2 corner, Actions& actions);
 
     float width() const { return layout_.width; }
+    float arrow_width() const { return layout_.arrow_width; }
 
   private:
-    enum class PieceKind : std::uint8_t { Heading, Title, Bold, Minor, Small, Part, Toggle };
+    enum class PieceKind : std::uint8_t { Title, Bold, Small };
     struct Piece {
         PieceKind kind = PieceKind::Title;
         std::string text;
         float space_above = 0; // em
         render::Color color;
-        std::optional<Action> action = std::nullopt;      // for Toggle: the action of a click
-        bool is_open = false;                             // for Toggle: whether it is expanded
-        const char* id = "###parts";                      // for Toggle
-        std::optional<history::Tone> tone = std::nullopt; // a colored bar begins at this piece
+        float left = 0; // its margins in the row, in pixels
+        float right = 0;
+        std::optional<history::Tone> tone = std::nullopt; // the color of a dot before it
     };
     struct Layout {
         float width = 0;
         float em = 0;
         float time_width = 0;
+        float why_width = 0;
+        float arrow_width = 0;
         friend bool operator==(const Layout&, const Layout&) = default;
     };
 
-    static std::vector<Piece> pieces_of(const Style& style, const ListedEvent& event, RowTime when,
-                                        const history::ExpandedRows& expanded);
-    static void add_toggles(const Style& style, const ListedEvent& event, const Sentence& sentence,
-                            const history::ExpandedRows& expanded, std::vector<Piece>& pieces);
-    float text_x(PieceKind kind) const;
-    float text_width(PieceKind kind) const;
+    static TextStyle font_of(const Style& style, PieceKind kind);
+    std::vector<Piece> pieces_of(const Style& style, const ListedEvent& event, RowTime when,
+                                 const history::ExpandedRows& expanded) const;
+    Piece heading_of(const Style& style, const ListedEvent& event) const;
     float height_of(const Style& style, const Piece& piece);
-    void draw(const Style& style, const Piece& piece, ImVec2 corner, Actions& actions) const;
+    float first_line_height(const Style& style, const ListedEvent& event);
+    void draw(const Style& style, const Piece& piece, ImVec2 corner) const;
 
     LogClock clock_;
     Layout layout_;
-    std::array<std::map<std::string, float, std::less<>>, 7> height_cache_; // by kind of text
+    std::map<std::string, float> height_cache_; // by the text of a piece, followed by its kind and its margins
 };
 
-// The list of events, grouped under headings, oldest first. The row of the current time is always visible; later events
-// that are already known are listed below it. The object keeps the row heights and the scroll position between frames.
+// Shows the lines of the event list as rows, oldest first. The row of the newest event is always visible. The object
+// keeps the row heights and the scroll position between frames.
 class EventList {
   public:
     // Fills the rest of the current ImGui window.
@@ -81,8 +84,8 @@ class EventList {
     // Draws the current row, and those before it that fit in `space`, above an answer. Returns the height used.
     float show_latest(const Style& style, const PanelContext& context, const render::Rect& space, Actions& actions);
 
-    // Returns how many rows to load before and after the current time. The numbers grow when the user scrolls to an
-    // end, and are reset when the time changes.
+    // Returns how many rows to load before and after the current time. The numbers grow when an end of the list
+    // comes near, and shrink again when the time changes.
     const RowLimits& load_range() const { return load_range_; }
 
   private:
@@ -101,12 +104,10 @@ class EventList {
     EventRowPainter painter_;
     std::vector<RowLayout> row_layouts_;
     std::vector<render::PaintCache<std::pair<render::Point, bool>>> painted_rows_; // by position and theme
-    // The version of the list. The layout is recomputed when it or one of the next three members changes.
+    // The version of the list. The layout is recomputed when it or one of the next two members changes.
     std::uint64_t version_ = 0;
-    history::ExpandedRows expanded_;
     float width_ = 0;
     float em_ = 0;
-    float later_label_height_ = 0; // height of the label above the events that are still to come
 
     // The scroll position: the id of the first visible row, and the distance from the top edge to the end of that row.
     std::uint64_t first_visible_ = 0;
@@ -117,6 +118,7 @@ class EventList {
     std::uint64_t current_row_ = 0;
     history::Identity branch_; // the branch that is listed
     sim::Time now_ = -1;
+    bool shows_later_events_ = false;
     bool was_fully_visible_ = false; // the current row was visible from top to bottom
 };
 

@@ -1,11 +1,16 @@
 // The event list: its sentences, and which of them are shown at which time.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <imgui_internal.h>
 
 #include <algorithm>
 
 #include "app/panel_data/event_list_data.h"
+#include "app/text/short_text.h"
+#include "raft/sim/logs.h"
+#include "render/mentions.h"
 #include "tests/app/interface.h"
+#include "tests/sim/random_scenario.h"
 
 namespace {
 
@@ -172,7 +177,7 @@ TEST(EventList, lists_a_minor_event_of_the_current_time_below_the_last_row) {
     const app::EventListData& list =
         app::list_events(cache, session.history(),
                          {.now = session.now(), .language = "en", .expanded = expanded, .paused = true}, english());
-    const app::ListedEvent& row = list.rows[list.past_count - 1];
+    const app::ListedEvent& row = list.lines[list.current_line];
     EXPECT_LT(row.at, session.now());
     ASSERT_EQ(row.details.size(), 1U);
     EXPECT_TRUE(row.details.front().ends_with("A accepts the heartbeat from C")) << row.details.front();
@@ -205,6 +210,127 @@ TEST(EventList, has_complete_texts_in_every_language) {
                 EXPECT_EQ(sentence.title.find('{'), std::string::npos) << sentence.title;
         }
     }
+}
+
+// B leads, and ends up in the minority. Each side gets a write, and then the partition is healed.
+file::Scenario write_to_both_sides(const std::string& second_write = R"("to": "B", "retries": false)") {
+    return std::get<file::Scenario>(file::read_scenario(R"({"raftarium": 9, "inputs": [
+        {"at": 100, "do": "timeout", "node": "B"},
+        {"at": 600, "do": "request", "client": 1, "to": "B", "op": "SET 5"},
+        {"at": 900, "do": "partition", "groups": ["AB", "CDE"]},
+        {"at": 910, "do": "request", "client": 1, "op": "SET 3", )" +
+                                                        second_write + R"(},
+        {"at": 1500, "do": "request", "client": 2, "to": "D", "op": "SET 8"},
+        {"at": 2000, "do": "heal"}]})"));
+}
+
+// Returns the lines that the Events tab shows, each with its notes.
+std::vector<std::string> visible_lines(Interface& ui) {
+    std::vector<std::string> all;
+    for (const app::ListedEvent& line : ui.program().data().events->lines) {
+        all.push_back(line.sentences.front().title);
+        for (const std::string& note : line.always_shows_details ? line.details : std::vector<std::string>())
+            all.back() += " / " + note;
+    }
+    return all;
+}
+
+TEST(EventList, tells_a_partition_and_its_repair_in_one_line_for_each_story) {
+    Interface ui({.scenario = write_to_both_sides()});
+    ui.pause_at(2200 * kMs);
+    EXPECT_THAT(visible_lines(ui),
+                testing::ElementsAre(
+                    testing::_, "B wins term 1", "SET 5 is committed", testing::HasSubstr("A B | C D E"),
+                    "SET 3 is lost: B could not commit it / Client 1 does not retry.", testing::EndsWith("wins term 2"),
+                    "SET 8 is committed", testing::_, "B steps down, and SET 3 is lost"));
+}
+
+TEST(EventList, a_story_says_only_what_is_known_now_and_later_events_are_folded) {
+    Interface ui({.scenario = write_to_both_sides()});
+    ui.pause_at(2200 * kMs);
+    for (const sim::Time now : {105 * kMs, 601 * kMs, 620 * kMs, 1000 * kMs, 1900 * kMs, 2030 * kMs}) {
+        ui.pause_at(now);
+        Interface fresh({.scenario = write_to_both_sides()});
+        fresh.pause_at(now);
+        std::vector<std::string> expected = visible_lines(fresh);
+        expected.emplace_back("Later events");
+        EXPECT_EQ(visible_lines(ui), expected) << now;
+    }
+}
+
+TEST(EventList, a_story_and_the_later_events_unfold_without_moving_the_time) {
+    Interface ui({.scenario = write_to_both_sides()});
+    ui.pause_at(2200 * kMs);
+    ui.pause_at(1000 * kMs);
+    EXPECT_THAT(visible_lines(ui), testing::Contains("SET 3 waits at B: 2 of 5 copies"));
+    ui.click("story");
+    EXPECT_THAT(visible_lines(ui), testing::Contains("B becomes leader of term 1"));
+    ui.click("later_events");
+    EXPECT_THAT(visible_lines(ui), testing::Contains("Client 2 sends SET 8 to D"));
+    EXPECT_EQ(ui.session().now(), 1000 * kMs);
+}
+
+TEST(EventList, explains_a_redirect_across_a_partition) {
+    Interface ui({.scenario = write_to_both_sides(R"("to": "C")")});
+    ui.pause_at(1000 * kMs);
+    EXPECT_THAT(visible_lines(ui),
+                testing::Contains(testing::EndsWith("C redirected the client to B. Cut links do not affect clients.")));
+}
+
+TEST(EventList, does_not_call_a_write_lost_that_its_client_sends_again) {
+    Interface ui({.scenario = write_to_both_sides(R"("to": "leader")")});
+    for (sim::Time now = 2000 * kMs; now < 2300 * kMs; now += 5 * kMs) {
+        ui.pause_at(now);
+        EXPECT_THAT(visible_lines(ui), testing::Each(testing::Not(testing::HasSubstr("lost"))));
+    }
+    EXPECT_THAT(visible_lines(ui), testing::Contains("SET 3 is committed"));
+}
+
+TEST(EventList, tells_each_of_two_writes_that_reach_the_leader_at_the_same_moment) {
+    file::Scenario scenario = story();
+    scenario.config.timing.latency = {10 * kMs, 10 * kMs};
+    scenario.inputs = {{600 * kMs, sim::Request{1, std::nullopt, {raft::Op::Set, 1}}},
+                       {600 * kMs, sim::Request{2, std::nullopt, {raft::Op::Set, 2}}}};
+    Interface ui({.scenario = scenario});
+    ui.pause_at(800 * kMs);
+    EXPECT_THAT(visible_lines(ui), testing::IsSupersetOf({"SET 1 is committed", "SET 2 is committed"}));
+}
+
+TEST(EventList, calls_a_write_lost_only_if_it_is_never_committed) {
+    int lost_count = 0;
+    for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+        // Each write has its own value and client, and goes to a random node of a cluster whose partition keeps
+        // changing.
+        sim::Random random(seed);
+        std::vector<sim::TimedInput> inputs{{sim::testing::kScenarioLength, sim::Heal{}}};
+        for (raft::ClientId client = 1; client < 30; ++client) {
+            const sim::Time at = 100 * kMs * client;
+            const auto node = static_cast<raft::NodeId>(random.between(0, 4));
+            inputs.push_back({at, sim::Request{client, node, {raft::Op::Set, client}, random.chance(30)}});
+            if (client % 4 == 0) inputs.push_back({at + 20 * kMs, sim::testing::random_partition(random)});
+        }
+        history::Run run(sim::Config{}, inputs);
+        const sim::World end = run.at(2 * sim::testing::kScenarioLength);
+        const raft::Log* committed = sim::Commitments(end).log();
+        for (sim::Time now = 0; now < end.now && committed != nullptr; now += end.now / 12) {
+            const history::ExpandedRows none;
+            app::EventListCache cache;
+            // With fewer rows, some stories have begun before the first one.
+            const app::EventListView view{
+                .now = now, .expanded = none, .limits = {seed % 2 == 1 ? 120U : 960U, 0}, .world = &run.at(now)};
+            const render::Catalog& catalog = app_tests::languages().get("en").catalog;
+            for (const app::ListedEvent& line : app::list_events(cache, run.history(0), view, catalog).lines) {
+                const std::string& title = line.sentences.front().title;
+                if (line.fold_key == 0 || !render::contains_words(title, "lost")) continue;
+                ++lost_count;
+                for (raft::Index index = 1; index <= end.committed.index; ++index) {
+                    EXPECT_FALSE(render::contains_words(title, app::command_text(committed->at(index).command)))
+                        << "seed " << seed << ": " << title;
+                }
+            }
+        }
+    }
+    EXPECT_GT(lost_count, 10);
 }
 
 TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {
@@ -251,7 +377,7 @@ TEST(EventList, click_goes_to_the_row_and_keeps_it_visible) {
     const sim::Time clicked_time = ui.session().now();
     EXPECT_LT(clicked_time, 2500 * kMs);
     const app::EventListData& list = *ui.program().data().events;
-    const app::ListedEvent& row = list.rows[list.past_count - 1];
+    const app::ListedEvent& row = list.lines[list.current_line];
     EXPECT_EQ(row.at, clicked_time);
     const raft::NodeId node = row.sentences.front().node;
     EXPECT_EQ(ui.view_state().selected_node(), node < raft::kMaxNodes ? std::optional(node) : std::nullopt)
@@ -283,7 +409,10 @@ TEST(EventList, lists_inputs_applied_during_playback) {
 }
 
 TEST(EventList, keeps_the_newest_row_visible_when_the_window_gets_smaller) {
-    Interface ui({.scenario = story()});
+    file::Scenario scenario = story();
+    for (int value = 0; value < 22; ++value)
+        scenario.inputs.push_back({(1500 + 100 * value) * kMs, sim::Request{1, std::nullopt, {raft::Op::Set, value}}});
+    Interface ui({.scenario = scenario});
     ui.pause_at(5000 * kMs);
     ui.resize({1600, 720});
     ui.run_frames(3);
@@ -293,7 +422,7 @@ TEST(EventList, keeps_the_newest_row_visible_when_the_window_gets_smaller) {
     }
     ASSERT_NE(list, nullptr);
     ASSERT_GT(list->ScrollMax.y, 0);
-    const auto last_line = ui.rect_of("parts");
+    const auto last_line = ui.rect_of("rounds");
     ASSERT_TRUE(last_line);
     EXPECT_LE(last_line->bottom(), list->InnerRect.Max.y);
 }

@@ -1,11 +1,15 @@
-// A row of the event list that stands for several events says what happened in its period.
+// A row of the event list that stands for several events says what happened in its period, and the line of a story
+// says how it stands now.
 #include <algorithm>
+#include <cctype>
 #include <set>
 #include <span>
 
+#include "app/panel_data/event_list_data.h"
 #include "app/text/event_list_text.h"
 #include "app/text/short_text.h"
 #include "raft/history/event_rows.h"
+#include "raft/sim/logs.h"
 #include "tests/app/statements/step_claim.h"
 
 namespace app_tests::statements {
@@ -177,6 +181,207 @@ const Registration kEventRows([](Registry& registry) {
     registry.labels({"rounds.show"});
     // The usual runs are too few for these.
     registry.rare({"alike.adopts", "alike.refusals", "rounds.one"});
+});
+
+// --- Stories ---
+
+// The subject of a story's line is its first event.
+void check_stories(Moment& moment) {
+    const history::ExpandedRows none;
+    app::EventListCache cache;
+    const app::EventListData& list = app::list_events(
+        cache, moment.session().history(),
+        {.now = moment.now(), .expanded = none, .limits = {10'000, 0}, .world = &moment.world()}, Moment::catalog());
+    for (const app::ListedEvent& line : list.lines) {
+        if (line.fold_key == 0) continue;
+        const Subject subject{.event = &moment.past().event(line.sentences.front().number)};
+        std::vector<std::string> texts = line.details;
+        texts.push_back(line.sentences.front().title);
+        for (const std::string& text : texts) {
+            // Any other text is the sentence of one of its events.
+            if (phrases_in(text).front().key.starts_with("line.")) moment.check(text, subject);
+        }
+    }
+}
+
+// Returns whether a node has taken such a step since the story began.
+bool has_acted(const Context& context, raft::NodeId node, NodeEventKind kind,
+               const std::function<bool(const Event&, const Acted&)>& matches) {
+    return std::ranges::any_of(
+        context.moment.past().between(context.subject.event->at, context.moment.now()),
+        [&](const Event& event) { return event.node == node && event.is(kind) && matches(event, *event.as<Acted>()); });
+}
+
+bool holds_for_each(raft::NodeSet nodes, const std::function<bool(raft::NodeId)>& holds) {
+    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
+        if (nodes.contains(node) && !holds(node)) return false;
+    }
+    return !nodes.empty();
+}
+
+bool commits(const Recording& recording, const raft::Entry& request) {
+    return std::ranges::any_of(recording.steps, [&](const auto& step) {
+        const raft::Node& node = step->after();
+        for (raft::Index i = step->before.commit_index + 1; i <= std::min(node.commit_index, node.log.last_index());
+             ++i) {
+            if (node.log.at(i).client == request.client && node.log.at(i).request == request.request) return true;
+        }
+        return false;
+    });
+}
+
+bool is_never_committed(const Context& context, const raft::Entry& request) {
+    return !commits(context.moment.past(), request) && !commits(context.moment.future(), request);
+}
+
+int count_copies(const sim::World& world, const raft::NodeEvent& append, raft::NodeSet nodes) {
+    return static_cast<int>(std::ranges::count_if(world.servers, [&](const sim::Server& server) {
+        const raft::Log& log = sim::log_of(server);
+        return nodes.contains(server.node.id) && append.index <= log.last_index() &&
+               log.at(append.index) == append.entry;
+    }));
+}
+
+// The check gets the last event in which a node appended the request of the story.
+void add_entry_statement(Registry& registry, std::string_view key,
+                         bool (*is_true)(const Phrase&, const raft::NodeEvent&, raft::NodeId, const Context&)) {
+    registry.statement(key, [is_true](const Phrase& said, const Context& context) {
+        const auto& request = std::get<sim::ClientEvent>(context.subject.event->payload);
+        const Event* append = nullptr;
+        for (const Event& event : context.moment.past().events) {
+            if (!event.is(NodeEventKind::AppendsRequest)) continue;
+            const raft::Entry& entry = event.as<Acted>()->event.entry;
+            if (entry.client == request.client && entry.request == request.request) append = &event;
+        }
+        return append != nullptr && said.text("op") == app::command_text(request.command) &&
+               (!said.has("node") || said.node("node") == append->node) &&
+               is_true(said, append->as<Acted>()->event, append->node, context);
+    });
+}
+
+// Returns whether the client of the story has such an event for its request.
+bool has_client_event(const Context& context,
+                      const std::function<bool(const Event&, const sim::ClientEvent&)>& matches) {
+    const auto& request = std::get<sim::ClientEvent>(context.subject.event->payload);
+    return std::ranges::any_of(context.moment.past().events, [&](const Event& event) {
+        const auto* other = event.as<sim::ClientEvent>();
+        return other != nullptr && other->client == request.client && other->request == request.request &&
+               matches(event, *other);
+    });
+}
+
+void add_request_stories(Registry& registry) {
+    using P = const Phrase&;
+    using C = const Context&;
+    using Append = const raft::NodeEvent&;
+    add_entry_statement(registry, "line.committed", [](P, Append append, raft::NodeId, C context) {
+        return commits(context.moment.past(), append.entry);
+    });
+    add_entry_statement(registry, "line.lost", [](P, Append append, raft::NodeId, C context) {
+        return is_never_committed(context, append.entry);
+    });
+    add_entry_statement(registry, "line.waits", [](P said, Append append, raft::NodeId node, C context) {
+        const sim::Server& leader = context.world.servers[node];
+        const raft::NodeSet members =
+            leader.node.configuration.members.union_with(leader.node.configuration.old_members);
+        return leader.up && leader.node.role == raft::Role::Leader && leader.node.commit_index < append.index &&
+               said.text("total") == std::to_string(members.size()) &&
+               said.text("count") == std::to_string(count_copies(context.world, append, members));
+    });
+    add_entry_statement(registry, "line.stranded", [](P said, Append append, raft::NodeId, C context) {
+        const int nodes = context.world.node_count();
+        return said.text("total") == std::to_string(nodes) &&
+               said.text("count") == std::to_string(count_copies(context.world, append, raft::NodeSet::first(nodes)));
+    });
+    registry.statement("line.returns", [](P said, C context) {
+        return has_client_event(context, [&](const Event&, const sim::ClientEvent& event) {
+            return event.kind == sim::ClientEvent::Kind::Done && said.text("op") == app::command_text(event.command) &&
+                   said.text("result") == std::to_string(event.result);
+        });
+    });
+    registry.statement("line.no_retry", [](P said, C context) {
+        return has_client_event(context, [&](const Event& event, const sim::ClientEvent& client) {
+            return said.number("client") == client.client && !sim::find_client(*event.world, client.client)->retries;
+        });
+    });
+    registry.statement("line.across_partition", [](P said, C context) {
+        return has_client_event(context, [&](const Event& event, const sim::ClientEvent& client) {
+            if (client.kind != sim::ClientEvent::Kind::Redirected) return false;
+            const sim::Groups groups = sim::groups_of(*event.world);
+            const auto& reply = std::get<Transmitted>(context.moment.past().event(event.cause).payload);
+            return reply.in_flight.message.from == said.node("node") && client.node == said.node("peer") &&
+                   groups.by_node[said.node("node")] != groups.by_node[client.node];
+        });
+    });
+}
+
+void add_election_stories(Registry& registry) {
+    registry.statement("line.wins", [](const Phrase& said, const Context& context) {
+        return has_acted(context, said.node("node"), NodeEventKind::BecomesLeader,
+                         [&](const Event&, const Acted& acted) { return acted.event.term == said.number("term"); });
+    });
+    registry.statements({"line.candidate", "line.candidates"}, [](const Phrase& said, const Context& context) {
+        return (said.nodes("nodes").size() == 1) == (said.key == "line.candidate") &&
+               holds_for_each(said.nodes("nodes"), [&](raft::NodeId node) {
+                   const sim::Server& server = context.world.servers[node];
+                   return server.up && server.node.role == raft::Role::Candidate &&
+                          server.node.current_term == said.number("term");
+               });
+    });
+    registry.statement("line.no_winner", [](const Phrase& said, const Context& context) {
+        const auto happened = [&](NodeEventKind kind) {
+            return std::ranges::any_of(context.moment.past().events, [&](const Event& event) {
+                return event.is(kind) && event.as<Acted>()->event.term == said.number("term");
+            });
+        };
+        return happened(NodeEventKind::StartsElection) && !happened(NodeEventKind::BecomesLeader);
+    });
+    registry.statement("line.futile", [](const Phrase& said, const Context& context) {
+        const auto is_futile = [](const Event& event, const Acted&) { return !majority_can_answer(event); };
+        return holds_for_each(said.nodes("nodes"), [&](raft::NodeId node) {
+            return has_acted(context, node, NodeEventKind::StartsElection, is_futile) ||
+                   has_acted(context, node, NodeEventKind::RequestsPreVotes, is_futile);
+        });
+    });
+}
+
+void add_repair_stories(Registry& registry) {
+    registry.statement("line.steps_down", [](const Phrase& said, const Context& context) {
+        return has_acted(context, said.node("node"), NodeEventKind::StepsDown, [](const Event&, const Acted& acted) {
+            return acted.step->before.role == raft::Role::Leader;
+        });
+    });
+    registry.statements({"line.overwrites", "line.sends_missing"}, [](const Phrase& said, const Context& context) {
+        const auto kind =
+            said.key == "line.overwrites" ? NodeEventKind::RemovesConflict : NodeEventKind::AppendsEntries;
+        return holds_for_each(said.nodes("nodes"), [&](raft::NodeId node) {
+            return has_acted(context, node, kind, [&](const Event&, const Acted& acted) {
+                return acted.step->message->from == said.node("node");
+            });
+        });
+    });
+    registry.statements({"line.is_lost", "line.are_lost"}, [](const Phrase& said, const Context& context) {
+        std::string unexplained = said.text("op") + (said.has("ops") ? said.text("ops") : "");
+        for (const Event& event : context.moment.past().events) {
+            if (!event.is(NodeEventKind::AppendsRequest)) continue;
+            const raft::Entry& entry = event.as<Acted>()->event.entry;
+            const std::string op = app::command_text(entry.command);
+            const std::size_t at = unexplained.find(op);
+            const bool is_whole = at != std::string::npos && std::isdigit(unexplained.c_str()[at + op.size()]) == 0;
+            if (is_whole && is_never_committed(context, entry)) unexplained.erase(at, op.size());
+        }
+        return unexplained.empty();
+    });
+}
+
+const Registration kStoryLines([](Registry& registry) {
+    registry.source("stories of the event list", check_stories);
+    add_request_stories(registry);
+    add_election_stories(registry);
+    add_repair_stories(registry);
+    registry.labels({"line.and"});
+    // The clients of these runs retry. EventList.calls_a_write_lost_only_if_it_is_never_committed has ones that do not.
+    registry.rare({"line.no_retry", "line.lost", "line.is_lost", "line.are_lost"});
 });
 
 } // namespace

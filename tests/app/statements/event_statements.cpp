@@ -194,10 +194,6 @@ void add_client_statements(Registry& registry) {
             const bool is_first = event.as<sim::ClientEvent>()->kind == ClientKind::Asks && client.since == event.at;
             return client.state == sim::Client::State::Waiting && is_first == (said.key == "event.client_asks");
         });
-    add({"event.client_asks_once"}, [](const Phrase&, const Event& event, const sim::Client& client, const Context&) {
-        return event.as<sim::ClientEvent>()->kind == ClientKind::Asks && !client.retries;
-    });
-    registry.rare({"event.client_asks_once"});
     add({"event.client_redirected"},
         [](const Phrase& said, const Event& event, const sim::Client&, const Context& context) {
             return reply_that_caused(event, context).leader == said.node("node");

@@ -185,11 +185,6 @@ void add_client_and_time_inputs(Registry& registry) {
     add_input<sim::Request>(registry, {"input.request"}, [](const Phrase& said, const auto& input, const sim::World&) {
         return is_request(said, input);
     });
-    add_input<sim::Request>(registry, {"input.request_once"},
-                            [](const Phrase& said, const auto& input, const sim::World&) {
-                                return is_request(said, input) && !input.retries;
-                            });
-    registry.rare({"input.request_once"});
     add_input<sim::Load>(registry, {"input.load"}, [](const Phrase& said, const auto& input, const sim::World&) {
         return is_request(said, input) && said.number("rate") == input.per_second;
     });

@@ -182,7 +182,7 @@ TEST(Retry, is_named_on_the_message_and_the_client_unless_retries_are_off) {
         EXPECT_EQ(std::ranges::count_if(texts, names_retry), retries ? 2 : 0);
         const std::string request =
             app::text_of_moment(session.history(), 110 * kMs, false, english()).sentences[0].title;
-        EXPECT_EQ(testing::Value(request, HasSubstr("without retries")), !retries);
+        EXPECT_EQ(request, "Client 1 sends SET 3 to A") << "retries are mentioned only when a client gives up";
     }
 }
 
