@@ -110,9 +110,10 @@ class PlotBuilder {
           request_(request),
           language_(language),
           catalog_(language.catalog),
-          out_{.extent = extent_of(experiment, request)},
+          out_{.extent = extent_of(experiment, request),
+               .has_space_for_unfinished = request.expects_unfinished || count_unfinished(request) > 0},
           axis_(out_.extent.value_or(sim::Range{100 * lab::kOne, 1000 * lab::kOne}), experiment.unit,
-                count_unfinished(request) > 0 ? 0.93F : 1) {
+                out_.has_space_for_unfinished ? 0.93F : 1) {
         for (std::size_t i = 0; i < request.results.size(); ++i) {
             const lab::Settings key = curve_key(settings_of(i), request.sweep);
             const auto curve = static_cast<std::size_t>(std::ranges::find(keys_, key) - keys_.begin());

@@ -28,12 +28,14 @@ struct PlotRequest {
     std::optional<lab::Setting> sweep = {};
     std::optional<TrialId> selected = {};
     std::optional<sim::Range> min_extent = {}; // amounts that the axis covers in any case
+    bool expects_unfinished = false;           // the axis leaves space for unfinished trials even if there are none
 };
 
 struct LabPlot {
     render::Plot plot;
     std::vector<std::pair<std::size_t, lab::TrialNumber>> dots; // of each dot: an index into the results, and its trial
     std::optional<sim::Range> extent;                           // of the amounts that it shows
+    bool has_space_for_unfinished = false;
 };
 
 // Returns what the results of one curve have in common.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cmath>
+#include <utility>
 
 #include "app/lab/lab_text.h"
 #include "app/ui/lab/setting_controls.h"
@@ -120,16 +121,17 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
     if (const auto* show = action.get_if<ShowView>()) {
         lab_.show(show->view);
         is_settled_ = false;
+        if (show->fits_axis) keeps_axis_ = false;
         if (part_ == Part::Prediction) part_ = Part::Settings;
     } else if (const auto* predict = action.get_if<Predict>()) {
         prediction_ = *predict;
         part_ = Part::Trial;
-        consequences.emplace_back(ShowView{{}, answer_view(experiment)});
+        consequences.emplace_back(ShowView{{}, answer_view(experiment), true});
     } else if (const auto* link = action.get_if<ApplyLabParameters>()) {
         ShareLink rest;
         const LabView view = read_view(experiment, link->parameters, rest.ignored);
         settled_parameters_ = view_parameters(experiment, view);
-        consequences.emplace_back(ShowView{{}, view});
+        consequences.emplace_back(ShowView{{}, view, true});
         if (const auto notice = notice_about(rest)) consequences.emplace_back(ShowNotice{*notice});
     } else if (const auto* wanted = action.get_if<ShowPart>()) {
         part_ = wanted->part;
@@ -187,7 +189,7 @@ void ExperimentScreen::menu_items(const Style& style, const PanelContext& contex
     const lab::Experiment& experiment = lab_.experiment();
     menu_rows(
         style,
-        {{style.imgui_label("lab.reset", "reset"), ShowView{{}, first_view(experiment)}},
+        {{style.imgui_label("lab.reset", "reset"), ShowView{{}, first_view(experiment), true}},
          {style.imgui_label("lab.save_file", "save_file"), OfferTextFile{experiment.id + ".json", experiment.text}}},
         actions);
     const Topic* all = context.course.topic("experiments");
@@ -228,7 +230,8 @@ void ExperimentScreen::draw_settings(const Style& style, Actions& actions) const
     ImGui::PushStyleVarY(ImGuiStyleVar_ItemSpacing, std::round(style.em * (style.touch_size > 0 ? 0.3F : 0.8F)));
     const LabView view = setting_controls(style, lab_.experiment(), lab_.view(), mistyped);
     ImGui::PopStyleVar();
-    if (view != lab_.view()) actions.emplace_back(ShowView{{}, view});
+    const bool removes_curves = view.sweep != lab_.view().sweep || view.kept.size() < lab_.view().kept.size();
+    if (view != lab_.view()) actions.emplace_back(ShowView{{}, view, removes_curves});
     if (mistyped) {
         const auto text = [&](std::int64_t limit) {
             return setting_value_text(*mistyped, {limit, limit}, style.catalog);
@@ -289,8 +292,11 @@ void ExperimentScreen::draw_heading(const Style& style, bool is_compact, Actions
 
 void ExperimentScreen::draw_plot(const Style& style, float height, Actions& actions) {
     PlotRequest request = lab_.plot_request();
-    if (!is_settled_) request.min_extent = plot_.value().extent;
-    const LabPlot& plot = plot_.get({lab_.version(), std::string(style.language), is_settled_}, [&] {
+    if (std::exchange(keeps_axis_, true)) {
+        request.min_extent = plot_.value().extent;
+        request.expects_unfinished = plot_.value().has_space_for_unfinished;
+    }
+    const LabPlot& plot = plot_.get({lab_.version(), std::string(style.language)}, [&] {
         LabPlot made = plot_of(lab_.experiment(), request, workspace().language());
         append_sentence(made.plot.dot_name, style.text("lab.plot.click"), style.catalog);
         return made;

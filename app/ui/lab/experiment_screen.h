@@ -33,6 +33,7 @@ class ExperimentScreen final : public Screen {
     render::Scene picture(const Style& style, render::Rect area) const override;
 
     const Laboratory& laboratory() const { return lab_; }
+    const LabPlot& plot() const { return plot_.value(); } // as last drawn
 
   private:
     // A large window shows the settings together with one of the last two.
@@ -42,6 +43,7 @@ class ExperimentScreen final : public Screen {
     };
     struct ShowView : ScreenAction {
         LabView view;
+        bool fits_axis = false; // it is no variation of the previous view, so the axis need not cover that one
     };
     struct Predict : ScreenAction {
         std::optional<std::size_t> choice; // nullopt: only reveal the answer
@@ -75,10 +77,12 @@ class ExperimentScreen final : public Screen {
     Part part_;
     std::optional<Predict> prediction_; // once it is made
 
-    // While a slider is dragged or trials are running, the axis only grows, and the browser's address waits.
+    // While a slider is dragged or trials are running, the browser's address waits.
     bool is_settled_ = false;
     std::string settled_parameters_;
-    Cached<std::tuple<std::uint64_t, std::string, bool>, LabPlot> plot_; // by version, language and is_settled_
+    Cached<std::pair<std::uint64_t, std::string>, LabPlot> plot_; // by version and language
+    // As settings change, the axis only grows. A new scale would move the curve back and hide what the change did.
+    bool keeps_axis_ = false;
 };
 
 } // namespace app

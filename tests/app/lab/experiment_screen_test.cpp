@@ -92,6 +92,33 @@ TEST(ExperimentScreen, the_curve_follows_a_slider_while_it_is_held_and_a_kept_on
     EXPECT_EQ(lab_of(ui).plot_request().results.back()->sample, before);
 }
 
+TEST(ExperimentScreen, the_plot_keeps_its_scale_when_a_slider_is_released) {
+    Interface ui;
+    const auto ticks = [&] {
+        std::vector<float> positions;
+        for (const auto& [at, label] :
+             dynamic_cast<const app::ExperimentScreen&>(ui.program().screen()).plot().plot.x_ticks)
+            positions.push_back(at);
+        return positions;
+    };
+    open_experiment(ui, "failover&trials=40");
+    const std::vector<float> first = ticks();
+    const render::Rect track = ui.rect_of("slider_election").value();
+    ui.move_to({track.right() - 2, track.center().y});
+    ImGui::GetIO().AddMouseButtonEvent(ImGuiMouseButton_Left, true);
+    ui.run_frames();
+    wait_for_trials(ui);
+    EXPECT_NE(ticks(), first) << "the axis grows to show every trial";
+    ui.move_to(track.center());
+    wait_for_trials(ui);
+    const std::vector<float> held = ticks();
+    ImGui::GetIO().AddMouseButtonEvent(ImGuiMouseButton_Left, false);
+    ui.run_frames(5);
+    EXPECT_EQ(ticks(), held);
+    open_experiment(ui, "failover&trials=40");
+    EXPECT_EQ(ticks(), first) << "a link shows the same plot to everybody";
+}
+
 TEST(ExperimentScreen, a_setting_can_be_typed_and_stepped_with_keys) {
     Interface ui;
     open_experiment(ui, "failover&trials=10");
