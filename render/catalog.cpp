@@ -1,5 +1,9 @@
 #include "render/catalog.h"
 
+#include <algorithm>
+
+#include "render/mentions.h"
+
 namespace render {
 namespace {
 
@@ -25,6 +29,24 @@ void append(std::string& text, std::string_view suffix) {
 }
 
 } // namespace
+
+Catalog::Catalog(std::map<std::string, std::string, std::less<>> texts) : texts_(std::move(texts)) {
+    for (const auto& [key, text] : texts_) {
+        const auto add = [&](std::string_view rest) {
+            after_articles_.emplace_back(rest.substr(0, rest.find_first_of("{*.,:\n")));
+        };
+        const std::string_view view = text;
+        if (view.starts_with("a ")) add(view.substr(1)); // a caption capitalizes a reason
+        // A few texts about shipped scenarios name the node themselves.
+        for (std::size_t at = view.find("A "); at != std::string_view::npos; at = view.find("A ", at + 1)) {
+            if (reads_as_article(view, at)) add(view.substr(at + 1));
+        }
+    }
+}
+
+bool Catalog::has_article_before(std::string_view rest) const {
+    return std::ranges::any_of(after_articles_, [rest](const std::string& words) { return rest.starts_with(words); });
+}
 
 std::string_view Catalog::get(std::string_view key) const {
     const auto found = texts_.find(key);

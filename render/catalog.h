@@ -7,13 +7,14 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace render {
 
 class Catalog {
   public:
     Catalog() = default;
-    explicit Catalog(std::map<std::string, std::string, std::less<>> texts) : texts_(std::move(texts)) {}
+    explicit Catalog(std::map<std::string, std::string, std::less<>> texts);
 
     // The text of a key, or the key itself if it is missing, so that the omission is visible and tests find it.
     std::string_view get(std::string_view key) const;
@@ -25,8 +26,13 @@ class Catalog {
     bool contains(std::string_view key) const { return texts_.find(key) != texts_.end(); }
     const std::map<std::string, std::string, std::less<>>& all() const { return texts_; }
 
+    // Returns whether the "A" before `rest` is the English article. It is if one of the catalog's texts has it in its
+    // own words, followed by the same ones. An "A" that replaces a placeholder is the name of a node.
+    bool has_article_before(std::string_view rest) const;
+
   private:
     std::map<std::string, std::string, std::less<>> texts_;
+    std::vector<std::string> after_articles_; // the words from each article to the next placeholder or punctuation
 };
 
 } // namespace render

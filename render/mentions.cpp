@@ -5,6 +5,8 @@
 #include <charconv>
 #include <utility>
 
+#include "render/catalog.h"
+
 namespace render {
 namespace {
 
@@ -62,7 +64,7 @@ bool may_be_article(std::string_view after) {
     return !is_number_or_command && !contains_words(kAfterVerb, next);
 }
 
-bool is_node(std::string_view text, std::size_t at, int nodes) {
+bool is_node(std::string_view text, std::size_t at, int nodes, const Catalog* catalog) {
     if (text[at] < 'A' || text[at] >= 'A' + nodes || is_word_character(text, at + 1)) return false;
     const std::string_view before = text.substr(0, at);
     const std::string_view after = text.substr(at + 1);
@@ -70,10 +72,11 @@ bool is_node(std::string_view text, std::size_t at, int nodes) {
          {std::pair<std::string_view, std::string_view>{"“", "”"}, {"\"", "\""}, {"(", ")"}, {"（", "）"}}) {
         if (before.ends_with(open) && after.starts_with(close)) return false;
     }
-    return text[at] != 'A' || !is_sentence_start(before) || !may_be_article(after);
+    if (text[at] != 'A' || !is_sentence_start(before)) return true;
+    return catalog != nullptr ? !catalog->has_article_before(after) : !may_be_article(after);
 }
 
-Mention mention_at(std::string_view text, std::size_t at, int nodes) {
+Mention mention_at(std::string_view text, std::size_t at, int nodes, const Catalog* catalog) {
     for (const auto& [word, kind] : kWordsBeforeNumbers) {
         if (text[at] != word[0] || !text.substr(at).starts_with(word)) continue;
         std::size_t first = at + word.size();
@@ -84,7 +87,7 @@ Mention mention_at(std::string_view text, std::size_t at, int nodes) {
                                (text.substr(end).starts_with('.') && is_word_character(text, end + 1));
         if (end > first && !continues) return {kind, std::string(text.substr(at, end - at)), at};
     }
-    return is_node(text, at, nodes) ? Mention{Mention::Kind::Node, {text[at]}, at} : Mention{};
+    return is_node(text, at, nodes, catalog) ? Mention{Mention::Kind::Node, {text[at]}, at} : Mention{};
 }
 
 } // namespace
@@ -96,11 +99,16 @@ std::uint64_t Mention::number() const {
     return value;
 }
 
-std::vector<Mention> find_mentions(std::string_view text, int nodes) {
+bool reads_as_article(std::string_view text, std::size_t at) {
+    return is_sentence_start(text.substr(0, at)) && !is_word_character(text, at - 1) &&
+           may_be_article(text.substr(at + 1));
+}
+
+std::vector<Mention> find_mentions(std::string_view text, int nodes, const Catalog* catalog) {
     std::vector<Mention> mentions;
     for (std::size_t at = 0; at < text.size(); ++at) {
         if (is_word_character(text, at - 1)) continue;
-        if (Mention mention = mention_at(text, at, nodes); mention.kind != Mention::Kind::None)
+        if (Mention mention = mention_at(text, at, nodes, catalog); mention.kind != Mention::Kind::None)
             mentions.push_back(std::move(mention));
     }
     return mentions;

@@ -10,6 +10,8 @@
 
 namespace render {
 
+class Catalog;
+
 struct Mention {
     enum class Kind : std::uint8_t { None, Node, Entry, Term };
     Kind kind = Kind::None;
@@ -23,8 +25,13 @@ struct Mention {
 };
 
 // Returns the mentions in their order. A node is one of the first `nodes` capital letters, alone and not in quotes or
-// parentheses of its own. "A" at the start of a sentence counts only if the next words rule out the article.
-std::vector<Mention> find_mentions(std::string_view text, int nodes);
+// parentheses of its own. If the text is made of a `catalog`'s texts, the catalog knows where "A" is the article.
+// In an author's prose, which has no catalog, the grammar of the next words decides.
+std::vector<Mention> find_mentions(std::string_view text, int nodes, const Catalog* catalog = nullptr);
+
+// Returns whether the "A" at this offset begins a sentence, and English grammar allows an article before the next
+// words.
+bool reads_as_article(std::string_view text, std::size_t at);
 
 // Returns whether the text contains these words, and not just as a part of longer ones.
 bool contains_words(std::string_view text, std::string_view words);

@@ -71,11 +71,11 @@ void draw_command(Scene& scene, const Theme& theme, const std::string& command, 
 
 } // namespace
 
-std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes) {
+std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes, const Catalog* catalog) {
     std::string text;
     for (const TextRun& run : runs)
         text += run.text;
-    const std::vector<Mention> mentions = nodes > 0 ? find_mentions(text, nodes) : std::vector<Mention>{};
+    const std::vector<Mention> mentions = nodes > 0 ? find_mentions(text, nodes, catalog) : std::vector<Mention>{};
     std::vector<TextRun> split;
     std::size_t offset = 0; // of `rest` in `text`
     for (TextRun rest : runs) {
@@ -98,8 +98,10 @@ float symbol_advance(const TextRun& symbol, float size) {
     return symbol_width(symbol.symbol, symbol.text, size) + 2 * kSymbolMargin * size;
 }
 
-Paragraph layout_sentence(const std::vector<TextRun>& runs, int nodes, float size, float width) {
-    return layout_paragraph(with_symbols(runs, nodes), size, width, [crisp = crisp_size(size)](const TextRun& run) {
+Paragraph layout_sentence(const std::vector<TextRun>& runs, int nodes, float size, float width,
+                          const Catalog* catalog) {
+    const std::vector<TextRun> split = with_symbols(runs, nodes, catalog);
+    return layout_paragraph(split, size, width, [crisp = crisp_size(size)](const TextRun& run) {
         if (run.symbol != Mention::Kind::None) return symbol_advance(run, crisp);
         return text_width(run.text, crisp, run.strong ? Weight::SemiBold : Weight::Regular);
     });

@@ -10,15 +10,16 @@
 
 namespace render {
 
-// Splits the runs, so that each mention (mentions.h) is a run of its own.
-std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes);
+// Splits the runs, so that each mention (mentions.h) is a run of its own. For `catalog`, see find_mentions().
+std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes, const Catalog* catalog = nullptr);
 
 // Returns the space in pixels that a symbol takes in a sentence of this font size.
 float symbol_advance(const TextRun& symbol, float size);
 
 // Like layout_paragraph() for with_symbols(). The layout does not depend on any world, so a sentence keeps its lines
 // while the run plays. With 0 `nodes` the text stays plain.
-Paragraph layout_sentence(const std::vector<TextRun>& runs, int nodes, float size, float width);
+Paragraph layout_sentence(const std::vector<TextRun>& runs, int nodes, float size, float width,
+                          const Catalog* catalog = nullptr);
 
 // Draws what write() leaves out. Nodes get their roles and entries their terms from `world`. It is null if the sentence
 // may be about another moment.

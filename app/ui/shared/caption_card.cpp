@@ -29,7 +29,8 @@ CaptionLayout layout_caption(const Style& style, const Caption& caption, const C
     const float width = plan.size.x - 4 * layout.padding;
     const auto height_of = [&](const std::string& text, float size) {
         if (text.empty()) return 0.0F;
-        const auto lines = render::layout_sentence(text_runs(text), SymbolScope::node_count(), style.em * size, width);
+        const auto lines = render::layout_sentence(text_runs(text), SymbolScope::node_count(), style.em * size, width,
+                                                   CatalogScope::catalog());
         return layout.gap + std::ceil(lines.height());
     };
     float free_height = plan.size.y - 2 * layout.padding + layout.gap;
@@ -50,6 +51,7 @@ CaptionLayout layout_caption(const Style& style, const Caption& caption, const C
 
 void caption_card(const Style& style, const Caption& caption, const CaptionCardPlan& plan,
                   const std::function<void()>& draw_buttons) {
+    const CatalogScope texts(plan.is_subtitle ? &style.catalog : nullptr); // a challenge may quote its author
     const CaptionLayout layout = layout_caption(style, caption, plan, draw_buttons != nullptr);
     const render::Theme& theme = style.theme;
     const bool is_trouble = caption.tone == Caption::Tone::Trouble;

@@ -105,8 +105,9 @@ void card_pane(const Style& style, const char* id, float height, const std::func
 void prose(const Style& style, std::string_view text, render::Color color, float size) {
     if (text.empty()) return;
     const float scale = style.presenting ? std::max(size, kNormal) : size;
-    const render::Paragraph paragraph = render::layout_sentence(text_runs(text), SymbolScope::node_count(),
-                                                                style.em * scale, ImGui::GetContentRegionAvail().x);
+    const render::Paragraph paragraph =
+        render::layout_sentence(text_runs(text), SymbolScope::node_count(), style.em * scale,
+                                ImGui::GetContentRegionAvail().x, CatalogScope::catalog());
     draw_paragraph(style, paragraph, ImGui::GetCursorScreenPos(), color);
     ImGui::Dummy({1, std::ceil(paragraph.height())});
 }

@@ -103,8 +103,8 @@ render::Paragraph layout_in_current_font(std::string_view text, float width, int
     const auto exact_width = [em](const render::TextRun& run) {
         return run.symbol == render::Mention::Kind::None ? exact_text_width(run.text) : render::symbol_advance(run, em);
     };
-    render::Paragraph paragraph =
-        render::layout_paragraph(render::with_symbols({{text}}, nodes), em, width, exact_width);
+    render::Paragraph paragraph = render::layout_paragraph(
+        render::with_symbols({{text}}, nodes, CatalogScope::catalog()), em, width, exact_width);
     paragraph.pitch = nodes > 0 ? std::round(kPitchWithSymbols * em) : ImGui::GetTextLineHeight();
     return paragraph;
 }

@@ -47,6 +47,18 @@ void SymbolScope::draw(const render::Paragraph& sentence, ImVec2 corner) {
         symbol_state().hovered = std::move(mention);
 }
 
+CatalogScope::CatalogScope(const render::Catalog* catalog) : outer_(CatalogScope::catalog()) {
+    if (current_text_state() != nullptr) symbol_state().catalog = catalog;
+}
+
+CatalogScope::~CatalogScope() {
+    if (current_text_state() != nullptr) symbol_state().catalog = outer_;
+}
+
+const render::Catalog* CatalogScope::catalog() {
+    return current_text_state() == nullptr ? nullptr : symbol_state().catalog;
+}
+
 std::optional<render::Mention> hovered_mention() {
     return current_text_state() == nullptr ? std::nullopt : symbol_state().last_hovered;
 }

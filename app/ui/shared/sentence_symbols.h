@@ -35,8 +35,25 @@ class SymbolScope {
     const SymbolScope* outer_;
 };
 
+// While this object exists, all sentences are made of this catalog's texts, so their symbols need no guess
+// (mentions.h). With nullptr, and outside of such a scope, they may be an author's.
+class CatalogScope {
+  public:
+    explicit CatalogScope(const render::Catalog* catalog);
+    CatalogScope(const CatalogScope&) = delete;
+    CatalogScope& operator=(const CatalogScope&) = delete;
+    ~CatalogScope();
+
+    // Returns the catalog of the innermost scope.
+    static const render::Catalog* catalog();
+
+  private:
+    const render::Catalog* outer_;
+};
+
 struct SymbolState {
     const SymbolScope* scope = nullptr;
+    const render::Catalog* catalog = nullptr;
     std::optional<render::Mention> hovered;      // in this frame
     std::optional<render::Mention> last_hovered; // the stage is drawn before the sentences, so it shows this one
 };

@@ -185,6 +185,7 @@ void why_tab(const Style& style, const PanelContext& context, Actions& actions) 
     const auto question_count = context.view_state.question_count;
     int& last_question_count = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("answer"));
     if (std::exchange(last_question_count, question_count) != question_count) ImGui::SetScrollY(0);
+    const CatalogScope texts(&style.catalog);
     if (why.answer) {
         const SymbolScope symbols(style, context.world);
         answer_view(style, context, *why.answer, actions);

@@ -333,6 +333,35 @@ TEST(EventList, calls_a_write_lost_only_if_it_is_never_committed) {
     EXPECT_GT(lost_count, 10);
 }
 
+// Each text is tried with A in all its placeholders for nodes, and as a capitalized reason.
+TEST(Sentence, of_the_catalog_has_a_symbol_for_each_node_and_none_for_an_article) {
+    for (const app::Language& language : app_tests::languages().all()) {
+        const render::Catalog& catalog = language.catalog;
+        const auto count_nodes = [&](const std::string& text) {
+            return std::ranges::count(render::find_mentions(text, 2, &catalog), render::Mention::Kind::Node,
+                                      &render::Mention::kind);
+        };
+        for (const auto& [key, text] : catalog.all()) {
+            const auto with = [&, &name = key](std::string_view node) {
+                return catalog.fill(name, {{"node", node},
+                                           {"nodes", node},
+                                           {"peer", node},
+                                           {"from", node},
+                                           {"to", node},
+                                           {"leader", node},
+                                           {"candidate", node}});
+            };
+            EXPECT_EQ(count_nodes(with("A")), count_nodes(with("B"))) << with("A");
+            if (text.starts_with("a ")) {
+                EXPECT_EQ(count_nodes("A" + text.substr(1)), count_nodes(text)) << text;
+            }
+        }
+    }
+    const render::Catalog catalog({{"lost", "A lost message. {node} lost it."}, {"old", "{node} set it"}});
+    EXPECT_EQ(render::find_mentions(catalog.fill("lost", {{"node", "A"}}), 5, &catalog).at(0).offset, 16U);
+    EXPECT_EQ(render::find_mentions("A set it", 5, &catalog).size(), 1U) << "grammar alone would allow the article";
+}
+
 TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {
     sim::Config config;
     config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);
