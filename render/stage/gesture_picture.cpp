@@ -56,7 +56,12 @@ std::vector<LinkTarget> links_crossed(const Scene& scene, Point from, Point to) 
     std::vector<LinkTarget> links;
     for (const HitArea& area : scene.hits) {
         const auto* link = std::get_if<LinkTarget>(&area.target);
-        if (link != nullptr && crossing(area.a, area.b, from, to)) links.push_back(*link);
+        if (link == nullptr) continue;
+        // A link counts up to the centres of its nodes, so that a line which grazes a node misses none of its links.
+        const HitArea* first = hit_area_of(scene, NodeTarget{link->from});
+        const HitArea* second = hit_area_of(scene, NodeTarget{link->to});
+        if (crossing(first != nullptr ? first->a : area.a, second != nullptr ? second->a : area.b, from, to))
+            links.push_back(*link);
     }
     return links;
 }

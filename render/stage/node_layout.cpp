@@ -69,6 +69,7 @@ constexpr Candidate kCandidatesBesideTable[]{
     {1,     kTableBeside, LabelDetail::Role,      5.6F,  3.4F, 1.1F},
     {1,     kTableBeside, LabelDetail::RoleBelow, 6,     3.2F, 1.1F},
     {1,     kTableBeside, LabelDetail::Role,      5.6F,  2.7F, 0.9F},
+    {1,     kTableBeside, LabelDetail::Role,      5.6F,  2,    0.7F},
 };
 // clang-format on
 
@@ -86,7 +87,8 @@ constexpr float kMaxLabelWidth = 28;
 constexpr float kRoleLabelWidth = 10.5F;
 constexpr float kTableRowHeight = 1.5F;
 constexpr float kMinTableWidth = 12;
-constexpr float kMinClientWidth = 4.9F; // for a request in one line
+constexpr float kMinClientWidth = 4.9F;   // for a request in one line
+constexpr float kRoomyClientWidth = 7.8F; // for the longest state in full size
 constexpr float kMaxClientWidth = 9.2F;
 constexpr float kMinClientHeight = 15.3F; // for two clients
 constexpr Point kHealButtonSize{4.6F, 2};
@@ -169,8 +171,11 @@ StageLayout divide_area(const Candidate& candidate, int nodes, Rect area, float 
         layout.log_table = {rest.right() - width, rest.center().y - height / 2, width, height};
         rest.width -= width + kStageMargin * em;
     }
+    // Logs in the labels need all the width that they can get. Beside a table, the clients can have more of it.
+    const bool is_roomy = visible.log_table && rest.width >= 4.5F * kRoomyClientWidth * em;
+    const float min_client_width = (is_roomy ? kRoomyClientWidth : kMinClientWidth) * em;
     const float client_width =
-        visible.client_column ? std::clamp(0.14F * rest.width, kMinClientWidth * em, kMaxClientWidth * em) : 0;
+        visible.client_column ? std::clamp(0.14F * rest.width, min_client_width, kMaxClientWidth * em) : 0;
     rest.width -= client_width;
     layout.client_column = {rest.right() + kStageMargin * em / 2, rest.y, client_width, rest.height};
     if (visible.log_space && candidate.logs == kTableBelow && rest.height < kMinClientHeight * em) {
@@ -292,7 +297,9 @@ StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisiblePar
     if (visible.log_table && !visible.log_space)
         candidates.assign(std::begin(kCandidatesBesideTable), std::end(kCandidatesBesideTable));
     for (const Candidate& candidate : kCandidates) {
-        if (!visible.log_table || candidate.logs != kInLabels) candidates.push_back(candidate);
+        // A table that is asked for is never squeezed beside the ring of an upright stage.
+        const bool is_squeezed = candidate.logs == kTableBeside && visible.log_space && area.width < 1.4F * area.height;
+        if (!visible.log_table || (candidate.logs != kInLabels && !is_squeezed)) candidates.push_back(candidate);
     }
     for (Candidate candidate : candidates) {
         if (nodes == 2) candidate.min_link *= kPairLink;

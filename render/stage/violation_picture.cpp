@@ -22,9 +22,9 @@ constexpr float kCaptionMargin = 0.4F; // around the caption
 constexpr float kPadding = 0.5F;       // inside it
 constexpr float kIndent = 1.8F;        // of a fact, after its number
 constexpr float kFactRowGap = 0.2F;
-constexpr float kTitleGap = 1.2F;        // between the title and facts beside it
-constexpr float kMinWidthBeside = 24;    // of facts beside the title; with less they are below it
-constexpr float kMaxHeightShare = 0.36F; // of its area
+constexpr float kTitleGap = 1.2F;       // between the title and facts beside it
+constexpr float kMinWidthBeside = 24;   // of facts beside the title; with less they are below it
+constexpr float kMaxHeightShare = 0.3F; // of its area
 
 struct CaptionLayout {
     Rect box;

@@ -16,7 +16,6 @@ def four_gestures_lose_the_write_of_a_minority(page):
     start, end = (at + left) / 2, (at + right) / 2
     page.swipe((start.real, start.imag), (end.real, end.imag))
     page.until(lambda: page.stage()["heal"], "the line has partitioned the cluster")
-    page.plays_until("frame >= 10")  # the nodes take their seats
     for node in (old, other):
         stage = page.stage()
         page.swipe(stage["value"], stage["nodes"][node]["at"])

@@ -318,16 +318,17 @@ render::Rect RunLayout::draw_strip(const Strip& strip, float y) {
 
 // Returns the height of the table of logs above the side panel, or 0 if the column is too short for both.
 float RunLayout::log_panel_height(float column_height) const {
-    // In em.
-    constexpr float kMinSidePanelHeight = 12;
-    constexpr float kPreferredRowPitch = 3.1F;
+    constexpr float kMinSidePanelHeight = 12; // em
+    // Answers, rules and lists of clients are long, so the table leaves more space to them.
+    const bool is_tab_short = side_->current_tab == Tab::Events || side_->current_tab == Tab::Node;
+    const float preferred_pitch = is_tab_short ? 3.1F : 2;
     const auto height_with = [&](float pitch) {
         return render::cluster_logs_height(context_.world.node_count(), pitch, style_.em) +
                2 * render::kLogPanelMargin * style_.em;
     };
     const float available = std::min(0.56F * column_height, column_height - kMinSidePanelHeight * style_.em);
     if (available < height_with(render::kTightRowPitch) - 2 * style_.em) return 0;
-    return std::floor(std::min(available, height_with(kPreferredRowPitch)));
+    return std::floor(std::min(available, height_with(preferred_pitch)));
 }
 
 // The table of logs is a part of the stage's scene, so the stage's window includes the column that the table is in. The

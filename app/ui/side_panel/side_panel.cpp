@@ -81,7 +81,7 @@ void side_panel(const Style& style, const PanelContext& context, const SidePanel
 
     const float bottom = ImGui::GetWindowHeight() - plan.footer_height;
     // An answer is a card below the events that have led to it. A short panel has space only for the answer.
-    constexpr float kMinAnswerHeight = 22; // em
+    constexpr float kMinAnswerHeight = 18; // em
     const bool has_card = plan.current_tab == Tab::Why && bottom - content_top > kMinAnswerHeight * style.em;
     const float inset = has_card ? std::round(style.em * 0.5F) : 0;
     if (has_card) {

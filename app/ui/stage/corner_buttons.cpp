@@ -9,6 +9,7 @@
 
 #include "app/ui/shared/cards.h"
 #include "app/ui/shared/widgets.h"
+#include "render/draw.h"
 
 namespace app {
 namespace {
@@ -27,9 +28,10 @@ std::optional<render::Rect> free_corner(const render::StageLayout& layout, float
         for (const float y : {ring.bottom() - size.y, ring.y}) {
             const render::Rect button{x, y, size.x, size.y};
             const auto is_covered = [&](const render::NodeLayout& seat) {
-                const float diameter = 2 * layout.outer_radius();
+                const render::Point nearest{std::clamp(seat.center.x, button.x, button.right()),
+                                            std::clamp(seat.center.y, button.y, button.bottom())};
                 return render::overlap(button, seat.label) ||
-                       render::overlap(button, render::rect_around(seat.center, diameter, diameter));
+                       render::distance(nearest, seat.center) < layout.outer_radius();
             };
             if (size.x <= ring.width && std::ranges::none_of(layout.nodes, is_covered)) return button;
         }
@@ -58,7 +60,10 @@ void log_scrolling(const Style& style, const render::LogWindow& logs, Actions& a
     const ImVec2 size{ImGui::GetFrameHeight(), std::max(std::round(1.5F * style.em), style.touch_size)};
     const float width = 2 * size.x + gap;
     const auto half = static_cast<std::int64_t>((logs.last - logs.first) / 2 + 1);
+    // The bar of the committed entries may pass below the buttons, so they get a background.
+    ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(style.theme.sunken));
     begin_buttons("###log_buttons", {logs.area.right() - width, logs.area.bottom() - size.y + gap, width, size.y});
+    ImGui::PopStyleColor();
     if (icon_button(style, "###earlier_entries", Icon::Back, size, logs.first > 1)) scroll_logs(logs, -half, actions);
     item_tooltip(style, style.text("logs.earlier"));
     ImGui::SameLine(0, gap);

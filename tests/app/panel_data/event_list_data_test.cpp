@@ -259,7 +259,7 @@ TEST(EventList, a_story_says_only_what_is_known_now_and_later_events_are_folded)
 }
 
 TEST(EventList, a_story_and_the_later_events_unfold_without_moving_the_time) {
-    Interface ui({.scenario = write_to_both_sides()});
+    Interface ui({.scenario = write_to_both_sides(), .settings = {.timeline = false}});
     ui.pause_at(2200 * kMs);
     ui.pause_at(1000 * kMs);
     EXPECT_THAT(visible_lines(ui), testing::Contains("SET 3 waits at B: 2 of 5 copies"));

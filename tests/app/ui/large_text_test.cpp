@@ -97,7 +97,7 @@ TEST(Present, hides_the_side_panel_until_tab_is_pressed) {
         ui.key(ImGuiKey_Tab);
         ui.run_frames(2);
         EXPECT_TRUE(app_tests::window_of("###why") != nullptr);
-        for (int i = 1; i < app::kTabCount; ++i) {
+        for (std::optional tab = app::Tab::Why; tab; tab = app::TabSet::all().after(*tab)) {
             EXPECT_TRUE(app_tests::window_of("###panel") != nullptr);
             ui.key(ImGuiKey_Tab);
             ui.run_frames(2);

@@ -113,6 +113,7 @@ TEST_P(TouchScreen, dialog_controls_are_touch_sized) {
 
 TEST_P(TouchScreen, side_panel_controls_are_touch_sized) {
     for (int tab = 0; tab < app::kTabCount; ++tab) {
+        if (!app::TabSet::all().contains(static_cast<app::Tab>(tab))) continue;
         Interface ui(setup());
         ui.pause_at(500'000);
         ui.apply(app::ShowTab{static_cast<app::Tab>(tab)});

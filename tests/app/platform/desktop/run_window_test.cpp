@@ -261,7 +261,7 @@ TEST(RunWindow, six_gestures_lose_the_write_of_a_minority) {
     EXPECT_TRUE(memory.stage.struck.empty());
     driver.click(memory.stage.heal_button.center() + memory.stage_corner);
     driver.expect_inputs(4);
-    driver.click(driver.on_timeline(900 * kMs));
+    driver.click(driver.on_timeline(840 * kMs));
 
     EXPECT_EQ(last_command(), (raft::Command{raft::Op::Set, 6}));
     ASSERT_FALSE(memory.stage.struck.empty());

@@ -499,6 +499,7 @@ void check_stage(Moment& moment) {
 void check_log_table(Moment& moment) {
     render::View view = marker_view();
     view.visible.log_table = true;
+    view.highlighted.emplace_back(sim::PartTarget{0, sim::NodePart::Log}); // says so if it is empty
     const render::Scene scene = render::stage_scene(moment.world(), view, kLargeArea);
     std::vector<render::Text> texts = texts_of(scene);
     std::erase_if(texts, [&](const render::Text& text) { return !scene.logs.area.contains(text.at); });

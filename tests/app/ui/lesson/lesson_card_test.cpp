@@ -118,8 +118,9 @@ TEST(LessonWindow, pointing_at_a_node_in_the_text_lights_it_and_why_opens_an_ans
     const ImVec2 corner = app_tests::window_of("###lesson_text")->Pos;
     ui.move_to({corner.x + 12, corner.y + 16});
     ui.run_frames();
-    ASSERT_EQ(memory.stage.halos.size(), 1U);
+    ASSERT_EQ(memory.stage.halos.size(), 2U);
     EXPECT_TRUE(memory.stage.halos[0].contains(ui.on_stage(render::NodeTarget{4}) - memory.stage_corner));
+    EXPECT_TRUE(memory.stage.logs.area.contains(memory.stage.halos[1].center()));
 
     ui.click("lesson_why");
     EXPECT_NE(app_tests::window_of("###why"), nullptr);

@@ -204,7 +204,7 @@ TEST(Keys, tab_theme_language_and_text_size_keys_take_effect) {
     Interface ui;
     ui.key(ImGuiKey_Tab);
     EXPECT_EQ(ui.view_state().tab, app::Tab::Why);
-    for (int i = 1; i < app::kTabCount; ++i)
+    for (std::optional tab = app::Tab::Why; tab; tab = app::TabSet::all().after(*tab))
         ui.key(ImGuiKey_Tab);
     EXPECT_EQ(ui.view_state().tab, app::Tab::Events);
     ui.key(ImGuiKey_D);
