@@ -23,7 +23,7 @@ namespace {
 // In em.
 constexpr float kLineHeight = 1.2F;         // distance between two lines of a client's text
 constexpr float kOverflowLineHeight = 1.5F; // for the number of the clients that do not fit
-constexpr float kMinSingleLineWidth = 7.6F; // a narrower column cannot show the longest state in one line
+constexpr float kMinSingleLineWidth = 9.1F; // a narrower column cannot show the longest state in one line
 
 bool has_third_line(const StageLayout& layout) {
     return layout.client_column.width < kMinSingleLineWidth * layout.em;
@@ -135,6 +135,11 @@ bool fits_in_column(const StageCanvas& canvas, const std::string& text, float si
     return text_width(text, crisp_size(canvas.em(size)), Weight::SemiBold) <= canvas.layout.client_column.width;
 }
 
+// Returns whether the text fits in the smallest size that is still readable, which is larger while presenting.
+bool fits_when_shrunk(const StageCanvas& canvas, const std::string& text) {
+    return fits_in_column(canvas, text, canvas.view.presenting ? kNormalText : kSmallText);
+}
+
 // Returns "SET 5 → C", or "SET 5 #2 → C" for a retried request. If that is too wide for the column, the number is
 // abbreviated first, and then the node is omitted.
 std::string request_text(const StageCanvas& canvas, const sim::Client& client) {
@@ -145,7 +150,7 @@ std::string request_text(const StageCanvas& canvas, const sim::Client& client) {
     };
     std::string full = with_node(short_command(client.command) + suffix);
     if (fits_in_column(canvas, full, kNormalText)) return full;
-    return fits_in_column(canvas, with_node(brief), kSmallText) ? with_node(brief) : brief;
+    return fits_when_shrunk(canvas, with_node(brief)) ? with_node(brief) : brief;
 }
 
 // Splits the text at the space that makes the longer line as short as possible.
@@ -169,7 +174,7 @@ void write_request(const StageCanvas& canvas, const sim::Client& client, Point c
     const float first_baseline = center.y + client_radius(canvas.layout) + canvas.em(1.36F); // below the halo
     write_fitting(canvas, {center.x, first_baseline}, request_text(canvas, client), canvas.theme.client_text);
     const Point second_line{center.x, first_baseline + canvas.em(kLineHeight)};
-    if (!has_third_line(canvas.layout) || fits_in_column(canvas, state.text, kSmallText)) {
+    if (!has_third_line(canvas.layout) || fits_when_shrunk(canvas, state.text)) {
         write_fitting(canvas, second_line, state.text, state.color);
     } else {
         const auto [upper, lower] = split_in_two_lines(state.text);

@@ -87,10 +87,9 @@ constexpr float kMaxLabelWidth = 28;
 constexpr float kRoleLabelWidth = 10.5F;
 constexpr float kTableRowHeight = 1.5F;
 constexpr float kMinTableWidth = 12;
-constexpr float kMinClientWidth = 4.9F;   // for a request in one line
-constexpr float kRoomyClientWidth = 7.8F; // for the longest state in full size
+constexpr float kMinClientWidth = 4.9F; // for a request in one line
 constexpr float kMaxClientWidth = 9.2F;
-constexpr float kMinClientHeight = 15.3F; // for two clients
+constexpr float kMinClientHeight = 17.3F; // for two clients and the button that heals
 constexpr Point kHealButtonSize{4.6F, 2};
 constexpr float kClientDistance = 12;    // from a ring without labels at that side
 constexpr float kClientCorridor = 0.85F; // for messages, between the logs and the clients
@@ -171,11 +170,8 @@ StageLayout divide_area(const Candidate& candidate, int nodes, Rect area, float 
         layout.log_table = {rest.right() - width, rest.center().y - height / 2, width, height};
         rest.width -= width + kStageMargin * em;
     }
-    // Logs in the labels need all the width that they can get. Beside a table, the clients can have more of it.
-    const bool is_roomy = visible.log_table && rest.width >= 4.5F * kRoomyClientWidth * em;
-    const float min_client_width = (is_roomy ? kRoomyClientWidth : kMinClientWidth) * em;
     const float client_width =
-        visible.client_column ? std::clamp(0.14F * rest.width, min_client_width, kMaxClientWidth * em) : 0;
+        visible.client_column ? std::clamp(0.14F * rest.width, kMinClientWidth * em, kMaxClientWidth * em) : 0;
     rest.width -= client_width;
     layout.client_column = {rest.right() + kStageMargin * em / 2, rest.y, client_width, rest.height};
     if (visible.log_space && candidate.logs == kTableBelow && rest.height < kMinClientHeight * em) {

@@ -97,8 +97,13 @@ bool corner_buttons(const Style& style, const PanelContext& context, const rende
     // the menu has the same command.
     const std::string next = offers_next ? next_item_text(style, context.course, *context.next_item) : "";
     for (const std::string& text : {next, std::string(style.text(offers_next ? "course.next" : "break.title"))}) {
-        const auto corner =
-            text.empty() ? std::nullopt : free_corner(layout, left, {button_width(style, text), height});
+        if (text.empty()) continue;
+        const ImVec2 size{button_width(style, text), height};
+        std::optional<render::Rect> corner = free_corner(layout, left, size);
+        // A very small stage has no free corner, but it can lend the clients' column until that is needed.
+        const render::Rect column = layout.client_column;
+        if (!corner && text != next && context.world.clients.empty())
+            corner = {column.right() - size.x, column.y, size.x, size.y};
         if (!corner) continue;
         begin_buttons("###break_button", *corner);
         if (segment_button(style, text + (offers_next ? "###next_item" : "###break_it"), offers_next))

@@ -103,13 +103,13 @@ TEST(LogTableInWindow, nodes_keep_their_seats_through_writes_and_partitions) {
 }
 
 TEST(LogTableInWindow, buttons_scroll_long_logs_on_a_phone) {
-    Interface ui({.scenario = scenario_with_entries(24),
+    Interface ui({.scenario = scenario_with_entries(36),
                   .settings = {.timeline = false},
                   .size = {393, 660},
                   .pointing_device = app::PointingDevice::Touch});
     ui.pause_at(4'000'000);
     ui.run_frames(2);
-    EXPECT_TRUE(shows(ui, render::EntryTarget{0, 24}));
+    EXPECT_TRUE(shows(ui, render::EntryTarget{0, 36}));
     ASSERT_FALSE(shows(ui, render::EntryTarget{0, 1}));
     for (int i = 0; i < 4 && !shows(ui, render::EntryTarget{0, 1}); ++i) {
         ui.click("earlier_entries");
