@@ -20,6 +20,8 @@ constexpr float kKeptLabelHeight = 1.6F;
 constexpr float kKeptCellSize = 1.3F;
 constexpr float kKeptPadding = 0.35F; // inside the frame of a kept picture, and between two frames
 
+constexpr raft::Index kMaxShortLog = 4;
+
 // Returns whether logs conflict and no partition keeps the leader from repairing them.
 bool is_repairing(const sim::World& world) {
     return sim::first_conflict(world) > 0 && sim::groups_of(world).count == 1;
@@ -191,8 +193,8 @@ void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
     if (!has_legend) leader = nullptr;
     const float legend_height = has_legend ? kLegendHeight * em : 0;
     std::vector<LogRow> rows = rows_of(canvas, leader);
-    // The logs that a lesson begins with are there for their terms, so their commands would only distract.
-    const bool has_commands = !view.step || world.config.disks.empty();
+    // Long logs that a lesson begins with are there for their terms, so their commands would only distract.
+    const bool has_commands = !view.step || world.config.disks.empty() || newest_index(world) <= kMaxShortLog;
     const LogTableOptions options{.area = {area.x, table_area.y, area.width, table_area.height - legend_height},
                                   .from = view.logs_from,
                                   .large = table_area.height > cluster_logs_height(nodes, kRowPitch, em) + 1,

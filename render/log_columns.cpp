@@ -310,9 +310,11 @@ void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
         if (!removed.contains(column.index)) continue;
         const EntrySymbol entry = removed.entry_at(column.index);
         const Rect cell = box_of(canvas, column, corner);
-        const float width = std::min(cell.width + (column.index == removed.last ? strip.overhang : 0),
-                                     fits_text ? entry_width(entry, strip.height, canvas.text_size) : 2 * strip.height);
-        const float left = std::max(cell.x, cell.right() - width);
+        const float max_width = cell.width + (column.index == removed.last ? strip.overhang : 0);
+        const float width =
+            std::min(max_width, fits_text ? entry_width(entry, strip.height, canvas.text_size) : 2 * strip.height);
+        const float left =
+            strip.is_aside ? cell.right() - 0.2F * canvas.text_size : std::max(cell.x, cell.right() - width);
         const float fall = removed.fall;
         const Rect box{std::lerp(cell.x, left, fall), std::lerp(cell.y, strip.top, fall),
                        std::lerp(cell.width, width, fall), std::lerp(cell.height, strip.height, fall)};

@@ -56,7 +56,8 @@ void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, 
 struct RemovedStrip {
     float top = 0;
     float height = 0;
-    float overhang = 0; // by how much the last of them may be wider than its cell
+    float overhang = 0;    // by how much the last of them may be wider than its cell
+    bool is_aside = false; // a single entry hangs at the right edge of its cell, and not below it
 };
 
 // Draws those entries, struck through, each below its own cell. `corner` is the same as for draw_log_row().

@@ -81,13 +81,8 @@ class TablePainter {
         for (std::size_t i = 0; i < rows_.size(); ++i)
             draw_row(rows_[i], top_of(i));
         if (options_.committed) draw_committed_bar(top_of(rows_.size()) + 0.6F * kBarLineHeight * em_);
-        // A lost entry lies in the gap below its row. It covers the edges of the cells around it, but not their text.
-        const float gap = pitch_ - canvas_.height;
-        const float height = std::min(1.7F * em_, gap + 0.36F * canvas_.height);
-        for (std::size_t i = 0; i < rows_.size(); ++i) {
-            draw_removed(canvas_, rows_[i], columns_, {entries_x_, top_of(i)},
-                         {.top = top_of(i + 1) - (gap + height) / 2, .height = height, .overhang = end_margin()});
-        }
+        for (std::size_t i = 0; i < rows_.size(); ++i)
+            draw_removed(canvas_, rows_[i], columns_, {entries_x_, top_of(i)}, removed_strip(rows_[i], top_of(i + 1)));
         return std::move(table_);
     }
 
@@ -99,6 +94,28 @@ class TablePainter {
 
     float top_of(std::size_t row) const {
         return table_.bounds.y + kHeaderHeight * em_ + pitch_ * static_cast<float>(row);
+    }
+
+    // Returns the width that the row's lost entry takes after the columns, or 0 if it cannot hang there: the row has
+    // lost several entries or one in the middle, or there is no space.
+    float removed_width_aside(const LogRow& row) const {
+        const LogRow::Removed& removed = row.removed;
+        if (removed.last == 0 || removed.first != removed.last || columns_.columns.back().index != removed.last)
+            return 0;
+        const float width = entry_width(removed.entry_at(removed.last), height_aside(), canvas_.text_size);
+        return entries_x_ + columns_.width + width <= fields_x_ ? width : 0;
+    }
+
+    float height_aside() const { return std::min(1.7F * em_, canvas_.height); }
+
+    // `bottom` is where the next row begins.
+    RemovedStrip removed_strip(const LogRow& row, float bottom) const {
+        if (const float width = removed_width_aside(row); width > 0)
+            return {.top = bottom - height_aside() - 1, .height = height_aside(), .overhang = width, .is_aside = true};
+        // In the gap below the row, lost entries cover the edges of the cells around them, but not their text.
+        const float gap = pitch_ - canvas_.height;
+        const float height = std::min(1.7F * em_, gap + 0.36F * canvas_.height);
+        return {.top = bottom - (gap + height) / 2, .height = height, .overhang = end_margin()};
     }
 
     float note_width(const std::string& text) const {
@@ -252,16 +269,17 @@ class TablePainter {
         }
     }
 
-    // Writes the remark after the columns if it fits. Returns where it begins, or fields_x_ if there is none.
+    // Writes the remark after the columns if it fits. Returns the x from which the row has no space for empty cells.
     float draw_remark(const LogRow& row, float y) {
-        const float x = entries_x_ + columns_.width;
+        const float end = entries_x_ + columns_.width;
+        const float x = end + removed_width_aside(row);
         for (const std::string& text : {row.remark.text, row.brief_remark}) {
             if (text.empty() || x + note_width(text) > fields_x_) continue;
             write_centered(table_.scene, {x + kTextGap * em_, y}, text,
                            {em_, Weight::SemiBold, Align::Left, row.remark.color});
-            return x;
+            return end;
         }
-        return fields_x_;
+        return x > end ? end : fields_x_;
     }
 
     void draw_row(const LogRow& row, float top) {

@@ -70,7 +70,7 @@ bool ever_shows(const lesson::CompiledLesson& lesson, std::optional<std::size_t>
 bool has_log_table(const lesson::CompiledLesson& lesson) {
     if (lesson.lesson.log_view) return true;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-        if (lesson.step(i).log_view) return true;
+        if (lesson.step(i).log_view || !lesson.step(i).keep_as.empty()) return true;
         for (const lesson::Pointer& pointer : lesson.step(i).pointers) {
             const auto* part = std::get_if<lesson::PartPointer>(&pointer);
             if (part != nullptr && part->name == name_of(Panel::LogTable)) return true;
@@ -173,6 +173,8 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
     for (const std::string& part : pointed.parts) {
         if (const auto panel = panel_named(part)) focus.pointed_panels.push_back(*panel);
     }
+    for (raft::NodeId node = 0; node < world.node_count() && focus.points_at(Panel::LogTable); ++node)
+        focus.pointed_spots.emplace_back(sim::PartTarget{node, sim::NodePart::Log});
     // Show the tabs that the lesson refers to, whichever tab the user had open.
     if (const TabSet tabs = focus.pointed_tabs(); !tabs.empty()) focus.tabs = tabs;
     focus.dim_rest = content.dim_rest;
@@ -195,7 +197,11 @@ LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t 
 }
 
 LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world) {
-    if (lesson.taken_over()) return {};
+    if (lesson.taken_over()) {
+        LessonFocus everything;
+        everything.layers.log_table = has_log_table(lesson.lesson());
+        return everything;
+    }
     if (lesson.phase() == LessonPlayer::Phase::Asking) return question_focus_of(lesson.lesson(), lesson.step(), world);
     if (!lesson.expects_answer()) return focus_of(lesson.lesson(), lesson.step(), world);
     LessonFocus focus = visible_parts(lesson.lesson(), lesson.compiled_step());

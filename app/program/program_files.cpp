@@ -276,7 +276,11 @@ void Program::open_link(std::string_view text) {
     if (!link.page.empty()) open_page(link.page);
     if (!is_open && link.page.empty()) open(std::move(opened), path, {}, "error.link");
     if (!link.lab_parameters.empty()) apply(ApplyLabParameters{{}, link.lab_parameters});
-    if (link.tab) view_state_.tab = *link.tab;
+    if (link.tab == Tab::Logs) {
+        view_state_.log_table = true;
+    } else if (link.tab) {
+        view_state_.tab = *link.tab;
+    }
     if (link.step) go_to_step(static_cast<std::size_t>(*link.step - 1));
     if (link.at && !is_on_page() && lesson() == nullptr) {
         document().session().set_playing(false);

@@ -153,10 +153,6 @@ void apply(ViewState& view_state, const ViewAction& action) {
                        view_state.menu_requested = true;
                    },
                    [&](const ShowTab& show) {
-                       if (show.tab == Tab::Logs) {
-                           view_state.log_table = true;
-                           return;
-                       }
                        view_state.tab = show.tab;
                        // The hovered text disappears with the previous tab.
                        if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();

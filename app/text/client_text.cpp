@@ -25,20 +25,6 @@ std::string_view client_state_key(State state) {
     return "client.unknown";
 }
 
-std::string timed_client_state_text(const sim::Client& client, const render::Catalog& catalog) {
-    if (client.request == 0) return {}; // it has a steady load and has not sent a request yet
-    const auto with_time = [&](std::string_view key, sim::Time at) {
-        return catalog.fill(key, {{"time", seconds_text(at)}});
-    };
-    switch (client.state) {
-        case State::Waiting: return with_time("compared.waits_since", client.since);
-        case State::Done: return with_time("compared.done_at", client.ended);
-        case State::Failed: return with_time("compared.failed_at", client.ended);
-        case State::Unknown: break;
-    }
-    return with_time("compared.unknown_at", client.ended);
-}
-
 std::string retries_text(const sim::Client& client, const render::Catalog& catalog) {
     if (!client.retries || client.attempts < 2) return {};
     return catalog.fill("client.tries", {{"count", std::to_string(client.attempts - 1)}});

@@ -13,9 +13,6 @@ namespace app {
 std::string request_text(const sim::Client& client, const render::Catalog& catalog);
 // The key of one word for the state of a request.
 std::string_view client_state_key(sim::Client::State state);
-// The state of the current request with its time: "done at 1.200 s".
-std::string timed_client_state_text(const sim::Client& client, const render::Catalog& catalog);
-
 // Each of these is empty if there is nothing to report.
 std::string retries_text(const sim::Client& client, const render::Catalog& catalog);
 std::string steady_load_text(const sim::Client& client, sim::Time now, const render::Catalog& catalog);

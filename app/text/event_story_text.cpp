@@ -56,6 +56,10 @@ std::string entry_text(std::string_view key, const EventStory::Append& append, c
         ++members;
         if (stores(server, append)) ++copies;
     }
+    // Once a majority stores the entry, the leader no longer waits for copies, but only for the replies that report
+    // them.
+    if (key == "line.waits" && copies >= raft::majority_of(members))
+        return entry_text("line.stranded", append, world, catalog);
     return catalog.fill(key, {{"op", command_text(append.entry.command)},
                               {"node", node_name(append.leader, catalog)},
                               {"count", std::to_string(copies)},

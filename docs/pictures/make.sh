@@ -167,7 +167,7 @@ picture_timeline() {
 picture_interfering() {
     open_window '' "$story" --at 1100
     close_introduction
-    click 500 335 # the leader, C
+    click 507 345 # the leader, C
     save
 }
 
@@ -182,7 +182,7 @@ picture_manual_mode() {
     open_window '' "$story" --at 165
     close_introduction
     press m
-    dismiss 745 93 # the notice about the new future
+    dismiss 678 88 # the notice about the new future
     press space
     save
 }
@@ -193,7 +193,7 @@ picture_slides() {
 }
 
 picture_panel() {
-    open_window '"tab": "rules", "tabs": ["events", "why", "node", "logs", "clients", "rules", "safety"]' \
+    open_window '"tab": "rules", "tabs": ["events", "why", "node", "clients", "rules", "safety"]' \
         "$story" --at 1000
     close_introduction
     save

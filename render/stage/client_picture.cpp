@@ -85,8 +85,7 @@ bool has_wrong_answer(const StageCanvas& canvas, const sim::Client& client) {
 StateLabel waiting_label(const StageCanvas& canvas, const sim::Client& client) {
     if (const int count = retry_count(client); count > 0)
         return {canvas.catalog.fill("stage.retry", {{"count", std::to_string(count)}}), canvas.theme.text};
-    return {std::string(canvas.catalog.get(client.retries ? "stage.waiting" : "stage.waiting_once")),
-            canvas.theme.muted_text};
+    return {std::string(canvas.catalog.get("stage.waiting")), canvas.theme.muted_text};
 }
 
 StateLabel answer_label(const StageCanvas& canvas, const sim::Client& client) {
@@ -153,8 +152,12 @@ std::string request_text(const StageCanvas& canvas, const sim::Client& client) {
     return fits_when_shrunk(canvas, with_node(brief)) ? with_node(brief) : brief;
 }
 
-// Splits the text at the space that makes the longer line as short as possible.
+// Splits the text at the space that makes the longer line as short as possible. Chinese has no spaces,
+// and is split after a colon.
 std::pair<std::string, std::string> split_in_two_lines(const std::string& text) {
+    constexpr std::string_view kChineseColon = "：";
+    if (const std::size_t colon = text.find(kChineseColon); colon != std::string::npos)
+        return {text.substr(0, colon + kChineseColon.size()), text.substr(colon + kChineseColon.size())};
     std::size_t best = text.size();
     for (std::size_t i = text.find(' '); i != std::string::npos; i = text.find(' ', i + 1)) {
         if (std::max(i, text.size() - i) < std::max(best, text.size() - best)) best = i;

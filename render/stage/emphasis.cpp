@@ -73,6 +73,8 @@ bool is_part_of_subject(const View& view, const sim::World& world, const Target&
     const bool is_subject = node && view.step && view.step->nodes.contains(*node);
     if (const raft::Entry* entry = entry_at(world, target)) {
         if (is_highlighted(view, *node, NodePart::Log) || view.is_about(short_command(entry->command))) return true;
+        // matchIndex and nextIndex refer to the leader's log.
+        if (view.step && view.step->marks.match_index && sim::leader_even_if_paused(world) == node) return true;
         return !highlights_logs(view) && (is_subject || is_highlighted(view, *node, NodePart::Node));
     }
     if (std::holds_alternative<MessageTarget>(target)) {

@@ -91,12 +91,13 @@ constexpr float kMinClientWidth = 4.9F; // for a request in one line
 constexpr float kMaxClientWidth = 9.2F;
 constexpr float kMinClientHeight = 17.3F; // for two clients and the button that heals
 constexpr Point kHealButtonSize{4.6F, 2};
-constexpr float kClientDistance = 12;    // from a ring without labels at that side
-constexpr float kClientCorridor = 0.85F; // for messages, between the logs and the clients
-constexpr float kMinLink = 3.4F;         // for a message, and a click beside it
-constexpr float kPairLink = 1.6F;        // relative to Candidate::min_link; all messages share one link
-constexpr float kPresentingLabel = 0.8F; // relative to Candidate::label_width
-constexpr float kPresentingLink = 0.5F;  // relative to Candidate::min_link
+constexpr float kClientDistance = 12;               // from a ring without labels at that side
+constexpr float kClientCorridor = 0.85F;            // for messages, between the logs and the clients
+constexpr float kMinLink = 3.4F;                    // for a message, and a click beside it
+constexpr float kPairLink = 1.6F;                   // relative to Candidate::min_link; all messages share one link
+constexpr float kPresentingLabel = 0.8F;            // relative to Candidate::label_width
+constexpr float kPresentingLink = 0.5F;             // relative to Candidate::min_link
+constexpr float kPresentingLinkBesideTable = 0.85F; // the same where no logs press the nodes together
 
 // With up to this many nodes, the ring is stretched so little that messages of equal latency move about equally fast.
 constexpr int kMaxRoundNodes = 5;
@@ -300,7 +301,7 @@ StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisiblePar
     for (Candidate candidate : candidates) {
         if (nodes == 2) candidate.min_link *= kPairLink;
         if (presenting) {
-            candidate.min_link *= kPresentingLink;
+            candidate.min_link *= visible.log_table ? kPresentingLinkBesideTable : kPresentingLink;
             if (candidate.logs == kInLabels) candidate.label_width *= kPresentingLabel;
         }
         const StageLayout divided = divide_area(candidate, nodes, area, candidate.text_scale * font_size, visible);

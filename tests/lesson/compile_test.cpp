@@ -240,6 +240,20 @@ TEST(LessonDefects, include_a_pointer_at_a_hidden_part) {
               "step 1 'a': point[0]: points at something that is hidden here, expected something visible\n");
 }
 
+TEST(StepSubject, follows_from_what_happens_unless_the_step_names_it) {
+    const std::string stops_b = R"("inputs": [{ "after": 0, "do": "kill", "node": "B" }])";
+    const lesson::CompiledStep by_default = compiled(step("a", stops_b)).steps.front();
+    EXPECT_EQ(by_default.subject_nodes, raft::NodeSet{1});
+    EXPECT_EQ(by_default.marks, lesson::Marks{});
+
+    const std::string keys = stops_b + R"(, "subject": ["c", "set 5"], "marks": ["votes"], "keep_as": "a")";
+    const lesson::CompiledStep named = compiled(step("a", keys)).steps.front();
+    EXPECT_EQ(named.subject_nodes, raft::NodeSet{2});
+    EXPECT_EQ(named.subject_commands, (std::vector<raft::Command>{{raft::Op::Set, 5}}));
+    EXPECT_EQ(named.marks, lesson::Marks{.votes = true});
+    EXPECT_FALSE(named.kept_logs.empty());
+}
+
 TEST(LessonDefects, include_a_table_of_hidden_logs) {
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("log_view": true, "point": [{ "ring": "B" }])"))), "");
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("log_view": true, "hide": ["logs"])"))),

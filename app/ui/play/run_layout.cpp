@@ -319,9 +319,9 @@ render::Rect RunLayout::draw_strip(const Strip& strip, float y) {
 // Returns the height of the table of logs above the side panel, or 0 if the column is too short for both.
 float RunLayout::log_panel_height(float column_height) const {
     constexpr float kMinSidePanelHeight = 12; // em
-    // Answers, rules and lists of clients are long, so the table leaves more space to them.
+    // Answers, rules, and the lists of clients and of next events are long, so the table leaves more space to them.
     const bool is_tab_short = side_->current_tab == Tab::Events || side_->current_tab == Tab::Node;
-    const float preferred_pitch = is_tab_short ? 3.1F : 2;
+    const float preferred_pitch = is_tab_short && !manual_mode_ ? 3.1F : 2;
     const auto height_with = [&](float pitch) {
         return render::cluster_logs_height(context_.world.node_count(), pitch, style_.em) +
                2 * render::kLogPanelMargin * style_.em;

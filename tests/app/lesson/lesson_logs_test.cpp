@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <cctype>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -134,6 +136,7 @@ TEST_P(StepWindow, keeps_one_layout_if_it_has_a_table) {
     Interface ui({.scenario = {}, .settings = {.reduced_motion = true}, .size = {1280, 720}, .lesson = GetParam()});
     const app::LessonPlayer& player = *ui.program().lesson();
     std::optional<render::Rect> first_area;
+    std::map<std::size_t, render::Point> seats; // of node A, by episode
     for (std::size_t step = 0; step < player.lesson().steps.size(); ++step) {
         ui.program().apply(app::GoToStep{step});
         ui.run_frames(2);
@@ -143,6 +146,8 @@ TEST_P(StepWindow, keeps_one_layout_if_it_has_a_table) {
         const render::Rect area = ui.program().memory().stage.area;
         EXPECT_EQ(area, first_area.value_or(area)) << player.content().id;
         first_area = area;
+        const render::Point seat = ui.on_stage(render::NodeTarget{0});
+        EXPECT_EQ(seats.try_emplace(player.compiled_step().episode, seat).first->second, seat) << player.content().id;
     }
 }
 

@@ -116,6 +116,7 @@ TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
         view.font_size = presenting ? 17 : 14;
         view.presenting = presenting;
         view.interactive = true;
+        view.visible.log_table = area.width != 904;
         LayoutCache cache;
         const sim::World whole = sim::make_world(render_tests::config(nodes));
         const std::vector<HitArea> seats = seats_in(stage_scene(whole, view, area, cache));

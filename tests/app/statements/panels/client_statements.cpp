@@ -76,7 +76,7 @@ bool describes_load(const Seen& s, std::uint64_t unsent) {
 }
 
 void add_client_predicates(Registry& registry) {
-    registry.rare({"message.retry", "stage.done_retried", "stage.in_no_log", "stage.waiting_once"});
+    registry.rare({"message.retry", "stage.done_retried", "stage.in_no_log"});
     add_predicates(
         registry,
         {
@@ -112,25 +112,10 @@ void add_client_predicates(Registry& registry) {
                  // A retry may still be in flight when the answer to an earlier attempt has arrived.
                  return (request.waits() || s.said.key == "message.retry") && count >= 1 && count <= request.resends;
              }},
-            {"stage.waiting_once", [](const Seen& s) { return newest_request(s).waits() && !s.client().retries; }},
             {"stage.client_request",
              [](const Seen& s) {
                  return s.said.text("op").starts_with(render::short_command(newest_request(s).last.command)) &&
                         s.said.node("node") == newest_request(s).target;
-             }},
-            {"compared.waits_since",
-             [](const Seen& s) {
-                 return newest_request(s).waits() && s.says_time("time", newest_request(s).asked_at);
-             }},
-            {"compared.done_at",
-             [](const Seen& s) {
-                 return ended_as(s, ClientKind::Done) && s.says_time("time", newest_request(s).last_at);
-             }},
-            {"compared.failed_at",
-             [](const Seen& s) { return failed_without_effect(s) && s.says_time("time", newest_request(s).last_at); }},
-            {"compared.unknown_at",
-             [](const Seen& s) {
-                 return ended_as(s, ClientKind::Unknown) && s.says_time("time", newest_request(s).last_at);
              }},
             {"facts.command",
              [](const Seen& s) {
@@ -182,9 +167,8 @@ void check_clients(Moment& moment) {
         const Place place{.client = client.id};
         check(moment, app::facts_of(render::ClientTarget{client.id}, moment.world(), catalog), place);
         check(moment,
-              app::timed_client_state_text(client, catalog) + app::retries_text(client, catalog) +
-                  app::steady_load_text(client, moment.now(), catalog) + app::queued_requests_text(client, catalog) +
-                  app::busy_client_text(client, catalog),
+              app::retries_text(client, catalog) + app::steady_load_text(client, moment.now(), catalog) +
+                  app::queued_requests_text(client, catalog) + app::busy_client_text(client, catalog),
               place);
         if (client.request == 0) continue;
         check(moment, catalog.get(app::client_state_key(client.state)), place);

@@ -57,7 +57,15 @@ TEST(LogTableInWindow, key_and_button_move_the_logs_beside_the_nodes_and_back) {
     EXPECT_TRUE(shows_table(ui));
     ui.click("log_table");
     EXPECT_FALSE(shows_table(ui));
-    ui.apply(app::ShowTab{app::Tab::Logs}); // as an old link does
+}
+
+TEST(LogTableInWindow, is_shown_by_a_link_that_asks_for_the_former_tab) {
+    Interface ui;
+    ui.apply(app::OpenLink{"#lesson=walkthrough&beat=70"});
+    EXPECT_FALSE(shows_table(ui));
+    ui.apply(app::TakeOver{});
+    EXPECT_FALSE(shows_table(ui)) << "the logs stay beside the nodes when the user takes over";
+    ui.apply(app::OpenLink{"#lesson=walkthrough&beat=70&tab=logs"});
     EXPECT_TRUE(shows_table(ui));
 }
 
