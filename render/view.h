@@ -8,7 +8,6 @@
 
 #include "raft/core/node.h"
 #include "raft/core/types.h"
-#include "raft/lesson/marks.h"
 #include "raft/sim/world.h"
 #include "render/catalog.h"
 #include "render/mentions.h"
@@ -65,7 +64,13 @@ struct Camera {
 struct LessonStep {
     raft::NodeSet nodes = {};               // they keep their colours, although the step may not point at them
     std::vector<std::string> commands = {}; // such as "SET 5"; their entries keep their colours and show the command
-    lesson::Marks marks = {};
+    // The details that the step shows; see lesson::Marks.
+    struct Marks {
+        bool votes = false;
+        bool replica_count = false;
+        bool commit_index = false;
+        bool match_index = false;
+    } marks = {};
     sim::Time start = 0;
     sim::Time end = 0;
     sim::Time changes_since = 0; // entries that were lost earlier are no longer shown

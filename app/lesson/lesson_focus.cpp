@@ -124,8 +124,12 @@ std::optional<render::LessonStep> subject_of(const lesson::CompiledLesson& lesso
     // A step in which no time passes talks about the step before it, so it still shows what that one has changed.
     const bool looks_back =
         compiled.start == compiled.end && step > 0 && lesson.steps[step - 1].episode == compiled.episode;
+    const lesson::Marks& marks = compiled.marks;
     render::LessonStep subject{.nodes = compiled.subject_nodes,
-                               .marks = compiled.marks,
+                               .marks = {.votes = marks.votes,
+                                         .replica_count = marks.replica_count,
+                                         .commit_index = marks.commit_index,
+                                         .match_index = marks.match_index},
                                .start = compiled.start,
                                .end = compiled.end,
                                .changes_since = (looks_back ? lesson.steps[step - 1].start : compiled.start) + 1};

@@ -15,7 +15,6 @@
 #include <vector>
 
 #include "raft/lesson/condition.h"
-#include "raft/lesson/marks.h"
 #include "raft/lesson/selector.h"
 #include "raft/lesson/task.h"
 #include "raft/lesson/texts.h"
@@ -76,6 +75,16 @@ struct Subject {
     std::vector<raft::Command> commands; // each stands for all entries that hold it
 
     friend bool operator==(const Subject&, const Subject&) = default;
+};
+
+// The details that a step adds to its picture. Each would distract from a step that is about something else.
+struct Marks {
+    bool votes = false;         // for whom the nodes have voted
+    bool replica_count = false; // the leader's count of an entry's replicas, even if more exist than it knows of
+    bool commit_index = false;  // of each node, in the table of logs
+    bool match_index = false;   // the leader's matchIndex and nextIndex, in the table of logs
+
+    friend bool operator==(const Marks&, const Marks&) = default;
 };
 
 // The limits for the small pictures of the logs that a lesson keeps; see Step::keep_as.

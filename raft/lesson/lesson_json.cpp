@@ -129,7 +129,7 @@ Subject read_subject(const Field& field, int nodes) {
     constexpr std::string_view kExpected = "nodes such as \"AB\", or a command such as \"SET 5\"";
     Subject subject;
     for_each_element(field, "a list of nodes and commands", [&](const Field& item) {
-        if (const std::optional<raft::Command> command = file::parse_command(item.text(kExpected))) {
+        if (const std::optional<raft::Command> command = file::parse_typed_command(item.text(kExpected))) {
             subject.commands.push_back(*command);
         } else {
             subject.groups.push_back(read_group(item, nodes));

@@ -60,8 +60,9 @@ float overlap_area(const render::Rect& a, const render::Rect& b) {
 std::optional<ImVec2> find_free_position(const StageOnScreen& stage, const render::Rect& anchor, ImVec2 size,
                                          float em) {
     const float gap = kCardGap * em;
+    const float min_y = stage.top_margin + gap;
     const ImVec2 max_position{stage.size.x - size.x - gap, stage.size.y - size.y - gap};
-    if (max_position.x < gap || max_position.y < gap) return std::nullopt;
+    if (max_position.x < gap || max_position.y < min_y) return std::nullopt;
     const std::vector<Obstacle> obstacles = obstacles_of(stage.scene);
     std::vector columns{anchor.x, anchor.center().x - size.x / 2, anchor.right() - size.x};
     std::vector rows{anchor.y, anchor.center().y - size.y / 2, anchor.bottom() - size.y};
@@ -74,7 +75,7 @@ std::optional<ImVec2> find_free_position(const StageOnScreen& stage, const rende
     float best_cost = std::numeric_limits<float>::infinity();
     for (const float column : columns) {
         for (const float row : rows) {
-            const render::Rect rect{std::clamp(column, gap, max_position.x), std::clamp(row, gap, max_position.y),
+            const render::Rect rect{std::clamp(column, gap, max_position.x), std::clamp(row, min_y, max_position.y),
                                     size.x, size.y};
             if (overlap_area(rect, anchor) > 0) continue;
             // Among equally free positions, prefer the nearest one.

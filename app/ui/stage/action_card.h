@@ -15,6 +15,7 @@ struct StageOnScreen {
     const render::Scene& scene;
     ImVec2 corner; // of the stage on the screen
     ImVec2 size;
+    float top_margin = 0; // a notice may cover this much of the stage
 };
 
 // Positions a card or tooltip on the stage: beside its anchor, where it covers no node and as little text as possible.

@@ -287,7 +287,7 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     }
     handle_stage_keys(keys, context, actions);
     const bool dragging = ImGui::IsMouseDown(ImGuiMouseButton_Left);
-    const StageOnScreen on_screen{scene, corner, size};
+    const StageOnScreen on_screen{scene, corner, size, top};
     const bool has_card = draw_card_if_open(style, context, on_screen, actions);
     const bool shows_tooltip = (under_mouse || has_key_focus) && !view_state.menu_open && !dragging && !has_card;
     if (view_state.hovered && view_state.hovered_for >= kHoverDelay && shows_tooltip) {

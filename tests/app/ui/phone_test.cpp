@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <fstream>
 
 #include "app/files/open_document.h"
 #include "app/lesson/lesson_focus.h"
@@ -127,9 +128,17 @@ TEST(Phone, first_step_has_a_button_that_leaves_the_lesson) {
 }
 
 TEST(Phone, shows_the_followers_table_when_a_step_refers_to_it) {
+    // No shipped lesson points at the inspector, so one step of a copy does.
+    std::string text = app_tests::read_text_file(app_tests::assets() / "lessons" / "log-matching.json");
+    const std::string last_pointer = R"("index": 6 } }, { "value": "A" })";
+    text.insert(text.find(last_pointer) + last_pointer.size(), R"(, { "panel": "inspector" })");
+    const app_tests::TempFolder folder;
+    const std::string path = (folder.path() / "inspector.json").string();
+    std::ofstream(path) << text;
     for (const ImVec2 size : kScreens) {
         for (const char* language : {"en", "zh"}) {
             Interface ui = phone(size, "log-matching", language);
+            ui.apply(app::OpenLesson{path, {}});
             int steps = 0;
             for (std::size_t step = 0; step < ui.program().lesson()->lesson().steps.size(); ++step) {
                 ui.apply(app::GoToStep{step});
