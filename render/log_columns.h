@@ -52,7 +52,7 @@ void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
 // holds only snapshots, `is_snapshot` makes its index a range.
 void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, bool is_snapshot, bool is_dimmed);
 
-// The strip below a row in which the entries that it has lost come to rest.
+// Where the lost entries of a row are drawn after they have fallen out of their cells.
 struct RemovedStrip {
     float top = 0;
     float height = 0;
@@ -60,7 +60,7 @@ struct RemovedStrip {
     bool is_aside = false; // a single entry hangs at the right edge of its cell, and not below it
 };
 
-// Draws those entries, struck through, each below its own cell. `corner` is the same as for draw_log_row().
+// Draws those entries, struck through, each at its own cell. `corner` is the same as for draw_log_row().
 void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner,
                   const RemovedStrip& strip);
 

@@ -156,7 +156,7 @@ class TablePainter {
             if (take(wanted, options_.shows_all) < wanted) break;
             fields_width += field_widths_.emplace_back(wanted);
         }
-        // A remark may narrow a table that hides entries anyway, but must not be the reason why it hides some.
+        // No width is reserved for remarks if all entries fit without them but not with them.
         const bool is_remark_too_wide =
             alone.columns.size() == window().newest && alone.width > width - kRemarkWidth * em_;
         const bool has_remarks = options_.fills_area && fields_width == 0 && !is_remark_too_wide;

@@ -22,10 +22,10 @@ struct LogTableOptions {
     Commands commands = Commands::AllOrPreferred;
     std::vector<std::string> headers = {}; // of LogRow::fields, in order of importance; as many as fit are shown
 
-    // If set, there is a line below the rows, with a bar that reaches up to this index; 0: nothing is committed yet.
+    // The last committed index, or 0 if there is none yet. If it is set, a bar below the rows reaches up to it.
     std::optional<raft::Index> committed = {};
     // The table is for logs that grow while it is shown. It fills its area from the start, with pale cells for the
-    // entries to come, and it keeps space for remarks. So little moves when something is added.
+    // entries to come, and it keeps space for remarks. Thus a new entry moves hardly anything.
     bool fills_area = false;
 };
 
@@ -38,7 +38,7 @@ struct LogTable {
 // is the font size in pixels.
 float log_table_height(int nodes, float pitch, float em);
 
-// Some values for that pitch.
+// Distances between two rows of a table, in em.
 inline constexpr float kTightRowPitch = 1.5F; // with less, the text shrinks
 inline constexpr float kRowPitch = 2.7F;
 inline constexpr float kLargeRowPitch = 4.2F;

@@ -1,9 +1,8 @@
 #include "render/stage_scene.h"
 
 #include <algorithm>
-#include <utility>
-
 #include <cmath>
+#include <utility>
 
 #include "raft/sim/cuts.h"
 #include "render/cluster_logs.h"
@@ -106,7 +105,7 @@ void draw_table(const StageCanvas& canvas, const StageAreas& areas) {
     if (view.log_panel.width > 0) draw_panel(canvas.scene, *view.theme, view.log_panel);
     const Rect area =
         areas.table.width > 0 ? grown(areas.table, -kLogPanelMargin * view.font_size) : canvas.layout.log_table;
-    // Where the table only stands in for the logs beside the nodes, it is absent until they would be there.
+    // A table that only replaces the logs beside the nodes on a small stage is hidden while all logs are empty.
     const bool has_content = view.visible.log_table || highlights_logs(view) || newest_index(canvas.world) > 0;
     if (!view.visible.logs || area.height <= 0 || !has_content) return;
     const bool shares_area = overlap(area, areas.violation);

@@ -96,8 +96,8 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     focus.request_box = false;
     focus.layers = layers_without(compiled.hidden);
     focus.layers.log_table = has_log_table(lesson);
-    // Space for clients and logs is reserved from the start, so that the nodes do not move when they appear. With a
-    // table that holds for the whole lesson, and otherwise for each chapter.
+    // Space for clients and logs is reserved from the start, so that the nodes do not move when they appear. A
+    // lesson with a table reserves it in all chapters. Any other lesson does so only in the chapters that show them.
     const auto chapter = focus.layers.log_table ? std::nullopt : std::optional(compiled.chapter);
     focus.layers.client_column = ever_shows(lesson, chapter, "clients");
     focus.layers.log_space = ever_shows(lesson, chapter, "logs");

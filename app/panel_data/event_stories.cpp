@@ -98,7 +98,7 @@ class StoryCollector {
             case StartsElection: add_campaign(event.term).candidates.insert(record.node); return true;
             case BecomesLeader: {
                 EventStory* election = find_election(event.term, raft::kNobody);
-                // Without a rule, a term may have two winners, and each gets a line.
+                // If a rule is disabled, a term may have two winners, and each gets a line.
                 if (election != nullptr && election->leader != raft::kNobody) election = nullptr;
                 EventStory& won = add_step(election, StoryKind::Election);
                 won.term = event.term;

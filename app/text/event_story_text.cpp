@@ -25,7 +25,7 @@ bool is_client_waiting(const EventStory& request) {
 RequestState state_of(const EventStory& request, const sim::World& world) {
     if (request.appends.empty()) return RequestState::NotAppended;
     const sim::Commitments commitments(world);
-    // Without a rule, even an entry that a committed one contradicts may come back.
+    // If a rule is disabled, even an entry that a committed one contradicts may come back.
     bool is_lost = world.config.options.is_correct_raft() && commitments.log() != nullptr && request.is_complete &&
                    !request.was_committed;
     for (const EventStory::Append& append : request.appends) {

@@ -233,7 +233,7 @@ Rect client_box(const StageLayout& layout, Point center) {
 }
 
 std::vector<ClientPosition> place_clients(const sim::World& world, const StageLayout& layout, const View& view) {
-    // The column has fixed slots. That of the first client is level with the first node, if the column allows it.
+    // The column has fixed slots. Client 1 is at the same height as node A, if the column allows that.
     const Rect area = client_area(layout, view);
     const float spacing = client_spacing(layout);
     const float top = area.y + kOverflowLineHeight * layout.em + client_radius(layout);
@@ -243,8 +243,8 @@ std::vector<ClientPosition> place_clients(const sim::World& world, const StageLa
     const auto slots = static_cast<std::size_t>((bottom - first_y) / spacing) + 1;
     const auto first_slot = static_cast<std::size_t>((preferred - top) / spacing);
 
-    // A client's number decides its slot, so it stays there whichever node it asks and whoever else comes or goes. Only
-    // if there are more clients than slots can it find its slot taken, and then it uses the next free one.
+    // A client's number decides its slot, so it stays there whichever node it asks and while other clients come or go.
+    // Only if there are more clients than slots can it find its slot taken, and then it uses the next free one.
     std::vector<const sim::Client*> clients = highest_priority(visible_clients(world, view), view, slots);
     std::ranges::sort(clients, {}, &sim::Client::id);
     std::vector<bool> is_taken(slots);

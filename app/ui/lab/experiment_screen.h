@@ -77,7 +77,7 @@ class ExperimentScreen final : public Screen {
     Part part_;
     std::optional<Predict> prediction_; // once it is made
 
-    // While a slider is dragged or trials are running, the browser's address waits.
+    // While a slider is dragged or trials are running, the browser's address is not updated.
     bool is_settled_ = false;
     std::string settled_parameters_;
     Cached<std::pair<std::uint64_t, std::string>, LabPlot> plot_; // by version and language

@@ -44,7 +44,7 @@ class CatalogScope {
     CatalogScope& operator=(const CatalogScope&) = delete;
     ~CatalogScope();
 
-    // Returns the catalog of the innermost scope.
+    // Returns the catalog of the innermost CatalogScope, or nullptr outside all of them.
     static const render::Catalog* catalog();
 
   private:

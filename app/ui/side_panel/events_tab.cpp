@@ -286,7 +286,7 @@ void EventList::follow_current_row(const PanelContext& context, float available_
     branch_ = context.session.identity();
     const bool showed_later_events = std::exchange(shows_later_events_, rows.size() > events.past_line_count + 1);
     if (current != current_row_ || time_jumped || branch_changed || shows_later_events_ != showed_later_events) {
-        // A story has many events, so rows that are unloaded too soon would vanish from the screen for a frame.
+        // A story needs many loaded events. If they were unloaded too soon, its line would vanish for a frame.
         if (layout.row_y > kLoadedScreens * available_height)
             load_range_.before = std::max(RowLimits{}.before, load_range_.before / 2);
         load_range_.after = RowLimits{}.after;

@@ -100,7 +100,7 @@ bool corner_buttons(const Style& style, const PanelContext& context, const rende
         if (text.empty()) continue;
         const ImVec2 size{button_width(style, text), height};
         std::optional<render::Rect> corner = free_corner(layout, left, size);
-        // A very small stage has no free corner, but it can lend the clients' column until that is needed.
+        // A very small stage has no free corner, so the button uses the clients' column until a client appears.
         const render::Rect column = layout.client_column;
         if (!corner && text != next && context.world.clients.empty())
             corner = {column.right() - size.x, column.y, size.x, size.y};

@@ -1,4 +1,4 @@
-// Tests the positions of clients: each keeps its place, whichever node it asks and whoever else appears.
+// Tests the positions of clients: each keeps its place, whichever node it asks and while other clients appear.
 #include <gtest/gtest.h>
 
 #include <algorithm>
