@@ -48,12 +48,15 @@ void for_each_rotation(Point arm, float fraction, int segments, Visit visit) {
 class Painter {
   public:
     Painter(ImDrawList& draw_list, const PaintFonts& fonts, Point offset)
-        : draw_list_(draw_list), fonts_(fonts), offset_(offset) {}
+        : draw_list_(draw_list),
+          fonts_(fonts),
+          offset_(offset),
+          rounds_widths_(ImGui::GetIO().DisplayFramebufferScale.x == 1) {}
 
     void operator()(const Line& line) {
         if (!is_visible(line.stroke)) return;
-        const Point ends[]{line.stroke.dash > 0 ? stroke_whole_dashes(line) : line.from, line.to};
-        if (ends[0] != ends[1]) stroke_path(ends, {line.stroke.color, line.stroke.width}, false);
+        const Point from = line.stroke.dash > 0 ? stroke_whole_dashes(line) : line.from;
+        if (from != line.to) stroke_segment(from, line.to, line.stroke);
     }
 
     void operator()(const Polyline& line) {
@@ -61,27 +64,29 @@ class Painter {
     }
 
     void operator()(const Polygon& polygon) {
-        set_path(polygon.points);
         // Stars are not convex. Arrow heads are triangles, for which the cheaper function is enough.
-        if (polygon.fill.a > 0 && polygon.points.size() > 4) {
-            draw_list_.PathFillConcave(packed(polygon.fill));
+        if (const std::vector<Point>& points = polygon.points; points.size() == 3) {
+            const ImVec2 corners[]{to_imgui(points[0]), to_imgui(points[1]), to_imgui(points[2])};
+            draw_list_.AddConvexPolyFilled(corners, 3, packed(polygon.fill));
         } else if (polygon.fill.a > 0) {
-            draw_list_.PathFillConvex(packed(polygon.fill));
+            set_path(points);
+            draw_list_.PathFillConcave(packed(polygon.fill));
         }
-        draw_list_.PathClear();
         if (is_visible(polygon.stroke)) stroke_path(polygon.points, polygon.stroke, true);
     }
 
     void operator()(const Circle& circle) {
         if (circle.radius < 0.5F) return; // less than a pixel
         const int segments = segments_for(circle.radius + circle.stroke.width / 2, 1);
-        if (circle.fill.a > 0) fill_disk(circle.center, circle.radius, circle.fill, segments);
+        if (circle.fill.a > 0) {
+            fill_below(circle, [&] { fill_disk(circle.center, circle.radius, circle.fill, segments); });
+        }
         if (!is_visible(circle.stroke)) return;
         if (circle.hatched) {
             paint_lines(hatch_circle(circle.center, circle.radius, hatch_pitch(circle.stroke)), circle.stroke);
         } else if (circle.stroke.dash <= 0) {
             set_circle_path(circle.center, circle.radius - 0.5F, segments); // ImGui's own circles subtract 0.5, too
-            outlines::path(draw_list_, packed(circle.stroke.color), circle.stroke.width, ImDrawFlags_Closed);
+            outlines::path(draw_list_, packed(circle.stroke.color), width_of(circle.stroke), ImDrawFlags_Closed);
         } else {
             stroke_path(arc_points(circle.center, circle.radius, 0, 1),
                         with_fitted_dashes(circle.stroke, kTurn * circle.radius), false);
@@ -94,7 +99,7 @@ class Painter {
         stroke_path(path, arc.stroke, false);
         if (arc.to - arc.from >= 0.9999F) return;
         // Draw round ends.
-        const float half = arc.stroke.width / 2;
+        const float half = width_of(arc.stroke) / 2;
         for (const Point end : {path.front(), path.back()}) {
             fill_disk(end, half, arc.stroke.color, segments_for(half, 1));
         }
@@ -103,12 +108,13 @@ class Painter {
     void operator()(const Box& box) {
         const ImVec2 min = to_imgui({box.rect.x, box.rect.y});
         const ImVec2 max = to_imgui({box.rect.right(), box.rect.bottom()});
-        if (box.fill.a > 0) draw_list_.AddRectFilled(min, max, packed(box.fill), box.rounding);
+        if (box.fill.a > 0)
+            fill_below(box, [&] { draw_list_.AddRectFilled(min, max, packed(box.fill), box.rounding); });
         if (!is_visible(box.stroke)) return;
         if (box.hatched) {
             paint_lines(hatch_box(box.rect, hatch_pitch(box.stroke)), box.stroke);
         } else if (box.stroke.dash <= 0) {
-            outlines::rect(draw_list_, min, max, packed(box.stroke.color), box.rounding, box.stroke.width);
+            outlines::rect(draw_list_, min, max, packed(box.stroke.color), box.rounding, width_of(box.stroke));
         } else {
             const std::vector<Point> outline = box_outline(box.rect, box.rounding);
             stroke_path(outline, box.stroke, true);
@@ -138,6 +144,21 @@ class Painter {
         return fonts_.regular;
     }
 
+    // Dear ImGui needs a third of the triangles for a line whose width is a whole number. On a screen of high density
+    // the exact width is kept, because rounding would change it by several of that screen's pixels.
+    float width_of(const Stroke& stroke) const { return rounds_widths_ ? std::round(stroke.width) : stroke.width; }
+
+    // Calls `fill`, without anti-aliasing if the shape's outline will cover the edge anyway.
+    template <class Outlined, class Fill>
+    void fill_below(const Outlined& shape, const Fill& fill) {
+        const Stroke& stroke = shape.stroke;
+        const ImDrawListFlags flags = draw_list_.Flags;
+        if (!shape.hatched && stroke.dash <= 0 && stroke.color.a == 255 && width_of(stroke) >= 2)
+            draw_list_.Flags &= ~ImDrawListFlags_AntiAliasedFill;
+        fill();
+        draw_list_.Flags = flags;
+    }
+
     void set_path(std::span<const Point> points) {
         draw_list_.PathClear();
         for (const Point p : points)
@@ -157,14 +178,19 @@ class Painter {
     void stroke_path(std::span<const Point> points, const Stroke& stroke, bool closed) {
         if (stroke.dash <= 0) {
             set_path(points);
-            outlines::path(draw_list_, packed(stroke.color), stroke.width,
+            outlines::path(draw_list_, packed(stroke.color), width_of(stroke),
                            closed ? ImDrawFlags_Closed : ImDrawFlags_None);
             return;
         }
         for_each_dash(points, closed, stroke.dash, stroke.gap, [&](std::span<const Point> dash) {
             set_path(dash);
-            outlines::path(draw_list_, packed(stroke.color), stroke.width);
+            outlines::path(draw_list_, packed(stroke.color), width_of(stroke));
         });
+    }
+
+    // Ignores the stroke's dashes.
+    void stroke_segment(Point from, Point to, const Stroke& stroke) {
+        outlines::segment(draw_list_, to_imgui(from), to_imgui(to), packed(stroke.color), width_of(stroke));
     }
 
     // All dashes of a straight line are copies of the first. Returns where the last, shorter one begins.
@@ -173,12 +199,11 @@ class Painter {
         const float length = distance(line.from, line.to);
         if (length < stroke.dash) return line.from;
         const Point along = (line.to - line.from) * (1 / length);
-        const Point first[]{line.from, line.from + along * stroke.dash};
-        dash_.record(draw_list_, [&] { stroke_path(first, {stroke.color, stroke.width}, false); });
+        dash_.record(draw_list_, [&] { stroke_segment(line.from, line.from + along * stroke.dash, stroke); });
         const float pitch = stroke.dash + std::max(stroke.gap, 0.5F);
-        float start = pitch;
-        for (; start + stroke.dash <= length; start += pitch)
-            dash_.add_to(draw_list_, {along.x * start, along.y * start});
+        const int copies = static_cast<int>((length - stroke.dash) / pitch);
+        dash_.add_copies_to(draw_list_, copies, {along.x * pitch, along.y * pitch});
+        const float start = pitch * static_cast<float>(copies + 1);
         return start < length ? line.from + along * start : line.to;
     }
 
@@ -204,13 +229,14 @@ class Painter {
 
     void paint_lines(const std::vector<Line>& lines, const Stroke& stroke) {
         for (const Line& line : lines) {
-            draw_list_.AddLine(to_imgui(line.from), to_imgui(line.to), packed(stroke.color), stroke.width);
+            draw_list_.AddLine(to_imgui(line.from), to_imgui(line.to), packed(stroke.color), width_of(stroke));
         }
     }
 
     ImDrawList& draw_list_;
     const PaintFonts& fonts_;
     Point offset_;
+    bool rounds_widths_;
     Triangles dash_;
 };
 
@@ -222,30 +248,53 @@ void paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, P
         std::visit(painter, shape);
 }
 
+// Messages come and go in the middle of a scene. The shapes after them must keep their slots, and thus their triangles.
+void ScenePainter::fit_slots_to(std::span<const Shape> shapes) {
+    if (slots_.size() == shapes.size()) return;
+    const auto same_end =
+        std::mismatch(slots_.rbegin(), slots_.rend(), shapes.rbegin(), shapes.rend(), has_shape).first;
+    const auto tail = static_cast<std::size_t>(same_end - slots_.rbegin());
+    const std::size_t head = std::min(slots_.size(), shapes.size()) - tail;
+    std::vector<Slot> fitted(shapes.size());
+    std::move(slots_.rbegin(), same_end, fitted.rbegin());
+    for (std::size_t i = 0; i < head; ++i) {
+        fitted[i] = std::move(slots_[i]);
+        if (i + fitted[i].batch_size > head) fitted[i].batch_size = 0;
+    }
+    slots_ = std::move(fitted);
+}
+
 void ScenePainter::paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, Point offset) {
+    constexpr std::size_t kMaxBatchSize = 32; // one shape that changes has its whole batch painted again
     if (offset != offset_ || surface_of(draw_list) != surface_) slots_.clear();
     offset_ = offset;
     surface_ = surface_of(draw_list);
-    slots_.resize(scene.shapes.size());
+    fit_slots_to(scene.shapes);
     Painter painter(draw_list, fonts, offset);
-    bool is_valid = true;
-    for (std::size_t i = 0; i < slots_.size(); ++i) {
-        Slot& slot = slots_[i];
-        const Shape& shape = scene.shapes[i];
-        const bool is_same = is_valid && slot.shape == shape;
-        if (is_same && slot.is_recorded) {
-            slot.triangles.add_to(draw_list);
-            continue;
-        }
-        if (is_same) {
-            slot.triangles.record(draw_list, [&] { std::visit(painter, shape); });
-        } else {
-            slot.shape = shape;
-            std::visit(painter, shape);
-        }
-        slot.is_recorded = is_same;
+    for (std::size_t first = 0; first < slots_.size();) {
+        Slot& slot = slots_[first];
         // A new glyph may make Dear ImGui repack its font atlas, which invalidates the recorded triangles.
-        if (std::holds_alternative<Text>(shape)) is_valid = surface_of(draw_list) == surface_;
+        const bool is_recorded = slot.batch_size > 0 && surface_of(draw_list) == surface_;
+        const std::size_t max_end = std::min(slots_.size(), first + (is_recorded ? slot.batch_size : kMaxBatchSize));
+        std::size_t end = first;
+        // A new batch ends where a recorded one begins.
+        while (end < max_end && has_shape(slots_[end], scene.shapes[end]) &&
+               (end == first || slots_[end].batch_size == 0))
+            ++end;
+        if (end == first) {
+            slot.shape = scene.shapes[end++];
+            slot.batch_size = 0;
+            std::visit(painter, slot.shape);
+        } else if (is_recorded && end == max_end) {
+            slot.triangles.add_to(draw_list);
+        } else {
+            slot.triangles.record(draw_list, [&] {
+                for (std::size_t i = first; i < end; ++i)
+                    std::visit(painter, slots_[i].shape);
+            });
+            slot.batch_size = end - first;
+        }
+        first = end;
     }
 }
 

@@ -3,6 +3,10 @@
 
 #include <imgui.h>
 
+#include <cstddef>
+#include <span>
+#include <vector>
+
 #include "render/paint/paint_cache.h"
 #include "render/scene.h"
 
@@ -24,11 +28,15 @@ class ScenePainter {
     void paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, Point offset);
 
   private:
+    // Consecutive shapes that have not changed form a batch. The slot of the first one keeps the triangles of them all.
     struct Slot {
         Shape shape;
+        std::size_t batch_size = 0; // 0: no batch begins here
         Triangles triangles = {};
-        bool is_recorded = false;
     };
+
+    static bool has_shape(const Slot& slot, const Shape& shape) { return slot.shape == shape; }
+    void fit_slots_to(std::span<const Shape> shapes);
 
     std::vector<Slot> slots_; // by position in the scene
     Surface surface_;

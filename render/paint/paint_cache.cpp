@@ -1,7 +1,6 @@
 #include "render/paint/paint_cache.h"
 
 #include <algorithm>
-#include <span>
 
 namespace render {
 
@@ -21,18 +20,28 @@ void Triangles::copy_from(const ImDrawList& list, int first_vertex, int first_in
         index -= base;
 }
 
-void Triangles::add_to(ImDrawList& list, ImVec2 offset) const {
-    list.PrimReserve(static_cast<int>(indexes_.size()), static_cast<int>(vertices_.size()));
+// The space must be reserved. The caller writes the vertices.
+void Triangles::write_indexes(ImDrawList& list) const {
     const ImDrawIdx base = list._VtxCurrentIdx;
     list._IdxWritePtr =
         std::ranges::transform(indexes_, list._IdxWritePtr, [base](ImDrawIdx index) { return base + index; }).out;
-    const std::span added(list._VtxWritePtr, vertices_.size());
-    list._VtxWritePtr = std::copy(vertices_.begin(), vertices_.end(), list._VtxWritePtr);
-    if (offset.x != 0 || offset.y != 0) {
-        for (ImDrawVert& vertex : added)
-            vertex.pos = {vertex.pos.x + offset.x, vertex.pos.y + offset.y};
-    }
     list._VtxCurrentIdx += static_cast<unsigned>(vertices_.size());
+}
+
+void Triangles::add_to(ImDrawList& list) const {
+    list.PrimReserve(static_cast<int>(indexes_.size()), static_cast<int>(vertices_.size()));
+    write_indexes(list);
+    list._VtxWritePtr = std::copy(vertices_.begin(), vertices_.end(), list._VtxWritePtr);
+}
+
+void Triangles::add_copies_to(ImDrawList& list, int count, ImVec2 step) const {
+    list.PrimReserve(count * static_cast<int>(indexes_.size()), count * static_cast<int>(vertices_.size()));
+    for (int copy = 1; copy <= count; ++copy) {
+        const ImVec2 offset{step.x * static_cast<float>(copy), step.y * static_cast<float>(copy)};
+        write_indexes(list);
+        for (const ImDrawVert& vertex : vertices_)
+            *list._VtxWritePtr++ = {{vertex.pos.x + offset.x, vertex.pos.y + offset.y}, vertex.uv, vertex.col};
+    }
 }
 
 } // namespace render

@@ -26,10 +26,14 @@ class Triangles {
         copy_from(list, first_vertex, first_index);
     }
 
-    void add_to(ImDrawList& list, ImVec2 offset = {}) const;
+    void add_to(ImDrawList& list) const;
+    // Adds them `count` times: moved by `step`, by twice `step`, and so on.
+    void add_copies_to(ImDrawList& list, int count, ImVec2 step) const;
 
   private:
     void copy_from(const ImDrawList& list, int first_vertex, int first_index);
+
+    void write_indexes(ImDrawList& list) const;
 
     std::vector<ImDrawVert> vertices_;
     std::vector<ImDrawIdx> indexes_; // into vertices_

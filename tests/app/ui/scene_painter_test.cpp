@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <iterator>
+#include <random>
 #include <tuple>
 #include <vector>
 
@@ -39,6 +42,30 @@ TEST(ScenePainter, follows_the_scene_its_position_and_the_font_atlas) {
                 << frame;
         });
     }
+}
+
+TEST(ScenePainter, follows_shapes_that_are_added_changed_and_removed_anywhere) {
+    app_tests::Interface ui;
+    render::ScenePainter painter;
+    std::mt19937 random(1);
+    // There are few different shapes, so that a slot often meets an equal one from another place.
+    const auto any_box = [&] { return render::Box{{static_cast<float>(random() % 3), 0, 9, 9}, 2, {1, 2, 3}, {}}; };
+    render::Scene scene;
+    std::generate_n(std::back_inserter(scene.shapes), 100, any_box);
+    ui.in_frame([&] {
+        for (int edit = 0; edit < 400; ++edit) {
+            const auto at = scene.shapes.begin() + static_cast<std::ptrdiff_t>(random() % scene.shapes.size());
+            switch (random() % 6) {
+                case 0: scene.shapes.insert(at, any_box()); break;
+                case 1: scene.shapes.erase(at); break;
+                case 2: *at = any_box(); break;
+                default: break;
+            }
+            ASSERT_TRUE(triangles_of([&](ImDrawList& list) { render::paint(scene, list, ui.fonts()); }) ==
+                        triangles_of([&](ImDrawList& list) { painter.paint(scene, list, ui.fonts(), {}); }))
+                << edit;
+        }
+    });
 }
 
 } // namespace
