@@ -155,14 +155,15 @@ void draw_kept_logs(const StageCanvas& canvas, Rect area) {
     }
 }
 
-// Adds a table to the stage. Its nodes get no hit areas, because the ring has those.
-void add_to_stage(Scene table, Scene& stage) {
-    std::erase_if(table.hits, [](const HitArea& hit) { return std::holds_alternative<NodeTarget>(hit.target); });
-    std::ranges::move(table.shapes, std::back_inserter(stage.shapes));
-    std::ranges::copy(table.hits, std::back_inserter(stage.hits));
-    std::ranges::copy(table.halos, std::back_inserter(stage.halos));
-    std::ranges::copy(table.struck, std::back_inserter(stage.struck));
-    stage.logs = table.logs;
+// The nodes of the table get no hit areas, because the ring has those.
+void add_table(const StageCanvas& canvas, std::span<const LogRow> rows, const LogTableOptions& options) {
+    Scene& stage = canvas.scene;
+    const Rect stage_area = stage.area;
+    const auto earlier_hits = std::ssize(stage.hits);
+    stage = log_table(rows, canvas.view, canvas.themes, options, std::move(stage)).scene;
+    stage.area = stage_area;
+    const auto is_node = [](const HitArea& hit) { return std::holds_alternative<NodeTarget>(hit.target); };
+    stage.hits.erase(std::remove_if(stage.hits.begin() + earlier_hits, stage.hits.end(), is_node), stage.hits.end());
 }
 
 } // namespace
@@ -203,7 +204,7 @@ void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
                                   .headers = add_fields(canvas, leader, rows),
                                   .committed = world.committed.index,
                                   .fills_area = true};
-    add_to_stage(log_table(rows, view, canvas.themes, options).scene, canvas.scene);
+    add_table(canvas, rows, options);
     canvas.scene.logs.area = table_area;
     if (has_legend) {
         draw_log_legend(canvas.scene, view, legend_of(canvas, leader),

@@ -24,9 +24,9 @@ constexpr std::string_view op_name(raft::Op op) {
 // could show a number that is too large for the type.
 std::string abbreviate_number(std::int64_t number, std::size_t max_digits, std::size_t decimals) {
     std::string digits = std::to_string(number);
+    if (digits.size() <= max_digits + (number < 0 ? 1 : 0)) return digits;
     const std::string sign = number < 0 ? "-" : "";
     digits.erase(0, sign.size());
-    if (digits.size() <= max_digits) return sign + digits;
     const std::string fraction = decimals > 0 ? "." + digits.substr(1, decimals) : "";
     return sign + digits[0] + fraction + "e" + std::to_string(digits.size() - 1);
 }
@@ -51,7 +51,7 @@ std::string short_command(const raft::Command& command) {
     if (command.op == raft::Op::Other) return raft::foreign_command_text(command);
     if (command.op == raft::Op::Members) return members_text(command);
     std::string text(op_name(command.op));
-    if (raft::has_number(command.op)) text += " " + short_number(command.number);
+    if (raft::has_number(command.op)) text.append(1, ' ').append(short_number(command.number));
     return text;
 }
 

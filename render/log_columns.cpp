@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 
 #include "render/format.h"
 #include "render/stage/annotations.h"
@@ -16,17 +17,13 @@ constexpr float kEllipsisWidth = 1.05F; // also for the icon of a hidden snapsho
 constexpr float kMinGap = 0.1F;
 constexpr float kMinCellWidth = 1.04F;
 
+constexpr float kIndexGap = 0.6F; // between two indexes of several digits
+
 constexpr raft::Index kMaxFullyNumbered = 20; // in a table
+constexpr raft::Index kLongLog = 100;         // no table has space for so many entries
 
 float number_width(const LogCanvas& canvas, const std::string& text) {
     return text_width(text, crisp_size(canvas.text_size), Weight::Regular);
-}
-
-// The space for "…+12". It depends only on the number of digits, so that the entries do not jitter.
-float count_width(const LogCanvas& canvas, raft::Index count) {
-    if (count == 0) return 0;
-    return number_width(canvas, "+" + std::string(std::to_string(count).size(), '4')) +
-           (kEllipsisWidth + kCountGap) * canvas.text_size;
 }
 
 void write_number(const LogCanvas& canvas, Point middle, std::string text, Align align, bool is_dimmed) {
@@ -77,30 +74,43 @@ class ColumnLayout {
 
     Slot measure(raft::Index index) const {
         Slot slot{{.index = index, .width = kMinCellWidth * canvas_.text_size}};
-        // If there are many indexes or they are long, only some columns get theirs, starting with the newest.
-        const bool is_numbered = rows_.size() == 1 ? index < 100 : newest_ <= kMaxFullyNumbered;
-        if (is_numbered || index == newest_)
-            slot.width = std::max(slot.width, number_width(canvas_, std::to_string(index)));
+        // If there are many indexes or they are long, only some columns get theirs, starting with the newest. A table
+        // that can show only a part of the logs anyway has no need to save that space.
+        const bool is_table = rows_.size() > 1;
+        const bool is_excerpt = is_table && newest_ >= kLongLog;
+        if (is_excerpt || index == newest_ || (is_table ? newest_ <= kMaxFullyNumbered : index < kLongLog)) {
+            const float gap = is_excerpt ? kIndexGap * canvas_.text_size : 0;
+            slot.width = std::max(slot.width, number_width(canvas_, std::to_string(index)) + gap);
+        }
+        std::optional<EntrySymbol> measured; // most rows have the same entry as the one above
         for (const LogRow& row : rows_) {
             if (index == row.snapshot.last) {
                 slot.width = std::max({slot.width, number_width(canvas_, covered_text(index)),
                                        number_width(canvas_, row.snapshot.text) + 1.2F * canvas_.text_size});
             }
             if (index <= row.snapshot.last || index > row.last) continue;
-            const LogCell cell = row.cell_at(index);
+            LogCell cell = row.cell_at(index);
             slot.need = std::clamp(cell.need, slot.need, max_need_);
+            if (measured && measured->term == cell.entry.term && measured->command == cell.entry.command) continue;
             slot.full_width = std::max(slot.full_width, entry_width(cell.entry, canvas_.height, canvas_.text_size));
             slot.width = std::max(slot.width, entry_width({cell.entry.term}, canvas_.height, canvas_.text_size));
+            measured = std::move(cell.entry);
         }
         slot.full_width = std::max(slot.full_width, slot.width);
         if (slot.need == CommandNeed::Required) slot.show_command();
         return slot;
     }
 
-    float leading_width() const {
-        return slots_.front().index == start_ ? 0 : count_width(canvas_, slots_.front().index - 1);
+    // The space for "…+12". It depends only on the number of digits, so that the entries do not jitter.
+    float count_width(raft::Index count) const {
+        float width = count == 0 ? 0 : count_sign_width_;
+        for (; count > 0; count /= 10)
+            width += digit_width_;
+        return width;
     }
-    float trailing_width() const { return count_width(canvas_, newest_ - slots_.back().index); }
+
+    float leading_width() const { return slots_.front().index == start_ ? 0 : count_width(slots_.front().index - 1); }
+    float trailing_width() const { return count_width(newest_ - slots_.back().index); }
 
     float spare() const {
         float used = leading_width() + trailing_width() - gap_;
@@ -179,6 +189,8 @@ class ColumnLayout {
     raft::Index start_;
     raft::Index newest_ = 0;
     float gap_ = kMinGap * canvas_.text_size;
+    float digit_width_ = number_width(canvas_, "4");
+    float count_sign_width_ = number_width(canvas_, "+") + (kEllipsisWidth + kCountGap) * canvas_.text_size;
     std::vector<Slot> slots_;
 };
 

@@ -1,6 +1,7 @@
 #include "render/log_row.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/sim/capabilities.h"
 #include "render/format.h"
@@ -83,6 +84,30 @@ LogCell cell_of(const sim::World& world, const View& view, const sim::Authoritat
     return cell;
 }
 
+// The function LogRow::cell_at. It remembers the cells, because they are asked for several times: to try out widths, to
+// draw them and to draw their markers.
+class CellSource {
+  public:
+    CellSource(const sim::World& world, const View& view, raft::NodeId node)
+        : world_(world), view_(view), logs_(world), node_(node) {}
+
+    const LogCell& operator()(raft::Index index) {
+        if (cells_.empty()) cells_.resize(std::min(kMaxCells, sim::log_of(world_.servers[node_]).last_index()));
+        auto& [known_index, cell] = cells_[index % cells_.size()];
+        if (std::exchange(known_index, index) != index) cell = cell_of(world_, view_, logs_, {node_, index});
+        return cell;
+    }
+
+  private:
+    static constexpr raft::Index kMaxCells = 32; // as many as a wide table shows
+
+    const sim::World& world_;
+    const View& view_;
+    sim::AuthoritativeLog logs_;
+    raft::NodeId node_;
+    std::vector<std::pair<raft::Index, LogCell>> cells_; // by index modulo their number
+};
+
 } // namespace
 
 EntryBorder border_of(const sim::World& world, const sim::AuthoritativeLog& logs, const EntryTarget& entry) {
@@ -100,9 +125,7 @@ LogRow log_row_of(const sim::World& world, const View& view, raft::NodeId node) 
                .is_dimmed = !is_emphasized(view, world, NodeTarget{node}),
                .has_halo = !view.dim_rest && !view.step && is_highlighted(view, node, NodePart::Log),
                .node_has_halo = has_halo(view, world, NodeTarget{node})};
-    row.cell_at = [&world, &view, node, logs = sim::AuthoritativeLog(world)](raft::Index index) {
-        return cell_of(world, view, logs, {node, index});
-    };
+    row.cell_at = CellSource(world, view, node);
     if (const raft::Snapshot& snapshot = sim::snapshot_of(server)) {
         row.snapshot = {snapshot.last_index(), snapshot.last_term(), snapshot_text(world, snapshot),
                         !is_emphasized(view, world, EntryTarget{node, snapshot.last_index()})};

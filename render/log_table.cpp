@@ -46,8 +46,12 @@ float table_em(float rows, float font_size, const LogTableOptions& options) {
 class TablePainter {
   public:
     TablePainter(std::span<const LogRow> rows, const View& view, const StageThemes& themes,
-                 const LogTableOptions& options)
-        : rows_(rows), options_(options), space_(options.area), canvas_{table_.scene, view, themes, space_} {
+                 const LogTableOptions& options, Scene below)
+        : rows_(rows),
+          options_(options),
+          table_{std::move(below)},
+          space_(options.area),
+          canvas_{table_.scene, view, themes, space_} {
         table_.scene.area = options.area;
         for (const LogRow& row : rows)
             window().newest = std::max(window().newest, row.last);
@@ -137,8 +141,12 @@ class TablePainter {
         const float node_width =
             star_width_ + std::max(2.5F * radius_, widest([&](const LogRow& row) { return note_width(row.label); }));
         float width = options_.area.width - node_width - end_margin();
-        const LogColumns alone =
-            log_columns(canvas_, rows_, width, options_.large ? Commands::None : options_.commands, options_.from);
+        // Logs that are too long for the table take all of its width, and need not be laid out twice to learn that.
+        const bool is_too_long = static_cast<float>(window().newest) * canvas_.text_size > width + canvas_.text_size;
+        const LogColumns alone = is_too_long
+                                     ? LogColumns{.columns = {}, .width = width}
+                                     : log_columns(canvas_, rows_, width,
+                                                   options_.large ? Commands::None : options_.commands, options_.from);
         constexpr float kLargeCellWidth = 2.8F; // em; wider cells give way to the fields
         const float reserved = std::min({alone.width + 1, kMaxReservedWidth * em_,
                                          options_.large && !options_.headers.empty()
@@ -324,8 +332,8 @@ float log_table_height(int nodes, float pitch, float em) {
 }
 
 LogTable log_table(std::span<const LogRow> rows, const View& view, const StageThemes& themes,
-                   const LogTableOptions& options) {
-    return TablePainter(rows, view, themes, options).paint();
+                   const LogTableOptions& options, Scene below) {
+    return TablePainter(rows, view, themes, options, std::move(below)).paint();
 }
 
 void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point center, float em) {

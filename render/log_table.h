@@ -2,11 +2,10 @@
 // rows. cluster_logs.h fills it from a world, and term_table.h from an exam question.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
-
-#include <optional>
 
 #include "render/log_columns.h"
 
@@ -43,9 +42,9 @@ inline constexpr float kTightRowPitch = 1.5F; // with less, the text shrinks
 inline constexpr float kRowPitch = 2.7F;
 inline constexpr float kLargeRowPitch = 4.2F;
 
-// There must be at least one row.
+// There must be at least one row. The table is drawn on top of what `below` contains.
 LogTable log_table(std::span<const LogRow> rows, const View& view, const StageThemes& themes,
-                   const LogTableOptions& options);
+                   const LogTableOptions& options, Scene below = {});
 
 // The markers below the entries.
 enum class LogMarker {

@@ -127,7 +127,11 @@ TEST(LogTable, draws_only_the_visible_few_of_thousands_of_entries) {
     const Scene newest = with_table(world, view, 640);
     EXPECT_EQ(newest.logs.last, 5000U);
     EXPECT_GE(newest.logs.last - newest.logs.first, 2U);
-    EXPECT_LT(newest.shapes.size(), 300U);
+    View without_logs = view;
+    without_logs.visible.logs = false;
+    EXPECT_LT(newest.shapes.size() - with_table(world, without_logs, 640).shapes.size(), 150U);
+    for (raft::Index index = newest.logs.first; index <= newest.logs.last; ++index)
+        EXPECT_TRUE(has_text(newest, std::to_string(index))) << "every column has its index";
     picture_tests::expect_readable(newest, *view.theme);
 
     view.logs_from = 2;
