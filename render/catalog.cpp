@@ -30,8 +30,10 @@ void append(std::string& text, std::string_view suffix) {
 
 } // namespace
 
-Catalog::Catalog(std::map<std::string, std::string, std::less<>> texts) : texts_(std::move(texts)) {
-    for (const auto& [key, text] : texts_) {
+Catalog::Catalog(Texts texts) : texts_(std::make_shared<const Texts>(std::move(texts))) {
+    index_.reserve(texts_->size());
+    for (const auto& [key, text] : *texts_) {
+        index_.emplace(key, text);
         const auto add = [&](std::string_view rest) {
             after_articles_.emplace_back(rest.substr(0, rest.find_first_of("{*.,:\n")));
         };
@@ -49,8 +51,8 @@ bool Catalog::has_article_before(std::string_view rest) const {
 }
 
 std::string_view Catalog::get(std::string_view key) const {
-    const auto found = texts_.find(key);
-    return found == texts_.end() ? key : std::string_view(found->second);
+    const auto found = index_.find(key);
+    return found == index_.end() ? key : found->second;
 }
 
 std::string Catalog::fill(std::string_view key,

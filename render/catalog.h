@@ -4,8 +4,10 @@
 #include <functional>
 #include <initializer_list>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -13,8 +15,10 @@ namespace render {
 
 class Catalog {
   public:
-    Catalog() = default;
-    explicit Catalog(std::map<std::string, std::string, std::less<>> texts);
+    using Texts = std::map<std::string, std::string, std::less<>>; // by key
+
+    Catalog() : Catalog(Texts{}) {}
+    explicit Catalog(Texts texts);
 
     // The text of a key, or the key itself if it is missing, so that the omission is visible and tests find it.
     std::string_view get(std::string_view key) const;
@@ -23,15 +27,16 @@ class Catalog {
     std::string fill(std::string_view key,
                      std::initializer_list<std::pair<std::string_view, std::string_view>> values) const;
 
-    bool contains(std::string_view key) const { return texts_.find(key) != texts_.end(); }
-    const std::map<std::string, std::string, std::less<>>& all() const { return texts_; }
+    bool contains(std::string_view key) const { return index_.contains(key); }
+    const Texts& all() const { return *texts_; }
 
     // Returns whether the "A" before `rest` is the English article. It is if one of the catalog's texts has it in its
     // own words, followed by the same ones. An "A" that replaces a placeholder is the name of a node.
     bool has_article_before(std::string_view rest) const;
 
   private:
-    std::map<std::string, std::string, std::less<>> texts_;
+    std::shared_ptr<const Texts> texts_;                           // shared, so that a copy's index stays valid
+    std::unordered_map<std::string_view, std::string_view> index_; // into texts_; a frame looks up dozens of texts
     std::vector<std::string> after_articles_; // the words from each article to the next placeholder or punctuation
 };
 

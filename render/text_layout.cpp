@@ -82,8 +82,8 @@ bool is_digit(char32_t code) {
 // term 2. `last_non_space` is the last character that was not a space.
 bool may_break(char32_t last_non_space, char32_t before, char32_t after) {
     if (before == U' ') return after != U' ' && (!is_digit(after) || is_digit(last_non_space));
-    if (after == U' ' || is_closing_punctuation(after) || is_opening_punctuation(before)) return false;
-    return is_chinese(before) || is_chinese(after);
+    if (!is_chinese(before) && !is_chinese(after)) return false;
+    return after != U' ' && !is_closing_punctuation(after) && !is_opening_punctuation(before);
 }
 
 // A part of the text that is not broken, with the spaces after it.

@@ -10,7 +10,7 @@ constexpr sim::Time kMaxRounds = 512;
 constexpr std::uint64_t kMaxMessages = 60'000;
 
 // The style of a message depends on the one before it, so messages are also read from before the visible span. The
-// extra time is the span divided by this number.
+// extra time is at least the span divided by this number.
 constexpr sim::Time kLookBackDivisor = 32;
 
 } // namespace
@@ -28,7 +28,9 @@ Timeline timeline_of(const history::History& history, sim::Time from, sim::Time 
                       .messages = {}};
     if (!timeline.detailed) return timeline;
     const sim::Time end = std::min(to, known);
-    const sim::Time start = std::clamp<sim::Time>(from - span / kLookBackDivisor, 0, end);
+    // The start moves in steps, so that the cache stays valid while old messages scroll out of view.
+    const sim::Time look_back = std::max<sim::Time>(span / kLookBackDivisor, 1);
+    const sim::Time start = std::clamp<sim::Time>((from / look_back - 1) * look_back, 0, end);
     const std::pair events(history.first_event_at(start), history.first_event_at(end + 1));
     if (cache != nullptr && (cache->branch != history.identity() || cache->events != events))
         *cache = {history.identity(), events, messages_between(history, start, end)};

@@ -49,6 +49,10 @@ std::vector<std::string> headings_of(const history::History& history, const hist
     return headings;
 }
 
+bool has_stories(const EventListView& view) {
+    return !view.every_message && view.world != nullptr && sim::Capabilities(*view.world).knows_all_events();
+}
+
 EventListPlan plan_event_list(const history::History& history, const EventListView& view,
                               const render::Catalog& catalog) {
     EventListPlan plan{.inputs_identity = history.identity(),
@@ -59,8 +63,7 @@ EventListPlan plan_event_list(const history::History& history, const EventListVi
                        .headings = {},
                        .language = std::string(view.language),
                        .every_message = view.every_message,
-                       .has_stories = !view.every_message && view.world != nullptr &&
-                                      sim::Capabilities(*view.world).knows_all_events(),
+                       .has_stories = has_stories(view),
                        .expanded = view.expanded};
     if (view.limits.after == 0) plan.rows.rows.resize(plan.rows.past); // also the rest of the current row
     if (!plan.has_stories) plan.headings = headings_of(history, plan.rows, view.now, catalog);
@@ -157,7 +160,9 @@ const EventListData& list_events(EventListCache& cache, const history::History& 
     const std::tuple source{history.identity(),
                             history.event_count(),
                             history.first_event_at(view.now + 1),
-                            view.paused ? view.now : view.now / kHeadingInterval,
+                            view.paused         ? view.now
+                            : has_stories(view) ? 0
+                                                : view.now / kHeadingInterval,
                             std::string(view.language),
                             view.every_message,
                             view.paused,

@@ -209,7 +209,8 @@ TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_ba
         return parts + 2 * icon_width(style) + text_width(title) + style.em * (title.empty() ? 1 : 5) <=
                ImGui::GetIO().DisplaySize.x;
     };
-    if (title.empty() && !fits()) {
+    if (fits()) return plan;
+    if (title.empty()) {
         plan.height += ImGui::GetFrameHeight();
         plan.has_buttons = fits();
     }

@@ -39,11 +39,13 @@ CaptionLayout layout_caption(const Style& style, const Caption& caption, const C
     layout.has_note = !plan.is_subtitle || height_of(caption.text, kNormal) + note_height <= free_height;
     if (layout.has_note) free_height -= note_height;
 
-    layout.text_size = plan.is_subtitle ? layout.note_size : kNormal;
-    for (const float size : {kNormal, (kNormal + kTitle) / 2, kTitle, plan.is_compact ? kTitle : render::kHugeText}) {
-        if (height_of(caption.text, size) <= free_height) layout.text_size = size;
+    const float largest = plan.is_compact ? kTitle : render::kHugeText;
+    const float smallest = plan.is_subtitle ? layout.note_size : kNormal;
+    for (const float size : {largest, kTitle, (kNormal + kTitle) / 2, kNormal, smallest}) {
+        layout.text_size = size;
+        layout.spare_height = free_height - height_of(caption.text, size);
+        if (layout.spare_height >= 0) break;
     }
-    layout.spare_height = free_height - height_of(caption.text, layout.text_size);
     return layout;
 }
 

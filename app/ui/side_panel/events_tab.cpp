@@ -70,9 +70,11 @@ void EventRowPainter::begin_frame(const Style& style, float width, sim::Time lat
                         // Wide enough for every time in the list.
                         .time_width = std::max(text_width("00.000 s"),
                                                text_width(clock.is_known() ? "00:00:00.000" : seconds_text(latest))),
-                        .why_width = std::max(text_width(style.text("why.title")) + style.em / 2, style.touch_size),
+                        .why_width = std::max(text_width(style.text("why.title")) + style.em, style.touch_size),
                         .arrow_width = std::max(std::round(1.7F * style.em), style.touch_size)};
     if (std::exchange(layout_, layout) != layout) height_cache_.clear();
+    small_line_height_ = height_of(style, Piece{.kind = PieceKind::Small, .text = "x", .color = {}});
+    title_line_height_ = height_of(style, Piece{.kind = PieceKind::Title, .text = "x", .color = {}});
 }
 
 TextStyle EventRowPainter::font_of(const Style& style, PieceKind kind) {
@@ -159,9 +161,8 @@ void EventRowPainter::draw(const Style& style, const Piece& piece, ImVec2 corner
 }
 
 // The dot, the time and the buttons are centered on the first line of a title.
-float EventRowPainter::first_line_height(const Style& style, const ListedEvent& event) {
-    const PieceKind kind = event.weight == ListedEvent::Weight::Quiet ? PieceKind::Small : PieceKind::Title;
-    return height_of(style, Piece{.kind = kind, .text = "x", .color = {}});
+float EventRowPainter::first_line_height(const ListedEvent& event) const {
+    return event.weight == ListedEvent::Weight::Quiet ? small_line_height_ : title_line_height_;
 }
 
 void EventRowPainter::draw(const Style& style, const ListedEvent& event, RowTime when,
@@ -171,7 +172,7 @@ void EventRowPainter::draw(const Style& style, const ListedEvent& event, RowTime
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     if (fill) draw_list.AddRectFilled(corner, {corner.x + layout_.width, corner.y + height}, to_u32(*fill), em * 0.45F);
     const float top = corner.y + row_padding(style);
-    const float line_height = first_line_height(style, event);
+    const float line_height = first_line_height(event);
     float y = top;
     for (const Piece& piece : pieces_of(style, event, when, expanded)) {
         y += piece.space_above * em;
@@ -192,7 +193,7 @@ void EventRowPainter::draw(const Style& style, const ListedEvent& event, RowTime
 
 void EventRowPainter::draw_buttons(const Style& style, const ListedEvent& event, RowTime when,
                                    const history::ExpandedRows& expanded, ImVec2 corner, Actions& actions) {
-    const float height = std::round(first_line_height(style, event) + 2 * row_padding(style));
+    const float height = std::round(first_line_height(event) + 2 * row_padding(style));
     const float arrow_x = corner.x + layout_.width - layout_.arrow_width;
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     if (when == RowTime::Now) {

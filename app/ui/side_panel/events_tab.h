@@ -66,11 +66,13 @@ class EventRowPainter {
                                  const history::ExpandedRows& expanded) const;
     Piece heading_of(const Style& style, const ListedEvent& event) const;
     float height_of(const Style& style, const Piece& piece);
-    float first_line_height(const Style& style, const ListedEvent& event);
+    float first_line_height(const ListedEvent& event) const;
     void draw(const Style& style, const Piece& piece, ImVec2 corner) const;
 
     LogClock clock_;
     Layout layout_;
+    float small_line_height_ = 0;
+    float title_line_height_ = 0;
     std::map<std::string, float> height_cache_; // by the text of a piece, followed by its kind and its margins
 };
 

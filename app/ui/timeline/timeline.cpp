@@ -183,13 +183,16 @@ void draw_timeline(const Style& style, const PanelContext& context, const Timeli
     if (is_current_branch) view.violation = context.data.violation;
     const std::vector<render::Alarm> alarms =
         is_current_branch ? alarms_of(style, session) : std::vector<render::Alarm>();
+    // There are hundreds of items, and only the pointer and the keyboard look for one.
+    const bool needs_items =
+        view_state.keyboard_focus || ImGui::IsMouseHoveringRect(corner, {corner.x + size.x, corner.y + size.y});
     const render::TimelineOptions options{
         .filter = view_state.message_filter,
         .bookmarks = context.lesson_in_control() ? std::span<const sim::Bookmark>() : session.bookmarks(),
         .alarms = alarms,
         .causes = causes,
         .occurrences = is_current_branch ? occurrences_of(context) : std::span<const render::Occurrence>(),
-        .items = &items};
+        .items = needs_items ? &items : nullptr};
     const render::Scene scene =
         render::timeline_scene(source.timeline, view, {0, 0, size.x, size.y}, view_state.visible_from,
                                view_state.visible_to, session.now(), options);
