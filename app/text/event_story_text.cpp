@@ -46,24 +46,38 @@ RequestState state_of(const EventStory& request, const sim::World& world) {
     return is_lost && !will_retry ? RequestState::Lost : RequestState::Stranded;
 }
 
-std::string entry_text(std::string_view key, const EventStory::Append& append, const sim::World& world,
-                       const Catalog& catalog) {
-    int members = 0;
-    int copies = 0;
+struct Copies {
+    int count = 0;
+    int total = 0; // of the nodes that could have one
+};
+
+// With `counter`, only the members of that node's configuration count.
+Copies copies_of(const EventStory::Append& append, const sim::World& world, const raft::Node* counter = nullptr) {
+    Copies copies;
     for (const sim::Server& server : world.servers) {
-        // A leader that waits for copies counts only those of its members.
-        if (key == "line.waits" && !world.servers[append.leader].node.configuration.contains(server.node.id)) continue;
-        ++members;
-        if (stores(server, append)) ++copies;
+        if (counter != nullptr && !counter->configuration.contains(server.node.id)) continue;
+        ++copies.total;
+        if (stores(server, append)) ++copies.count;
     }
+    return copies;
+}
+
+StorySummary entry_summary(RequestState state, const EventStory::Append& append, const sim::World& world,
+                           const Catalog& catalog) {
+    const auto text = [&](std::string_view key, const Copies& copies = {}) {
+        return catalog.fill(key, {{"op", command_text(append.entry.command)},
+                                  {"node", node_name(append.leader, catalog)},
+                                  {"count", std::to_string(copies.count)},
+                                  {"total", std::to_string(copies.total)}});
+    };
+    if (state == RequestState::Committed) return {text("line.committed"), Tone::Leader};
+    if (state == RequestState::Lost) return {text("line.lost"), Tone::Trouble};
     // Once a majority stores the entry, the leader no longer waits for copies, but only for the replies that report
     // them.
-    if (key == "line.waits" && copies >= raft::majority_of(members))
-        return entry_text("line.stranded", append, world, catalog);
-    return catalog.fill(key, {{"op", command_text(append.entry.command)},
-                              {"node", node_name(append.leader, catalog)},
-                              {"count", std::to_string(copies)},
-                              {"total", std::to_string(members)}});
+    const Copies among_members = copies_of(append, world, &world.servers[append.leader].node);
+    if (state == RequestState::Waiting && among_members.count < raft::majority_of(among_members.total))
+        return {text("line.waits", among_members), Tone::Client};
+    return {text("line.stranded", copies_of(append, world)), Tone::Client};
 }
 
 StorySummary request_summary(const EventStory& request, const sim::World& world, const Catalog& catalog) {
@@ -74,13 +88,8 @@ StorySummary request_summary(const EventStory& request, const sim::World& world,
         summary = {catalog.fill("line.returns",
                                 {{"op", command_text(client.command)}, {"result", std::to_string(client.result)}}),
                    Tone::Leader};
-    } else if (state == RequestState::Committed) {
-        summary = {entry_text("line.committed", request.appends.back(), world, catalog), Tone::Leader};
-    } else if (state == RequestState::Lost) {
-        summary = {entry_text("line.lost", request.appends.back(), world, catalog), Tone::Trouble};
     } else if (state != RequestState::NotAppended) {
-        const std::string_view key = state == RequestState::Waiting ? "line.waits" : "line.stranded";
-        summary = {entry_text(key, request.appends.back(), world, catalog), Tone::Client};
+        summary = entry_summary(state, request.appends.back(), world, catalog);
     }
     const bool went_nowhere = state == RequestState::NotAppended && is_client_waiting(request) &&
                               client.node < world.node_count() && !world.servers[client.node].up;
