@@ -80,13 +80,14 @@ Scene narration_part(const Paragraph& narration, const sim::World& world, const 
 }
 
 // Returns the text in the largest size, up to `size`, at which it is at most `height` high.
-Paragraph layout_fitted(const std::vector<TextRun>& text, int nodes, float size, float width, float height) {
+Paragraph layout_fitted(const std::vector<TextRun>& text, int nodes, const Catalog* catalog, float size, float width,
+                        float height) {
     constexpr float kShrink = 0.9F;
     constexpr float kMinSize = 6;
-    Paragraph paragraph = layout_sentence(text, nodes, size, width);
+    Paragraph paragraph = layout_sentence(text, nodes, size, width, catalog);
     while (paragraph.height() > height && size > kMinSize) {
         size *= kShrink;
-        paragraph = layout_sentence(text, nodes, size, width);
+        paragraph = layout_sentence(text, nodes, size, width, catalog);
     }
     return paragraph;
 }
@@ -95,13 +96,14 @@ Scene caption_part(const PictureTexts& texts, const sim::World& world, const Vie
     const float em = view.font_size;
     const float width = std::max(em, area.width - 4 * em);
     const Rect upper{area.x, area.y, area.width, 0.6F * area.height};
-    const Paragraph text = layout_fitted(texts.narration, world.node_count(), 1.4F * em, width, upper.height);
+    const Paragraph text =
+        layout_fitted(texts.narration, world.node_count(), view.catalog, 1.4F * em, width, upper.height);
     Scene scene = narration_part(text, world, view, upper);
     const Rect lower{area.x, upper.bottom(), area.width, area.height - upper.height};
     scene.area = area;
     scene.shapes.insert(scene.shapes.begin(),
                         Box{.rect = area, .rounding = 0, .fill = view.theme->surface, .stroke = {}});
-    const Paragraph note = layout_fitted(*texts.note, world.node_count(), em, width, lower.height);
+    const Paragraph note = layout_fitted(*texts.note, world.node_count(), view.catalog, em, width, lower.height);
     write(scene, note, {area.x + 2 * em, lower.y}, view.theme->muted_text);
     draw_symbols(scene, note, {area.x + 2 * em, lower.y}, *view.theme, &world);
     return scene;

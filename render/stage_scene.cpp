@@ -45,24 +45,29 @@ std::vector<PartitionCuts> cut_positions(const StageCanvas& canvas, const Groups
 struct StageAreas {
     Rect ring;      // with the clients and the leases
     Rect table;     // empty unless the table of logs is outside `ring`; the layout of the ring may then include one
-    Rect violation; // the caption of a violation is at its bottom
+    Rect violation; // for the caption of a violation; it may cover the bottom of `table`
 };
 
 StageAreas areas_of(const View& view, Rect whole) {
     constexpr float kMinWidth = 42; // em; in a narrower stage, the layout of the ring finds a place for the table
     constexpr float kMinAspectRatio = 1.3F;
     constexpr float kTableShare = 0.42F; // of the width
-    if (view.log_panel.width > 0) return {area_above_violation(view, whole), view.log_panel, whole};
     const bool is_wide = whole.width >= std::max(kMinWidth * view.font_size, kMinAspectRatio * whole.height);
-    if (!view.visible.log_table || !view.visible.log_space || !is_wide)
-        return {area_above_violation(view, whole), {}, whole};
-    const float table_width = std::round(kTableShare * whole.width);
-    Rect ring{whole.x, whole.y, whole.width - table_width, whole.height};
-    const Rect table{ring.right(), whole.y, table_width, whole.height};
-    // A caption below the table leaves the nodes in their seats. Only if it does not fit there must they make way.
-    if (view.violation.facts.empty() || area_above_violation(view, table) != table) return {ring, table, table};
-    ring.height = area_above_violation(view, whole).height;
-    return {ring, table, whole};
+    StageAreas areas{.ring = whole, .table = {}, .violation = {}};
+    if (view.log_panel.width > 0) {
+        areas.table = view.log_panel;
+        areas.violation = view.violation_panel;
+    } else if (view.visible.log_table && view.visible.log_space && is_wide) {
+        areas.ring.width -= std::round(kTableShare * whole.width);
+        areas.table = {areas.ring.right(), whole.y, whole.width - areas.ring.width, whole.height};
+        areas.violation = violation_strip(view, areas.table);
+    }
+    // A caption below the table leaves the nodes in their seats. Only if it has no place there must they make way.
+    if (areas.violation.height <= 0) {
+        areas.violation = violation_strip(view, whole);
+        areas.ring.height -= areas.violation.height;
+    }
+    return areas;
 }
 
 // The part of the stage above or beside the table of logs.
@@ -93,6 +98,10 @@ void apply_camera(const StageCanvas& canvas, Rect area) {
     scene.shapes.emplace_back(Box{.rect = log_area, .rounding = 0, .fill = canvas.theme.background, .stroke = {}});
 }
 
+Rect panels_of(const View& view) {
+    return view.violation_panel.height > 0 ? bounding_rect(view.log_panel, view.violation_panel) : view.log_panel;
+}
+
 // A panel has the colour of the window's other panels, and lines that separate it from the stage and from them.
 void draw_panel(Scene& scene, const Theme& theme, Rect panel) {
     scene.shapes.emplace_back(Box{panel, 0, theme.surface, {}});
@@ -102,14 +111,13 @@ void draw_panel(Scene& scene, const Theme& theme, Rect panel) {
 
 void draw_table(const StageCanvas& canvas, const StageAreas& areas) {
     const View& view = canvas.view;
-    if (view.log_panel.width > 0) draw_panel(canvas.scene, *view.theme, view.log_panel);
+    if (view.log_panel.width > 0) draw_panel(canvas.scene, *view.theme, panels_of(view));
     const Rect area =
         areas.table.width > 0 ? grown(areas.table, -kLogPanelMargin * view.font_size) : canvas.layout.log_table;
     // A table that only replaces the logs beside the nodes on a small stage is hidden while all logs are empty.
     const bool has_content = view.visible.log_table || highlights_logs(view) || newest_index(canvas.world) > 0;
     if (!view.visible.logs || area.height <= 0 || !has_content) return;
-    const bool shares_area = overlap(area, areas.violation);
-    draw_cluster_logs(canvas, area, shares_area ? area_above_violation(view, areas.violation).bottom() : area.bottom());
+    draw_cluster_logs(canvas, area, overlap(area, areas.violation) ? areas.violation.y : area.bottom());
 }
 
 // Draws the icon for fast-forward in the middle of the ring, in place of the messages.
@@ -136,8 +144,8 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
     const StageAreas areas = areas_of(view, whole_area);
     const Rect area = areas.ring;
     Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
-    scene.shapes.reserve(256);
-    scene.hits.reserve(64);
+    scene.shapes.reserve(512);
+    scene.hits.reserve(256);
     const Rect lease_area{area.x, area.y, area.width, leases_height(world, view)};
     const Rect below_leases{area.x, lease_area.bottom(), area.width, area.height - lease_area.height};
     VisibleParts in_ring_area = view.visible;
@@ -174,7 +182,7 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
     }
     if (opacity < 1) draw_time_lapse_icon(canvas, 1 - opacity);
     apply_camera(canvas, areas.table.width > 0 ? bounding_rect(area, areas.table) : area);
-    scene.area = view.log_panel.width > 0 ? bounding_rect(whole_area, view.log_panel) : whole_area;
+    scene.area = view.log_panel.width > 0 ? bounding_rect(whole_area, panels_of(view)) : whole_area;
     draw_table(canvas, areas);
     draw_number_badges(scene, view);
     draw_violation(scene, view, areas.violation);

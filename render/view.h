@@ -110,6 +110,7 @@ struct View {
     raft::Index logs_from = 0; // the first column of the table of logs; 0: follow the focused or the newest entries
     // If not empty, the table of logs fills this panel outside the stage's area, and the scene includes the panel.
     Rect log_panel = {};
+    Rect violation_panel = {}; // below the log panel, for the caption of a violation; if empty, the nodes make way
     std::vector<KeptLogs> kept_logs = {}; // below the table
 
     bool interactive = false; // a click on the stage can heal a partition

@@ -146,6 +146,14 @@ Curve outline_around(const StageLayout& layout, const std::vector<Point>& member
     return outline;
 }
 
+// The window puts a button into one of the corners of the ring's area.
+bool may_be_under_button(const StageCanvas& canvas, Rect box) {
+    const Rect area = canvas.layout.ring_area;
+    const Point gap{std::min(box.x - area.x, area.right() - box.right()),
+                    std::min(box.y - area.y, area.bottom() - box.bottom())};
+    return canvas.view.interactive && gap.x < canvas.em(4.8F) && gap.y < canvas.em(2);
+}
+
 // Returns the first free position on a line, from its left end, where the caption covers no link. Positions beside a
 // line come next, the nearest first. For an outline, the line is the one from its leftmost to its rightmost point.
 std::optional<Rect> caption_position(const StageCanvas& canvas, const std::vector<Curve>& lines, Point size) {
@@ -163,6 +171,7 @@ std::optional<Rect> caption_position(const StageCanvas& canvas, const std::vecto
                 const Rect box{std::max(area.x, std::min(corner.x, area.right() - size.x)),
                                std::max(area.y, std::min(corner.y, area.bottom() - size.y)), size.x, size.y};
                 const Rect padded = grown(box, canvas.em(kGap));
+                if (may_be_under_button(canvas, box)) continue;
                 if (canvas.space.is_free(padded) && !canvas.space.is_crossed(padded)) return box;
             }
         }

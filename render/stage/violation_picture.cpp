@@ -53,7 +53,7 @@ std::optional<CaptionLayout> layout_caption(const View& view, Rect area) {
     Point next{kIndent * em + (beside ? title_width + kTitleGap * em : 0), beside ? 0 : title_height};
     float width = title_width;
     for (const ViolationMarks::Fact& fact : violation.facts) {
-        Paragraph text = layout_sentence({{fact.text}}, raft::kMaxNodes, fact_size, max_width - next.x);
+        Paragraph text = layout_sentence({{fact.text}}, raft::kMaxNodes, fact_size, max_width - next.x, view.catalog);
         for (const Paragraph::Piece& piece : text.pieces) {
             const float own = piece.symbol == Mention::Kind::None
                                   ? text_width(piece.text, text.size, Weight::Regular)
@@ -67,7 +67,6 @@ std::optional<CaptionLayout> layout_caption(const View& view, Rect area) {
     const float height = std::max(next.y - kFactRowGap * em, title_height);
     const Point corner{area.center().x - width / 2, area.bottom() - (kCaptionMargin + kPadding) * em - height};
     layout.box = grown({corner.x - kPadding * em, corner.y, width + 2 * kPadding * em, height}, kPadding * em);
-    if (area.bottom() - layout.box.y > kMaxHeightShare * area.height) return std::nullopt;
     layout.title = corner + Point{0, ((beside ? height : title_height) + kCapHeight * title_size(view)) / 2};
     for (auto& fact : layout.facts)
         fact.first = fact.first + corner;
@@ -140,12 +139,18 @@ Point draw_outline(Scene& scene, const View& view, const HitArea& item) {
 
 } // namespace
 
-Rect area_above_violation(const View& view, Rect area) {
-    if (const std::optional<CaptionLayout> caption = layout_caption(view, area)) area.height = caption->box.y - area.y;
-    return area;
+float violation_height(const View& view, float width) {
+    const std::optional<CaptionLayout> caption = layout_caption(view, {0, 0, width, 0});
+    return caption ? -caption->box.y : 0;
 }
 
-void draw_violation(Scene& scene, const View& view, Rect area) {
+Rect violation_strip(const View& view, Rect area) {
+    float height = violation_height(view, area.width);
+    if (height > kMaxHeightShare * area.height) height = 0;
+    return {area.x, area.bottom() - height, area.width, height};
+}
+
+void draw_violation(Scene& scene, const View& view, Rect strip) {
     const float em = view.font_size;
     const HitArea* previous = nullptr;
     for (std::size_t i = 0; i < view.violation.facts.size(); ++i) {
@@ -156,7 +161,8 @@ void draw_violation(Scene& scene, const View& view, Rect area) {
         center = {std::min(center.x, scene.area.right() - em), std::min(center.y, scene.area.bottom() - em)};
         draw_number_badge(scene, view, center, i + 1, view.theme->trouble_text);
     }
-    if (const std::optional<CaptionLayout> caption = layout_caption(view, area)) draw_caption(scene, view, *caption);
+    if (strip.height <= 0) return;
+    if (const std::optional<CaptionLayout> caption = layout_caption(view, strip)) draw_caption(scene, view, *caption);
 }
 
 } // namespace render

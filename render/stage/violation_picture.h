@@ -8,11 +8,15 @@
 
 namespace render {
 
-// Returns the part of `area` above the caption. That is all of it if there is no violation, or no space for a caption.
-Rect area_above_violation(const View& view, Rect area);
+// Returns the height in pixels that the caption needs. It is 0 if there is no violation, or its title is too wide.
+float violation_height(const View& view, float width);
 
-// Must be called when the scene is complete, because it finds the facts by their hit areas. `area` is the same as for
-// area_above_violation().
-void draw_violation(Scene& scene, const View& view, Rect area);
+// Returns the strip at the bottom of `area` that the caption takes. Its height is 0 if there is no caption, or if that
+// would take too much of the area.
+Rect violation_strip(const View& view, Rect area);
+
+// Must be called when the scene is complete, because it finds the facts by their hit areas. The caption is drawn at the
+// bottom of `strip`, unless that is empty.
+void draw_violation(Scene& scene, const View& view, Rect strip);
 
 } // namespace render

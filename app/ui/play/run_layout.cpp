@@ -15,6 +15,7 @@
 #include "app/ui/notices.h"
 #include "app/ui/play/responsive_layout.h"
 #include "app/ui/play/status_bars.h"
+#include "app/ui/shared/scene_view.h"
 #include "app/ui/shared/shortcuts.h"
 #include "app/ui/side_panel/next_events_list.h"
 #include "app/ui/stage/banners.h"
@@ -27,6 +28,7 @@
 #include "app/ui/timeline/timeline.h"
 #include "raft/sim/capabilities.h"
 #include "render/cluster_logs.h"
+#include "render/stage/violation_picture.h"
 #include "render/stage_scene.h"
 
 namespace app {
@@ -77,7 +79,8 @@ class RunLayout {
     void end_region(Edge edge, bool highlighted);
     render::Rect draw_strip(const Strip& strip, float y);
     float log_panel_height(float column_height) const;
-    void draw_stage(const render::Rect& rect, ImVec2 log_panel_size);
+    float violation_panel_height(ImVec2 below_table) const;
+    void draw_stage(const render::Rect& rect, ImVec2 log_panel_size, float violation_height);
     float draw_unusual_settings(float width);
     void draw_side_panel(const render::Rect& rect);
 
@@ -316,24 +319,38 @@ render::Rect RunLayout::draw_strip(const Strip& strip, float y) {
     return rect;
 }
 
-// Returns the height of the table of logs above the side panel, or 0 if the column is too short for both.
+// Returns the height of the table of logs above the side panel, or 0 if the column is too short for both. It is
+// the same for all tabs, so that a tab does not move away when it is clicked.
 float RunLayout::log_panel_height(float column_height) const {
-    constexpr float kMinSidePanelHeight = 12; // em
-    // Answers, rules, and the lists of clients and of next events are long, so the table leaves more space to them.
-    const bool is_tab_short = side_->current_tab == Tab::Events || side_->current_tab == Tab::Node;
-    const float preferred_pitch = is_tab_short && !manual_mode_ ? 3.1F : 2;
+    // In em. The rows grow beyond the usual pitch only if the side panel keeps its preferred height.
+    constexpr float kMinSidePanelHeight = 12;
+    constexpr float kPreferredSidePanelHeight = 25;
+    constexpr float kUsualPitch = 2;
+    constexpr float kMaxPitch = 3.1F;
     const auto height_with = [&](float pitch) {
         return render::cluster_logs_height(context_.world.node_count(), pitch, style_.em) +
                2 * render::kLogPanelMargin * style_.em;
     };
     const float available = std::min(0.56F * column_height, column_height - kMinSidePanelHeight * style_.em);
     if (available < height_with(render::kTightRowPitch) - 2 * style_.em) return 0;
-    return std::floor(std::min(available, height_with(preferred_pitch)));
+    // Manual mode adds its list of next events to the column.
+    const float spare = manual_mode_ ? 0 : column_height - kPreferredSidePanelHeight * style_.em;
+    return std::floor(std::min(available, std::clamp(spare, height_with(kUsualPitch), height_with(kMaxPitch))));
+}
+
+// Returns the height of a violation's caption between the table and the side panel, or 0 if it has no place there.
+float RunLayout::violation_panel_height(ImVec2 below_table) const {
+    constexpr float kMinRemainingHeight = 6; // em; for the tabs and one event
+    if (context_.data.violation.facts.empty()) return 0;
+    render::View view = view_of(style_, context_.view_state, context_.session.speed());
+    view.violation = context_.data.violation;
+    const float height = std::ceil(render::violation_height(view, below_table.x));
+    return below_table.y - height >= kMinRemainingHeight * style_.em ? height : 0;
 }
 
 // The table of logs is a part of the stage's scene, so the stage's window includes the column that the table is in. The
 // side panel lies on top of the rest of that column.
-void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size) {
+void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size, float violation_height) {
     begin_region("###stage", {rect.x, rect.y, rect.width + log_panel_size.x, rect.height}, style_.theme.background,
                  Region::Stage);
     memory_.stage_corner = {rect.x, rect.y};
@@ -351,8 +368,9 @@ void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size) {
         context_.data.caption == nullptr ? RunCaptionPlan{} : plan_run_caption(style_, size, controls);
     const float available_height = std::max(1.0F, rect.height - controls.height - caption.height);
     ImGui::SetCursorPos({0, 0});
-    memory_.stage = stage(style_, context_, focus_, {{rect.width, available_height}, top_margin, log_panel_size},
-                          {memory_.node_positions, memory_.gesture, memory_.stage_painter}, actions_);
+    memory_.stage =
+        stage(style_, context_, focus_, {{rect.width, available_height}, top_margin, log_panel_size, violation_height},
+              {memory_.node_positions, memory_.gesture, memory_.stage_painter}, actions_);
     memory_.offers_next_item = corner_buttons(style_, context_, memory_.stage, memory_.node_positions.last(), actions_);
     if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
@@ -408,9 +426,12 @@ ScreenLayout RunLayout::draw() {
     const float stage_width =
         std::max(1.0F, size_.x - side_width - (card_beside_stage_ ? card_beside_stage_->width : 0));
     const float logs_height = side_width > 0 && has_log_table() ? log_panel_height(middle_height) : 0;
-    draw_stage({0, y, stage_width, stage_height}, {logs_height > 0 ? side_width : 0, logs_height});
+    const float violation_height =
+        logs_height > 0 ? violation_panel_height({side_width, middle_height - logs_height}) : 0;
+    draw_stage({0, y, stage_width, stage_height}, {logs_height > 0 ? side_width : 0, logs_height}, violation_height);
     if (side_below) draw_side_panel({0, y + stage_height, size_.x, middle_height - stage_height});
-    if (side_ && !side_below) draw_side_panel({stage_width, y + logs_height, side_width, middle_height - logs_height});
+    const float above_side = logs_height + violation_height;
+    if (side_ && !side_below) draw_side_panel({stage_width, y + above_side, side_width, middle_height - above_side});
     memory_.card_rect = {0, size_.y, size_.x, 0};
     if (card_beside_stage_) memory_.card_rect = draw_strip(*card_beside_stage_, y);
     y = size_.y - height_of(below_);

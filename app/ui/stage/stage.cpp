@@ -248,6 +248,7 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     view.interactive = sim::Capabilities(world).accepts_inputs() && !context.lesson_in_control();
     view.motion = context.session.motion();
     view.log_panel = {space.size.x, 0, space.log_panel_size.x, space.log_panel_size.y};
+    view.violation_panel = {view.log_panel.x, view.log_panel.bottom(), view.log_panel.width, space.violation_height};
     const float top = std::min(space.top_margin, space.size.y / 2);
     render::Scene scene =
         render::stage_scene(world, view, {0, top, space.size.x, space.size.y - top}, memory.layout_cache);
@@ -266,7 +267,8 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
         draw_link_tool(style, world, *pointer.link, mouse, scene);
     draw_held_requests(style, world, view_state.held_requests, scene);
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
-    draw_list.PushClipRect(corner, {corner.x + size.x, corner.y + size.y}, true);
+    draw_list.PushClipRect(corner, {corner.x + size.x, corner.y + std::max(size.y, view.violation_panel.bottom())},
+                           true);
     memory.painter.paint(scene, draw_list, style.fonts, {corner.x, corner.y});
     draw_list.PopClipRect();
 

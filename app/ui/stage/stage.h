@@ -23,6 +23,7 @@ struct StageSpace {
     ImVec2 size;
     float top_margin = 0;       // stays free for notices
     ImVec2 log_panel_size = {}; // of the table of logs, to the right of `size`; 0 if the table is not in a panel
+    float violation_height = 0; // of the panel below the table, for the caption of a violation
 };
 
 // Draws at ImGui's cursor. Returns the painted scene, with its origin at the upper left corner of the stage.

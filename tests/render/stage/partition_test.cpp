@@ -153,6 +153,25 @@ TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
 
 INSTANTIATE_TEST_SUITE_P(Nodes, EveryPartition, testing::Range(2, 10));
 
+// A single node may sit too close to its neighbours for a straight line.
+TEST(Partition, two_arcs_of_the_ring_get_one_straight_line) {
+    for (int nodes = 4; nodes <= 7; ++nodes) {
+        const StageLayout layout = layout_nodes(nodes, {0, 0, 900, 700}, 14, {.log_space = false, .log_table = true});
+        for (int first = 0; first < nodes; ++first) {
+            sim::Partition partition{};
+            partition.group[static_cast<std::size_t>(first)] = 1;
+            for (int size = 2; size <= nodes - 2; ++size) {
+                partition.group[static_cast<std::size_t>((first + size - 1) % nodes)] = 1;
+                sim::World world = sim::make_world(render_tests::config(nodes));
+                sim::apply(world, partition);
+                const std::vector<Curve> lines = partition_lines_of(layout, groups_of(world));
+                ASSERT_EQ(lines.size(), 1U);
+                EXPECT_EQ(lines[0].size(), 2U) << group_names(groups_of(world), nodes);
+            }
+        }
+    }
+}
+
 TEST(Partition, outline_is_around_the_smaller_group) {
     sim::World world = sim::make_world(render_tests::config(5));
     sim::apply(world, sim::Partition{{0, 1, 0, 1, 1}});

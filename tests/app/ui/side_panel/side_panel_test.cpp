@@ -56,10 +56,13 @@ TEST(SidePanel, safety_tab_lists_violations_first) {
     ui.pause_at(600'000);
     ui.apply(app::ShowTab{app::Tab::Safety});
     ui.run_frames(5);
-    const float first = ui.rect_of("property_election_safety").value().y;
+    const auto position = [&] {
+        return ui.rect_of("property_election_safety").value().y - app_tests::window_of("###panel")->Pos.y;
+    };
+    const float first = position();
     ui.pause_at(720'000);
     ui.run_frames(5);
-    EXPECT_GT(ui.rect_of("property_election_safety").value().y, first) << "below the stale read";
+    EXPECT_GT(position(), first) << "below the stale read";
 }
 
 } // namespace

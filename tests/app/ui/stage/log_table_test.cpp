@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "render/text_layout.h"
 #include "tests/app/interface.h"
 #include "tests/picture/scene_checks.h"
 
@@ -76,6 +77,9 @@ TEST(LogTableInWindow, entry_reacts_to_the_mouse) {
     ui.move_to(ui.on_stage(entry));
     ui.run_frames(2);
     EXPECT_EQ(ui.view_state().hovered, entry);
+    ui.move_to(ui.rect_of("tab_events").value().center());
+    ui.run_frames(2);
+    EXPECT_FALSE(ui.view_state().hovered) << "the side panel lies on the stage's window, below the table";
     ui.click_at(ui.on_stage(entry));
     EXPECT_EQ(ui.view_state().selected, entry);
 }
@@ -108,6 +112,59 @@ TEST(LogTableInWindow, nodes_keep_their_seats_through_writes_and_partitions) {
             }
         }
     }
+}
+
+TEST(LogTableInWindow, caption_of_a_violation_moves_neither_nodes_nor_rows) {
+    for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{1920, 1080}}) {
+        for (const bool timeline : {false, true}) {
+            Interface ui({.scenario = app_tests::quiet_scenario(), .settings = {.timeline = timeline}, .size = size});
+            ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "stale-read.json").string()});
+            const auto has_caption = [&] {
+                return std::ranges::any_of(ui.program().memory().stage.shapes, [](const render::Shape& shape) {
+                    const auto* text = std::get_if<render::Text>(&shape);
+                    return text != nullptr && text->text.ends_with("Stale read");
+                });
+            };
+            ui.pause_at(690'000);
+            const std::vector<render::Point> before = seats(ui);
+            const render::Point entry = ui.on_stage(render::EntryTarget{2, 1});
+            ASSERT_FALSE(has_caption());
+            ui.pause_at(720'000);
+            EXPECT_EQ(seats(ui), before) << size.x << (timeline ? " with timeline" : "");
+            EXPECT_EQ(ui.on_stage(render::EntryTarget{2, 1}), entry);
+            EXPECT_TRUE(has_caption());
+        }
+    }
+}
+
+TEST(LogTableInWindow, tabs_below_it_keep_their_places_when_they_are_clicked) {
+    Interface ui({.scenario = scenario_with_entries(4), .settings = {.timeline = false}, .size = {1280, 720}});
+    ui.pause_at(1'500'000);
+    const float y = ui.rect_of("tab_events").value().y;
+    for (const char* tab : {"tab_rules", "tab_node", "tab_events"}) {
+        ui.click(tab);
+        ui.run_frames(2);
+        EXPECT_EQ(ui.rect_of(tab).value().y, y) << tab;
+    }
+}
+
+TEST(LogTableInWindow, button_in_the_corner_does_not_cover_the_caption_of_a_partition) {
+    Interface ui({.scenario = app_tests::quiet_scenario(3), .settings = {.timeline = false}, .size = {393, 760}});
+    ui.pause_at(500'000);
+    int captions = 0;
+    for (raft::NodeId node = 0; node < 3; ++node) {
+        ui.apply(app::ApplyInputs{sim::Heal{}});
+        ui.apply(app::ApplyInputs{sim::Isolate{node}});
+        render::Rect button = ui.rect_of("break_it").value();
+        button.y -= ui.program().memory().stage_corner.y;
+        for (const render::Shape& shape : ui.program().memory().stage.shapes) {
+            const auto* text = std::get_if<render::Text>(&shape);
+            if (text == nullptr || text->text != "Partition") continue;
+            ++captions;
+            EXPECT_FALSE(render::overlap(render::text_box(*text), button)) << raft::name_of(node);
+        }
+    }
+    EXPECT_GT(captions, 0);
 }
 
 TEST(LogTableInWindow, buttons_scroll_long_logs_on_a_phone) {
