@@ -337,7 +337,7 @@ LogTable log_table(std::span<const LogRow> rows, const View& view, const StageTh
 }
 
 void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point center, float em) {
-    const float half = em * 0.32F;
+    const float half = em * 0.42F;
     switch (marker) {
         case LogMarker::Committed:
             draw_bar(scene, center.x - em / 2, center.x + em / 2, center.y, kMatchThickness * em, theme.text);
@@ -350,7 +350,7 @@ void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point c
         case LogMarker::Match:
             draw_bar(scene, center.x - em / 2, center.x, center.y, kMatchThickness * em, theme.leader);
             scene.shapes.emplace_back(
-                Circle{.center = center, .radius = em * 0.28F, .fill = theme.leader, .stroke = {}});
+                Circle{.center = center, .radius = em * 0.36F, .fill = theme.leader, .stroke = {}});
             break;
         case LogMarker::NewEntry:
             scene.shapes.emplace_back(Box{rect_around(center, 1.2F * em, 1.2F * em), 0.2F * em, theme.sunken, {}});
@@ -360,8 +360,8 @@ void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point c
             scene.shapes.emplace_back(Polygon{.points = {{center.x, center.y - half},
                                                          {center.x + 1.2F * half, center.y + half},
                                                          {center.x - 1.2F * half, center.y + half}},
-                                              .fill = theme.surface,
-                                              .stroke = {theme.leader, em * 0.14F}});
+                                              .fill = theme.leader,
+                                              .stroke = {}});
             break;
     }
 }
