@@ -196,13 +196,14 @@ picture_panel() {
     open_window '"tab": "rules", "tabs": ["events", "why", "node", "clients", "rules", "safety"]' \
         "$story" --at 1000
     close_introduction
+    press v
     save
 }
 
 picture_causes() {
     open_window '' "$story" --at 1500
     close_introduction
-    press shift+w
+    press v shift+w
     save
 }
 
