@@ -16,11 +16,10 @@ constexpr float kCountGap = 0.35F;
 constexpr float kEllipsisWidth = 1.05F; // also for the icon of a hidden snapshot
 constexpr float kMinGap = 0.1F;
 constexpr float kMinCellWidth = 1.04F;
-
 constexpr float kIndexGap = 0.6F; // between two indexes of several digits
 
 constexpr raft::Index kMaxFullyNumbered = 20; // in a table
-constexpr raft::Index kLongLog = 100;         // no table has space for so many entries
+constexpr raft::Index kLongLog = 100;         // hardly any table has space for so many entries
 
 float number_width(const LogCanvas& canvas, const std::string& text) {
     return text_width(text, crisp_size(canvas.text_size), Weight::Regular);

@@ -157,12 +157,11 @@ EventListData build_list(const history::History& history, const EventListPlan& p
 const EventListData& list_events(EventListCache& cache, const history::History& history, const EventListView& view,
                                  const render::Catalog& catalog) {
     constexpr sim::Time kHeadingInterval = 10 * sim::kMillisecond;
+    const sim::Time heading_time = has_stories(view) ? 0 : view.now / kHeadingInterval; // stories have no headings
     const std::tuple source{history.identity(),
                             history.event_count(),
                             history.first_event_at(view.now + 1),
-                            view.paused         ? view.now
-                            : has_stories(view) ? 0
-                                                : view.now / kHeadingInterval,
+                            view.paused ? view.now : heading_time,
                             std::string(view.language),
                             view.every_message,
                             view.paused,

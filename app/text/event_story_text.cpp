@@ -51,11 +51,11 @@ struct Copies {
     int total = 0; // of the nodes that could have one
 };
 
-// With `counter`, only the members of that node's configuration count.
-Copies copies_of(const EventStory::Append& append, const sim::World& world, const raft::Node* counter = nullptr) {
+// If `leader` is given, only the members of its configuration count.
+Copies copies_of(const EventStory::Append& append, const sim::World& world, const raft::Node* leader = nullptr) {
     Copies copies;
     for (const sim::Server& server : world.servers) {
-        if (counter != nullptr && !counter->configuration.contains(server.node.id)) continue;
+        if (leader != nullptr && !leader->configuration.contains(server.node.id)) continue;
         ++copies.total;
         if (stores(server, append)) ++copies.count;
     }

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <string_view>
-#include <vector>
 
 #include <imgui_internal.h>
 
@@ -58,24 +56,16 @@ void draw_hints(const Style& style, const Settings& settings, render::Rect area,
         const std::string_view text = style.text(hint.key);
         // Two even lines are preferred, then two uneven ones, then one.
         float width = 0;
-        std::vector<std::string_view> lines;
-        const float line_height = ImGui::GetTextLineHeight();
-        const std::size_t max_lines = area.height >= 2 * line_height ? 2 : area.height >= line_height ? 1 : 0;
+        float height = 0;
         const bool fits = std::ranges::any_of(std::array{0.57F, 0.68F, 1.02F}, [&](float fraction) {
             width = std::ceil(fraction * text_width(text));
-            if (icon_width + width > area.width) return false;
-            lines = wrapped_lines(text, width);
-            return lines.size() <= max_lines;
+            height = wrapped_height(text, width);
+            return height <= std::min(2 * ImGui::GetTextLineHeight(), area.height) && icon_width + width <= area.width;
         });
         if (!fits) continue;
-        const float height = line_height * static_cast<float>(lines.size());
         const ImVec2 at{std::round(corner.x + area.x), std::round(corner.y + area.center().y - height / 2)};
         draw_hint_icon(style, hint.gesture, {at.x + 0.7F * style.em, at.y + height / 2});
-        for (std::size_t i = 0; i < lines.size(); ++i) {
-            ImGui::GetWindowDrawList()->AddText({at.x + icon_width, at.y + line_height * static_cast<float>(i)},
-                                                to_u32(style.theme.muted_text), lines[i].data(),
-                                                lines[i].data() + lines[i].size());
-        }
+        draw_wrapped({at.x + icon_width, at.y}, width, text, style.theme.muted_text);
         ImGui::ItemAdd({at.x, at.y, at.x + icon_width + width, at.y + height}, ImGui::GetID(hint.key), nullptr,
                        ImGuiItemFlags_NoNav | ImGuiItemFlags_NoTabStop);
         const float used = icon_width + width + kHintGap * style.em;
