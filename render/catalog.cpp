@@ -32,8 +32,10 @@ void append(std::string& text, std::string_view suffix) {
 
 Catalog::Catalog(Texts texts) : texts_(std::make_shared<const Texts>(std::move(texts))) {
     index_.reserve(texts_->size());
+    for (const Texts::value_type& text : *texts_)
+        index_.push_back({std::hash<std::string_view>{}(text.first), &text});
+    std::ranges::sort(index_, {}, &IndexEntry::hash);
     for (const auto& [key, text] : *texts_) {
-        index_.emplace(key, text);
         const auto add = [&](std::string_view rest) {
             after_articles_.emplace_back(rest.substr(0, rest.find_first_of("{*.,:\n")));
         };
@@ -50,9 +52,18 @@ bool Catalog::has_article_before(std::string_view rest) const {
     return std::ranges::any_of(after_articles_, [rest](const std::string& words) { return rest.starts_with(words); });
 }
 
+const std::string* Catalog::find(std::string_view key) const {
+    const std::size_t hash = std::hash<std::string_view>{}(key);
+    auto entry = std::ranges::lower_bound(index_, hash, {}, &IndexEntry::hash);
+    for (; entry != index_.end() && entry->hash == hash; ++entry) {
+        if (entry->text->first == key) return &entry->text->second;
+    }
+    return nullptr;
+}
+
 std::string_view Catalog::get(std::string_view key) const {
-    const auto found = index_.find(key);
-    return found == index_.end() ? key : found->second;
+    const std::string* text = find(key);
+    return text == nullptr ? key : std::string_view(*text);
 }
 
 std::string Catalog::fill(std::string_view key,

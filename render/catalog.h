@@ -1,13 +1,13 @@
 // The translated texts of the user interface in one language. The program loads them from assets/i18n.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 #include <initializer_list>
 #include <map>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -27,7 +27,7 @@ class Catalog {
     std::string fill(std::string_view key,
                      std::initializer_list<std::pair<std::string_view, std::string_view>> values) const;
 
-    bool contains(std::string_view key) const { return index_.contains(key); }
+    bool contains(std::string_view key) const { return find(key) != nullptr; }
     const Texts& all() const { return *texts_; }
 
     // Returns whether the "A" before `rest` is the English article. It is if one of the catalog's texts has it in its
@@ -35,8 +35,16 @@ class Catalog {
     bool has_article_before(std::string_view rest) const;
 
   private:
-    std::shared_ptr<const Texts> texts_;                           // shared, so that a copy's index stays valid
-    std::unordered_map<std::string_view, std::string_view> index_; // into texts_; a frame looks up dozens of texts
+    // A frame looks up dozens of texts, and hashes are much faster to compare than keys.
+    struct IndexEntry {
+        std::size_t hash = 0;
+        const Texts::value_type* text = nullptr;
+    };
+
+    const std::string* find(std::string_view key) const;
+
+    std::shared_ptr<const Texts> texts_;      // shared, so that the index of a copy stays valid
+    std::vector<IndexEntry> index_;           // sorted by hash
     std::vector<std::string> after_articles_; // the words from each article to the next placeholder or punctuation
 };
 
