@@ -28,17 +28,11 @@ void append(std::string& text, std::string_view suffix) {
     text += suffix;
 }
 
-} // namespace
-
-Catalog::Catalog(Texts texts) : texts_(std::make_shared<const Texts>(std::move(texts))) {
-    index_.reserve(texts_->size());
-    for (const Texts::value_type& text : *texts_)
-        index_.push_back({std::hash<std::string_view>{}(text.first), &text});
-    std::ranges::sort(index_, {}, &IndexEntry::hash);
-    for (const auto& [key, text] : *texts_) {
-        const auto add = [&](std::string_view rest) {
-            after_articles_.emplace_back(rest.substr(0, rest.find_first_of("{*.,:\n")));
-        };
+// Returns, for each English article "A" in `texts`, the words up to the next placeholder or punctuation.
+std::vector<std::string> words_after_articles(const Catalog::Texts& texts) {
+    std::vector<std::string> words;
+    const auto add = [&](std::string_view rest) { words.emplace_back(rest.substr(0, rest.find_first_of("{*.,:\n"))); };
+    for (const auto& [key, text] : texts) {
         const std::string_view view = text;
         if (view.starts_with("a ")) add(view.substr(1)); // a caption capitalizes a reason
         // A few texts about shipped scenarios name the node themselves.
@@ -46,6 +40,17 @@ Catalog::Catalog(Texts texts) : texts_(std::make_shared<const Texts>(std::move(t
             if (reads_as_article(view, at)) add(view.substr(at + 1));
         }
     }
+    return words;
+}
+
+} // namespace
+
+Catalog::Catalog(Texts texts)
+    : texts_(std::make_shared<const Texts>(std::move(texts))), after_articles_(words_after_articles(*texts_)) {
+    index_.reserve(texts_->size());
+    for (const Texts::value_type& text : *texts_)
+        index_.push_back({std::hash<std::string_view>{}(text.first), &text});
+    std::ranges::sort(index_, {}, &IndexEntry::hash);
 }
 
 bool Catalog::has_article_before(std::string_view rest) const {

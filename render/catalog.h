@@ -35,12 +35,15 @@ class Catalog {
     bool has_article_before(std::string_view rest) const;
 
   private:
-    // A frame looks up dozens of texts, and hashes are much faster to compare than keys.
+    // A text with the hash of its key. A frame looks up dozens of texts, and a binary search over hashes is faster than
+    // the string comparisons of std::map. Only app/ may use std::unordered_map, whose order differs between platforms.
+    // The order of the hashes differs too, so nothing but find() may read the index.
     struct IndexEntry {
         std::size_t hash = 0;
         const Texts::value_type* text = nullptr;
     };
 
+    // Returns null if the catalog has no such key.
     const std::string* find(std::string_view key) const;
 
     std::shared_ptr<const Texts> texts_;      // shared, so that the index of a copy stays valid
