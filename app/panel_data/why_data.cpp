@@ -7,6 +7,7 @@
 #include "app/panel_data/timeline_card_data.h"
 #include "app/text/event_list_text.h"
 #include "app/text/event_text.h"
+#include "app/text/flaw_text.h"
 #include "app/text/short_text.h"
 #include "app/text/target_facts.h"
 #include "raft/sim/capabilities.h"
@@ -80,13 +81,14 @@ ExplainedEvent explain_event(const Session& session, const Sentence& sentence, c
     const why::EventAt event{{session.position().branch, sentence.at}, sentence.number};
     const sim::Time earliest = session.playing() ? event.position.at - kCauseHorizon : 0;
     ExplainedEvent explained{.sentence = sentence};
-    if (sentence.rule) {
+    if (sentence.mistake) {
+        explained.rule = catalog.fill("practice.code_does", {{"does", card_of(*sentence.mistake, catalog).does}});
+    } else if (sentence.rule) {
         explained.rule =
             catalog.fill("why.rule", {{"rule", catalog.get(rule_key(*sentence.rule, run.config().options))}});
     }
-    const raft::RuleSet ignored_rules =
-        why::rules_against_count(session.history(), session.history().event(sentence.number));
-    explained.sentence.detail += ignored_text(ignored_rules, catalog);
+    const why::Miscount miscount = why::miscount_of(session.history(), session.history().event(sentence.number));
+    explained.sentence.detail += flaws_text(miscount.disabled_rules, miscount.mistakes, catalog);
     CausePath path;
     explained.causes =
         cause_sentences(run, event, earliest, catalog,

@@ -19,11 +19,11 @@ bool is_tally(const why::Statement& statement) {
     return !statement.members.empty();
 }
 
-// Such a vote may be from any term, so its sentence names none.
-bool is_about_uncleared_vote(const why::Statement& statement, const sim::World& world) {
+// If a vote is never cleared, it may be from any term. Its sentence then names that mistake instead of a term.
+std::optional<raft::Mistake> mistake_about_vote(const why::Statement& statement, const sim::World& world) {
     const bool is_about_vote = statement.kind == Kind::VotedForOther || statement.kind == Kind::VotedForItself ||
                                (statement.kind == Kind::Refused && value_of(statement.judgement, raft::Fact::VotedFor));
-    return is_about_vote && world.config.options.mistakes.contains(raft::Mistake::VoteNotCleared);
+    return is_about_vote ? world.config.options.mistakes.with(raft::MistakeInfo::KeepsOldVote).first() : std::nullopt;
 }
 
 // A rule without a sentence of its own gets the general one, which quotes the rule.
@@ -73,10 +73,14 @@ std::string with_number(std::string text, bool plural) {
 // "3 of 5", or "2 of the 3 new members".
 std::string quorum_text(const why::Statement& tally, const sim::World& world, const Catalog& catalog) {
     const bool is_everyone = tally.group == raft::Quorum::Group::Members && tally.members.size() == world.node_count();
-    return catalog.fill(is_everyone ? "answer.quorum" : "answer.quorum_of",
-                        {{"needed", std::to_string(raft::majority_of(tally.members.size()))},
-                         {"size", std::to_string(tally.members.size())},
-                         {"group", catalog.get(quorum_group_key(tally.group))}});
+    const int size = tally.members.size();
+    const int needed = tally.mistake ? raft::quorum_size(world.config.options, size) : raft::majority_of(size);
+    std::string text = catalog.fill(is_everyone ? "answer.quorum" : "answer.quorum_of",
+                                    {{"needed", std::to_string(needed)},
+                                     {"size", std::to_string(size)},
+                                     {"group", catalog.get(quorum_group_key(tally.group))}});
+    if (tally.mistake) text += catalog.fill("answer.by_mistake", {{"mistake", mistake_name(*tally.mistake, catalog)}});
+    return text;
 }
 
 // A statement that quotes a judgement takes its peer, term and index from the facts that the rule examined.
@@ -88,13 +92,17 @@ std::string statement_sentence(const why::Statement& statement, const sim::World
     };
     const std::string client = catalog.fill("answer.client", {{"client", std::to_string(statement.client)}});
     const std::string trace_key = key_in_trace(prefix, statement, world, catalog);
+    const std::optional<raft::Mistake> old_vote = mistake_about_vote(statement, world);
+    const std::optional<raft::Mistake> mistake = old_vote ? old_vote : statement.mistake;
+    std::string key = old_vote ? std::string(prefix) + "holds_vote" : statement_key(prefix, statement, catalog);
+    if (!trace_key.empty()) key = trace_key;
     const std::string text = catalog.fill(
-        !trace_key.empty()                          ? trace_key
-        : is_about_uncleared_vote(statement, world) ? std::string(prefix) + "holds_vote"
-                                                    : statement_key(prefix, statement, catalog),
+        key,
         {{"node", statement.node == raft::kClientSide ? client : node_name(statement.node, catalog)},
          {"nodes", listed_names(statement.nodes, catalog)},
          {"peer", node_name(static_cast<raft::NodeId>(fact(Fact::VotedFor, Fact::Server, statement.peer)), catalog)},
+         {"peer_term",
+          statement.peer < world.servers.size() ? std::to_string(world.servers[statement.peer].node.current_term) : ""},
          {"client", client},
          {"reason", trace_key.empty() ? "" : refusal_in_trace(statement.judgement, world, catalog)},
          {"term", std::to_string(fact(Fact::PrevTerm, Fact::CurrentTerm, statement.term))},
@@ -102,6 +110,7 @@ std::string statement_sentence(const why::Statement& statement, const sim::World
          {"time", seconds_text(statement.time)},
          {"message", statement.node == raft::kClientSide ? catalog.get("answer.request") : statement.message},
          {"quorum", is_tally(statement) ? quorum_text(statement, world, catalog) : ""},
+         {"mistake", mistake ? mistake_name(*mistake, catalog) : ""},
          {"rule", catalog.get(rule_key(statement.judgement.rule, world.config.options))}});
     return capitalized(with_number(text, statement.nodes.size() > 1));
 }

@@ -81,8 +81,8 @@ MoveReason input_reason(const history::History& history, sim::Time at, const Cat
         if (record.is_input<sim::Kill>() || record.is_input<sim::Restart>())
             reason.rule = catalog.get("story.persistent_state");
         if (record.is_input<sim::Kill>() && page.unsaved_state_of(record).any()) {
-            reason.is_flawed = world.config.timing.disk == 0 ||
-                               world.config.options.mistakes.contains(raft::Mistake::ReplyBeforeWrite);
+            reason.is_flawed =
+                world.config.timing.disk == 0 || world.config.options.mistakes.has(raft::MistakeInfo::SendsBeforeWrite);
             break;
         }
     }
@@ -155,19 +155,16 @@ MoveReason move_reason(const history::History& history, sim::Time at, std::span<
                        const Catalog& catalog) {
     const sim::World& world = history.newest_world();
     for (const history::JudgedStep& step : steps) {
-        std::optional<history::Decision> decision = history::decision_of(step.events, step.judgements);
+        const std::optional<history::Decision> decision = history::decision_of(step.events, step.judgements);
         if (!decision) continue;
         const history::RecordedEvent event = history.event(step.first_event + decision->position);
-        if (!decision->broken_rule && is_surprising_vote(history, event)) decision->judgement = decision->event.reason;
         const std::string what = sentence_of(event.page, event.record, world.node_count(), catalog).title;
-        const std::optional<explore::Flaw> flaw = flaw_behind(decision->event, world.config.options);
-        const bool is_mistake = flaw && std::holds_alternative<raft::Mistake>(*flaw);
+        const std::optional<raft::Mistake> mistake = decision->event.mistakes.first();
         MoveReason reason{catalog.fill("story.sentence", {{"what", what}}),
                           decision_sentence(bold(what), *decision, event, world.node_count(), catalog),
-                          decision_rule(*decision, is_mistake ? flaw_title(*flaw, catalog) : "", catalog),
-                          decision->broken_rule.has_value()};
-        if (is_mistake && !contradicts_judgement(*decision))
-            reason.mistake = catalog.fill("practice.code_does", {{"does", card_of(*flaw, catalog).does}});
+                          decision_rule(*decision, catalog), decision->broken_rule.has_value()};
+        if (mistake && !contradicts_judgement(*decision))
+            reason.mistake = catalog.fill("practice.code_does", {{"does", card_of(*mistake, catalog).does}});
         for (std::size_t i = 0; i < step.events.size(); ++i) {
             const auto [page, record] = history.event(step.first_event + i);
             if (i == decision->position || !is_worth_a_sentence(step.events[i].kind)) continue;

@@ -38,16 +38,19 @@ std::string decision_sentence(std::string_view what, const history::Decision& de
     const std::string why = decision.broken_rule ? ""
                             : judgement.rule == decision.event.reason.rule
                                 ? sentence_of(event.page, event.record, nodes, catalog).detail
-                                : judgement_text(judgement, judgement.counted, nodes, catalog);
+                                : reason_text(decision, judgement.counted, nodes, catalog);
     return catalog.fill(why.empty() ? "story.sentence" : "story.because", {{"what", what}, {"why", why}});
 }
 
-std::string decision_rule(const history::Decision& decision, std::string_view mistake, const render::Catalog& catalog) {
-    const raft::Rule rule = decision.broken_rule.value_or(decision.event.refused_by.value_or(decision.judgement.rule));
+std::string decision_rule(const history::Decision& decision, const render::Catalog& catalog) {
+    if (const auto mistake = decision.event.mistakes.first()) {
+        return catalog.fill("break.title_of_mistake", {{"name", mistake_name(*mistake, catalog)}}) + " · " +
+               citation_of(*mistake);
+    }
+    const raft::Rule rule = decision.broken_rule.value_or(decision.rule());
     std::string citation = citation_of(rule, catalog);
     if (raft::info(rule).box <= raft::Box::AppendEntries)
         citation = catalog.fill("story.in_figure_2", {{"citation", citation}});
-    if (!mistake.empty()) return std::string(mistake) + " · " + citation;
     return catalog.fill(decision.broken_rule ? "story.broken_rule" : "story.rule",
                         {{"name", catalog.get(rule_key(rule))}, {"citation", citation}});
 }

@@ -13,9 +13,8 @@ namespace app {
 std::string decision_sentence(std::string_view what, const history::Decision& decision,
                               const history::RecordedEvent& event, int nodes, const render::Catalog& catalog);
 
-// The rule that decided or was broken, with its place in Figure 2. If `mistake` is not empty, that title replaces
-// the name of the rule, which the mistake may get wrong in quite another way.
-std::string decision_rule(const history::Decision& decision, std::string_view mistake, const render::Catalog& catalog);
+// The mistake that the node made, or else the rule that decided or was broken, with its place in the paper.
+std::string decision_rule(const history::Decision& decision, const render::Catalog& catalog);
 
 // Returns whether the decision's judgement says why the node should not have acted as it did.
 bool contradicts_judgement(const history::Decision& decision);

@@ -40,6 +40,8 @@ std::string node_event_key(const raft::NodeEvent& event, const Catalog& catalog)
     const bool several = event.first < event.index;
     switch (event.kind) {
         case NodeEventKind::GrantsVote: return event.repeated ? "event.grants_vote_again" : default_key;
+        case NodeEventKind::CountsVote:
+            return event.ignored.contains(raft::Rule::LeadWithMajority) ? "event.counts_vote_again" : default_key;
         case NodeEventKind::BecomesLeader: return event.term == 0 ? "trace.becomes_leader" : default_key;
         case NodeEventKind::UsesMembers: return event.peer == raft::kNobody ? default_key : "trace.adds_learner";
         case NodeEventKind::RecognizesRetry:
@@ -57,6 +59,8 @@ std::string node_event_key(const raft::NodeEvent& event, const Catalog& catalog)
         case NodeEventKind::AppendsEntries: return several ? "event.appends_several_entries" : default_key;
         case NodeEventKind::RemovesConflict:
             return event.ignored.contains(raft::Rule::RemoveConflicts) ? "event.truncates_log" : default_key;
+        case NodeEventKind::MatchAdvances:
+            return event.ignored.contains(raft::Rule::MatchWhatIsAcknowledged) ? "event.match_assumed" : default_key;
         case NodeEventKind::SkipsEntries: return several ? "event.leaves_several_entries_out" : default_key;
         case NodeEventKind::LearnsCommit: return several ? "event.learns_several_commits" : default_key;
         case NodeEventKind::IgnoresRule: {
@@ -86,18 +90,6 @@ std::string_view waiting_key(const raft::NodeEvent& event, const history::Record
     return info.is(raft::NodeEventInfo::SendsMessage) ? "why.not_sent" : "";
 }
 
-// Returns the node event with the reason to display. The last rule checked before a request is appended is whether it
-// is a retry, but the reason to show is that the node is leader.
-raft::NodeEvent event_for_display(const history::Page& page, const history::Record& record) {
-    raft::NodeEvent event = page.node_event_of(record);
-    const bool appends =
-        event.kind == NodeEventKind::AppendsRequest && event.reason.rule == raft::Rule::AppendRequestOnce;
-    if (appends && event.reason.held && !event.ignored.contains(raft::Rule::AppendOnlyAsLeader)) {
-        event.reason = {.rule = raft::Rule::AppendOnlyAsLeader, .held = true, .facts = {}};
-    }
-    return event;
-}
-
 // Joint consensus begins when all new servers have caught up; the judgement names only one of them.
 bool adds_several_servers(const raft::NodeEvent& event) {
     const bool caught_up = event.reason.rule == raft::Rule::CatchUpBeforeVoting && event.reason.held;
@@ -106,9 +98,22 @@ bool adds_several_servers(const raft::NodeEvent& event) {
     return configuration.is_joint() && configuration.members.without(configuration.old_members).size() > 1;
 }
 
+std::string citation_of_decision(const history::Decision& decision, const Catalog& catalog) {
+    const raft::NodeEvent& event = decision.event;
+    if (const auto mistake = event.mistakes.first()) return citation_of(*mistake);
+    // An election after a split vote follows from a rule for candidates (§5.2).
+    if (event.kind == NodeEventKind::StartsElection && value_of(event.reason, Fact::Votes))
+        return std::string(catalog.get("box.candidates")) + " · §5.2";
+    // Steps 7 and 8 apply if step 6 does not.
+    if (event.kind == NodeEventKind::InstallsSnapshot && event.reason.rule == raft::Rule::KeepLogAfterSnapshot)
+        return std::string(catalog.get("box.install_snapshot")) + " 7, 8 · §7";
+    return citation_of(decision.rule(), catalog);
+}
+
 void describe_node_event(Sentence& sentence, const history::Page& page, const history::Record& record, int nodes,
                          const Catalog& catalog) {
-    const raft::NodeEvent event = event_for_display(page, record);
+    const history::Decision decision = history::decision_of(page.node_event_of(record), {});
+    const raft::NodeEvent& event = decision.event;
     const bool has_command = event.entry.term != 0 || event.entry.command.op == raft::Op::Other;
     sentence.tone = history::importance_of(event.kind).tone;
     const std::string sending_key = key_of_sending(record, nodes);
@@ -130,30 +135,20 @@ void describe_node_event(Sentence& sentence, const history::Page& page, const hi
         sentence.detail = judgement_text(event.reason, page.holders_of(record), nodes, catalog);
         return;
     }
-    sentence.citation = citation_of(event.reason.rule, catalog);
-    sentence.rule = event.refused_by.value_or(event.reason.rule);
-    if (event.kind == NodeEventKind::IgnoresRule) { // The title already says that the rule is disabled.
-        sentence.detail = ignored_judgement_text(event.reason, page.holders_of(record), nodes, catalog);
+    sentence.rule = decision.rule();
+    sentence.mistake = event.mistakes.first();
+    sentence.citation = citation_of_decision(decision, catalog);
+    if (event.kind == NodeEventKind::IgnoresRule) { // The title already says that a rule is ignored.
+        sentence.detail = ignored_judgement_text(event.reason, page.holders_of(record), nodes, catalog) +
+                          flaws_text({}, event.mistakes, catalog);
         return;
     }
-    // An election after a split vote follows from a rule for candidates (§5.2).
-    if (event.kind == NodeEventKind::StartsElection && value_of(event.reason, Fact::Votes)) {
-        sentence.citation = std::string(catalog.get("box.candidates")) + " · §5.2";
-    }
-    if (event.kind == NodeEventKind::InstallsSnapshot && event.reason.rule == raft::Rule::KeepLogAfterSnapshot) {
-        // Steps 7 and 8 apply if step 6 does not.
-        sentence.citation = std::string(catalog.get("box.install_snapshot")) + " 7, 8 · §7";
-    }
-    sentence.detail = judgement_text(event.reason, page.holders_of(record), nodes, catalog);
-    if (event.refused_by) {
-        sentence.detail = catalog.get(refusal_key(*event.refused_by));
-        sentence.citation = citation_of(*event.refused_by, catalog);
-    }
+    sentence.detail = reason_text(decision, page.holders_of(record), nodes, catalog);
     if (adds_several_servers(event)) {
         sentence.detail = catalog.fill(
             "why.all_caught_up", {{"index", std::to_string(value_of(event.reason, Fact::CommitIndex).value_or(0))}});
     }
-    sentence.detail += ignored_text(event.ignored, catalog);
+    sentence.detail += flaws_text(event.disabled, event.mistakes, catalog);
     const std::string_view waiting = waiting_key(event, record);
     if (!waiting.empty()) sentence.detail += catalog.get(waiting);
 }
@@ -286,10 +281,6 @@ void describe_input(Sentence& sentence, const history::Page& page, const history
 }
 
 } // namespace
-
-std::string refusal_key(raft::Rule rule) {
-    return "refusal." + std::string(raft::info(rule).id);
-}
 
 std::string event_key(NodeEventKind kind) {
     return event_key_for_name(raft::name_of(kind));

@@ -22,18 +22,18 @@ struct Sentence {
     raft::NodeId node = raft::kNobody;
     history::Tone tone = history::Tone::Quiet;
     std::string title;
-    std::string detail;                  // may be empty
-    std::string citation;                // "AppendEntries 2 · §5.3"; may be empty
-    std::optional<raft::Rule> rule = {}; // the rule that decided, if there is one
-    std::vector<std::string> parts = {}; // one text per input, if the sentence describes several inputs
+    std::string detail;                        // may be empty
+    std::string citation;                      // "AppendEntries 2 · §5.3"; may be empty
+    std::optional<raft::Rule> rule = {};       // the rule that decided, if there is one
+    std::optional<raft::Mistake> mistake = {}; // the mistake that the node made, if any
+    std::vector<std::string> parts = {};       // one text per input, if the sentence describes several inputs
 };
 
 // Describes a record of the page; `nodes` is the size of the cluster.
 Sentence sentence_of(const history::Page& page, const history::Record& record, int nodes,
                      const render::Catalog& catalog);
 
-// The keys that sentence_of uses. Tests check that every language has them.
-std::string refusal_key(raft::Rule rule); // explains why a candidate did not get a vote
+// The key of an event's title. Tests check that every language has it.
 std::string event_key(raft::NodeEventKind kind);
 
 // Returns the causes of the event, newest first, back to the timers and inputs that began the chain, but not before

@@ -26,17 +26,17 @@ std::string with_reason(std::string_view what, std::string_view why, const Catal
     return catalog.fill(why.empty() ? "story.sentence" : "story.sentence_with_reason", {{"what", what}, {"why", why}});
 }
 
-std::string judgement_of(const history::RecordedEvent& event, int nodes, const Catalog& catalog) {
-    return judgement_text(event.page.node_event_of(event.record).reason, event.page.holders_of(event.record), nodes,
-                          catalog);
+std::string reason_of(const history::RecordedEvent& event, int nodes, const Catalog& catalog) {
+    return reason_text(history::decision_of(event.page.node_event_of(event.record), {}),
+                       event.page.holders_of(event.record), nodes, catalog);
 }
 
-// The reason of a node's event is the bare judgement, because the story already names the flaw.
+// The reason of a node's event names no flaw, because the story already does.
 std::string event_sentence(const history::RecordedEvent& event, int nodes, bool gives_reason, const Catalog& catalog) {
     const Sentence sentence = sentence_of(event.page, event.record, nodes, catalog);
     if (!gives_reason) return with_reason(sentence.title, "", catalog);
     const bool is_judged = event.record.kind == Record::Kind::NodeEvent;
-    return with_reason(sentence.title, is_judged ? judgement_of(event, nodes, catalog) : sentence.detail, catalog);
+    return with_reason(sentence.title, is_judged ? reason_of(event, nodes, catalog) : sentence.detail, catalog);
 }
 
 // Describes one step. An election that ends within the step is one sentence.
@@ -103,9 +103,12 @@ class StepNarrator {
             add(with_reason(what, "", catalog_), true);
         } else if (contradicts_judgement(decision)) {
             add(decision_sentence(what, decision, event, nodes_, catalog_), true);
-        } else if (const auto flaw = flaw_behind(decision.event, history_.newest_world().config.options)) {
-            const char* key = std::holds_alternative<raft::Rule>(*flaw) ? "story.ignores" : "story.errs";
-            add(with_reason(what, catalog_.fill(key, {{"name", flaw_name(*flaw, catalog_)}}), catalog_), true);
+        } else if (const auto mistake = decision.event.mistakes.first()) {
+            add(with_reason(what, catalog_.fill("story.errs", {{"name", flaw_name(*mistake, catalog_)}}), catalog_),
+                true);
+        } else if (const auto rule = decision.broken_rule) {
+            add(with_reason(what, catalog_.fill("story.ignores", {{"name", flaw_name(*rule, catalog_)}}), catalog_),
+                true);
         }
         // Some flaws do their harm beside the event, where no event shows it.
         for (const explore::Flaw& flaw : explore::flaws_of(history_.newest_world().config)) {
@@ -218,7 +221,7 @@ class StepNarrator {
             // A majority of some of the nodes needs its explanation.
             const bool has_fewer_members =
                 value_of(event.page.node_event_of(record).reason, raft::Fact::Members).has_value();
-            const std::string why = has_fewer_members ? judgement_of(event, nodes_, catalog_) : "";
+            const std::string why = has_fewer_members ? reason_of(event, nodes_, catalog_) : "";
             deviates ? add_deviation(wins, event) : add(with_reason(wins, why, catalog_));
         } else if (deviates) {
             add_deviation(sentence_of(event.page, event.record, nodes_, catalog_).title, event);
@@ -277,18 +280,6 @@ std::string flaw_name(const explore::Flaw& flaw, const Catalog& catalog) {
 std::string flaw_title(const explore::Flaw& flaw, const Catalog& catalog) {
     constexpr std::array kKeys{"break.title_of_rule", "break.title_of_mistake", "break.title_of_fault"};
     return catalog.fill(kKeys[flaw.index()], {{"name", flaw_name(flaw, catalog)}});
-}
-
-std::optional<explore::Flaw> flaw_behind(const raft::NodeEvent& event, const raft::Options& options) {
-    for (const raft::MistakeInfo& mistake : raft::kMistakes) {
-        raft::RuleSet rules{mistake.rule};
-        if (mistake.mistake == raft::Mistake::HalfIsMajority) rules.insert(raft::Rule::CommitOnlyOnMajority);
-        if (mistake.mistake == raft::Mistake::VoteNotCleared) rules.insert(raft::Rule::VoteOncePerTerm);
-        if (mistake.mistake == raft::Mistake::ReplyTermIgnored)
-            rules.insert_all({raft::Rule::CountOnlyCurrentVotes, raft::Rule::CountOnlyCurrentReplies});
-        if (options.mistakes.contains(mistake.mistake) && event.ignored.has_any(rules)) return mistake.mistake;
-    }
-    return history::decision_of(event, {}).broken_rule;
 }
 
 FlawCard card_of(const explore::Flaw& flaw, const Catalog& catalog) {

@@ -16,9 +16,6 @@ std::string flaw_name(const explore::Flaw& flaw, const render::Catalog& catalog)
 // Like flaw_name, for use outside a list of rules: "Without the rule “one vote per term”".
 std::string flaw_title(const explore::Flaw& flaw, const render::Catalog& catalog);
 
-// Returns the mistake or the disabled rule because of which the event breaks a rule, if it does.
-std::optional<explore::Flaw> flaw_behind(const raft::NodeEvent& event, const raft::Options& options);
-
 struct FlawCard {
     std::string does;   // what the flawed code does; empty for a missing rule
     std::string says;   // what the paper says

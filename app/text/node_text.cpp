@@ -130,7 +130,7 @@ std::vector<FactLine> vote_lines(const sim::World& world, raft::NodeId id, const
         lines.push_back(
             {std::string(catalog.get("node.needed")),
              catalog.fill(all_are_members ? "node.of" : "node.of_members",
-                          {{"count", std::to_string(raft::majority_of(members.size()))},
+                          {{"count", std::to_string(raft::quorum_size(node.options, members.size()))},
                            {"nodes", all_are_members ? std::to_string(members.size()) : spaced_names(members)}})});
     }
     return lines;

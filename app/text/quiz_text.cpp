@@ -82,18 +82,16 @@ std::string step_reason(const Quiz& quiz, const Catalog& catalog) {
     std::string text;
     // The reason speaks of the node's term after it has adopted that of the request.
     if (!quiz.is_about_reply() && quiz.after.current_term > quiz.node.current_term &&
-        value_of(quiz.reason, raft::Fact::CurrentTerm)) {
+        (value_of(quiz.reason, raft::Fact::CurrentTerm) || !quiz.decision.conditions.empty())) {
         text = catalog.fill("quiz.adopts",
                             {{"node", render::node_name(quiz.node.id)}, {"term", to_string(quiz.after.current_term)}});
     }
     // The engine's rejections carry more than those of Figure 2, which the question shows.
     const std::string why = quiz.retry
                                 ? std::string(catalog.get("quiz.backs_up"))
-                                : judgement_text(quiz.reason, quiz.reason.counted, quiz.node.options.nodes, catalog);
+                                : reason_text(quiz.decision, quiz.reason.counted, quiz.node.options.nodes, catalog);
     append_sentence(text, catalog.fill("quiz.decided_by", {{"what", step_outcome(quiz, catalog)}, {"why", why}}),
                     catalog);
-    if (quiz.reason.rule == raft::Rule::AppendOnlyFromCurrentTerm && quiz.correct == "yes")
-        append_sentence(text, catalog.get("quiz.matches_too"), catalog);
     if (quiz.reason.rule != raft::Rule::CommitWhatLeaderCommitted) return text;
     const raft::Index last_new = raft::entries_sent_by(quiz.message.body)->last_index();
     append_sentence(text, catalog.fill("quiz.last_new_entry", {{"index", to_string(last_new)}}), catalog);
@@ -101,7 +99,8 @@ std::string step_reason(const Quiz& quiz, const Catalog& catalog) {
 }
 
 std::string step_rule(const Quiz& quiz, const Catalog& catalog) {
-    const raft::Rule rule = quiz.reason.rule;
+    const raft::Rule rule = quiz.decision.rule();
+    if (quiz.decision.event.kind == raft::NodeEventKind::GrantsVote) return std::string(catalog.get("quiz.rule_vote"));
     if (quiz.kind == Quiz::Kind::Read) return std::string(catalog.get("quiz.rule_read"));
     if (quiz.kind == Quiz::Kind::Quorum)
         return std::string(catalog.get(quiz.node.configuration.is_joint() ? "quiz.rule_joint" : "quiz.rule_change"));

@@ -38,6 +38,7 @@ std::string_view variant_of(const raft::Judgement& judgement) {
             if (!value_of(judgement, Fact::CurrentTerm)) return ".any_term";
             return value_of(judgement, Fact::VotedFor) == value_of(judgement, Fact::Candidate) ? ".again" : "";
         case raft::Rule::VoteOnlyIfUpToDate:
+            if (fact_is(Fact::CandidateIndex, 0) && fact_is(Fact::LastIndex, 0)) return ".empty";
             if (fact_is(Fact::CandidateIndex, 0) || fact_is(Fact::LastIndex, 0)) return "";
             return value_of(judgement, Fact::CandidateTerm) == value_of(judgement, Fact::LastTerm) ? ".length"
                                                                                                    : ".term";
@@ -167,14 +168,49 @@ std::string log_comparison_text(const raft::Judgement& judgement, const Catalog&
                       catalog);
 }
 
-std::string ignored_text(raft::RuleSet ignored, const Catalog& catalog) {
+std::string refusal_key(raft::Rule rule) {
+    return "refusal." + std::string(raft::info(rule).id);
+}
+
+std::string reason_text(const history::Decision& decision, raft::NodeSet holders, int nodes, const Catalog& catalog) {
+    const raft::NodeEvent& event = decision.event;
+    if (event.refused_by) return std::string(catalog.get(refusal_key(*event.refused_by)));
+    const std::string judged = judgement_text(decision.judgement, holders, nodes, catalog);
+    if (event.lasting_obstacle) {
+        return catalog.fill("why.obstacle." + std::string(raft::info(*event.lasting_obstacle).id),
+                            {{"index", std::to_string(event.index)}, {"other", judged}});
+    }
     std::string text;
-    for (const raft::RuleInfo& rule : raft::kAllRules) {
-        if (!ignored.contains(rule.rule)) continue;
+    for (const raft::RuleInfo& rule : raft::kFigure2Rules) {
+        if (!decision.conditions.contains(rule.rule)) continue;
+        const bool is_repeated = event.repeated && rule.rule == raft::Rule::VoteOncePerTerm;
+        text += catalog.fill("why.met." + std::string(rule.id) + (is_repeated ? ".again" : ""),
+                             {{"term", std::to_string(event.term)}, {"candidate", node_name(event.peer, catalog)}});
+    }
+    if (event.kind == raft::NodeEventKind::GrantsPreVote && !text.empty()) text += catalog.get("why.met.no_leader");
+    return text + judged;
+}
+
+std::string flaws_text(raft::RuleSet disabled_rules, raft::MistakeSet mistakes, const Catalog& catalog) {
+    std::string text;
+    for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
+        if (!disabled_rules.contains(rule.rule)) continue;
         text += catalog.fill("why.ignored",
                              {{"name", catalog.get(rule_key(rule.rule))}, {"rule", citation_of(rule.rule, catalog)}});
     }
+    for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+        if (mistakes.contains(mistake.mistake))
+            text += catalog.fill("why.mistake", {{"name", mistake_name(mistake.mistake, catalog)}});
+    }
     return text;
+}
+
+std::string_view mistake_name(raft::Mistake mistake, const Catalog& catalog) {
+    return catalog.get("flaw." + std::string(raft::info(mistake).id));
+}
+
+std::string citation_of(raft::Mistake mistake) {
+    return "§" + std::string(raft::info(mistake).section);
 }
 
 std::string_view box_key(raft::Box box) {

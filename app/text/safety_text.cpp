@@ -115,13 +115,25 @@ Observation observe(Property property, const sim::World& world, const Win* win, 
 }
 
 // "“one vote in a term”, “a leader needs a majority”"
-std::string names_of_rules(raft::RuleSet rules, const Catalog& catalog) {
+// Names the guards on which the cluster cannot rely, and the mistakes that weaken one. A mistake that only costs
+// progress obeys its rule too strictly.
+std::string names_of_flaws(raft::RuleSet guards, const raft::Options& options, const Catalog& catalog) {
     std::string names;
+    const auto add = [&](std::string_view key, std::string_view name) {
+        if (!names.empty()) names += catalog.get("act.comma");
+        names += catalog.fill(key, {{"name", name}});
+    };
     for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
-        if (!rules.contains(rule.rule)) continue;
-        names += names.empty() ? "" : catalog.get("act.comma");
-        names += catalog.fill("safety.rule", {{"rule", catalog.get(rule_key(rule.rule))}});
+        if (guards.contains(rule.rule) && options.disabled_rules.contains(rule.rule))
+            add("safety.rule", catalog.get(rule_key(rule.rule)));
     }
+    for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+        const bool weakens_guard =
+            mistake.damage == raft::Damage::Safety && raft::MistakeSet{mistake.mistake}.rules().has_any(guards);
+        if (weakens_guard && options.mistakes.contains(mistake.mistake))
+            add("safety.mistake", mistake_name(mistake.mistake, catalog));
+    }
+    if (options.undermined_rules.has_any(guards)) add("break.disk_lost_data", "");
     return names;
 }
 
@@ -149,20 +161,19 @@ std::string key_of(Property property, std::string_view part) {
 
 std::string why_it_holds(Property property, const sim::World& world, const Win* win, const Catalog& catalog) {
     if (!sim::Capabilities(world).trusts_nodes()) return imported_trace_text(property, world, win, catalog);
-    const raft::RuleSet guards = why::guards_of(property, world);
-    const raft::RuleSet disabled(guards.bits() & world.config.options.broken_rules().bits());
+    const std::string flaws = names_of_flaws(why::guards_of(property, world), world.config.options, catalog);
     const Observation observation = observe(property, world, win, catalog);
     std::string text = observation.text;
     const auto add = [&](std::string_view part) {
         if (!text.empty()) text += catalog.get("safety.then");
         text += part;
     };
-    if (disabled.empty()) {
+    if (flaws.empty()) {
         // A mistake may undo the reason in a rule that is no guard.
         if (!observation.is_self_explanatory && world.config.options.mistakes.empty())
             add(catalog.get(key_of(property, "because")));
     } else if (world.node_count() > 1) { // a single node cannot contradict another
-        add(catalog.fill("safety.unguarded", {{"rules", names_of_rules(disabled, catalog)}}));
+        add(catalog.fill("safety.unguarded", {{"flaws", flaws}}));
     }
     return text;
 }

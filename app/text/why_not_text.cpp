@@ -205,6 +205,10 @@ bool repeats(const why::Statement& reason, const why::Statement& present) {
         case Kind::FewCopies:
             return same_nodes &&
                    (reason.kind == Kind::Stores || (reason.kind == Kind::Copies && reason.index == present.index));
+        case Kind::RejectsLeader:
+            return reason.kind == Kind::Refused && reason.nodes == raft::NodeSet{present.node} &&
+                   reason.node == present.peer && reason.judgement.rule == raft::Rule::AppendOnlyFromCurrentTerm;
+        case Kind::RefusedByMistake: return reason.kind == present.kind && same_parties;
         case Kind::OldTerm: return reason.kind == Kind::OldTermWith && same_parties;
         case Kind::Disconnected:
             return same_parties && (reason.kind == Kind::RequestCut || reason.kind == present.kind);

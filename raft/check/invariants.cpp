@@ -524,8 +524,9 @@ void Monitor::check_votes(const Context& context, const Node& leader) {
     }
     // A candidate votes for itself without sending a message.
     const raft::Disk& disk = context.world.servers[leader.id].disk;
-    const bool voted = (disk.current_term == leader.current_term || makes(leader, raft::Mistake::TermNotPersisted)) &&
-                       (disk.voted_for == leader.id || makes(leader, raft::Mistake::VoteNotPersisted));
+    const raft::MistakeSet mistakes = leader.options.mistakes;
+    const bool voted = (disk.current_term == leader.current_term || mistakes.has(raft::MistakeInfo::WritesNoTerm)) &&
+                       (disk.voted_for == leader.id || mistakes.has(raft::MistakeInfo::WritesNoVote));
     if (voted) votes_.cast(leader.current_term, leader.id, leader.id);
     const raft::NodeSet voters = votes_.voters(leader.current_term, leader.id);
     if (!configuration_of(context, leader).quorum(voters).is_reached()) report(context, minority);

@@ -57,6 +57,7 @@ class Effects {
         event_count = 0;
         disabled_rules_ = disabled_rules;
         ignored_ = {};
+        mistakes_ = {};
         ignored_judgements_.clear();
         if (trace_level_ != TraceLevel::Off) [[unlikely]] {
             last_judgement_ = kNoJudgement;
@@ -113,10 +114,17 @@ class Effects {
         ignored_.insert(rule);
     }
 
-    // Withdraws the record that a disabled rule was ignored. Call it when the node acts as the rule requires anyway.
+    // The same, and names the mistake.
+    [[gnu::noinline]] void ignore(Rule rule, Mistake mistake) {
+        ignore(rule);
+        mistakes_.insert(mistake);
+    }
+
+    // Withdraws the record that a rule was ignored. Call it when the node acts as the rule requires anyway.
     void mark_obeyed(Rule rule) {
         if (!ignored_.contains(rule)) return;
         ignored_.erase(rule);
+        if (ignored_.empty()) mistakes_ = {};
         std::erase_if(ignored_judgements_, [&](const Judgement& judgement) { return judgement.rule == rule; });
     }
 
@@ -158,6 +166,9 @@ class Effects {
             event->refused_by = refused_by;
         }
     }
+
+    // Sets NodeEvent::lasting_obstacle of the event that was just emitted. Requires that events are recorded.
+    void add_lasting_obstacle(Rule rule) { events.back().lasting_obstacle = rule; }
 
     // Ends the step. Emits an IgnoresRule event for each ignored rule that no event has reported yet.
     void end(Term term) {
@@ -203,6 +214,8 @@ class Effects {
         const RuleSet passed = std::exchange(passed_, {}).without({last_judgement_.rule});
         NodeEvent& event = events.emplace_back(kind, term, last_judgement_);
         event.ignored = std::exchange(ignored_, {});
+        event.disabled = event.ignored.intersection_with(disabled_rules_);
+        event.mistakes = std::exchange(mistakes_, {});
         event.passed = passed;
         if (info(kind).is(NodeEventInfo::Refuses)) refuse();
         ignored_judgements_.clear();
@@ -214,6 +227,8 @@ class Effects {
         for (const Judgement& judgement : ignored_judgements_) {
             NodeEvent& event = events.emplace_back(NodeEventKind::IgnoresRule, term, judgement);
             event.ignored.insert(judgement.rule);
+            event.disabled = event.ignored.intersection_with(disabled_rules_);
+            if (event.disabled.empty()) event.mistakes = mistakes_;
         }
         ignored_ = {};
         ignored_judgements_.clear();
@@ -222,8 +237,9 @@ class Effects {
     TraceLevel trace_level_;
     RuleSet disabled_rules_;
     Judgement last_judgement_;
-    RuleSet passed_;  // the rules whose conditions were true since the last event, if events are recorded
-    RuleSet ignored_; // the disabled rules ignored since the last event
+    RuleSet passed_;      // the rules whose conditions were true since the last event, if events are recorded
+    RuleSet ignored_;     // the rules ignored since the last event
+    MistakeSet mistakes_; // the mistakes made since then
     std::vector<Judgement> ignored_judgements_; // their judgements, if events are recorded
 };
 

@@ -67,6 +67,10 @@ bool is_term_up_to_date(const Node& node, const Message& message, Effects& out) 
                      {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}});
 }
 
+bool wins_by_length(LogPosition candidate, LogPosition own) {
+    return std::tie(candidate.index, candidate.term) >= std::tie(own.index, own.term);
+}
+
 // RequestVote step 2: the candidate's log must not be behind (§5.4.1).
 bool is_log_up_to_date(const Node& node, const RequestVote& request, Effects& out) {
     const LogPosition candidate{request.last_log_term, request.last_log_index};
@@ -76,9 +80,18 @@ bool is_log_up_to_date(const Node& node, const RequestVote& request, Effects& ou
                                           {Fact::CandidateIndex, candidate.index},
                                           {Fact::LastTerm, own.term},
                                           {Fact::LastIndex, own.index}});
-    const bool wins_by_length = std::tie(candidate.index, candidate.term) >= std::tie(own.index, own.term);
-    if (errs(node, Mistake::LengthBeforeTerm, wins_by_length != is_up_to_date, out)) return wins_by_length;
+    const bool is_longer = wins_by_length(candidate, own);
+    if (errs(node, Mistake::LengthBeforeTerm, is_longer != is_up_to_date, out)) return is_longer;
     return is_up_to_date;
+}
+
+// Follows the event of a refusal that has another reason.
+void report_outdated_log(const Node& node, LogPosition candidate, Effects& out) {
+    if (out.trace_level() == TraceLevel::Off || out.events.back().reason.rule == Rule::VoteOnlyIfUpToDate) return;
+    const LogPosition own = node.log.last_position();
+    const bool overlooks_it = node.options.disabled_rules.contains(Rule::VoteOnlyIfUpToDate) ||
+                              (makes(node, Mistake::LengthBeforeTerm) && wins_by_length(candidate, own));
+    if (candidate < own && !overlooks_it) out.add_lasting_obstacle(Rule::VoteOnlyIfUpToDate);
 }
 
 // A vote that is never cleared may be from any term, so an explanation must not name one.
@@ -139,8 +152,10 @@ void handle(Node& node, const Message& message, const RequestVote& request, Effe
         out.persist = true;
         if (node.role != Role::Leader) out.arm(Timer::Election);
     } else {
-        if (errs(node, Mistake::RequestVoteResetsTimer, node.role != Role::Leader, out)) out.arm(Timer::Election);
+        if (errs(node, Mistake::RequestVoteResetsTimer, node.role != Role::Leader && !out.arm_timer, out))
+            out.arm(Timer::Election);
         out.emit(NodeEventKind::RefusesVote, node.current_term, message.from);
+        report_outdated_log(node, {request.last_log_term, request.last_log_index}, out);
     }
     out.send(node.id, message.from, node.current_term, RequestVoteReply{granted, refused_by});
 }
@@ -249,6 +264,7 @@ void answer_pre_vote(const Node& node, const Received& event, const RequestPreVo
     const std::optional<Rule> refused_by = reason_to_refuse_pre_vote(node, event, request, out);
     out.emit(refused_by ? NodeEventKind::RefusesPreVote : NodeEventKind::GrantsPreVote, node.current_term,
              message.from);
+    if (refused_by) report_outdated_log(node, {request.last_log_term, request.last_log_index}, out);
     // The reply carries this node's term, so that a requester with an older term adopts it. Otherwise the requester
     // could ask for pre-votes forever.
     out.send(node.id, message.from, node.current_term,

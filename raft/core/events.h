@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "raft/core/configuration.h"
+#include "raft/core/mistakes.h"
 #include "raft/core/reflection.h"
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
@@ -47,7 +48,7 @@ enum class NodeEventKind : std::uint8_t {
     IgnoresStaleReply,    // from a past term or leadership
     IgnoresLateVote,      // from the current term, after the election was decided
     SkipsEntries,         // AppendMissing is disabled
-    IgnoresRule,          // a disabled rule was ignored, and no other event of the step reports it
+    IgnoresRule,          // the node acted against a rule, and no other event of the step reports it
     TakesSnapshot,        // a snapshot covers the log up to an entry (§7)
     ErasesVote,           // the node lost a vote that it cast in this term; correct Raft never does
     // Extensions.
@@ -332,6 +333,14 @@ struct NodeEvent {
     RuleSet ignored;                // disabled or mistaken rules that would have prevented or changed this action
     RuleSet passed;                 // other rules whose conditions were true since the step's previous event
     Judgement reason;
+
+    // What lies behind `ignored`.
+    RuleSet disabled;    // those of its rules that the user disabled
+    MistakeSet mistakes; // the mistakes that changed this action
+
+    // A node stops at the first condition that fails. If a later one fails too and is harder to meet, this is its rule:
+    // a new election does not improve a log (§5.4.1), and further copies do not commit an old entry (§5.4.2).
+    std::optional<Rule> lasting_obstacle;
 };
 
 RAFTARIUM_ABI_END

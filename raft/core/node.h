@@ -256,18 +256,18 @@ inline bool is_pre_candidate(const Node& node) {
     return node.pre_votes.granted.contains(node.id);
 }
 
-// For code outside a step, such as the disk. A step calls errs().
+// For a mistake that no event reports. Otherwise a step calls errs().
 inline bool makes(const Node& node, Mistake mistake) {
     return node.options.mistakes.contains(mistake);
 }
 
 // A step writes every mistake as `if (errs(…))`, followed by what the node does wrong. Returns whether the node makes
-// the mistake and the mistake `matters` in this case. If so, the step's next event reports `rule` as ignored.
+// the mistake and the mistake `matters` in this case. If so, the step's next event reports it, and `rule` as ignored.
 inline bool errs(const Node& node, Mistake mistake, Rule rule, bool matters, Effects& out) {
     if (!makes(node, mistake) || !matters) [[likely]] {
         return false;
     }
-    out.ignore(rule);
+    out.ignore(rule, mistake);
     return true;
 }
 
@@ -281,9 +281,14 @@ inline bool errs(const Node& node, Mistake mistake, bool matters, Effects& out) 
     return errs(node, mistake, decision != mistaken_decision, out) ? mistaken_decision : decision;
 }
 
+// Returns how many of this many members win an election or commit an entry: a majority, unless by a mistake.
+inline int quorum_size(const Options& options, int members) {
+    return options.mistakes.has(MistakeInfo::AcceptsHalf) ? (members + 1) / 2 : majority_of(members);
+}
+
 // The vote as the node writes it to disk.
 inline NodeId persisted_vote(const Node& node) {
-    return makes(node, Mistake::VoteNotPersisted) ? kNobody : node.voted_for;
+    return node.options.mistakes.has(MistakeInfo::WritesNoVote) ? kNobody : node.voted_for;
 }
 
 // Handles one event. This is the only function that changes a node. Afterwards `out` holds what the caller must do:

@@ -197,6 +197,8 @@ std::optional<Index> index_with_majority(const Node& node, Index first, Index la
     if (errs(node, Mistake::HalfIsMajority, Rule::CommitOnlyOnMajority, storage_quorum(node, last).is_half(), out))
         return last;
     out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, index);
+    if (out.trace_level() != TraceLevel::Off && !commits_by_counting(node, index))
+        out.add_lasting_obstacle(Rule::CommitOnlyCurrentTerm);
     return std::nullopt;
 }
 
@@ -239,6 +241,11 @@ NodeSet nodes_storing(const Node& leader, Index index) {
         if (leader.match_index[node] >= index) nodes.insert(node);
     }
     return nodes.intersection_with(NodeSet::first(leader.options.nodes));
+}
+
+bool commits_by_counting(const Node& leader, Index index) {
+    return leader.log.term_at(index) == leader.current_term ||
+           leader.options.disabled_rules.contains(Rule::CommitOnlyCurrentTerm);
 }
 
 void send_append_entries(Node& node, NodeId to, Effects& out) {

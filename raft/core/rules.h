@@ -237,6 +237,7 @@ class RuleSet {
     constexpr void erase(Rule rule) { bits_ &= ~bit(rule); }
     constexpr void insert_all(RuleSet others) { bits_ |= others.bits_; }
     constexpr bool has_any(RuleSet others) const { return (bits_ & others.bits_) != 0; }
+    constexpr RuleSet intersection_with(RuleSet others) const { return RuleSet(bits_ & others.bits_); }
     constexpr RuleSet without(RuleSet others) const { return RuleSet(bits_ & ~others.bits_); }
     constexpr bool empty() const { return bits_ == 0; }
     constexpr int size() const { return std::popcount(bits_); }

@@ -6,11 +6,10 @@ namespace explore {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-using raft::Mistake;
 using raft::Rule;
 
-// With these flaws, a node writes each index at most once in a term, and the entries that it applies stay in its log
-// until the end of the step. The search relies on that to tell entries apart.
+// Without these rules, a node still writes each index at most once in a term, and the entries that it applies stay in
+// its log until the end of the step. The search relies on that to tell entries apart.
 constexpr raft::RuleSet kCoveredRules{// clang-format off
     Rule::StepDownOnHigherTerm, Rule::ApplyWhatIsCommitted, Rule::StartElectionOnTimeout, Rule::VoteOnlyInCurrentTerm,
     Rule::VoteOncePerTerm, Rule::VoteOnlyIfUpToDate, Rule::LeadWithMajority, Rule::FollowLeaderOfThisTerm,
@@ -18,11 +17,6 @@ constexpr raft::RuleSet kCoveredRules{// clang-format off
     Rule::RemoveConflicts, Rule::AppendMissing, Rule::CommitWhatLeaderCommitted, Rule::CountOnlyCurrentReplies,
     Rule::MatchWhatIsAcknowledged, Rule::BackUpOnMismatch, Rule::CommitOnlyOnMajority, Rule::CommitOnlyCurrentTerm,
     Rule::ChangeOneAtATime, Rule::CommitBeforeChange, Rule::CatchUpBeforeVoting};
-constexpr raft::MistakeSet kCoveredMistakes{
-    Mistake::AppendEntriesClearsVote, Mistake::VoteNotPersisted, Mistake::CountsVotesNotVoters, Mistake::HalfIsMajority,
-    Mistake::LengthBeforeTerm, Mistake::CheckIgnoresTerm, Mistake::TruncatesWithoutConflict,
-    Mistake::MatchIndexFromOwnLog, Mistake::CommitScanStops, Mistake::RequestVoteResetsTimer,
-    Mistake::LeaderReadsLocally, Mistake::VoteNotCleared, Mistake::ReplyTermIgnored};
 // clang-format on
 
 bool is_correct(const SearchTask& task) {
@@ -45,7 +39,7 @@ bool covers_options(const SearchTask& task) {
     const bool may_join_late = task.bounds.changes && task.bounds.log >= task.start.committed.index + 10;
     // The messages of a state are a set, so without duplicates only one of two equal messages could arrive.
     return task.allowed.duplicates && !may_join_late && extensions.without(covered).empty() &&
-           disabled_rules.without(kCoveredRules).empty() && (mistakes.bits() & ~kCoveredMistakes.bits()) == 0 &&
+           disabled_rules.without(kCoveredRules).empty() && mistakes.with(raft::MistakeInfo::AllowsProof) == mistakes &&
            undermined_rules.empty() && std::ranges::all_of(task.faults, is_covered);
 }
 

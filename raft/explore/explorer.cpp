@@ -21,13 +21,12 @@ sim::Config new_cluster(const Flaws& flaws, int nodes) {
     config.options.nodes = static_cast<std::uint8_t>(nodes);
     config.options.replicate = raft::Replicate::AtOnce;
     config.time_mode = sim::TimeMode::Manual;
-    if (contains(flaws, raft::Mistake::ReplyBeforeWrite)) config.timing.disk = 5 * sim::kMillisecond;
+    if (mistakes_of(flaws).has(raft::MistakeInfo::NeedsSlowDisk)) config.timing.disk = 5 * sim::kMillisecond;
     return with_flaws(std::move(config), flaws);
 }
 
 bool needs_crashes(const Flaws& flaws) {
-    return !storage_faults_of(flaws).empty() || contains(flaws, raft::Mistake::VoteNotPersisted) ||
-           contains(flaws, raft::Mistake::ReplyBeforeWrite) || contains(flaws, raft::Mistake::TermNotPersisted);
+    return !storage_faults_of(flaws).empty() || mistakes_of(flaws).has(raft::MistakeInfo::NeedsCrashes);
 }
 
 bool breaks_only_progress(Flaws flaws) {
@@ -166,7 +165,7 @@ std::vector<Bounds> Explorer::neighbors(const Bounds& bounds, int direction) con
     };
     const auto limit = [](std::uint64_t first) { return static_cast<std::int64_t>(first + Processes::kMaxGrowth); };
     const bool logs_grow =
-        request_.allowed.writes || bounds.changes || contains(request_.flaws, raft::Mistake::AppliesRetryAgain);
+        request_.allowed.writes || bounds.changes || mistakes_of(request_.flaws).has(raft::MistakeInfo::NeedsRetries);
     vary(&Bounds::log, request_.log.has_value() || !logs_grow, limit(narrowest_.log));
     vary(&Bounds::terms, request_.terms.has_value() || !request_.allowed.timeouts, limit(narrowest_.terms));
     vary(&Bounds::crashes, request_.crashes.has_value(), 1);

@@ -30,8 +30,7 @@ std::optional<Flaw> find_flaw(std::string_view id) {
 
 Damage damage_of(const Flaw& flaw) {
     using enum raft::Rule;
-    using enum raft::Mistake;
-    if (contains({CommitScanStops, RequestVoteResetsTimer, VoteNotCleared}, flaw)) return Damage::Progress;
+    if (const auto* mistake = std::get_if<raft::Mistake>(&flaw)) return raft::info(*mistake).damage;
     const auto* rule = std::get_if<raft::Rule>(&flaw);
     if (rule == nullptr || *rule == RemoveConflicts || *rule == FollowLeaderOfThisTerm) return Damage::Safety;
     if (*rule == CatchUpBeforeVoting) return Damage::Progress;
@@ -45,6 +44,14 @@ void toggle(Flaws& flaws, const Flaw& flaw) {
 
 bool contains(const Flaws& flaws, const Flaw& flaw) {
     return std::ranges::find(flaws, flaw) != flaws.end();
+}
+
+raft::MistakeSet mistakes_of(const Flaws& flaws) {
+    raft::MistakeSet mistakes;
+    for (const Flaw& flaw : flaws) {
+        if (const auto* mistake = std::get_if<raft::Mistake>(&flaw)) mistakes.insert(*mistake);
+    }
+    return mistakes;
 }
 
 std::vector<sim::StorageFault> storage_faults_of(const Flaws& flaws) {
@@ -72,10 +79,9 @@ Flaws flaws_of(const sim::Config& config, std::span<const sim::TimedInput> input
 sim::Config with_flaws(sim::Config config, const Flaws& flaws) {
     raft::Options& options = config.options;
     options.disabled_rules = {};
-    options.mistakes = {};
+    options.mistakes = mistakes_of(flaws);
     for (const Flaw& flaw : flaws) {
         if (const auto* rule = std::get_if<raft::Rule>(&flaw)) options.disabled_rules.insert(*rule);
-        if (const auto* mistake = std::get_if<raft::Mistake>(&flaw)) options.mistakes.insert(*mistake);
     }
     return config;
 }

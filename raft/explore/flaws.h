@@ -22,12 +22,7 @@ std::vector<Flaw> all_flaws();
 std::string_view id_of(const Flaw& flaw);
 std::optional<Flaw> find_flaw(std::string_view id);
 
-// The worst that a flaw does by itself.
-enum class Damage : std::uint8_t {
-    Safety,   // a property of Figure 3, or linearizability, can be violated
-    Progress, // the cluster can stay stuck where a correct one makes progress
-    Cost,     // neither is known to happen: the flaw wastes time or space
-};
+using Damage = raft::Damage;
 
 Damage damage_of(const Flaw& flaw);
 
@@ -37,6 +32,7 @@ using Flaws = std::vector<Flaw>;
 // Adds the flaw, or removes it if it is there.
 void toggle(Flaws& flaws, const Flaw& flaw);
 bool contains(const Flaws& flaws, const Flaw& flaw);
+raft::MistakeSet mistakes_of(const Flaws& flaws);
 std::vector<sim::StorageFault> storage_faults_of(const Flaws& flaws);
 
 // Returns the disabled rules and mistakes of a configuration, and the storage faults among the inputs.

@@ -127,8 +127,8 @@ std::uint64_t hash_of_message(const raft::Message& message) {
 Processes::Processes(const SearchTask& task)
     : bounds_(task.bounds),
       world_(task.start),
-      tracks_clients_(task.start.config.options.mistakes.contains(raft::Mistake::LeaderReadsLocally) ||
-                      task.start.config.options.mistakes.contains(raft::Mistake::AppliesRetryAgain)) {
+      tracks_clients_(task.start.config.options.mistakes.has(raft::MistakeInfo::NeedsReads) ||
+                      task.start.config.options.mistakes.has(raft::MistakeInfo::NeedsRetries)) {
     for (NodeId node = 0; node < world_.node_count(); ++node) {
         if (const sim::Client* client = detail::client_retrying_at(world_, node))
             retries_at_start_[node] = raft::ClientRequest{client->id, client->request, client->command};

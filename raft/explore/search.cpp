@@ -112,8 +112,8 @@ void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft:
     const bool leads = node.role == raft::Role::Leader;
     if (leads || task.allowed.timeouts) moves.push_back({.kind = FireTimer, .node = id});
     const bool appends = leads || node.options.disabled_rules.contains(raft::Rule::AppendOnlyAsLeader);
-    // Only this mistake makes a retry harmful, and only an ADD shows that it was applied twice.
-    const bool retries = makes(node, raft::Mistake::AppliesRetryAgain);
+    // Only such a mistake makes a retry harmful, and only an ADD shows that it was applied twice.
+    const bool retries = node.options.mistakes.has(raft::MistakeInfo::NeedsRetries);
     const auto any_write = retries ? std::optional(raft::Command{raft::Op::Add, 1}) : std::nullopt;
     if (leads && retries) moves.push_back({.kind = Retry, .node = id});
     if (task.allowed.writes && appends && node.log.last_index() < task.bounds.log) {
@@ -122,7 +122,7 @@ void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft:
             moves.push_back({.kind = Write, .node = id, .command = command});
     }
     // Any other read is an entry like a write, or is confirmed by a majority.
-    if (leads && makes(node, raft::Mistake::LeaderReadsLocally)) moves.push_back({.kind = Read, .node = id});
+    if (leads && node.options.mistakes.has(raft::MistakeInfo::NeedsReads)) moves.push_back({.kind = Read, .node = id});
     for (NodeId server = 0; leads && task.bounds.changes && server < node.options.nodes; ++server) {
         raft::NodeSet members = node.configuration.members;
         members.contains(server) ? members.remove(server) : members.insert(server);

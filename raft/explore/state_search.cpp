@@ -18,7 +18,7 @@ bool is_symmetric(const SearchTask& task) {
     const sim::World fresh = sim::make_world(config);
     // Messages wait for a disk in the order of their receivers, which renaming would not preserve.
     const bool holds_messages =
-        config.timing.disk > 0 && !config.options.mistakes.contains(raft::Mistake::ReplyBeforeWrite);
+        config.timing.disk > 0 && !config.options.mistakes.has(raft::MistakeInfo::SendsBeforeWrite);
     return !holds_messages && !task.goal && task.start.servers.size() <= kMaxSymmetricNodes &&
            task.start.events == fresh.events && config.disks.empty() && config.options.extensions.empty() &&
            config.options.initial_members.empty() && config.options.snapshot_every == 0;

@@ -33,18 +33,38 @@ std::pair<bool, int> rank_in_step(const raft::NodeEvent& event) {
 }
 
 // An event carries the last judgement before it, which is not always the one that a reader asks about.
-raft::Rule deciding_rule(const raft::NodeEvent& event) {
+std::optional<raft::Rule> better_rule(const raft::NodeEvent& event) {
     using enum raft::NodeEventKind;
     switch (event.kind) {
-        case GrantsVote: {
-            const bool compares_empty_logs = value_of(event.reason, raft::Fact::CandidateIndex) == 0U;
-            return event.repeated || compares_empty_logs ? raft::Rule::VoteOncePerTerm : event.reason.rule;
-        }
-        case AppendsRequest: return raft::Rule::AppendOnlyAsLeader;
         case CountsVote: return raft::Rule::LeadWithMajority;
         case AcceptsHeartbeat: return raft::Rule::AppendOnlyIfPreviousMatches;
-        default: return event.reason.rule;
+        default: return std::nullopt;
     }
+}
+
+// Returns the conditions that a node checks before it reaches the judgement and grants a request.
+raft::RuleSet conditions_before(const raft::Judgement& judgement) {
+    using enum raft::Rule;
+    if (judgement.rule == AppendMissing) return {AppendOnlyFromCurrentTerm}; // its facts show the consistency check
+    if (!judgement.held) return {};
+    switch (judgement.rule) {
+        case VoteOnlyIfUpToDate: return {VoteOnlyInCurrentTerm, VoteOncePerTerm};
+        case AppendOnlyIfPreviousMatches: return {AppendOnlyFromCurrentTerm};
+        case RemoveConflicts: return {AppendOnlyFromCurrentTerm, AppendOnlyIfPreviousMatches};
+        default: return {};
+    }
+}
+
+// Replaces the decision's judgement by that of the rule, if the step has one.
+void select_rule(Decision& decision, raft::Rule rule, std::span<const raft::Judgement> judgements) {
+    const auto found = std::ranges::find(judgements, rule, &raft::Judgement::rule);
+    if (rule != decision.judgement.rule && found != judgements.end()) decision.judgement = *found;
+    raft::RuleSet held = decision.event.passed;
+    for (const raft::Judgement& judgement : judgements) {
+        if (judgement.held) held.insert(judgement.rule);
+    }
+    const bool refuses = raft::info(decision.event.kind).is(raft::NodeEventInfo::Refuses);
+    decision.conditions = refuses ? raft::RuleSet() : conditions_before(decision.judgement).intersection_with(held);
 }
 
 struct StepCollector final : sim::StepObserver {
@@ -59,14 +79,26 @@ struct StepCollector final : sim::StepObserver {
 
 } // namespace
 
+std::optional<raft::Mistake> Decision::mistake_in_rule() const {
+    for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+        if (event.mistakes.contains(mistake.mistake) && mistake.rule == rule()) return mistake.mistake;
+    }
+    return std::nullopt;
+}
+
 Decision decision_of(const raft::NodeEvent& event, std::span<const raft::Judgement> judgements) {
     Decision decision{event, event.reason};
     for (const raft::RuleInfo& rule : raft::kAllRules) {
         if (event.ignored.contains(rule.rule)) decision.broken_rule = rule.rule;
     }
-    const raft::Rule rule = decision.broken_rule.value_or(deciding_rule(event));
-    const auto found = std::ranges::find(judgements, rule, &raft::Judgement::rule);
-    if (rule != event.reason.rule && found != judgements.end()) decision.judgement = *found;
+    // The last rule checked before a request is appended is whether it is a retry, but its reason is that the node
+    // leads.
+    if (event.kind == raft::NodeEventKind::AppendsRequest && event.reason.rule == raft::Rule::AppendRequestOnce &&
+        event.ignored.empty()) {
+        decision.judgement = {.rule = raft::Rule::AppendOnlyAsLeader, .held = true, .facts = {}};
+    }
+    select_rule(decision, decision.broken_rule.value_or(better_rule(event).value_or(decision.judgement.rule)),
+                judgements);
     return decision;
 }
 
@@ -76,6 +108,18 @@ std::optional<Decision> decision_of(std::span<const raft::NodeEvent> events,
     const auto main = std::ranges::max_element(events, {}, rank_in_step);
     Decision decision = decision_of(*main, judgements);
     decision.position = static_cast<std::size_t>(main - events.begin());
+    return decision;
+}
+
+std::optional<Decision> decision_about(raft::Node node, const raft::Message& message, std::optional<raft::Rule> part) {
+    raft::Effects effects(raft::TraceLevel::Judgements);
+    raft::step(node, raft::Received{message}, effects);
+    const auto refusal = std::ranges::find_if(effects.events, [](const raft::NodeEvent& event) {
+        return raft::info(event.kind).is(raft::NodeEventInfo::Refuses);
+    });
+    if (refusal != effects.events.end()) return decision_of(*refusal, {});
+    std::optional<Decision> decision = decision_of(effects.events, effects.judgements);
+    if (decision && part) select_rule(*decision, *part, effects.judgements);
     return decision;
 }
 

@@ -1,4 +1,4 @@
-// Picks out what decided a step of a node. Challenges, questions and counterexamples all take their reasons from here.
+// Picks out what decided a step of a node. Events, captions, questions and answers all take their reasons from here.
 #pragma once
 
 #include <optional>
@@ -16,14 +16,31 @@ struct Decision {
     raft::Judgement judgement; // why it happened; if `broken_rule` is set, it may say why it should not have
     std::optional<raft::Rule> broken_rule = {}; // a disabled or mistaken rule against which the node acted
     std::size_t position = 0;                   // of the event among those of its step
+
+    // If the node grants a request: the conditions of Figure 2 that held before `judgement`. A student must check them
+    // too.
+    raft::RuleSet conditions = {};
+
+    // The rule to name. Of several conditions that fail, it is the one that would remain if the others were met.
+    raft::Rule rule() const { return event.lasting_obstacle.value_or(event.refused_by.value_or(judgement.rule)); }
+
+    // The mistake of the event that gets this rule wrong, if there is one.
+    std::optional<raft::Mistake> mistake_in_rule() const;
 };
 
-// `judgements` are all those of the event's step (TraceLevel::Judgements).
+// `judgements` are all those of the event's step (TraceLevel::Judgements). A history keeps only the event's own, so
+// they may be left out.
 Decision decision_of(const raft::NodeEvent& event, std::span<const raft::Judgement> judgements);
 
 // Returns the decision behind the most important of a step's events, or nullopt if there is no event.
 std::optional<Decision> decision_of(std::span<const raft::NodeEvent> events,
                                     std::span<const raft::Judgement> judgements);
+
+// Lets a copy of the node handle the message, and returns what decides that, or nullopt if the node ignores it without
+// an event. A step may decide several things, such as what to remove and what to commit. If the node does not refuse
+// the message, `part` selects one of them.
+std::optional<Decision> decision_about(raft::Node node, const raft::Message& message,
+                                       std::optional<raft::Rule> part = {});
 
 struct JudgedStep {
     sim::Time at = 0;

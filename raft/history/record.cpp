@@ -16,9 +16,12 @@ namespace {
 // The words needed for a node event's entry: its term, its client and request, its command (two words), and the result.
 constexpr std::size_t kEntryWords = 5;
 
-// The maximum words per record: four facts, the refusing rule, the passed and ignored rules, the entry, and its
-// holders.
-constexpr std::size_t kMaxRecordWords = 4 + 3 + kEntryWords + 1;
+// The words for a node event that breaks a rule: the ignored rules, the disabled ones among them, and the mistakes.
+constexpr std::size_t kIgnoredWords = 3;
+
+// The maximum words per record: four facts, the passed rules, the refusing rule, the lasting obstacle, the ignored
+// rules, the entry, and its holders.
+constexpr std::size_t kMaxRecordWords = 4 + 3 + kIgnoredWords + kEntryWords + 1;
 
 std::optional<MessageRef> make_message_ref(const raft::Message* message) {
     if (message == nullptr) return std::nullopt;
@@ -191,9 +194,15 @@ void Page::write_node_event(const sim::World& world, const raft::NodeEvent& even
         record.flags |= Record::kRefusal;
         *word++ = static_cast<std::uint64_t>(*event.refused_by);
     }
+    if (event.lasting_obstacle) {
+        record.state |= Record::kObstacle;
+        *word++ = static_cast<std::uint64_t>(*event.lasting_obstacle);
+    }
     if (!event.ignored.empty()) {
         record.flags |= Record::kIgnored;
         *word++ = event.ignored.bits();
+        *word++ = event.disabled.bits();
+        *word++ = event.mistakes.bits();
     }
     if (is_about_entry(record)) word = write_entry(world.servers[record.node].node, event, word);
     words_.commit(word);
@@ -238,7 +247,12 @@ raft::NodeEvent Page::node_event_of(const Record& record) const {
         event.reason.facts[i] = raft::FactValue::from_word(words_[word++]);
     if (record.is(Record::kPassed)) event.passed = raft::RuleSet(words_[word++]);
     if (record.is(Record::kRefusal)) event.refused_by = static_cast<raft::Rule>(words_[word++]);
-    if (record.is(Record::kIgnored)) event.ignored = raft::RuleSet(words_[word++]);
+    if (record.has_obstacle()) event.lasting_obstacle = static_cast<raft::Rule>(words_[word++]);
+    if (record.is(Record::kIgnored)) {
+        event.ignored = raft::RuleSet(words_[word++]);
+        event.disabled = raft::RuleSet(words_[word++]);
+        event.mistakes = raft::MistakeSet(static_cast<std::uint32_t>(words_[word++]));
+    }
     if (!is_about_entry(record)) return event;
     event.entry.term = words_[word];
     event.entry.client = static_cast<raft::ClientId>(words_[word + 1] >> 32U);
@@ -257,7 +271,8 @@ raft::NodeSet Page::holders_of(const Record& record) const {
     if (record.kind != Record::Kind::NodeEvent || record.last == 0 || !depends_on_holders(record.rule)) return {};
     raft::NodeSet set;
     const std::size_t skipped_words = record.body + (record.is(Record::kPassed) ? 1U : 0U) +
-                                      (record.is(Record::kRefusal) ? 1U : 0U) + (record.is(Record::kIgnored) ? 1U : 0U);
+                                      (record.is(Record::kRefusal) ? 1U : 0U) + (record.has_obstacle() ? 1U : 0U) +
+                                      (record.is(Record::kIgnored) ? kIgnoredWords : 0U);
     const std::uint64_t bits = words_[record.word_offset + skipped_words + kEntryWords];
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if ((bits >> node & 1U) != 0) set.insert(node);

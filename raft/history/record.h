@@ -100,7 +100,7 @@ struct Record {
     static constexpr std::uint8_t kNoRetries = 4;   // Client: the request is sent without retries
     static constexpr std::uint8_t kAwaited = 32;    // NodeEvent: a snapshot is sent that its receiver lacks and can get
     static constexpr std::uint8_t kRefusal = 64;    // NodeEvent: a vote was refused, and the voter gave the rule
-    static constexpr std::uint8_t kIgnored = 128;   // NodeEvent: disabled rules were ignored
+    static constexpr std::uint8_t kIgnored = 128;   // NodeEvent: a disabled rule or a mistake changed it
     // Bits of `state`.
     static constexpr std::uint8_t kRole = 3;
     static constexpr std::uint8_t kUp = 4;
@@ -108,6 +108,7 @@ struct Record {
     static constexpr std::uint8_t kWaitsForDisk = 16; // NodeEvent: it waits for a slow disk
     static constexpr std::uint8_t kRepeated = 32;     // NodeEvent: it repeats an earlier event
     static constexpr std::uint8_t kNoRule = 64;       // NodeEvent: no rule was reported, so `rule` is meaningless
+    static constexpr std::uint8_t kObstacle = 128;    // NodeEvent: it has a lasting obstacle
 
     bool is(std::uint8_t flag) const { return (flags & flag) != 0; }
     bool is(raft::NodeEventKind event_kind) const {
@@ -124,6 +125,7 @@ struct Record {
     bool up() const { return (state & kUp) != 0; }
     bool paused() const { return (state & kPaused) != 0; }
     bool waits_for_disk() const { return (state & kWaitsForDisk) != 0; }
+    bool has_obstacle() const { return (state & kObstacle) != 0; }
     bool has_rule() const { return (state & kNoRule) == 0; }
 };
 

@@ -38,12 +38,12 @@ void add_to(RuleUse& total, const RuleUse& use) {
 JudgedRules judged_rules(const sim::NodeActed& acted) {
     if (!acted.has_rule) return {};
     const raft::NodeEvent& event = acted.event;
-    return judged_rules_of(event.kind, event.reason.rule, event.reason.held, event.passed, event.ignored);
+    return judged_rules_of(event.kind, event.reason.rule, event.reason.held, event.passed, event.disabled);
 }
 
 JudgedRules judged_rules(const Page& page, const Record& record) {
     if (record.kind != Record::Kind::NodeEvent || !record.has_rule()) return {};
-    const RuleSet ignored = record.is(Record::kIgnored) ? page.node_event_of(record).ignored : RuleSet();
+    const RuleSet ignored = record.is(Record::kIgnored) ? page.node_event_of(record).disabled : RuleSet();
     return judged_rules_of(static_cast<NodeEventKind>(record.subkind), record.rule, record.is(Record::kHeld),
                            page.passed_rules_of(record), ignored);
 }

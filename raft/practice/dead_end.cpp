@@ -18,7 +18,7 @@ bool can_add_entries(const Attempt& attempt) {
     };
     const raft::Options& options = attempt.world().config.options;
     const bool offers_retries =
-        options.mistakes.contains(raft::Mistake::AppliesRetryAgain) &&
+        options.mistakes.has(raft::MistakeInfo::NeedsRetries) &&
         std::ranges::count(attempt.world().clients, sim::Client::State::Waiting, &sim::Client::state) > 0;
     return moves.writes || moves.changes || offers_retries || !options.extensions.empty() ||
            std::ranges::any_of(attempt.world().servers, changes_members);
@@ -31,7 +31,7 @@ bool are_entries_final(const Attempt& attempt) {
     raft::Options options = world.config.options;
     options.disabled_rules =
         options.disabled_rules.without({raft::Rule::CommitOnlyCurrentTerm, raft::Rule::CommitOnlyOnMajority});
-    options.mistakes.erase(raft::Mistake::AppliesRetryAgain);
+    options.mistakes = options.mistakes.without(options.mistakes.with(raft::MistakeInfo::NeedsRetries));
     const auto is_safe = [&](const sim::Server& server) {
         const raft::Log& log = sim::log_of(server);
         return log.last_index() == 0 || check::threats_to(world, {log.last_index(), log.last_term()}).empty();

@@ -71,9 +71,8 @@ class Script {
     }
 
     // Ends the run with this message, if the question about it has the wanted answer.
-    std::optional<Quiz> ask(Quiz::Kind kind, MessageNumber number, const Wanted& wanted,
-                            std::optional<Rule> subject = {}) {
-        Quiz quiz = quiz_about(kind, node(message(number).to), message(number), subject);
+    std::optional<Quiz> ask(Quiz::Kind kind, MessageNumber number, const Wanted& wanted) {
+        Quiz quiz = quiz_about(kind, node(message(number).to), message(number));
         if (quiz.correct != wanted.answer) return std::nullopt;
         for (MessageNumber other = 0; other < player_.message_count(); ++other) {
             if (other != number) player_.play({.kind = MoveKind::Drop, .message = other});
@@ -261,7 +260,7 @@ std::optional<Quiz> vote_term(Draws& draws, const Wanted& wanted) {
     Script script(cluster_with(peers.logs));
     script.deliver(script.send(peers.third, kReceiver, draws.between(2, 3)));
     const MessageNumber request = script.send(peers.sender, kReceiver, draws.between(1, 3));
-    return script.ask(Quiz::Kind::Vote, request, wanted, Rule::VoteOnlyInCurrentTerm);
+    return script.ask(Quiz::Kind::Vote, request, wanted);
 }
 
 // The student has voted: for another node in this term, for another in an earlier term, or for the same node.
@@ -272,7 +271,7 @@ std::optional<Quiz> vote_once(Draws& draws, const Wanted& wanted) {
     const bool is_repeated = wanted.is_yes() && wanted.has_trap;
     const MessageNumber request = script.send(peers.sender, kReceiver, wanted.is_yes() && !is_repeated ? 2 : 1);
     script.deliver(is_repeated ? request : script.send(peers.third, kReceiver), is_repeated);
-    return script.ask(Quiz::Kind::Vote, request, wanted, Rule::VoteOncePerTerm);
+    return script.ask(Quiz::Kind::Vote, request, wanted);
 }
 
 std::optional<Quiz> vote_length(Draws& draws, const Wanted& wanted) {
@@ -293,8 +292,7 @@ std::optional<Quiz> append_term(Draws& draws, const Wanted& wanted) {
     if (!peers.can_lead() || peers.own() != peers.other()) return std::nullopt;
     Script script = led_by_sender(peers, 0, draws.between(1, 2));
     script.deliver(script.send(peers.third, kReceiver, draws.between(1, 2)));
-    return script.ask(Quiz::Kind::Accept, script.send(peers.sender, kReceiver), wanted,
-                      Rule::AppendOnlyFromCurrentTerm);
+    return script.ask(Quiz::Kind::Accept, script.send(peers.sender, kReceiver), wanted);
 }
 
 std::optional<Quiz> append_gap(Draws& draws, const Wanted& wanted) {

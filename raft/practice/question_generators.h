@@ -59,9 +59,15 @@ bool has_conflict(const Terms& a, const Terms& b);
 Index longest(const Logs& logs);
 std::vector<std::string> numbers_up_to(Index last);
 
-// Takes the answer from the node's real step. If the node refuses nothing, `subject` is the rule to explain.
-Quiz quiz_about(Quiz::Kind kind, const raft::Node& node, const raft::Message& message,
-                std::optional<raft::Rule> subject = {});
+// Takes the answer and its reason from the node's real step.
+Quiz quiz_about(Quiz::Kind kind, const raft::Node& node, const raft::Message& message);
+
+[[deprecated("the step decides which rules are explained")]] inline Quiz quiz_about(Quiz::Kind kind,
+                                                                                    const raft::Node& node,
+                                                                                    const raft::Message& message,
+                                                                                    std::optional<raft::Rule>) {
+    return quiz_about(kind, node, message);
+}
 
 RAFTARIUM_ABI_END
 } // namespace practice::detail

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "raft/history/decision.h"
 #include "raft/practice/question_cases.h"
 #include "raft/practice/question_generators.h"
 
@@ -22,7 +21,7 @@ constexpr std::size_t kEffort = 3000;
 // --- What a node does with a message ---
 
 // A step may decide several things. Returns the rule for the one that is asked, unless that is the main one.
-std::optional<raft::Rule> subject_of(QuizKind kind) {
+std::optional<raft::Rule> part_of(QuizKind kind) {
     switch (kind) {
         case QuizKind::Accept: return raft::Rule::AppendOnlyIfPreviousMatches;
         case QuizKind::Truncate:
@@ -31,15 +30,6 @@ std::optional<raft::Rule> subject_of(QuizKind kind) {
         case QuizKind::Read: return raft::Rule::ReadIndex;
         default: return std::nullopt;
     }
-}
-
-raft::Judgement reason_in(const raft::Effects& effects, std::optional<raft::Rule> subject) {
-    if (effects.refusal) return *effects.refusal;
-    for (const raft::Judgement& judgement : effects.judgements) {
-        if (judgement.rule == subject) return judgement;
-    }
-    const std::optional<history::Decision> decision = history::decision_of(effects.events, effects.judgements);
-    return decision ? decision->judgement : effects.judgements.back();
 }
 
 void set_answer(Quiz& quiz, const raft::Effects& effects) {
@@ -293,12 +283,13 @@ bool has_conflict(const Terms& a, const Terms& b) {
     return common_prefix_length(a, b) < std::min(a.size(), b.size());
 }
 
-Quiz quiz_about(QuizKind kind, const raft::Node& node, const raft::Message& message,
-                std::optional<raft::Rule> subject) {
+Quiz quiz_about(QuizKind kind, const raft::Node& node, const raft::Message& message) {
     Quiz quiz{.kind = kind, .node = node, .message = message, .after = node};
     raft::Effects effects(raft::TraceLevel::Judgements);
     raft::step(quiz.after, raft::Received{message}, effects);
-    quiz.reason = reason_in(effects, subject ? subject : subject_of(kind));
+    quiz.decision = history::decision_about(node, message, part_of(kind))
+                        .value_or(history::Decision{.event = {}, .judgement = effects.judgements.back()});
+    quiz.reason = quiz.decision.judgement;
     if (quiz.is_about_rejection() && !effects.messages.empty())
         quiz.retry = std::get<raft::AppendEntries>(effects.messages.front().body);
     set_answer(quiz, effects);

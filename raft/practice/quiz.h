@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/history/decision.h"
 #include "raft/lesson/task.h"
 #include "raft/practice/possibility.h"
 
@@ -44,12 +45,13 @@ struct Quiz {
 
     raft::Node node = {}; // before the message
     raft::Message message = {};
-    raft::Judgement reason = {};
+    raft::Judgement reason = {}; // the judgement of `decision`
     raft::Node after = {};
     std::optional<raft::AppendEntries> retry = {}; // what a leader sends after a rejection
     std::optional<file::Scenario> scenario = {};   // a run that delivers only the message after its `now`
 
-    std::string_view case_id = {}; // see question_cases.h; empty if the question has no case
+    std::string_view case_id = {};   // see question_cases.h; empty if the question has no case
+    history::Decision decision = {}; // for a question about a message: what decides the answer
 
     bool is_about_message() const { return kind >= Kind::Vote; }
     bool is_about_reply() const { return std::holds_alternative<raft::AppendEntriesReply>(message.body); }

@@ -22,7 +22,7 @@ TaskMark mark_challenge(const Exercise& exercise, const lesson::Challenge& chall
     bool is_named = challenge.suspects.empty();
     // Older hand-ins may go on after a stale read, which did not solve a challenge that starts with logs.
     const bool may_go_on = challenge.goals.empty() && !exercise.setup.config.disks.empty() &&
-                           exercise.setup.config.options.mistakes.contains(raft::Mistake::LeaderReadsLocally);
+                           exercise.setup.config.options.mistakes.has(raft::MistakeInfo::NeedsReads);
     const std::optional<std::size_t> line = read_line(challenge, answer.front());
     if (line && line != challenge.wrong_line) mark.wrong.push_back({Line, static_cast<int>(*line)});
     for (const std::string& move : std::span(answer).subspan(line ? 1 : 0)) {

@@ -32,7 +32,7 @@ UnsavedState unsaved_state_of(const Server& server) {
     UnsavedState unsaved;
     if (node.current_term != disk.current_term) unsaved.term = node.current_term;
     // The disk's vote is that of an earlier term, unless the node writes votes without their terms.
-    const bool has_older_vote = unsaved.term != 0 && !makes(node, raft::Mistake::TermNotPersisted);
+    const bool has_older_vote = unsaved.term != 0 && !node.options.mistakes.has(raft::MistakeInfo::WritesNoTerm);
     if (has_older_vote || node.voted_for != disk.voted_for) unsaved.voted_for = node.voted_for;
     const raft::Index min_last_index = std::min(node.log.last_index(), disk.log.last_index());
     raft::Index common_length = min_last_index;
@@ -242,7 +242,8 @@ void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
     if (effects.persist && server.node.options.slow_disk) [[unlikely]] {
         queue_write(server);
     } else if (effects.persist) {
-        if (!makes(server.node, raft::Mistake::TermNotPersisted)) server.disk.current_term = server.node.current_term;
+        if (!server.node.options.mistakes.has(raft::MistakeInfo::WritesNoTerm))
+            server.disk.current_term = server.node.current_term;
         server.disk.voted_for = raft::persisted_vote(server.node);
         server.disk.log = server.node.log;
         server.disk.snapshot = server.node.snapshot;
@@ -258,8 +259,8 @@ void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
         if (server.node.role == raft::Role::Leader) server.recent.election = election_won_by(event, id, votes);
         if (is_timeout_now(event)) server.recent.transfer_term = server.node.current_term;
     }
-    const bool waits_for_disk =
-        !world.writes.empty() && has_writes(world, id) && !makes(server.node, raft::Mistake::ReplyBeforeWrite);
+    const bool waits_for_disk = !world.writes.empty() && has_writes(world, id) &&
+                                !server.node.options.mistakes.has(raft::MistakeInfo::SendsBeforeWrite);
     if (observed_) {
         const bool sends_entries_early = waits_for_disk && sends_while_writing(id);
         for (const raft::NodeEvent& node_event : effects.events) {

@@ -94,7 +94,7 @@ void Simulator::end_write(NodeId node, std::uint64_t cause) {
     raft::Disk& disk = world_.servers[node].disk;
     const raft::Term term_before = std::exchange(disk, write->contents).current_term;
     // The write itself keeps the node's term, by which the node recognizes its Stored event.
-    if (makes(world_.servers[node].node, raft::Mistake::TermNotPersisted)) disk.current_term = term_before;
+    if (world_.config.options.mistakes.has(raft::MistakeInfo::WritesNoTerm)) disk.current_term = term_before;
     write->written = true;
     write->due = world_.now;
     write->frozen = {};

@@ -18,7 +18,7 @@ TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
     std::size_t safe_entries = 0;
     std::size_t early = 0; // entries that no node knew to be committed
     for (std::uint64_t seed = 1; seed <= 270 && !HasFailure(); ++seed) {
-        const sim::testing::VariedRun scenario = sim::testing::varied_run(seed);
+        const sim::testing::VariedRun scenario = sim::testing::run_without_mistakes(seed);
         if (!scenario.config.options.disabled_rules.empty()) continue;
         const sim::InputSequence inputs(scenario.inputs);
         sim::Cursor cursor(scenario.config);
@@ -129,7 +129,7 @@ TEST(Threats, never_appear_for_an_entry_that_had_none) {
 TEST(Threats, do_not_exist_for_a_committed_entry) {
     int entries = 0;
     for (std::uint64_t seed = 1; seed <= 200 && !HasFailure(); ++seed) {
-        const sim::testing::VariedRun scenario = sim::testing::varied_run(seed);
+        const sim::testing::VariedRun scenario = sim::testing::run_without_mistakes(seed);
         if (!scenario.config.options.disabled_rules.empty()) continue;
         const sim::InputSequence inputs(scenario.inputs);
         sim::Cursor cursor(scenario.config);

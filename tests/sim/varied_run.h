@@ -1,4 +1,5 @@
-// The random runs for all tests of texts. They use every option and every kind of input. Most are like a lecture: a
+// The random runs for all tests of texts. They use every option and every kind of input, and about half of them have
+// a flaw: a disabled rule, a mistake or a disk that loses data. Most are like a lecture: a
 // small cluster and a few inputs, many of them just before the moment at which the run is looked at.
 #pragma once
 
@@ -32,7 +33,11 @@ inline std::uint64_t run_count(std::uint64_t usual) {
 // al., "Swarm Testing", 2012).
 class RunGenerator {
   public:
-    explicit RunGenerator(std::uint64_t seed) : random_(mix_bits(seed)), run_{random_config(), {}, 0} {}
+    explicit RunGenerator(std::uint64_t seed, bool has_all_flaws = true)
+        : random_(mix_bits(seed)),
+          flaws_(mix_bits(~seed)),
+          has_all_flaws_(has_all_flaws),
+          run_{random_config(), {}, 0} {}
 
     VariedRun generate() {
         run_.moment = milliseconds(250, 2000);
@@ -109,7 +114,27 @@ class RunGenerator {
         if (random_.chance(15)) config.timing = random_timing(random_);
         if (random_.chance(3)) config.time_mode = TimeMode::Manual;
         if (random_.chance(8)) config.disks = random_disks(options.nodes);
+        if (has_all_flaws_) add_mistakes(config);
         return config;
+    }
+
+    // Each mistake comes with the setting in which it matters.
+    void add_mistakes(Config& config) {
+        raft::MistakeSet& mistakes = config.options.mistakes;
+        for (int chance = 27; flaws_.chance(chance); chance = 15) {
+            const auto index = static_cast<std::size_t>(flaws_.between(0, std::ssize(raft::kMistakes) - 1));
+            mistakes.insert(raft::kMistakes[index].mistake);
+        }
+        if (mistakes.has(raft::MistakeInfo::NeedsSlowDisk) && config.timing.disk == 0)
+            config.timing.disk = flaws_.between(5, 40) * kMillisecond;
+        const bool has_any_size = config.options.initial_members.empty() && config.disks.empty();
+        if (mistakes.has(raft::MistakeInfo::AcceptsHalf) && has_any_size)
+            config.options.nodes = static_cast<std::uint8_t>(2 * flaws_.between(1, 3));
+    }
+
+    StorageFault random_storage_fault() {
+        if (!has_all_flaws_ || !flaws_.chance(15)) return StorageFault::None;
+        return kStorageFaults[static_cast<std::size_t>(flaws_.between(0, std::ssize(kStorageFaults) - 1))];
     }
 
     // Each log is a prefix of one log, on one node followed by entries of a term that the others have not seen.
@@ -132,11 +157,12 @@ class RunGenerator {
             if (random_.chance(percent)) sources.insert(sources.end(), weight, source);
         };
         const raft::Options& options = run_.config.options;
-        include(65, 2, &RunGenerator::process_fault);
+        include(options.mistakes.has(raft::MistakeInfo::NeedsCrashes) ? 100 : 65, 2, &RunGenerator::process_fault);
         include(65, 2, &RunGenerator::link_fault);
         include(25, 1, &RunGenerator::network_change);
         include(20, 2, &RunGenerator::message_fault);
-        include(options.extensions.empty() ? 20 : 70, 2, &RunGenerator::read);
+        const bool reads_matter = !options.extensions.empty() || options.mistakes.has(raft::MistakeInfo::NeedsReads);
+        include(reads_matter ? 70 : 20, 2, &RunGenerator::read);
         include(25, 1, &RunGenerator::load);
         include(25, 1, &RunGenerator::snapshot);
         include(options.initial_members.empty() ? 25 : 80, 3, &RunGenerator::change_members);
@@ -199,7 +225,7 @@ class RunGenerator {
     Input process_fault() {
         const bool any_stopped = !std::ranges::all_of(world().servers, &Server::up);
         if (random_.chance(any_stopped ? 50 : 5))
-            return Restart{node_that([](const Server& server) { return !server.up; })};
+            return Restart{node_that([](const Server& server) { return !server.up; }), random_storage_fault()};
         const bool any_paused = std::ranges::any_of(world().servers, &Server::paused);
         if (random_.chance(any_paused ? 50 : 5))
             return Resume{node_that([](const Server& server) { return server.paused; })};
@@ -272,12 +298,19 @@ class RunGenerator {
     }
 
     Random random_;
+    Random flaws_;       // mistakes and storage faults
+    bool has_all_flaws_; // otherwise only disabled rules
     VariedRun run_;
     Cursor cursor_{run_.config};
 };
 
 inline VariedRun varied_run(std::uint64_t seed) {
     return RunGenerator(seed).generate();
+}
+
+// For tests of what Raft guarantees. The run may still have disabled rules.
+inline VariedRun run_without_mistakes(std::uint64_t seed) {
+    return RunGenerator(seed, false).generate();
 }
 
 } // namespace sim::testing

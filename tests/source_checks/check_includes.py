@@ -68,6 +68,7 @@ DIFFERS_BY_RELEASE = re.compile(r"(?:\.|->)(AddRect|AddPolyline|PathStroke)\(")
 NAMESPACE = re.compile(r"^namespace (\w+)")
 COMPILER_EXTENSION = re.compile(r"\b__(builtin|int128|attribute|extension)")
 ASKS_IF_IMPORTED = re.compile(r"(?:\.|->)imported\b")
+NAMES_MISTAKE = re.compile(r"\bMistake::|using enum raft::Mistake\b")
 MAY_ASK_IF_IMPORTED = ["raft/sim", "raft/check", "raft/file"]
 
 
@@ -136,6 +137,8 @@ def main(root):
                     problem = "RAFTARIUM_ABI_BEGIN must follow, or a user's symbols may collide (raft/core/abi.h)"
                 if ASKS_IF_IMPORTED.search(line) and not is_in(path, MAY_ASK_IF_IMPORTED):
                     problem = "ask sim::Capabilities what the run knows and allows"
+                if NAMES_MISTAKE.search(line) and not is_in(path, ["raft/core"]):
+                    problem = "read the mistake's row in kMistakes (raft/core/mistakes.h) instead of naming it"
                 if COMPILER_EXTENSION.search(line) and folder == "raft":
                     problem = "the library is standard C++, so that MSVC compiles it"
                 if problem:

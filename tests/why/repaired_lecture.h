@@ -29,7 +29,7 @@ inline sim::Input repair_of(const sim::Input& fault) {
 // steady load and stays in timed mode. No two inputs are equal, so that each can be identified.
 inline sim::testing::VariedRun repaired_lecture(std::uint64_t seed) {
     constexpr std::size_t kMaxInputs = 8; // each list of causes replays the run for many of them
-    sim::testing::VariedRun lecture = sim::testing::varied_run(seed);
+    sim::testing::VariedRun lecture = sim::testing::run_without_mistakes(seed);
     lecture.config.options.disabled_rules = {};
     lecture.config.disks = {};
     lecture.config.time_mode = sim::TimeMode::Timed;

@@ -43,7 +43,10 @@ struct AddReasons {
     void operator()(const KnowsCommitted& claim) {
         reasons.commit_unknown(claim.node, entry_of(claim.node, claim.index));
     }
-    void operator()(const IsUpToDate& claim) { reasons.commit_unknown(claim.node, world.committed); }
+    void operator()(const IsUpToDate& claim) {
+        reasons.omissions(claim.node, {raft::Rule::ApplyWhatIsCommitted});
+        reasons.commit_unknown(claim.node, world.committed);
+    }
     void operator()(const HasLeader&) { reasons.no_leader(); }
     void operator()(const VotesFor& claim) { reasons.no_vote(claim.node, claim.candidate); }
     void operator()(const HasLeadersLog& claim) { reasons.other_log(claim.node); }
@@ -160,8 +163,12 @@ std::optional<Answer> Inquiry::advance(const history::Run& run, std::uint64_t ev
     if (!played_.advance(events)) return std::nullopt;
     Answer answer{.statements = {}, .reached = played_.reached()};
     AddReasons add{run, position_, played_, answer.statements};
-    if (!answer.reached) add.reasons.disabled_rules();
     std::visit(add, claim_);
+    // A flaw stays when all other obstacles are gone, so it comes first.
+    const auto other_branch = std::ranges::find(answer.statements, Kind::IfTimerFired, &Statement::kind);
+    std::stable_partition(answer.statements.begin(), other_branch, [](const Statement& statement) {
+        return statement.kind == Kind::RuleDisabled || statement.kind == Kind::MakesMistake;
+    });
     add_outcome(played_, claim_, answer.statements);
     return answer;
 }

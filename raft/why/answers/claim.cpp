@@ -82,17 +82,17 @@ struct IsTrue {
     bool operator()(const VotesFor& claim) const {
         const raft::Node& voter = server(claim.node).node;
         const raft::Node& candidate = server(claim.candidate).node;
-        // A candidate that reports nothing is known only through the voter.
-        const bool in_its_term =
-            voter.current_term == candidate.current_term || !sim::Capabilities(world).knows_state(claim.candidate);
+        // A candidate that reports nothing is known only through the voter, and a stopped one may have lost its term.
+        const bool has_lost_term = !server(claim.candidate).up && voter.current_term > candidate.current_term;
+        const bool in_its_term = voter.current_term == candidate.current_term || has_lost_term ||
+                                 !sim::Capabilities(world).knows_state(claim.candidate);
         if (voter.voted_for == claim.candidate && in_its_term) return true;
         // The voter may have moved on to a later term or stopped, but its earlier reply still counts.
         const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;
         const sim::RecentVoteRequest& request = server(claim.node).recent.vote_requests[candidate.id];
         if (counts && request.term == candidate.current_term && request.answered && !request.refused_by) return true;
         const bool only_current_votes =
-            !world.config.options.broken_rules().contains(raft::Rule::CountOnlyCurrentVotes) &&
-            !makes(candidate, raft::Mistake::ReplyTermIgnored);
+            !world.config.options.broken_rules().contains(raft::Rule::CountOnlyCurrentVotes);
         const bool leads = candidate.role == raft::Role::Leader;
         const raft::NodeSet counted = leads ? server(claim.candidate).recent.election.granted : candidate.votes_granted;
         return counts &&

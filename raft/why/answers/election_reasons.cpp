@@ -4,6 +4,7 @@
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
+#include "raft/why/answers/obstacles.h"
 #include "raft/why/answers/reasons.h"
 #include "raft/why/answers/trace_facts.h"
 #include "raft/why/safety/present_leader.h"
@@ -81,19 +82,18 @@ void Reasons::add_start(const Election& election) {
 
 // If there is no message to quote, the answer compares the terms, votes and logs of voter and candidate.
 void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
-    const raft::Node& node = server(voter).node;
     if (add_if_down(voter)) return;
     if (!sim::Capabilities(world_).knows_state(voter)) return add({.kind = Kind::NotReported, .nodes = {voter}});
-    const sim::VoteRequest request = vote_request_of(world_, candidate).value_or(sim::VoteRequest{});
-    if (node.current_term > request.term) {
-        add({.kind = Kind::LaterTerm, .nodes = {voter}, .term = node.current_term});
-    } else if (node.current_term == request.term && node.voted_for != raft::kNobody && node.voted_for != candidate) {
-        add({.kind = Kind::VotedForOther, .nodes = {voter}, .peer = node.voted_for, .term = request.term});
-    } else if (has_newer_log(world_, voter, request)) {
-        add({.kind = Kind::NewerLog, .node = candidate, .nodes = {voter}});
-    } else {
-        add_if_disconnected(candidate, voter);
-    }
+    // A node that asks for pre-votes is still a follower, and means the next term.
+    const raft::Node& asking = server(candidate).node;
+    const sim::VoteRequest next{asking.current_term + 1, sim::EntryId{asking.log.last_index(), asking.log.last_term()}};
+    const sim::VoteRequest request =
+        vote_request_of(world_, candidate)
+            .value_or(sim::Capabilities(world_).knows_all_events() ? next : sim::VoteRequest{});
+    std::optional<Statement> obstacle = obstacle_to_vote(world_, voter, candidate, request);
+    if (!obstacle) return static_cast<void>(add_if_disconnected(candidate, voter));
+    if (obstacle->kind == Kind::VotedForItself) obstacle->kind = Kind::VotedForOther; // it has refused nothing yet
+    add(*obstacle);
 }
 
 void Reasons::add_voter(const Election& election, NodeId voter) {
@@ -105,8 +105,10 @@ void Reasons::add_voter(const Election& election, NodeId voter) {
         const auto& refusal = exchange->request.refusal;
         const bool hides_log = refusal && refusal->rule != raft::Rule::VoteOnlyIfUpToDate && !played_.reached();
         const raft::Log& log = server(election.candidate).node.log;
-        if (hides_log && has_newer_log(world_, voter, {0, sim::EntryId{log.last_index(), log.last_term()}}))
-            add({.kind = Kind::NewerLog, .node = election.candidate, .nodes = {voter}});
+        const sim::VoteRequest request{election.term, sim::EntryId{log.last_index(), log.last_term()}};
+        const auto obstacle = hides_log ? obstacle_to_vote(world_, voter, election.candidate, request) : std::nullopt;
+        if (obstacle && obstacle->kind == Kind::NewerLog) add(*obstacle);
+        omissions(voter, {raft::Rule::StepDownOnHigherTerm}, election.candidate);
     }
     if (statements_.size() == before && !is_future(election.started)) add_voter_facts(voter, election.candidate);
 }
@@ -170,6 +172,8 @@ void Reasons::add_who_is_heard() {
 }
 
 void Reasons::no_leader() {
+    for (NodeId node = 0; node < world_.node_count(); ++node)
+        omissions(node, {raft::Rule::StartElectionOnTimeout});
     const Election* election = election_to_quote(std::nullopt);
     if (election != nullptr && !is_future(election->started) && (played_.reached() || !played_.has_future()))
         return add_election(*election);
@@ -206,6 +210,7 @@ void Reasons::add_timer(NodeId node) {
     const bool is_reset = played_.timer_resets(node, sender) > 1;
     const Leadership* leadership = leadership_to_quote([&](const Leadership& other) { return other.leader == sender; });
     if (is_reset && leadership != nullptr) add_if_elected_later(*leadership);
+    omissions(node, {raft::Rule::StartElectionOnTimeout}, sender);
     add(is_reset ? Statement{.kind = Kind::TimerReset, .node = node, .peer = sender}
                  : Statement{.kind = Kind::NotCandidate, .node = node});
 }
@@ -287,6 +292,7 @@ void Reasons::still_leader(NodeId node) {
         return add(
             {.kind = Kind::LearnsTerm, .node = node, .peer = end->peer, .term = end->term, .time = leadership.ended});
     }
+    omissions(node, {raft::Rule::StepDownOnHigherTerm});
     raft::NodeSet ahead;
     for (const sim::Server& other : world_.servers) {
         if (other.node.current_term <= leadership.term) continue;

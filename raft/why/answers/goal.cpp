@@ -41,7 +41,9 @@ std::optional<Goal> Goal::of(const Claim& claim, const sim::World& world) {
     const raft::Index index = committed != nullptr ? committed->index : known->index;
     const raft::Entry& entry = sim::log_of(world.servers[node]).at(index);
     Goal goal(claim, {entry.client, entry.request, entry.term, index});
-    goal.by_index_ = world.config.options.disabled_rules.contains(raft::Rule::AppendRequestOnce);
+    // Without these rules, a request may be at several indexes in one term.
+    goal.by_index_ = world.config.options.disabled_rules.has_any(
+        {raft::Rule::AppendRequestOnce, raft::Rule::AppendOnlyIfPreviousMatches});
     return goal;
 }
 

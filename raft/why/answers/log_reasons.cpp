@@ -43,6 +43,12 @@ raft::Index first_known_difference(const raft::Log& a, const raft::Log& b) {
 
 } // namespace
 
+bool Reasons::has_entry(const raft::Log& log, const sim::EntryId& entry) const {
+    if (!sim::contains_entry(log, entry)) return false;
+    const bool is_asked = asked_log_ != nullptr && entry.index > 0 && sim::contains_entry(*asked_log_, entry);
+    return !is_asked || raft::may_be_same(log.at(entry.index), asked_log_->at(entry.index));
+}
+
 // --- Leaders ---
 
 // Of the leaderships that qualify, returns the present one of the highest term, or else the next one, or nullptr.
@@ -94,6 +100,7 @@ void Reasons::add_replies(const Leadership& leadership, Statement tally, raft::N
     if (add_if_down(leader)) return;
     for_each_node(all_members(configuration).without(tally.nodes), [&](NodeId member) {
         if (succeeds && !counted.contains(member)) return;
+        if (!succeeds && tally.kind == Kind::Copies) omissions(leader, {raft::Rule::MatchWhatIsAcknowledged}, member);
         if (member != leader) return add_messages(leadership, member, succeeds, is_relevant);
         if (server(leader).node.options.slow_disk) add({.kind = Kind::OwnDisk, .node = leader});
     });
@@ -110,7 +117,8 @@ void Reasons::add_copies(const Leadership& leadership, raft::Index index) {
     // A leader may commit the entry under another configuration than its last, or in the step in which it steps down.
     if (leadership.commit_index >= index && !leadership.configuration.quorum(counted).is_reached())
         counted = raft::NodeSet::first(world_.node_count());
-    if (leadership.commit_index >= index && index > leader.log.last_index()) return; // there is nothing to count yet
+    const bool gets_enough = leadership.configuration.quorum(counted).is_reached();
+    if (gets_enough && index > leader.log.last_index()) return; // there is nothing to count yet
     const std::size_t before = statements_.size();
     add_replies(leadership, {.kind = Kind::Copies, .index = index}, counted_now, counted,
                 [index](const Exchange& exchange) { return exchange.last_index >= index; });
@@ -132,15 +140,17 @@ void Reasons::add_count(const Leadership& leadership, const sim::EntryId& entry)
              .node = leadership.leader,
              .term = entry.term,
              .index = own});
+        if (own == 0) return; // no number of copies commits the entry
         index = std::max(index, own);
     }
+    if (leadership.commit_index < index) omissions(leadership.leader, {raft::Rule::CommitOnlyCurrentTerm});
     if (sim::Capabilities(world_).knows_all_events()) add_copies(leadership, index);
 }
 
 void Reasons::add_holders(const sim::EntryId& entry) {
     Statement stores{.kind = Kind::Stores, .term = entry.term, .index = entry.index};
     for (const sim::Server& other : world_.servers) {
-        if (sim::contains_entry(sim::log_of(other), entry)) stores.nodes.insert(other.node.id);
+        if (has_entry(sim::log_of(other), entry)) stores.nodes.insert(other.node.id);
     }
     add_tally(stores, sim::configuration_of(world_));
     for (NodeId node = 0; node < world_.node_count(); ++node) {
@@ -149,10 +159,10 @@ void Reasons::add_holders(const sim::EntryId& entry) {
 }
 
 void Reasons::add_commit(const sim::EntryId& entry) {
-    const auto has_entry = [&](const Leadership& leadership) { return sim::contains_entry(leadership.log, entry); };
+    const auto stores_it = [&](const Leadership& leadership) { return has_entry(leadership.log, entry); };
     const Leadership* leadership = leadership_to_quote(
-        [&](const Leadership& other) { return has_entry(other) && other.commit_index >= entry.index; });
-    if (leadership == nullptr) leadership = leadership_to_quote(has_entry);
+        [&](const Leadership& other) { return stores_it(other) && other.commit_index >= entry.index; });
+    if (leadership == nullptr) leadership = leadership_to_quote(stores_it);
     if (leadership == nullptr || !sim::Capabilities(world_).knows_all_events()) {
         add_holders(entry);
     }
@@ -192,10 +202,10 @@ bool Reasons::add_displacement(NodeId node, raft::Index index) {
 }
 
 void Reasons::not_committed(NodeId node, raft::Index index) {
-    const sim::EntryId entry{index, sim::log_of(server(node)).term_at(index)};
-    const bool has_leader = leadership_to_quote([&](const Leadership& leadership) {
-                                return sim::contains_entry(leadership.log, entry);
-                            }) != nullptr;
+    asked_log_ = &sim::log_of(server(node));
+    const sim::EntryId entry{index, asked_log_->term_at(index)};
+    const bool has_leader =
+        leadership_to_quote([&](const Leadership& leadership) { return has_entry(leadership.log, entry); }) != nullptr;
     if (!add_displacement(node, index) || has_leader) return add_commit(entry);
     add_holders(entry);
     add_if_down(node);
@@ -218,6 +228,7 @@ void Reasons::add_follower(const Leadership& leadership, NodeId follower, const 
 void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
     add_if_down(node);
     const bool is_own_entry = sim::contains_entry(sim::log_of(server(node)), entry);
+    asked_log_ = is_own_entry ? &sim::log_of(server(node)) : sim::Commitments(world_).log();
     if (is_own_entry && sim::Commitments(world_).status_of(node, entry.index) == sim::Commitment::NotCommitted) {
         add({.kind = Kind::NotCommitted});
         if (played_.reached() || played_.end().committed.index < entry.index) return not_committed(node, entry.index);
@@ -231,15 +242,24 @@ void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
     }
     const Leadership* leadership = add_leader();
     if (leadership == nullptr) return;
+    if (!played_.reached() && sim::Capabilities(world_).knows_all_events() && !has_entry(leadership->log, entry)) {
+        const bool is_committed =
+            !is_own_entry || sim::Commitments(world_).status_of(node, entry.index) != sim::Commitment::NotCommitted;
+        return add({.kind = is_committed ? Kind::LeaderLacksCommitted : Kind::LeaderLacks,
+                    .node = leadership->leader,
+                    .term = leadership->term,
+                    .index = entry.index});
+    }
     const bool knows_now = server(leadership->leader).node.commit_index >= entry.index;
     if (knows_now || (!played_.reached() && leadership->commit_index >= entry.index)) {
+        omissions(node, {raft::Rule::CommitWhatLeaderCommitted});
         return add_follower(*leadership, node, [&](const Exchange& exchange) {
             return std::min(exchange.commit_index, exchange.last_index) >= entry.index ||
                    exchange.type == "InstallSnapshot";
         });
     }
     add({.kind = Kind::LeaderUnaware, .node = leadership->leader, .index = entry.index});
-    if (sim::contains_entry(leadership->log, entry)) add_count(*leadership, entry);
+    if (has_entry(leadership->log, entry)) add_count(*leadership, entry);
 }
 
 void Reasons::other_log(NodeId node) {
@@ -253,6 +273,7 @@ void Reasons::other_log(NodeId node) {
         add({.kind = kind, .node = node, .peer = leader.id, .index = differs});
     }
     add_if_down(node);
+    omissions(node, {raft::Rule::RemoveConflicts});
     if (const Leadership* leadership = add_leader())
         add_follower(*leadership, node, [&](const Exchange& exchange) { return exchange.last_index >= differs; });
 }
@@ -286,6 +307,7 @@ void Reasons::add_read(const Exchange& attempt) {
         [&](const Leadership& other) { return other.leader == attempt.to && other.term == attempt.entry.term; });
     if (leadership == nullptr) return static_cast<void>(add_if_down(attempt.to));
     const raft::Node& leader = server(attempt.to).node;
+    omissions(attempt.to, {raft::Rule::ApplyWhatIsCommitted});
     const bool is_present = !is_future(leadership->started);
     const raft::Index own = first_of_own_term(*leadership);
     if (own != 0 && (played_.reached() && is_present ? leader.commit_index : leadership->commit_index) < own) {
@@ -348,6 +370,7 @@ void Reasons::no_answer(raft::ClientId id) {
             if (played_.reached()) add_retry();
             return;
         }
+        omissions(attempt->to, {raft::Rule::ApplyWhatIsCommitted});
         const Leadership* holder = leadership_to_quote(
             [&](const Leadership& other) { return other.leader == attempt->to && other.term == attempt->entry.term; });
         holder != nullptr ? add_count(*holder, attempt->entry) : add_commit(attempt->entry);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/history/decision.h"
 #include "raft/history/replay.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/simulator.h"
@@ -133,9 +134,33 @@ void Played::on_step(const sim::World& world, const sim::StepReport& report) {
         ++timer_resets_[report.node][received->message.from];
     if (in_future_) commit_times_.emplace(world.committed.index, world.now);
 
+    track_omissions(report);
     track_elections(server.node, report, world.now);
     if (Leadership* leadership = open_leadership(report.node)) track_decisions(*leadership, report);
     track_role(server, world.now);
+}
+
+void Played::track_omissions(const sim::StepReport& report) {
+    const auto* received = std::get_if<raft::Received>(&report.event);
+    const auto add = [&](raft::Rule rule, std::optional<raft::Mistake> mistake) {
+        const Omission omission{report.node, received != nullptr ? received->message.from : raft::kNobody, rule,
+                                mistake};
+        if (std::ranges::find(omissions_, omission) == omissions_.end()) omissions_.push_back(omission);
+    };
+    for (const raft::NodeEvent& event : report.effects.events) {
+        if (event.ignored.empty()) continue;
+        for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
+            if (rule.kind == raft::RuleKind::Trigger && event.disabled.contains(rule.rule)) add(rule.rule, {});
+        }
+        // In other events, a mistake makes the node do too much.
+        const bool does_nothing = event.kind == NodeEventKind::IgnoresRule ||
+                                  event.kind == NodeEventKind::KeepsUncommitted ||
+                                  event.kind == NodeEventKind::RefusesVote;
+        for (const raft::MistakeInfo& mistake : raft::kMistakes) {
+            if (does_nothing && event.mistakes.contains(mistake.mistake) && event.ignored.contains(mistake.rule))
+                add(mistake.rule, mistake.mistake);
+        }
+    }
 }
 
 // --- Exchanges ---
@@ -210,6 +235,10 @@ std::optional<std::size_t> Played::on_handled(const raft::Node& node, const sim:
     leg(handled).ended = at;
     leg(handled).refusal = report.effects.refusal;
     if (handled.is_reply) return std::nullopt;
+    for (const raft::NodeEvent& event : report.effects.events) {
+        if (event.kind == NodeEventKind::RefusesVote || event.kind == NodeEventKind::RefusesPreVote)
+            leg(handled).mistake = history::decision_of(event, {}).mistake_in_rule();
+    }
 
     Exchange& exchange = exchanges_[handled.exchange];
     const auto is_its_request = [&](const auto& waiting) {
@@ -297,6 +326,7 @@ void Played::track_role(const sim::Server& server, sim::Time at) {
     }
     if (campaigns) {
         if (open_election(node.id) == nullptr) begin_election(node, is_pre_vote, 0, at);
+        open_election(node.id)->configuration = node.configuration; // it changes only if a rule is disabled
         open_election(node.id)->counted = is_pre_vote ? node.pre_votes.granted : node.votes_granted;
     }
 

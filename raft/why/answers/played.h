@@ -27,6 +27,7 @@ struct Leg {
     sim::Time ended = sim::kNever;              // when the receiver handled it, or when it was lost
     sim::LostBy lost_by = sim::LostBy::Nothing; // Stopped and never sent: the sender crashed
     std::optional<raft::Judgement> refusal = {};
+    std::optional<raft::Mistake> mistake = {}; // which caused the refusal
 
     bool is_lost() const { return lost_by != sim::LostBy::Nothing; }
     bool was_handled() const { return ended != sim::kNever && !is_lost(); }
@@ -92,6 +93,16 @@ struct Leadership {
     std::optional<raft::Judgement> postponed = {};
 };
 
+// Something that a rule requires and a node did not do, because the rule is disabled or because of a mistake.
+struct Omission {
+    NodeId node = raft::kNobody;
+    NodeId sender = raft::kNobody; // of the message that the node handled, if any
+    raft::Rule rule{};
+    std::optional<raft::Mistake> mistake = {};
+
+    friend bool operator==(const Omission&, const Omission&) = default;
+};
+
 class Played final : public sim::StepObserver {
   public:
     struct Options {
@@ -120,8 +131,10 @@ class Played final : public sim::StepObserver {
     const std::vector<Election>& elections() const { return elections_; }
     const std::vector<Leadership>& leaderships() const { return leaderships_; }
 
-    // The disabled rules that a node ignored.
-    raft::RuleSet ignored_rules() const { return ignored_rules_; }
+    // Each omission is listed once.
+    const std::vector<Omission>& omissions() const { return omissions_; }
+
+    [[deprecated("use omissions")]] raft::RuleSet ignored_rules() const { return ignored_rules_; }
 
     // How often a message from `sender` restarts the node's election timer in the future.
     int timer_resets(NodeId node, NodeId sender) const { return timer_resets_[node][sender]; }
@@ -152,6 +165,7 @@ class Played final : public sim::StepObserver {
                     sim::Time at);
     void track_elections(const raft::Node& node, const sim::StepReport& report, sim::Time at);
     void track_decisions(Leadership& leadership, const sim::StepReport& report) const;
+    void track_omissions(const sim::StepReport& report);
     void track_role(const sim::Server& server, sim::Time at);
     void begin_election(const raft::Node& node, bool is_pre_vote, std::uint64_t cause, sim::Time at);
     std::optional<LegRef> add_request(const raft::Message& message, std::uint64_t cause, sim::Time at);
@@ -172,6 +186,7 @@ class Played final : public sim::StepObserver {
     std::vector<Exchange> exchanges_;
     std::vector<Election> elections_;
     std::vector<Leadership> leaderships_;
+    std::vector<Omission> omissions_;
     raft::RuleSet ignored_rules_;
     std::array<std::array<int, raft::kMaxNodes>, raft::kMaxNodes> timer_resets_{};
     std::map<raft::Index, sim::Time> commit_times_;

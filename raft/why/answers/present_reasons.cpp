@@ -1,13 +1,17 @@
 #include "raft/why/answers/present_reasons.h"
 
 #include <algorithm>
+#include <array>
 #include <initializer_list>
 #include <tuple>
 #include <utility>
 
 #include "raft/core/client.h"
+#include "raft/core/foreign_command.h"
+#include "raft/core/replication.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
+#include "raft/why/answers/obstacles.h"
 #include "raft/why/answers/reasons.h"
 #include "raft/why/answers/trace_facts.h"
 #include "raft/why/safety/failures.h"
@@ -35,8 +39,11 @@ struct AddPresentReasons {
     const raft::Node& state(NodeId node) const { return world.servers[node].node; }
     const raft::Log& log(NodeId node) const { return sim::log_of(world.servers[node]); }
     bool leads(NodeId node) const { return world.servers[node].up && state(node).role == Role::Leader; }
-    // A rule that the nodes do not follow is no reason.
-    bool follows(Rule rule) const { return !world.config.options.broken_rules().contains(rule); }
+    // Once Log Matching is violated, an index and a term do not identify an entry.
+    bool stores(NodeId node, const raft::Log& holder, raft::Index index) const {
+        return sim::contains_entry(log(node), {index, holder.term_at(index)}) &&
+               raft::may_be_same(log(node).at(index), holder.at(index));
+    }
 
     NodeSet nodes_where(auto matches) const {
         NodeSet nodes;
@@ -72,19 +79,32 @@ struct AddPresentReasons {
         });
     }
 
-    void add_faults_from_leader(NodeId node) {
+    // Says why the leader does not give the node what it lacks. While the leader can reach the node, a later term of
+    // the node is the reason, and otherwise it comes after the faults.
+    void add_lack(const Statement& lack) {
+        const NodeId node = lack.node;
         const auto leader = newest_leader(world);
-        if (leader) return add_faults(*leader, {node});
-        if (known.knows_all_events()) add({.kind = Kind::NoLeader});
+        const auto rejection = leader ? obstacle_to_entries(world, node, *leader) : std::nullopt;
+        if (rejection && is_running(world.servers[*leader]) && reachable_from(world, *leader).contains(node))
+            return add(*rejection);
+        add(lack);
+        if (leader) add_faults(*leader, {node});
+        if (rejection) add(*rejection);
+        if (!leader && known.knows_all_events()) add({.kind = Kind::NoLeader});
+    }
+
+    // The node waits in vain to hear of a committed entry of this log if the leader does not have that entry.
+    bool add_if_leader_lacks(NodeId node, const raft::Log& holder, raft::Index index) {
+        const auto leader = newest_leader(world);
+        if (!leader || !known.knows_all_events() || state(node).commit_index >= index || stores(*leader, holder, index))
+            return false;
+        add({.kind = Kind::LeaderLacksCommitted, .node = *leader, .term = state(*leader).current_term, .index = index});
+        return true;
     }
 
     // The tally keeps the nodes outside its group, so that "only" is true.
     bool add_if_too_few(Statement tally, const raft::Configuration& configuration) {
-        const raft::Quorum quorum = configuration.quorum(tally.nodes);
-        if (quorum.is_reached()) return false;
-        tally.group = quorum.group;
-        tally.members =
-            quorum.group == raft::Quorum::Group::OldMembers ? configuration.old_members : configuration.members;
+        if (set_quorum(tally, configuration, world.config.options)) return false;
         add(tally);
         // Faults are no reason while a majority can be reached.
         if (tally.node != raft::kNobody &&
@@ -210,12 +230,7 @@ struct AddPresentReasons {
         };
         const auto request = vote_request_of(world, claim.candidate);
         if (!request) return add({.kind = Kind::NotCandidate, .node = claim.candidate});
-        if (voter.current_term > request->term && follows(Rule::VoteOnlyInCurrentTerm))
-            return add_fact(Kind::LaterTerm);
-        if (voter.current_term == request->term && voter.voted_for != raft::kNobody && follows(Rule::VoteOncePerTerm))
-            return add_fact(voter.voted_for == voter.id ? Kind::VotedForItself : Kind::VotedForOther);
-        if (has_newer_log(world, voter.id, *request) && follows(Rule::VoteOnlyIfUpToDate))
-            return add_fact(Kind::NewerLog);
+        if (const auto obstacle = obstacle_to_vote(world, voter.id, claim.candidate, *request)) return add(*obstacle);
         if (!known.knows_all_events()) return;
         const auto is_request = [&](const raft::Message& message) {
             return message.from == claim.candidate && message.to == voter.id && message.term == request->term &&
@@ -247,14 +262,22 @@ struct AddPresentReasons {
 
     // --- Entries ---
 
+    // Says why no number of copies lets the leader commit the entry, if that is so.
+    bool add_if_copies_are_useless(NodeId id, raft::Index index) {
+        const raft::Node& leader = state(id);
+        if (const auto mistake = obstacle_to_commit(world, id)) {
+            add(*mistake);
+            return true;
+        }
+        if (leader.log.term_at(index) >= leader.current_term || raft::commits_by_counting(leader, index)) return false;
+        add({.kind = Kind::OldTerm, .node = id, .term = leader.log.term_at(index), .index = index});
+        return true;
+    }
+
     // Says why a leader that stores the entry has not committed it.
     bool add_count(NodeId id, raft::Index index) {
         const raft::Node& leader = state(id);
-        if (add_if_down(id)) return true;
-        if (leader.log.term_at(index) < leader.current_term && follows(Rule::CommitOnlyCurrentTerm)) {
-            add({.kind = Kind::OldTerm, .node = id, .term = leader.log.term_at(index), .index = index});
-            return true;
-        }
+        if (add_if_down(id) || add_if_copies_are_useless(id, index)) return true;
         const NodeSet counted = nodes_where([&](NodeId node) { return leader.match_index[node] >= index; });
         return known.knows_all_events() &&
                add_if_too_few(
@@ -265,7 +288,7 @@ struct AddPresentReasons {
     // `client` is set if the question is about its request.
     void add_uncommitted(NodeId node, raft::Index index, raft::ClientId client = 0) {
         const sim::EntryId entry{index, log(node).term_at(index)};
-        const NodeSet holders = nodes_where([&](NodeId other) { return sim::contains_entry(log(other), entry); });
+        const NodeSet holders = nodes_where([&](NodeId other) { return stores(other, log(node), index); });
         NodeId leader = raft::kNobody;
         for_each_node(holders, [&](NodeId holder) {
             if (leads(holder) && (leader == raft::kNobody || state(holder).current_term > state(leader).current_term))
@@ -273,6 +296,13 @@ struct AddPresentReasons {
         });
         // While a leader still tries, its count comes first.
         if (leader == raft::kNobody && quote(answer, {Kind::NeverCommitted})) return;
+        if (leader != raft::kNobody && add_if_copies_are_useless(leader, index)) return;
+        // Only a leader that stores the entry counts its copies.
+        if (leader == raft::kNobody && known.knows_all_events()) {
+            const auto other = sim::current_leader(world);
+            if (!other) return add({.kind = Kind::NoLeader});
+            return add({.kind = Kind::LeaderLacks, .node = *other, .term = state(*other).current_term, .index = index});
+        }
         const auto is_unknown = [&](NodeId other) {
             return !known.knows_log(other) || (index <= log(other).last_index() && log(other).term_at(index) == 0);
         };
@@ -284,24 +314,17 @@ struct AddPresentReasons {
                                .index = index};
         const raft::Configuration configuration =
             leader == raft::kNobody ? sim::configuration_of(world) : state(leader).configuration;
-        if (nodes_where(is_unknown).empty() && follows(Rule::CommitOnlyOnMajority) &&
-            add_if_too_few(copies, configuration)) {
-            return;
-        }
-        if (leader != raft::kNobody && add_count(leader, index)) return;
-        if (!known.knows_all_events()) return;
-        if (leader != raft::kNobody)
-            return add({.kind = Kind::CommitNotHeard, .node = leader, .index = state(leader).commit_index});
-        const auto other = sim::current_leader(world);
-        if (!other) return add({.kind = Kind::NoLeader});
-        add({.kind = Kind::LeaderLacks, .node = *other, .term = state(*other).current_term, .index = index});
+        const bool needs_real_copies = !world.config.options.broken_rules().contains(Rule::CommitOnlyOnMajority);
+        if (nodes_where(is_unknown).empty() && needs_real_copies && add_if_too_few(copies, configuration)) return;
+        if (leader == raft::kNobody || add_count(leader, index) || !known.knows_all_events()) return;
+        add({.kind = Kind::CommitNotHeard, .node = leader, .index = state(leader).commit_index});
     }
 
     void add_commit_unknown(NodeId node, raft::Index index, raft::ClientId client = 0) {
         if (!is_true(Committed{node, index}, world)) return add_uncommitted(node, index, client);
         if (add_if_down(node) || (leads(node) && add_count(node, index))) return;
-        add({.kind = Kind::CommitNotHeard, .node = node, .index = state(node).commit_index});
-        add_faults_from_leader(node);
+        if (!add_if_leader_lacks(node, log(node), index))
+            add_lack({.kind = Kind::CommitNotHeard, .node = node, .index = state(node).commit_index});
     }
 
     void operator()(const Committed& claim) { add_uncommitted(claim.node, claim.index); }
@@ -309,15 +332,17 @@ struct AddPresentReasons {
 
     void operator()(const IsUpToDate& claim) {
         if (add_if_down(claim.node)) return;
-        add({.kind = sim::contains_entry(log(claim.node), world.committed) ? Kind::NotApplied : Kind::LacksCommitted,
-             .node = claim.node,
-             .index = world.committed.index});
-        add_faults_from_leader(claim.node);
+        const raft::Index index = world.committed.index;
+        const raft::Log* committed = sim::Commitments(world).log();
+        if (committed != nullptr && add_if_leader_lacks(claim.node, *committed, index)) return;
+        const bool has_it = sim::contains_entry(log(claim.node), world.committed);
+        add_lack({.kind = has_it ? Kind::NotApplied : Kind::LacksCommitted, .node = claim.node, .index = index});
     }
 
-    void operator()(const HasLeadersLog& claim) {
-        if (quote(answer, {Kind::LacksEntries, Kind::ConflictingEntries, Kind::ExtraEntries}))
-            add_faults_from_leader(claim.node);
+    void operator()(const HasLeadersLog&) {
+        constexpr std::array kDifferences{Kind::LacksEntries, Kind::ConflictingEntries, Kind::ExtraEntries};
+        const auto difference = std::ranges::find_first_of(answer.statements, kDifferences, {}, &Statement::kind);
+        if (difference != answer.statements.end()) add_lack(*difference);
     }
 
     // The leader's latest judgement is needed, and `answer` may quote a future one.
@@ -337,9 +362,13 @@ struct AddPresentReasons {
             return waiting.client == client.id && waiting.request == client.request;
         };
         const auto pending = std::ranges::find_if(node.pending_requests, is_it);
-        if (pending != node.pending_requests.end() && node.commit_index < pending->index &&
+        if (pending != node.pending_requests.end() && node.last_applied < pending->index &&
             pending->index <= node.log.last_index() && is_it(node.log.at(pending->index))) {
-            add_commit_unknown(node.id, pending->index, client.id);
+            if (node.commit_index < pending->index) {
+                add_commit_unknown(node.id, pending->index, client.id);
+            } else {
+                add({.kind = Kind::NotApplied, .node = node.id, .index = pending->index});
+            }
             return true;
         }
         const auto read = std::ranges::find_if(node.reads.waiting, is_it);

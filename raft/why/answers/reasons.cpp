@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "raft/why/answers/obstacles.h"
 #include "raft/why/safety/voters.h"
 
 namespace why {
@@ -50,19 +51,23 @@ bool Reasons::add_if_disconnected(NodeId node, NodeId other) {
     return true;
 }
 
-void Reasons::disabled_rules() {
-    for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
-        if (played_.ignored_rules().contains(rule.rule))
-            add({.kind = Kind::RuleDisabled, .judgement = {.rule = rule.rule}});
+void Reasons::omissions(NodeId node, raft::RuleSet rules, NodeId sender) {
+    if (played_.reached() || !server(node).up) return;
+    for (const Omission& omission : played_.omissions()) {
+        const bool is_about_other =
+            sender != raft::kNobody && omission.sender != raft::kNobody && omission.sender != sender;
+        if (omission.node != node || !rules.contains(omission.rule) || is_about_other) continue;
+        if (omission.mistake) {
+            add({.kind = Kind::MakesMistake, .nodes = {node}, .mistake = omission.mistake});
+        } else {
+            add({.kind = Kind::RuleDisabled, .nodes = {node}, .judgement = {.rule = omission.rule}});
+        }
     }
 }
 
 // A tally that has reached its majority explains nothing, and is left out.
 void Reasons::add_tally(Statement tally, const raft::Configuration& configuration) {
-    const raft::Quorum quorum = configuration.quorum(tally.nodes);
-    if (quorum.is_reached() && tally.kind != Kind::Stores) return;
-    tally.group = quorum.group;
-    tally.members = quorum.group == raft::Quorum::Group::OldMembers ? configuration.old_members : configuration.members;
+    if (set_quorum(tally, configuration, world_.config.options) && tally.kind != Kind::Stores) return;
     tally.nodes = tally.nodes.intersection_with(tally.members);
     if (tally.kind != Kind::Stores || !tally.nodes.empty()) add(tally);
 }
@@ -81,6 +86,8 @@ void Reasons::add_failure(const Exchange& exchange) {
         Statement refused = statement_about(exchange, Kind::Refused);
         refused.judgement = *request.refusal;
         if (value_of(refused.judgement, raft::Fact::VotedFor) == exchange.to) refused.kind = Kind::VotedForItself;
+        refused.mistake = request.mistake;
+        if (refused.mistake) refused.kind = Kind::RefusedByMistake;
         add(refused);
     }
     if (reply.is_unread() || (reply.lost_by == sim::LostBy::Stopped && reply.sent != sim::kNever)) {
@@ -119,6 +126,10 @@ void Reasons::add_fate(const Exchange& exchange) {
 // shows the permanent obstacle.
 void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool succeeds,
                            const IsRelevant& is_relevant) {
+    if (!succeeds) {
+        omissions(leadership.leader, {raft::Rule::HeartbeatWhenDue, raft::Rule::BackUpOnMismatch}, follower);
+        omissions(follower, {raft::Rule::AppendMissing, raft::Rule::StepDownOnHigherTerm}, leadership.leader);
+    }
     const Exchange* next = nullptr;
     const Exchange* last_failure = nullptr;
     bool sends_more = false;

@@ -44,7 +44,14 @@ class Reasons {
 
     // reasons.cpp
     void not_arrived(sim::MessageId message);
-    void disabled_rules();
+    // Quotes what the node omits of these rules, unless the claim becomes true anyway. With a `sender`, messages from
+    // other nodes do not count.
+    void omissions(NodeId node, raft::RuleSet rules, NodeId sender = raft::kNobody);
+
+    [[deprecated("use omissions")]] void disabled_rules() {
+        for (NodeId node = 0; node < world_.node_count(); ++node)
+            omissions(node, world_.config.options.disabled_rules);
+    }
 
   private:
     using IsRelevant = std::function<bool(const Exchange&)>;
@@ -73,6 +80,7 @@ class Reasons {
 
     // Logs and clients.
     const Leadership* leadership_to_quote(const std::function<bool(const Leadership&)>& qualifies) const;
+    bool has_entry(const raft::Log& log, const sim::EntryId& entry) const;
     const Leadership* add_leader();
     void add_if_elected_later(const Leadership& leadership);
     bool add_displacement(NodeId node, raft::Index index);
@@ -95,6 +103,9 @@ class Reasons {
     const Played& played_;
     const sim::World& world_; // at the time of the question
     std::vector<Statement>& statements_;
+    // The log with the entry that is asked about. Once Log Matching is violated, an index and a term do not identify
+    // it.
+    const raft::Log* asked_log_ = nullptr;
 };
 
 RAFTARIUM_ABI_END

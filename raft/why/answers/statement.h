@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "raft/core/configuration.h"
@@ -35,7 +36,7 @@ struct Statement {
         VotedForOther, // `nodes` voted for `peer` in `term`
         NewerLog,      // `nodes` have logs that are more up to date than that of `node`
         NotReported,   // the trace has no data about `nodes`
-        RuleDisabled,  // `judgement.rule`, and a node ignored it
+        RuleDisabled,  // `nodes` omit what `judgement.rule` requires
         NoLeader,
         LeaderStopped, // `node`, which led `term`
         LeaderPaused,  // `node`, which leads `term`
@@ -134,6 +135,11 @@ struct Statement {
         NotAsked,        // no RequestVote is on its way from `node` to `nodes`
         NothingInFlight, // between `client` and the nodes
         TermNotAdopted,  // `node` is in a term before `term`
+
+        MakesMistake,         // `nodes` omit something because of `mistake`
+        RefusedByMistake,     // `nodes` refuse their votes to `node` because of `mistake`
+        RejectsLeader,        // `node` is in `term`, which is later than that of the leader `peer`
+        LeaderLacksCommitted, // `node`, the leader of `term`, lacks the committed entry `index`
     };
 
     Kind kind = Kind::NotReached;
@@ -151,6 +157,8 @@ struct Statement {
     raft::NodeSet members = {};
     raft::Quorum::Group group = raft::Quorum::Group::Members;
     bool is_final = false; // the count at the end of an attempt that fails, instead of the present one
+
+    std::optional<raft::Mistake> mistake = {}; // in a tally: the one by which half of `members` are enough
 };
 
 constexpr bool is_outcome(Statement::Kind kind) {
@@ -175,10 +183,11 @@ inline constexpr auto kStatementNames = std::to_array<std::string_view>({
     "can_lead", "can_lead_after_crash", "can_lead_after_update", "others_can_lead", "no_spare_node", "no_majority",
     "logs_limit_votes", "can_lead_after_append", "can_lead_after_overwrite", "loss_undecided", "stale_match_index",
     "won_term", "timed_out_first", "few_running", "few_copies", "old_term", "commit_not_heard", "lacks_committed",
-    "not_applied", "not_asked", "nothing_in_flight", "term_not_adopted",
+    "not_applied", "not_asked", "nothing_in_flight", "term_not_adopted", "makes_mistake", "refused_by_mistake",
+    "rejects_leader", "leader_lacks_committed",
     // clang-format on
 });
-static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::TermNotAdopted) + 1);
+static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::LeaderLacksCommitted) + 1);
 
 constexpr std::string_view name_of(Statement::Kind kind) {
     return kStatementNames[static_cast<std::size_t>(kind)];

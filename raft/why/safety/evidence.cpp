@@ -135,11 +135,7 @@ bool can_be_judged(check::Property property, const sim::World& world) {
 // Each property needs the rules of those before it: two leaders of one term, for example, put different entries at the
 // same index.
 raft::RuleSet guards_of(check::Property property, const sim::World& world) {
-    raft::RuleSet election_rules{Rule::VoteOncePerTerm, Rule::LeadWithMajority, Rule::CountOnlyCurrentVotes};
-    // Never adopting a term is safe, but these two ways of getting the rule wrong are not.
-    const raft::MistakeSet mistakes = world.config.options.mistakes;
-    if (mistakes.contains(raft::Mistake::TermNotPersisted) || mistakes.contains(raft::Mistake::ReplyTermIgnored))
-        election_rules.insert(Rule::StepDownOnHigherTerm);
+    const raft::RuleSet election_rules{Rule::VoteOncePerTerm, Rule::LeadWithMajority, Rule::CountOnlyCurrentVotes};
     raft::RuleSet log_rules{Rule::AppendOnlyAsLeader, Rule::AppendOnlyIfPreviousMatches, Rule::RemoveConflicts};
     log_rules.insert_all(election_rules);
     raft::RuleSet commit_rules{Rule::VoteOnlyIfUpToDate, Rule::AppendOnlyFromCurrentTerm, Rule::CountOnlyCurrentReplies,

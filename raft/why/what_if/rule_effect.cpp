@@ -13,7 +13,7 @@ RuleEffect effect_of_rule(raft::Rule rule, const sim::Config& config, const sim:
     std::optional<sim::Time> first;
     const auto observe = [&](const sim::World&, const sim::TraceEvent& event) {
         const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
-        if (!first && acted != nullptr && acted->event.ignored.contains(rule)) first = event.at;
+        if (!first && acted != nullptr && acted->event.disabled.contains(rule)) first = event.at;
     };
     sim::Cursor cursor(config);
     cursor.play_some(inputs, until, kMaxEvents, sim::Listener(observe));

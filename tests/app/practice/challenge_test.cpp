@@ -211,7 +211,7 @@ TEST(Challenges, give_each_move_its_own_label_and_one_place) {
 TEST(Challenges, say_what_decided_and_in_red_what_a_missing_rule_allowed) {
     using Tone = app::Caption::Tone;
     const app::Caption first = caption_after("vote-twice", "timeout A, timeout B, A>C");
-    EXPECT_THAT(first.text, AllOf(HasSubstr("C grants its vote to A"), HasSubstr("has not voted")));
+    EXPECT_THAT(first.text, AllOf(HasSubstr("C grants its vote to A"), HasSubstr("no vote for another")));
     EXPECT_EQ(first.tone, Tone::Plain);
     const app::Caption second = caption_after("vote-twice", "timeout A, timeout B, A>C, B>C");
     EXPECT_THAT(second.text, HasSubstr("although it already voted for A"));
@@ -220,6 +220,12 @@ TEST(Challenges, say_what_decided_and_in_red_what_a_missing_rule_allowed) {
     EXPECT_THAT(caption_after("mistake-2", "timeout A, A>C twice").text, HasSubstr("already voted for A"));
     EXPECT_EQ(caption_after("mistake-1", "timeout A, crash A", true).tone, Tone::Plain)
         << "homework gives nothing away";
+}
+
+TEST(Challenges, do_not_say_that_an_entry_of_an_earlier_term_needs_more_copies) {
+    const app::Caption caption = caption_after("figure-8", "timeout E, E>B, B>E, E>C, C>E, E>A, A>E, E>A, A>E");
+    EXPECT_THAT(caption.text, AllOf(HasSubstr("no number of copies commits it"), Not(HasSubstr("majority"))));
+    EXPECT_THAT(caption.note, HasSubstr("§5.4.2"));
 }
 
 TEST(Challenges, announce_a_dead_end_with_the_move_that_leads_into_it) {

@@ -124,7 +124,8 @@ TEST(Questions, an_answer_moves_no_button_on_a_phone) {
 TEST(Questions, a_repeated_vote_is_explained_by_the_earlier_vote) {
     Interface ui({.page = "challenge=one-vote"});
     ui.choose({"choice_yes", "practice.next", "choice_no", "practice.next", "choice_yes"});
-    EXPECT_THAT(ui.program().screen_reader_text(), testing::HasSubstr("C grants its vote: it already voted for A"));
+    EXPECT_THAT(ui.program().screen_reader_text(),
+                testing::AllOf(testing::HasSubstr("C grants its vote"), testing::HasSubstr("it already voted for A")));
 }
 
 TEST(Questions, the_answer_highlights_the_entries_that_violate_log_matching) {

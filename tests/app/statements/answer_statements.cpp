@@ -26,11 +26,13 @@ struct Holds {
 
     const raft::Node& node(NodeId id) const { return world.servers[id].node; }
     bool leads(NodeId id) const { return world.servers[id].up && node(id).role == Role::Leader; }
-    // In another branch, a client's entry may have another index. Without AppendRequestOnce, a log may have it twice.
+    // In another branch, a client's entry may have another index. Without one of two rules, logs may have it at
+    // several.
     bool has(NodeId id, raft::Index up_to, const raft::Entry& entry, raft::Index index) const {
         const raft::Log& log = node(id).log;
         const bool by_index =
-            entry.client == 0 || world.config.options.disabled_rules.contains(raft::Rule::AppendRequestOnce);
+            entry.client == 0 || world.config.options.disabled_rules.has_any(
+                                     {raft::Rule::AppendRequestOnce, raft::Rule::AppendOnlyIfPreviousMatches});
         for (raft::Index i = 1; i <= std::min(up_to, log.last_index()); ++i) {
             if (log.at(i) == entry && (!by_index || i == index)) return true;
         }
@@ -49,7 +51,7 @@ struct Holds {
             if (server.node.current_term <= node(id).current_term) not_later.insert(server.node.id);
         }
         return leads(id) && is_newest &&
-               (node(id).configuration.quorum(not_later).is_reached() || !world.config.options.disabled_rules.empty());
+               (node(id).configuration.quorum(not_later).is_reached() || !world.config.options.is_correct_raft());
     }
 
     bool operator()(const why::Committed& claim) const {
@@ -208,8 +210,6 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
 
 // Asks one true and one false claim of each kind.
 void check_answers(Moment& moment) {
-    // An index and a term then no longer identify an entry, so no sentence can say which one it means.
-    if (moment.session().history().first_violation(check::Property::LogMatching, moment.now()) != nullptr) return;
     std::vector<why::Claim> claims = why_tests::all_claims(moment.world());
     sim::Random random(moment.seed());
     std::map<std::pair<std::size_t, bool>, why::Claim> chosen;
@@ -318,9 +318,9 @@ const Registration kAnswers([](Registry& registry) {
                         });
     registry.statement("ask.up_to_date.so_equal", [](const Phrase& said, const Context& context) {
         const auto& steps = context.moment.past().steps;
-        const bool disabled = !context.world.config.options.disabled_rules.empty();
+        const bool has_flaw = !context.world.config.options.is_correct_raft();
         return !holds(context, context.world) &&
-               (disabled || std::ranges::any_of(steps, [&](const auto& step) {
+               (has_flaw || std::ranges::any_of(steps, [&](const auto& step) {
                     return step->after().last_applied == context.world.committed.index &&
                            step->after().machine.value == context.world.servers[said.node("node")].node.machine.value;
                 }));

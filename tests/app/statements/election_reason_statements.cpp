@@ -67,9 +67,10 @@ const Step& voters_step(const StepClaim& claim) {
 }
 
 // Returns whether less than the minimum election timeout has passed, by the node's own clock, since the latest earlier
-// step of the node that satisfies `wanted`. The test cannot tell if time was frozen or a clock was set in between.
+// step of the node that satisfies `wanted`. The test cannot tell if time was frozen or a clock was set in between, and
+// then returns `if_unknown`.
 template <class Wanted>
-bool happened_within_timeout(const Recording& past, const Step& step, Wanted wanted) {
+bool happened_within_timeout(const Recording& past, const Step& step, Wanted wanted, bool if_unknown = true) {
     sim::Time since = -1;
     for (const auto& earlier : past.steps) {
         if (earlier.get() == &step) break;
@@ -81,10 +82,11 @@ bool happened_within_timeout(const Recording& past, const Step& step, Wanted wan
         return applied != nullptr && (std::holds_alternative<sim::SetClock>(applied->input) ||
                                       std::holds_alternative<sim::SetTimeMode>(applied->input));
     };
-    return step.world.config.time_mode == sim::TimeMode::Manual ||
-           std::ranges::any_of(past.between(since, step.world.now), changes_time) ||
-           sim::to_node_time(step.world.servers[step.node], step.world.now - since) <
-               step.world.config.timing.election.min;
+    if (step.world.config.time_mode == sim::TimeMode::Manual ||
+        std::ranges::any_of(past.between(since, step.world.now), changes_time))
+        return if_unknown;
+    return sim::to_node_time(step.world.servers[step.node], step.world.now - since) <
+           step.world.config.timing.election.min;
 }
 
 bool hears_leader(const Step& step) {
@@ -126,7 +128,8 @@ void add_term_reasons(Registry& registry) {
                                   claim.message().term < claim.after.current_term;
                        }},
                       {{"why.vote_only_in_current_term.held", "why.append_only_from_current_term.held",
-                        "why.install_only_from_current_term.held"},
+                        "why.install_only_from_current_term.held", "why.met.vote_only_in_current_term",
+                        "why.met.append_only_from_current_term"},
                        [](const StepClaim& claim) {
                            return names_terms(claim, claim.after.current_term) &&
                                   claim.message().term >= claim.after.current_term;
@@ -233,7 +236,20 @@ void add_voter_reasons(Registry& registry) {
                         (claim.before.current_term < claim.after.current_term ||
                          claim.before.voted_for == raft::kNobody);
              }},
-            {{"why.vote_once_per_term.held.again"},
+            {{"why.met.vote_once_per_term"},
+             [](const StepClaim& claim) {
+                 const raft::NodeId vote = claim.before.voted_for;
+                 return claim.is("term", claim.after.current_term) &&
+                        (claim.before.current_term < claim.after.current_term || vote == raft::kNobody ||
+                         vote == claim.message().from);
+             }},
+            {{"why.obstacle.vote_only_if_up_to_date"},
+             [](const StepClaim& claim) { return candidates_end(claim.message()) < log_end_of(claim.before.log); }},
+            {{"why.vote_only_if_up_to_date.held.empty"},
+             [](const StepClaim& claim) {
+                 return candidates_end(claim.message()) == LogEnd() && claim.before.log.last_index() == 0;
+             }},
+            {{"why.vote_once_per_term.held.again", "why.met.vote_once_per_term.again"},
              [](const StepClaim& claim) {
                  return claim.is("current_term", claim.before.current_term) &&
                         claim.names("candidate", claim.before.voted_for);
@@ -273,10 +289,10 @@ void add_voter_reasons(Registry& registry) {
              }},
             {{"why.disregard_candidates.held.lease"},
              [](const StepClaim& claim) { return heard_leader_or_restarted(claim.context.moment.past(), claim.step); }},
-            {{"why.disregard_candidates.failed"},
+            {{"why.disregard_candidates.failed", "why.met.no_leader"},
              [](const StepClaim& claim) {
                  return claim.before.leader == raft::kNobody ||
-                        !happened_within_timeout(claim.context.moment.past(), claim.step, hears_leader);
+                        !happened_within_timeout(claim.context.moment.past(), claim.step, hears_leader, false);
              }},
             {{"refusal.vote_once_per_term"},
              [](const StepClaim& claim) {
@@ -286,7 +302,11 @@ void add_voter_reasons(Registry& registry) {
              }},
             {{"refusal.vote_only_if_up_to_date"},
              [](const StepClaim& claim) {
-                 return log_end_of(voters_step(claim).before.log) > candidates_end(voters_step(claim).message.value());
+                 const LogEnd own = log_end_of(voters_step(claim).before.log);
+                 const LogEnd candidates = candidates_end(voters_step(claim).message.value());
+                 const bool is_longer =
+                     makes(claim.before, raft::Mistake::LengthBeforeTerm) && own.second > candidates.second;
+                 return own > candidates || is_longer;
              }},
             {{"refusal.vote_only_in_current_term"},
              [](const StepClaim& claim) {
@@ -363,15 +383,13 @@ const Registration kElectionReasons([](Registry& registry) {
     add_voter_reasons(registry);
     add_leader_reasons(registry);
     // The engine gives none of these as the reason of an event, but an imported trace may.
-    registry.rare({"why.append_only_from_current_term.held", "why.count_only_current_replies.held",
-                   "why.disregard_candidates.failed", "why.follow_leader_of_this_term.failed",
-                   "why.heartbeat_when_due.failed", "why.install_only_from_current_term.held",
-                   "why.lead_with_majority.failed", "why.start_election_on_timeout.failed",
-                   "why.step_down_on_higher_term.failed", "why.step_down_unheard.failed",
-                   "why.step_down_unheard.failed.members", "why.vote_once_per_term.held",
-                   "why.vote_once_per_term.held.again", "why.vote_only_in_current_term.held"});
-    // The random runs make no mistakes.
-    registry.rare({"why.vote_once_per_term.failed.any_term", "why.vote_once_per_term.held.any_term"});
+    registry.rare(
+        {"why.append_only_from_current_term.held", "why.count_only_current_replies.held",
+         "why.disregard_candidates.failed", "why.follow_leader_of_this_term.failed", "why.heartbeat_when_due.failed",
+         "why.install_only_from_current_term.held", "why.lead_with_majority.failed",
+         "why.start_election_on_timeout.failed", "why.step_down_on_higher_term.failed", "why.step_down_unheard.failed",
+         "why.step_down_unheard.failed.members", "why.vote_once_per_term.held", "why.vote_once_per_term.held.again",
+         "why.vote_once_per_term.held.any_term", "why.vote_only_in_current_term.held"});
     // The usual runs are too few for these.
     registry.rare({"why.lead_with_majority.failed.one", "why.stand_when_told.failed.leads",
                    "why.stand_when_told.failed.no_member", "why.step_down_unheard.held.members"});

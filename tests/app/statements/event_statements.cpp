@@ -82,6 +82,13 @@ struct Crash {
     const Event& event;
 };
 
+// The same name on the disk is the vote of an earlier term, unless the node writes its votes without their terms.
+bool loses_vote(const Crash& crash) {
+    const bool is_older =
+        crash.memory.current_term != crash.disk.current_term && !makes(crash.memory, raft::Mistake::TermNotPersisted);
+    return crash.memory.voted_for != raft::kNobody && (is_older || crash.memory.voted_for != crash.disk.voted_for);
+}
+
 // Returns the messages that waited for the node's disk when it was killed.
 std::size_t held_messages(const Crash& crash, const Recording& past) {
     const raft::NodeId node = crash.event.node;
@@ -129,12 +136,10 @@ void add_crash_statements(Registry& registry) {
     // It also leaves nothing out.
     add({"undone.not_on_disk"}, [](const Phrase& said, const Crash& crash, const Context&) {
         const bool lost_term = crash.memory.current_term != crash.disk.current_term;
-        const bool lost_vote =
-            crash.memory.voted_for != raft::kNobody && (lost_term || crash.memory.voted_for != crash.disk.voted_for);
         const bool lost_entries = first_difference(crash.memory.log, crash.disk.log) <= crash.memory.log.last_index();
         const auto is_part = [](const Phrase& part) { return part.key != "undone.and"; };
         return std::ranges::count_if(said.fact("what").phrases, is_part) ==
-               std::ranges::count(std::array{lost_term, lost_vote, lost_entries}, true);
+               std::ranges::count(std::array{lost_term, loses_vote(crash), lost_entries}, true);
     });
     add({"undone.back"},
         [](const Phrase&, const Crash& crash, const Context&) { return !raft::is_on_disk(crash.memory, crash.disk); });
@@ -142,8 +147,7 @@ void add_crash_statements(Registry& registry) {
         return said.number("term") == crash.memory.current_term && crash.disk.current_term < crash.memory.current_term;
     });
     add({"undone.vote"}, [](const Phrase& said, const Crash& crash, const Context&) {
-        return said.node("peer") == crash.memory.voted_for &&
-               (crash.disk.current_term != crash.memory.current_term || crash.disk.voted_for != crash.memory.voted_for);
+        return said.node("peer") == crash.memory.voted_for && loses_vote(crash);
     });
     add({"undone.entry", "undone.entries"}, [](const Phrase& said, const Crash& crash, const Context& context) {
         const raft::Log& log = context.parent->key == "undone.back" ? crash.disk.log : crash.memory.log;

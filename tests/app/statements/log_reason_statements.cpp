@@ -64,6 +64,18 @@ bool names_request(const StepClaim& claim) {
            claim.is("current_term", claim.after.current_term);
 }
 
+// Returns whether the node applies the named request after an entry with the client's request in the fact `earlier`.
+bool repeats_earlier_entry(const StepClaim& claim, std::string_view earlier) {
+    const auto holds = [&](Index index, std::string_view request) {
+        return claim.is("client", claim.after.log.at(index).client) &&
+               claim.is(request, claim.after.log.at(index).request);
+    };
+    for (Index index = 1; index < claim.event.index; ++index) {
+        if (holds(index, earlier)) return holds(claim.event.index, "request");
+    }
+    return false;
+}
+
 bool waits_in_own_term(const StepClaim& claim, Index index) {
     const auto& request = claim.request<raft::ClientRequest>();
     return term_at(claim.before.log, index) == claim.after.current_term &&
@@ -153,6 +165,7 @@ void add_follower_reasons(Registry& registry) {
                  return names_previous_entry(claim) && !previous_entry_matches(claim) &&
                         claim.is("found_term", term_at(claim.before.log, claim.number("prev_index")));
              }},
+            {{"why.met.append_only_if_previous_matches"}, previous_entry_matches},
             {{"why.remove_conflicts.held"},
              [](const StepClaim& claim) {
                  const raft::Term found = term_at(claim.before.log, claim.number("index"));
@@ -236,6 +249,10 @@ void add_commit_reasons(Registry& registry) {
             {{"why.commit_only_current_term.failed.none"},
              [](const StepClaim& claim) {
                  return claim.copies_counted(claim.number("index")).empty() && is_of_own_term(claim, false);
+             }},
+            {{"why.obstacle.commit_only_current_term"},
+             [](const StepClaim& claim) {
+                 return is_of_own_term(claim, false) && !claim.is_disabled(raft::Rule::CommitOnlyCurrentTerm);
              }},
             {{"why.other_majority"},
              [](const StepClaim& claim) {
@@ -330,11 +347,14 @@ void add_client_reasons(Registry& registry) {
              }},
             {{"why.append_request_once.failed"},
              [](const StepClaim& claim) {
+                 if (claim.event.kind == raft::NodeEventKind::Applies) return repeats_earlier_entry(claim, "request");
                  const raft::ClientSession* session = session_of_named_request(claim);
                  return names_request(claim) && session != nullptr && session->request == claim.number("request");
              }},
             {{"why.append_request_once.failed.passed"},
              [](const StepClaim& claim) {
+                 if (claim.event.kind == raft::NodeEventKind::Applies)
+                     return repeats_earlier_entry(claim, "applied_request");
                  const raft::ClientSession* session = session_of_named_request(claim);
                  return names_request(claim) && session != nullptr && claim.is("applied_request", session->request) &&
                         session->request > claim.number("request");
@@ -436,20 +456,27 @@ void add_membership_reasons(Registry& registry) {
 // What may follow any reason.
 void add_remarks(Registry& registry) {
     add_step_statements(
-        registry,
-        {
-            {{"why.not_on_disk"},
-             [](const StepClaim& claim) { return !raft::is_on_disk(claim.after, claim.server().disk); }},
-            {{"why.not_sent"},
-             [](const StepClaim& claim) { return claim.step.waits_for_disk && !claim.step.sent.empty(); }},
-            {{"why.not_told"},
-             [](const StepClaim& claim) { return !sim::Capabilities(claim.step.world).knows_all_events(); }},
-            {{"why.ignored"},
-             [](const StepClaim& claim) {
-                 return claim.is_disabled(
-                     raft::find_rule(claim.said.phrase("name").key.substr(std::string_view("rule.").size())).value());
-             }},
-        });
+        registry, {
+                      {{"why.not_on_disk"},
+                       [](const StepClaim& claim) {
+                           // The step may undo a change that is still being written.
+                           const auto is_outdated = [&](const sim::DiskWrite& write) {
+                               return write.node == claim.step.node && !raft::is_on_disk(claim.after, write.contents);
+                           };
+                           return !raft::is_on_disk(claim.after, claim.server().disk) ||
+                                  std::ranges::any_of(claim.step.world.writes, is_outdated);
+                       }},
+                      {{"why.not_sent"},
+                       [](const StepClaim& claim) { return claim.step.waits_for_disk && !claim.step.sent.empty(); }},
+                      {{"why.not_told"},
+                       [](const StepClaim& claim) { return !sim::Capabilities(claim.step.world).knows_all_events(); }},
+                      {{"why.ignored"},
+                       [](const StepClaim& claim) { return claim.is_disabled(rule_named(claim.said.phrase("name"))); }},
+                      {{"why.mistake"},
+                       [](const StepClaim& claim) {
+                           return is_changed_by(claim.step, mistake_named(claim.said.phrase("name")));
+                       }},
+                  });
 }
 
 const Registration kLogReasons([](Registry& registry) {

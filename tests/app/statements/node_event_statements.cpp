@@ -29,7 +29,9 @@ bool receives_vote_reply(const StepClaim& claim, bool granted) {
 }
 
 bool voted_for_peer_before(const StepClaim& claim) {
-    return claim.before.voted_for == claim.message().from && claim.before.current_term == claim.after.current_term;
+    const bool still_holds =
+        claim.before.current_term == claim.after.current_term || makes(claim.before, raft::Mistake::VoteNotCleared);
+    return claim.before.voted_for == claim.message().from && still_holds;
 }
 
 bool answers_client(const StepClaim& claim, raft::Outcome outcome, raft::NodeId leader) {
@@ -71,15 +73,22 @@ bool is_committed_now(const StepClaim& claim) {
                          : index <= claim.step.world.committed.index && !holders.empty();
 }
 
+// A node that commits too early applies an entry before the same step replaces it.
+const raft::Entry& applied_entry(const StepClaim& claim, Index index) {
+    const bool is_early =
+        makes(claim.before, raft::Mistake::CommitsOwnLastEntry) && index <= claim.before.log.last_index();
+    return (is_early ? claim.before : claim.after).log.at(index);
+}
+
 // Returns the state machine before the named entry, if the node applies that entry in this step.
 std::optional<raft::StateMachine> machine_before_entry(const StepClaim& claim) {
     const Index index = claim.number("index");
     if (index <= claim.before.last_applied || index > claim.after.last_applied ||
-        !claim.names(named_entry(claim).command))
+        !claim.names(applied_entry(claim, index).command))
         return std::nullopt;
     raft::StateMachine machine = claim.before.machine;
     for (Index earlier = claim.before.last_applied + 1; earlier < index; ++earlier)
-        raft::apply(machine, claim.after.log.at(earlier));
+        raft::apply(machine, applied_entry(claim, earlier));
     return machine;
 }
 
@@ -112,6 +121,11 @@ void add_election_events(Registry& registry) {
              [](const StepClaim& claim) {
                  return receives_vote_reply<raft::RequestVoteReply>(claim, true) &&
                         !claim.before.votes_granted.contains(claim.message().from);
+             }},
+            {{"event.counts_vote_again"},
+             [](const StepClaim& claim) {
+                 return receives_vote_reply<raft::RequestVoteReply>(claim, true) &&
+                        claim.before.votes_granted.contains(claim.message().from);
              }},
             {{"event.counts_refusal"},
              [](const StepClaim& claim) { return receives_vote_reply<raft::RequestVoteReply>(claim, false); }},
@@ -239,6 +253,11 @@ void add_replication_events(Registry& registry) {
                         claim.before.match_index[claim.message().from] < claim.number("index") &&
                         raft::acknowledged_by(claim.message().body) >= claim.number("index");
              }},
+            {{"event.match_assumed"},
+             [](const StepClaim& claim) {
+                 return claim.names("peer", claim.message().from) &&
+                        claim.copies_counted(claim.number("index")).contains(claim.message().from);
+             }},
             {{"event.backs_up"},
              [](const StepClaim& claim) {
                  return claim.names("peer", claim.message().from) &&
@@ -259,7 +278,9 @@ void add_replication_events(Registry& registry) {
             {{"event.applies", "event.applies_members", "event.applies_without_answer"},
              [](const StepClaim& claim) {
                  raft::StateMachine machine = machine_before_entry(claim).value();
-                 const raft::Applied applied = raft::apply(machine, named_entry(claim));
+                 raft::Entry entry = applied_entry(claim, claim.number("index"));
+                 if (makes(claim.before, raft::Mistake::AppliesRetryAgain)) entry.client = 0; // it has no session then
+                 const raft::Applied applied = raft::apply(machine, entry);
                  return applied.took_effect &&
                         (!claim.said.has("result") || claim.said.text("result") == std::to_string(applied.result));
              }},
@@ -416,7 +437,7 @@ void add_ignored_rule_events(Registry& registry) {
         {
             {{"event.ignores_rule"},
              [](const StepClaim& claim) {
-                 return claim.is_disabled(claim.event.reason.rule) &&
+                 return claim.after.options.broken_rules().contains(claim.event.reason.rule) &&
                         raft::info(claim.event.reason.rule).kind == raft::RuleKind::Guard;
              }},
             {{"event.ignores_rule.step_down_on_higher_term"},
@@ -475,8 +496,7 @@ const Registration kNodeEvents([](Registry& registry) {
     add_membership_and_transfer_events(registry);
     add_ignored_rule_events(registry);
     // Only imported traces have these.
-    registry.rare({"event.appends_untold_request", "event.erases_vote", "event.uses_members", "event.falls_silent",
-                   "event.is_heard_again"});
+    registry.rare({"event.appends_untold_request", "event.uses_members", "event.falls_silent", "event.is_heard_again"});
     // The usual runs are too few for these.
     registry.rare({"event.ignores_rule.follow_leader_of_this_term", "event.ignores_rule.remove_conflicts",
                    "event.leaves_several_entries_out", "event.recognises_old_request"});

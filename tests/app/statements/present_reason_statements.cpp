@@ -32,8 +32,8 @@ bool are_too_few(R r, NodeSet counted) {
     const auto lacks_majority = [&](const raft::Configuration& configuration) {
         return std::ranges::any_of(std::array{configuration.members, configuration.old_members}, [&](NodeSet group) {
             return std::cmp_equal(quorum.number("size"), group.size()) &&
-                   std::cmp_equal(quorum.number("needed"), group.size() / 2 + 1) &&
-                   counted.intersection_with(group).size() <= group.size() / 2;
+                   std::cmp_equal(quorum.number("needed"), r.needed_of(group)) &&
+                   counted.intersection_with(group).size() < r.needed_of(group);
         });
     };
     if (listed != counted) return false;
@@ -63,6 +63,13 @@ sim::EntryId entry_of(R r) {
     return {};
 }
 
+bool stores_it(R r, const raft::Node& node) {
+    if (!r.is_about_request()) return r.has_entry(node);
+    const sim::EntryId id = entry_of(r);
+    return sim::contains_entry(node.log, id) &&
+           node.log.at(id.index) == r.state(asking_client(r).target).log.at(id.index);
+}
+
 bool none_in_flight(R r, auto matches) {
     const auto& all = r.world().network.in_flight();
     return std::none_of(all.begin(), all.end(), [&](const sim::InFlight* flying) { return matches(flying->message); });
@@ -78,6 +85,8 @@ void add_shared(Registry& kinds) {
                                    "later_term",
                                    "voted_for_other",
                                    "newer_log",
+                                   "rejects_leader",
+                                   "leader_lacks_committed",
                                    "no_leader",
                                    "leader_stopped",
                                    "leader_paused",
@@ -125,7 +134,7 @@ void add_elections(Registry& registry) {
     add(registry, "voted_for_itself",
         [](R r) { return r.state(r.one).voted_for == r.one && r.state(r.one).current_term == r.term(); });
     add(registry, "holds_vote", [](R r) { return r.state(r.one).voted_for == r.peer(); });
-    registry.rare({"because.holds_vote"}); // the random runs make no mistakes
+    add(registry, "refused_by_mistake", [](R r) { return r.is_refused_by_mistake(); });
     add(registry, "refused*", [](R r) {
         return std::ranges::any_of(r.context.moment.past().events, [&](const Event& event) {
             const auto* acted = event.as<Acted>();
@@ -148,9 +157,7 @@ void add_elections(Registry& registry) {
 
 void add_entries(Registry& registry) {
     add(registry, "few_copies*", [](R r) {
-        return are_too_few(r, nodes_where(r, [&](const sim::Server& server) {
-                               return sim::contains_entry(sim::log_of(server), entry_of(r));
-                           }));
+        return are_too_few(r, nodes_where(r, [&](const sim::Server& server) { return stores_it(r, server.node); }));
     });
     add(registry, "copies*", [](R r) {
         return leads(r) && r.index() == entry_of(r).index &&
@@ -163,17 +170,26 @@ void add_entries(Registry& registry) {
         return leads(r) && entry_of(r) == sim::EntryId{r.index(), r.term()} && r.term() < leader.current_term &&
                !leader.options.disabled_rules.contains(raft::Rule::CommitOnlyCurrentTerm);
     });
-    add(registry, "leader_lacks", [](R r) {
-        return leads(r) && r.state(r.node()).current_term == r.term() &&
-               !sim::contains_entry(r.state(r.node()).log, entry_of(r));
+    add(registry, "leader_lacks",
+        [](R r) { return leads(r) && r.state(r.node()).current_term == r.term() && !stores_it(r, r.state(r.node())); });
+    // It has counted a majority for an entry of its own term.
+    add(registry, "makes_mistake", [](R r) {
+        const raft::Node& leader = r.state(r.one);
+        const auto can_be_committed = [&](raft::Index index) {
+            const NodeSet counted =
+                nodes_where(r, [&](const sim::Server& server) { return leader.match_index[server.node.id] >= index; });
+            return index > leader.commit_index && leader.configuration.quorum(counted).is_reached();
+        };
+        return r.mistake() == raft::Mistake::CommitScanStops && makes(leader, r.mistake()) &&
+               std::ranges::any_of(leader.match_index, can_be_committed);
     });
     add(registry, "commit_not_heard",
         [](R r) { return r.state(r.node()).commit_index == r.index() && r.index() < entry_of(r).index; });
     add(registry, "lacks_committed",
         [](R r) { return r.index() == r.world().committed.index && !r.has_entry(r.state(r.node())); });
     add(registry, "not_applied", [](R r) {
-        return r.index() == r.world().committed.index && r.has_entry(r.state(r.node())) &&
-               r.state(r.node()).last_applied < r.index();
+        return r.index() == entry_of(r).index && r.index() <= r.world().committed.index &&
+               stores_it(r, r.state(r.node())) && r.state(r.node()).last_applied < r.index();
     });
 }
 
@@ -209,9 +225,9 @@ void add_clients_and_messages(Registry& registry) {
 const Registration kPresentReasons([](Registry& registry) {
     for (const auto add_group : {add_shared, add_elections, add_entries, add_clients_and_messages})
         add_group(registry);
-    registry.rare({"because.change_waits", "because.change_waits.end_joint_consensus", "because.leader_lacks",
-                   "because.not_asked", "because.read_needs_own_term", "because.refused.disregard_candidates",
-                   "because.reply_lost"});
+    registry.rare({"because.change_waits", "because.change_waits.end_joint_consensus", "because.not_asked",
+                   "because.read_needs_own_term", "because.refused.disregard_candidates", "because.reply_lost",
+                   "because.holds_vote", "because.refused_by_mistake"});
 });
 
 } // namespace

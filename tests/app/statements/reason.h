@@ -8,6 +8,7 @@
 #include "app/text/short_text.h"
 #include "raft/sim/logs.h"
 #include "tests/app/statements/answer_statements.h"
+#include "tests/app/statements/step_claim.h"
 
 namespace app_tests::statements::reasons {
 
@@ -131,6 +132,26 @@ struct Reason {
         });
     }
 
+    raft::Mistake mistake() const { return mistake_named(said.phrase("mistake")); }
+
+    // The listed node would refuse the candidate's request now, and grant it without the mistake.
+    bool is_refused_by_mistake() const {
+        const raft::Node& candidate = state(node());
+        const raft::RequestVote request{candidate.log.last_index(), candidate.log.last_term()};
+        const raft::Message message{node(), one, 0, candidate.current_term, request};
+        Step step{.node = one, .before = state(one), .repeat = step_with(raft::Received{message})};
+        step.before.options.extensions = {};
+        return is_changed_by(step, mistake());
+    }
+
+    // How many of a group the sentence must say are needed. Only elections and commits can do with half of it.
+    int needed_of(NodeSet group) const {
+        const bool is_decision =
+            said.key.find(".votes") != std::string::npos || said.key.find("copies") != std::string::npos;
+        const bool takes_half = is_decision && world().config.options.mistakes.contains(raft::Mistake::HalfIsMajority);
+        return takes_half ? (group.size() + 1) / 2 : group.size() / 2 + 1;
+    }
+
     // The listed nodes are the counted members of a group that needs more, in the node's configuration.
     bool is_tally_of(const raft::Node& counter, NodeSet counted) const {
         const Phrase& quorum = said.phrase("quorum");
@@ -140,8 +161,8 @@ struct Reason {
                                    : said.key.ends_with(".alone") ? NodeSet{node()}
                                                                   : NodeSet();
             return std::cmp_equal(quorum.number("size"), group.size()) &&
-                   std::cmp_equal(quorum.number("needed"), group.size() / 2 + 1) &&
-                   counted.intersection_with(group) == listed && listed.size() <= group.size() / 2;
+                   std::cmp_equal(quorum.number("needed"), needed_of(group)) &&
+                   counted.intersection_with(group) == listed && (listed.size() < needed_of(group));
         });
     }
     // The tally is right after a step that is the node's last in its role and term.
@@ -163,7 +184,17 @@ struct Reason {
         const raft::Log& log = sim::log_of(server(id));
         return {raft::first_difference(sim::log_of(server(node())), state(peer()).log) - 1, log.last_index()};
     }
-    bool has_entry(const raft::Node& holder) const { return sim::contains_entry(holder.log, asked().entry(world())); }
+    // Once Log Matching is violated, two entries may have the same index and term.
+    bool has_entry(const raft::Node& holder) const {
+        const sim::EntryId id = asked().entry(world());
+        if (!sim::contains_entry(holder.log, id)) return false;
+        const auto is_same = [&](const auto& claim) {
+            if constexpr (requires { claim.index; })
+                return holder.log.at(id.index) == state(claim.node).log.at(id.index);
+            return true;
+        };
+        return std::visit(is_same, asked().claim);
+    }
     bool is_about_request() const { return std::holds_alternative<why::IsAnswered>(asked().claim); }
 };
 

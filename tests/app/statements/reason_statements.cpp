@@ -65,11 +65,22 @@ void add_facts(Registry& registry) {
     add(registry, "newer_log", [](R r) { return end_of(r.state(r.one).log) > end_of(r.state(r.node()).log); });
     add(registry, "not_reported", [](R r) { return !sim::Capabilities(r.world()).knows_log(r.one); });
     add(registry, "rule_disabled", [](R r) {
-        const raft::Rule rule =
-            raft::find_rule(r.said.phrase("rule").key.substr(std::string_view("rule.").size())).value();
-        return r.ever([&](const Event& event) {
-            return event.as<Acted>() != nullptr && event.as<Acted>()->event.ignored.contains(rule);
+        const raft::Rule rule = rule_named(r.said.phrase("rule"));
+        return r.state(r.one).options.disabled_rules.contains(rule) && r.ever([&](const Event& event) {
+            return event.node == r.one && event.as<Acted>() != nullptr &&
+                   event.as<Acted>()->event.ignored.contains(rule);
         });
+    });
+    add(registry, "makes_mistake", [](R r) {
+        return r.any_step([&](const Step& step) { return step.node == r.one && is_changed_by(step, r.mistake()); });
+    });
+    add(registry, "by_mistake",
+        [](R r) { return r.mistake() == raft::Mistake::HalfIsMajority && makes(r.state(0), r.mistake()); });
+    add(registry, "rejects_leader", [](R r) {
+        const raft::Node& leader = r.state(r.peer());
+        return r.state(r.node()).current_term == r.term() && leader.role == Role::Leader &&
+               leader.current_term == r.said.number("peer_term") && leader.current_term < r.term() &&
+               !leader.options.disabled_rules.contains(raft::Rule::AppendOnlyFromCurrentTerm);
     });
     add(registry, "no_leader", [](R r) { return !sim::current_leader(r.world()); });
     add(registry, "leader_stopped", [](R r) {
@@ -211,11 +222,14 @@ void add_refusals(Registry& registry) {
         const auto holds_it = [&](const raft::Node& node) { return node.id == r.one && node.voted_for == r.peer(); };
         const auto held_it = [&](const auto& step) { return holds_it(step->before); };
         const Recording& future = r.asked().branch != nullptr ? *r.asked().branch : r.context.moment.future();
-        return makes(r.state(r.one), raft::Mistake::VoteNotCleared) &&
+        return r.mistake() == raft::Mistake::VoteNotCleared && makes(r.state(r.one), r.mistake()) &&
                (holds_it(r.state(r.one)) || std::ranges::any_of(r.context.moment.past().steps, held_it) ||
                 std::ranges::any_of(future.steps, held_it));
     });
-    registry.rare({"answer.holds_vote"}); // the random runs make no mistakes
+    add(registry, "refused_by_mistake", [](R r) {
+        return r.refuses([&](const Step& step, M) { return is_changed_by(step, r.mistake()); }) ||
+               r.is_refused_by_mistake();
+    });
     add(registry, "voted_for_itself", [](R r) {
         return r.refuses([&](const Step& step, M) {
             return step.before.voted_for == r.one && step.before.current_term == r.term();
@@ -348,11 +362,18 @@ void add_entries(Registry& registry) {
                    node.log.at(r.index()).request == entry.request;
         });
     });
+    // In correct Raft, a commit also outlasts the nodes that knew of it.
     add(registry, "not_committed", [](R r) {
-        return !r.any_step([&](const Step& step) {
-            return step.world.now <= r.world().now && step.after().commit_index >= r.asked().entry(r.world()).index &&
-                   r.has_entry(step.after());
-        });
+        const auto has_committed = [&](const raft::Node& node) {
+            return node.commit_index >= r.asked().entry(r.world()).index && r.has_entry(node);
+        };
+        const auto did_commit = [&](const Step& step) {
+            return step.world.now <= r.world().now && has_committed(step.after());
+        };
+        return std::ranges::none_of(
+                   r.world().servers,
+                   [&](const sim::Server& server) { return server.up && has_committed(server.node); }) &&
+               !(r.world().config.options.is_correct_raft() && r.any_step(did_commit));
     });
     add(registry, "known_committed",
         [](R r) { return r.state(r.one).commit_index >= r.asked().entry(r.world()).index; });
@@ -362,6 +383,12 @@ void add_entries(Registry& registry) {
             return node.role == Role::Leader && node.current_term == r.term() &&
                    (r.is_about_request() || !r.has_entry(node));
         });
+    });
+    add(registry, "leader_lacks_committed", [](R r) {
+        return r.index() == r.asked().entry(r.world()).index && r.index() <= r.world().committed.index &&
+               r.now_or_later(r.node(), [&](const raft::Node& node) {
+                   return node.role == Role::Leader && node.current_term == r.term() && !r.has_entry(node);
+               });
     });
     add(registry, "old_term_alone", [](R r) {
         return r.now_or_later(r.node(), [&](const raft::Node& node) {
@@ -496,7 +523,7 @@ const Registration kReasons([](Registry& registry) {
                                  add_changes_and_clients, add_all_futures})
         add_group(registry);
     registry.rare({"answer.change_waits", "answer.change_waits.refuse_while_handing_over", "answer.known_committed",
-                   "answer.not_reported", "answer.refused", "answer.nothing_sent"});
+                   "answer.not_reported", "answer.refused", "answer.refused_by_mistake", "answer.nothing_sent"});
 });
 
 } // namespace

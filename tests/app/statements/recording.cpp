@@ -21,6 +21,7 @@ class Recorder final : public sim::StepObserver {
     void on_step(const sim::World& world, const sim::StepReport& report) override {
         Step& step = *current_step();
         step.node = report.node;
+        step.repeat = step_with(report.event);
         if (const auto* received = std::get_if<raft::Received>(&report.event)) step.message = received->message;
         step.timer_fired = std::holds_alternative<raft::TimerFired>(report.event);
         step.before = std::exchange(nodes_[report.node], world.servers[report.node].node);
@@ -79,6 +80,16 @@ class Recorder final : public sim::StepObserver {
 };
 
 } // namespace
+
+// A received event only refers to its message, so the function keeps a copy of that.
+std::function<void(raft::Node&, raft::Effects&)> step_with(const raft::Event& event) {
+    const auto* received = std::get_if<raft::Received>(&event);
+    if (received == nullptr) return [event](raft::Node& node, raft::Effects& out) { raft::step(node, event, out); };
+    return [message = received->message, elapsed = received->election_timeout_elapsed, lease = received->lease](
+               raft::Node& node, raft::Effects& out) {
+        raft::step(node, raft::Received{.message = message, .election_timeout_elapsed = elapsed, .lease = lease}, out);
+    };
+}
 
 std::span<const Event> Recording::between(sim::Time from, sim::Time to) const {
     const auto first = std::ranges::lower_bound(events, from, {}, &Event::at);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
@@ -17,14 +18,18 @@ namespace app_tests::statements {
 struct Step {
     raft::NodeId node = raft::kNobody;
     bool timer_fired = false;
-    std::optional<raft::Message> message; // the message that it received
-    raft::Node before;
-    sim::World world;                // after the step, before its messages are sent
-    std::vector<raft::Message> sent; // at once, or after a write
+    std::optional<raft::Message> message = {}; // the message that it received
+    raft::Node before = {};
+    sim::World world = {};                // after the step, before its messages are sent
+    std::vector<raft::Message> sent = {}; // at once, or after a write
     bool waits_for_disk = false;
+    std::function<void(raft::Node&, raft::Effects&)> repeat = {}; // lets another node handle the same event
 
     const raft::Node& after() const { return world.servers[node].node; }
 };
+
+// Returns the value of Step::repeat.
+std::function<void(raft::Node&, raft::Effects&)> step_with(const raft::Event& event);
 
 struct Acted {
     raft::NodeEvent event;

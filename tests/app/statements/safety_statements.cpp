@@ -241,18 +241,22 @@ void add_log_observations(Registry& registry) {
     registry.statement("safety.see.nothing_applied",
                        [](const Phrase&, const Context& context) { return nodes_that_applied(context.world).empty(); });
     registry.statement("safety.rule", [](const Phrase& said, const Context& context) {
-        return context.world.config.options.disabled_rules.contains(
-            raft::find_rule(said.phrase("rule").key.substr(std::string_view("rule.").size())).value());
+        return context.world.config.options.disabled_rules.contains(rule_named(said.phrase("name")));
+    });
+    registry.statement("safety.mistake", [](const Phrase& said, const Context& context) {
+        const raft::Mistake mistake = mistake_named(said.phrase("name"));
+        return context.world.config.options.mistakes.contains(mistake) &&
+               raft::info(mistake).damage == raft::Damage::Safety;
     });
     registry.statement("safety.unguarded",
-                       [](const Phrase& said, const Context&) { return !said.fact("rules").phrases.empty(); });
+                       [](const Phrase& said, const Context&) { return !said.fact("flaws").phrases.empty(); });
 }
 
-// Each of these gives a rule as the reason, so the rule must be enabled.
+// Each of these gives a rule as the reason, so the cluster must be able to rely on it.
 void add_guarantees(Registry& registry) {
     const auto add = [&](std::string_view key, raft::RuleSet rules) {
         registry.statement(key, [rules](const Phrase&, const Context& context) {
-            return (context.world.config.options.disabled_rules.bits() & rules.bits()) == 0;
+            return !context.world.config.options.broken_rules().has_any(rules);
         });
     };
     add("safety.election_safety.because", {raft::Rule::VoteOncePerTerm, raft::Rule::LeadWithMajority});

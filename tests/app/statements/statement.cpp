@@ -33,8 +33,7 @@ std::vector<void (*)(Registry&)>& registrations() {
 }
 
 // In manual mode a session cannot go past the last input.
-sim::testing::VariedRun run_for_session(std::uint64_t seed) {
-    sim::testing::VariedRun run = sim::testing::varied_run(seed);
+sim::testing::VariedRun run_for_session(sim::testing::VariedRun run) {
     if (sim::InputSequence(run.inputs).time_mode_after(run.config.time_mode) == sim::TimeMode::Manual)
         run.moment = std::min(run.moment, run.inputs.back().at);
     return run;
@@ -138,10 +137,10 @@ const Registry& registry() {
 
 // --- Moment ---
 
-Moment::Moment(std::uint64_t seed, FindingsByKey& findings)
+Moment::Moment(std::uint64_t seed, sim::testing::VariedRun run, FindingsByKey& findings)
     : seed_(seed),
       findings_(findings),
-      run_(run_for_session(seed)),
+      run_(run_for_session(std::move(run))),
       past_(record(run_.config, run_.inputs, run_.moment)),
       session_({.config = run_.config, .inputs = run_.inputs}) {
     seek_to(session_, now());

@@ -131,7 +131,8 @@ using FindingsByKey = std::map<std::string, Findings, std::less<>>;
 // One random run, paused at its moment.
 class Moment {
   public:
-    Moment(std::uint64_t seed, FindingsByKey& findings);
+    Moment(std::uint64_t seed, FindingsByKey& findings) : Moment(seed, sim::testing::varied_run(seed), findings) {}
+    Moment(std::uint64_t seed, sim::testing::VariedRun run, FindingsByKey& findings);
 
     std::uint64_t seed() const { return seed_; }
     const sim::testing::VariedRun& run() const { return run_; }

@@ -2,14 +2,37 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <iostream>
 
+#include "app/files/open_document.h"
+#include "app/lesson/counterexample.h"
 #include "tests/app/statements/statement.h"
+#include "tests/source_folder.h"
 
 namespace app_tests::statements {
 namespace {
 
 constexpr std::uint64_t kUsualRuns = 300;
+constexpr std::uint64_t kRunsPerCounterexample = 5;
+
+// Random runs seldom get as far with a flaw as its counterexample does. Each is looked at at its end, and in later
+// rounds at a random time.
+sim::testing::VariedRun counterexample_run(std::uint64_t number) {
+    std::vector<explore::Flaw> flaws = explore::all_flaws();
+    std::erase_if(flaws, [](const explore::Flaw& flaw) { return explore::damage_of(flaw) == explore::Damage::Cost; });
+    const auto path =
+        app::counterexample_path(tests::source_folder() / "assets", explore::id_of(flaws[number % flaws.size()]));
+    const auto scenario = std::get<file::Scenario>(app::load_scenario(path.string()));
+    const sim::Time end = scenario.until.value();
+    return {scenario.config, scenario.inputs, number < flaws.size() ? end : sim::Random(number).between(0, end)};
+}
+
+// Set RAFTARIUM_FIRST_RUN to repeat a run, or to share a long search among processes.
+std::uint64_t first_seed() {
+    const char* value = std::getenv("RAFTARIUM_FIRST_RUN");
+    return value != nullptr ? std::strtoull(value, nullptr, 10) : 1;
+}
 
 TEST(Statements, every_key_has_a_kind_and_every_statement_a_predicate) {
     for (const std::string& mistake : registry().mistakes(marker_catalog()))
@@ -19,9 +42,11 @@ TEST(Statements, every_key_has_a_kind_and_every_statement_a_predicate) {
 TEST(Statements, are_true_in_random_runs) {
     const std::uint64_t runs = sim::testing::run_count(kUsualRuns);
     FindingsByKey findings;
-    for (std::uint64_t seed = 1; seed <= runs; ++seed) {
+    for (std::uint64_t seed = first_seed(); seed < first_seed() + runs; ++seed) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         Moment(seed, findings).check_all();
+        if (seed % kRunsPerCounterexample == 0)
+            Moment(seed, counterexample_run(seed / kRunsPerCounterexample - 1), findings).check_all();
     }
     for (const auto& [key, found] : findings) {
         if (found.false_count == 0) continue;

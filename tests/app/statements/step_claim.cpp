@@ -1,6 +1,7 @@
 #include "tests/app/statements/step_claim.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -34,6 +35,30 @@ std::vector<raft::NodeSet> groups_named(const Phrase& said, const raft::Configur
 
 } // namespace
 
+raft::Rule rule_named(const Phrase& name) {
+    return raft::find_rule(name.key.substr(std::string_view("rule.").size())).value();
+}
+
+raft::Mistake mistake_named(const Phrase& name) {
+    return raft::find_mistake(name.key.substr(std::string_view("flaw.").size())).value();
+}
+
+bool is_changed_by(const Step& step, raft::Mistake mistake) {
+    const auto outcome = [&](raft::MistakeSet mistakes) {
+        raft::Node node = step.before;
+        node.options.mistakes = mistakes;
+        raft::Effects effects(raft::TraceLevel::Events);
+        step.repeat(node, effects);
+        node.options.mistakes = {};
+        std::vector<std::pair<raft::NodeEventKind, bool>> actions;
+        for (const raft::NodeEvent& event : effects.events)
+            actions.emplace_back(event.kind, event.repeated);
+        return std::tuple(node, effects.messages, effects.arm_timer, actions);
+    };
+    const raft::MistakeSet mistakes = step.before.options.mistakes;
+    return outcome(mistakes) != outcome(mistakes.without({mistake}));
+}
+
 raft::NodeSet votes_counted(const Step& step) {
     if (step.after().current_term != step.before.current_term) return {step.node};
     raft::NodeSet votes = step.before.votes_granted;
@@ -63,6 +88,7 @@ raft::NodeSet StepClaim::copies_counted(raft::Index index) const {
         if (step.message && step.message->from < raft::kMaxNodes) {
             raft::Index& sender = match[step.message->from];
             sender = std::max(sender, raft::acknowledged_by(step.message->body).value_or(0));
+            if (makes(before, raft::Mistake::MatchIndexFromOwnLog)) sender = before.log.last_index();
         }
     }
     raft::NodeSet counted;

@@ -15,6 +15,13 @@ inline raft::Term term_at(const raft::Log& log, raft::Index index) {
     return index <= log.last_index() ? log.term_at(index) : 0;
 }
 
+// These throw unless the phrase is the name of a rule, or of a mistake.
+raft::Rule rule_named(const Phrase& name);
+raft::Mistake mistake_named(const Phrase& name);
+
+// Returns whether the node would have taken the step in another way without the mistake.
+bool is_changed_by(const Step& step, raft::Mistake mistake);
+
 // Returns the votes that the node has counted by the end of the step, even if it has won with them.
 raft::NodeSet votes_counted(const Step& step);
 
@@ -65,7 +72,7 @@ struct StepClaim {
 
     const sim::Server& server() const { return step.world.servers[step.node]; }
     bool is_disabled(raft::Rule rule) const { return after.options.disabled_rules.contains(rule); }
-    bool all_rules_enabled() const { return after.options.disabled_rules.empty(); }
+    bool all_rules_enabled() const { return after.options.is_correct_raft(); }
     bool leads() const { return before.role == raft::Role::Leader || after.role == raft::Role::Leader; }
     bool starts_election() const {
         return after.current_term == before.current_term + 1 && after.voted_for == step.node;

@@ -124,7 +124,13 @@ void add_contradictions(Registry& registry) {
         });
     });
     add_violation(registry, {"safety.state_machine_safety.second"}, [](const ViolationClaim& claim) {
-        return claim.node().last_applied >= claim.index() && claim.is_in(claim.node().log, "found");
+        // A node that commits too early may replace the entry in the step in which it applies it.
+        return std::ranges::any_of(claim.context.moment.past().steps, [&](const auto& step) {
+            const bool applies_it =
+                step->before.last_applied < claim.index() && claim.index() <= step->after().last_applied;
+            return step->node == claim.node().id && applies_it &&
+                   (claim.is_in(step->after().log, "found") || claim.is_in(step->before.log, "found"));
+        });
     });
 }
 

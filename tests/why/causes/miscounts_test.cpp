@@ -33,14 +33,15 @@ TEST(Miscounts, name_the_rule_by_which_a_vote_would_not_have_counted) {
     history::Run run = late_vote({Rule::CountOnlyCurrentVotes});
     const why::EventAt won = why_tests::events_of_kind(run, NodeEventKind::BecomesLeader, 180 * kMs).back();
     const history::History& history = run.history(0);
-    EXPECT_EQ(why::rules_against_count(history, history.event(won.number)), raft::RuleSet{Rule::CountOnlyCurrentVotes});
+    EXPECT_EQ(why::miscount_of(history, history.event(won.number)).disabled_rules,
+              raft::RuleSet{Rule::CountOnlyCurrentVotes});
 }
 
 TEST(Miscounts, name_nothing_where_all_votes_count) {
     history::Run run(why_tests::three_nodes({Rule::CountOnlyCurrentVotes}), {{100 * kMs, sim::FireTimer{kA}}});
     const why::EventAt won = why_tests::events_of_kind(run, NodeEventKind::BecomesLeader, 200 * kMs).back();
     const history::History& history = run.history(0);
-    EXPECT_EQ(why::rules_against_count(history, history.event(won.number)), raft::RuleSet());
+    EXPECT_EQ(why::miscount_of(history, history.event(won.number)).disabled_rules, raft::RuleSet());
 }
 
 } // namespace

@@ -46,8 +46,9 @@ bool stores_up_to(const Seen& s, raft::Index index) {
     return when_sent(s, [&](const Step& step) {
         const raft::Node& node = step.after();
         const auto sent = raft::entries_sent_by(step.message.value().body);
-        if (!node.options.disabled_rules.empty() || !sent || index <= node.snapshot.last_index())
-            return index <= node.log.last_index() || !node.options.disabled_rules.empty();
+        const bool may_be_wrong = !node.options.is_correct_raft(); // the text quotes the sender
+        if (may_be_wrong || !sent || index <= node.snapshot.last_index())
+            return index <= node.log.last_index() || may_be_wrong;
         const raft::Term term = sent->entries.empty() ? sent->prev_term : sent->entries[sent->entries.size() - 1].term;
         return index == sent->last_index() && index <= node.log.last_index() && node.log.term_at(index) == term;
     });

@@ -102,6 +102,7 @@ bool lists_only(const Seen& s, raft::NodeSet nodes) {
 // Returns whether the leader has read an acknowledgment of the index from the node, or is that node and has stored it.
 bool has_acknowledged(const Seen& s, const Server& leader, raft::NodeId node, raft::Index index) {
     if (node == leader.node.id) return leader.disk.log.last_index() >= index;
+    if (makes(leader.node, raft::Mistake::MatchIndexFromOwnLog)) return leader.node.match_index[node] >= index;
     return s.any_step([&](const Step& step) {
         return step.node == leader.node.id && step.message && step.message->from == node &&
                raft::acknowledged_by(step.message->body).value_or(0) >= index &&
@@ -158,6 +159,10 @@ const Step& last_transition(const Seen& s) {
                 (after.role == Role::Candidate && after.current_term != step->before.current_term));
     });
     return required(found == steps.rend() ? nullptr : found->get());
+}
+
+int votes_needed(const Seen& s, int members) {
+    return makes(s.node(), raft::Mistake::HalfIsMajority) ? (members + 1) / 2 : members / 2 + 1;
 }
 
 void add_node_predicates(Registry& registry) {
@@ -295,14 +300,14 @@ void add_node_predicates(Registry& registry) {
              [](const Seen& s) {
                  return members_by_log(s.server()) ==
                             raft::Configuration{raft::NodeSet::first(static_cast<int>(s.number("nodes"))), {}} &&
-                        s.number("count") == s.number("nodes") / 2 + 1;
+                        s.says("count", votes_needed(s, static_cast<int>(s.number("nodes"))));
              }},
             {"node.of_members",
              [](const Seen& s) {
                  const raft::NodeSet nodes = s.said.nodes("nodes");
                  return (nodes == members_by_log(s.server()).members ||
                          nodes == members_by_log(s.server()).old_members) &&
-                        s.says("count", nodes.size() / 2 + 1);
+                        s.says("count", votes_needed(s, nodes.size()));
              }},
             {"node.carried",
              [](const Seen& s) {
