@@ -7,6 +7,7 @@
 #include <deque>
 #include <filesystem>
 #include <fstream>
+#include <regex>
 #include <sstream>
 
 #include "raft/lesson/compile.h"
@@ -54,6 +55,37 @@ std::vector<std::string> shipped_lesson_names() {
     }
     std::ranges::sort(names);
     return names;
+}
+
+// Figure 8 of the paper refutes "a majority stores it, so it is committed", and one lesson teaches that.
+TEST(ShippedLessons, name_the_term_of_an_entry_where_a_majority_commits_it) {
+    const std::regex concludes(R"(majority[^.]* stores? [^.]*(, so|:|, A|, it) [^.]*commit)");
+    int conclusions = 0;
+    for (const std::string& name : shipped_lesson_names()) {
+        const lesson::CompiledLesson shipped = load_checked(read_text(lessons_folder() / (name + ".json")));
+        for (std::size_t i = 0; i < shipped.steps.size(); ++i) {
+            const lesson::Texts& texts = shipped.step(i).text;
+            const std::string text(texts.in("en"));
+            if (!std::regex_search(text, concludes)) continue;
+            ++conclusions;
+            EXPECT_NE(text.find("term"), std::string::npos) << name << ": " << text;
+            EXPECT_NE(texts.in("zh").find("任期"), std::string::npos) << name << ": " << text;
+        }
+    }
+    EXPECT_GE(conclusions, 8);
+}
+
+TEST(ShippedLessons, the_cluster_that_meets_the_timing_requirement_has_the_factor_that_the_lesson_demands) {
+    const lesson::CompiledLesson timing = load_checked(read_text(lessons_folder() / "timing.json"));
+    const auto text_of = [&](const char* id) {
+        return std::string(timing.step(timing.find_step(id).value()).text.in("en"));
+    };
+    const sim::Timing& times = timing.episodes.front().config.timing;
+    const sim::Time round_trip = 2 * times.latency.max;
+    EXPECT_NE(text_of("in-between").find("at least ten times"), std::string::npos);
+    EXPECT_GE(times.election.min, 10 * round_trip);
+    EXPECT_NE(text_of("broadcast-time").find("at most " + std::to_string(round_trip / sim::kMillisecond) + " ms"),
+              std::string::npos);
 }
 
 class Shipped : public testing::TestWithParam<std::string> {
