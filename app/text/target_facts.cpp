@@ -13,6 +13,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/imported_trace.h"
 #include "raft/sim/logs.h"
+#include "raft/sim/membership.h"
 #include "render/format.h"
 #include "render/log_row.h"
 #include "render/stage/node_picture.h"
@@ -175,6 +176,8 @@ Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalo
     }
     if (is_known)
         add_fact(lines, catalog.get("facts.role"), std::string(catalog.get(render::role_label_key(world, id))));
+    if (server.node.role != raft::Role::Leader && sim::has_missed_its_removal(world, id))
+        add_fact(lines, catalog.get("facts.state"), std::string(catalog.get("facts.removed")));
     if (is_transferring(server.node)) {
         add_fact(lines, catalog.get("facts.hands_over_to"), node_name(server.node.transfer.transferee, catalog));
     }

@@ -245,9 +245,7 @@ void draw_label_text(const StageCanvas& canvas, raft::NodeId node, DisplayedRole
     const TextFormat format{canvas.em(is_long && !canvas.view.presenting ? kSmallText : kNormalText),
                             key == "role.follower" ? Weight::Regular : Weight::SemiBold, align,
                             colors_of(canvas.theme, role).text};
-    // A narrow label says only that a server was removed; its circle shows the role.
-    if (!write_if_it_fits(canvas.catalog.get(key), role_y, format) && key.starts_with("role.removed"))
-        write_if_it_fits(canvas.catalog.get("role.removed"), role_y, format);
+    write_if_it_fits(canvas.catalog.get(key), role_y, format);
 }
 
 } // namespace
@@ -257,12 +255,11 @@ std::string_view role_label_key(const sim::World& world, raft::NodeId node) {
     const DisplayedRole role = displayed_role_of(server);
     if (server.silent) return "trace.silent";
     if (role == DisplayedRole::Leader && is_transferring(server.node)) return "role.hands_over";
-    if (role == DisplayedRole::Leader || role == DisplayedRole::Stopped) return role_key(role);
-    if (sim::has_missed_its_removal(world, node))
-        return role == DisplayedRole::Candidate ? "role.removed_candidate" : "role.removed_follower";
     const sim::Membership membership = sim::membership_of(world, node);
     if (role != DisplayedRole::Follower || membership == sim::Membership::Member) return role_key(role);
-    return membership == sim::Membership::Learner ? "role.learner" : "role.no_member";
+    // A server cannot know that it is to join before a leader has reached it. A trace need not report that.
+    const bool is_reached = server.node.leader != raft::kNobody || !sim::Capabilities(world).can_simulate();
+    return membership == sim::Membership::Learner && is_reached ? "role.learner" : "role.no_member";
 }
 
 void draw_node(const StageCanvas& base_canvas, raft::NodeId node) {

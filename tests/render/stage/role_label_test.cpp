@@ -1,6 +1,7 @@
 // Tests the role label of a node on the stage.
 #include <gtest/gtest.h>
 
+#include "raft/sim/membership.h"
 #include "render/stage/node_picture.h"
 
 namespace render {
@@ -16,18 +17,26 @@ sim::World with_leader_a(raft::NodeSet members) {
     return world;
 }
 
-TEST(RoleLabel, removed_server_is_a_follower_by_its_own_log_and_is_marked_once_the_removal_is_committed) {
+TEST(RoleLabel, server_that_has_not_heard_of_its_removal_is_a_follower_and_then_a_candidate) {
     sim::World world = with_leader_a(raft::NodeSet::first(5));
     sim::apply(world, sim::ChangeMembers{raft::NodeSet::first(4)});
     EXPECT_EQ(role_label_key(world, 4), "role.follower");
     sim::advance(world, world.now + 100 * sim::kMillisecond);
-    EXPECT_EQ(role_label_key(world, 4), "role.removed_follower");
+    ASSERT_TRUE(sim::has_missed_its_removal(world, 4));
+    EXPECT_EQ(role_label_key(world, 4), "role.follower");
+    sim::apply(world, sim::FireTimer{4});
+    EXPECT_EQ(role_label_key(world, 4), "role.candidate");
 }
 
-TEST(RoleLabel, joining_server_is_a_learner_until_its_own_log_contains_it) {
+TEST(RoleLabel, joining_server_is_a_learner_from_the_first_message_of_the_leader_until_its_own_log_contains_it) {
     sim::World world = with_leader_a(raft::NodeSet::first(3));
     EXPECT_EQ(role_label_key(world, 3), "role.no_member");
     sim::apply(world, sim::ChangeMembers{{0, 3, 4}, false});
+    while (world.servers[3].node.current_term == 0) {
+        ASSERT_EQ(role_label_key(world, 3), "role.no_member");
+        ASSERT_LT(world.now, 2 * sim::kSecond);
+        sim::advance(world, world.now + sim::kMillisecond);
+    }
     bool counted_as_learner = false;
     while (!world.servers[3].node.configuration.contains(3)) {
         ASSERT_EQ(role_label_key(world, 3), "role.learner");

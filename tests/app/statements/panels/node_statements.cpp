@@ -73,6 +73,10 @@ bool is_member_by_own_log(const Seen& s) {
 }
 
 // Returns whether a committed configuration excludes the node although its own log does not.
+bool knows_a_leader(const Seen& s) {
+    return s.node().leader != raft::kNobody;
+}
+
 bool missed_its_removal(const Seen& s) {
     return is_member_by_own_log(s) && !is_member_for_leader(s) && s.any_node([&](const Server& other) {
         return !members_by_log(other, s.world.committed.index).contains(s.place.node);
@@ -166,7 +170,6 @@ int votes_needed(const Seen& s, int members) {
 }
 
 void add_node_predicates(Registry& registry) {
-    registry.rare({"role.removed"}); // only in narrow labels
     // Sentences about events name these roles too, and their own predicates check them.
     for (const auto& row : {std::pair("role.follower", Role::Follower), std::pair("role.candidate", Role::Candidate),
                             std::pair("role.leader", Role::Leader)}) {
@@ -182,20 +185,19 @@ void add_node_predicates(Registry& registry) {
             {"role.stopped facts.stopped stage.on_disk", [](const Seen& s) { return !s.server().up; }},
             {"role.hands_over",
              [](const Seen& s) { return has_role(s, Role::Leader) && s.node().transfer.transferee != raft::kNobody; }},
-            {"role.no_member", [](const Seen& s) { return !is_member_by_own_log(s) && !is_member_for_leader(s); }},
+            {"role.no_member",
+             [](const Seen& s) {
+                 return !is_member_by_own_log(s) && (!is_member_for_leader(s) || !knows_a_leader(s));
+             }},
             {"role.learner",
              [](const Seen& s) {
-                 return !is_member_by_own_log(s) && s.any_node([&](const Server& other) {
+                 return !is_member_by_own_log(s) && knows_a_leader(s) && s.any_node([&](const Server& other) {
                      return members_by_log(other).contains(s.place.node) ||
                             members_by_log(other, s.world.committed.index).contains(s.place.node) ||
                             other.node.target_members.contains(s.place.node);
                  });
              }},
-            {"role.removed", missed_its_removal},
-            {"role.removed_follower",
-             [](const Seen& s) { return has_role(s, Role::Follower) && missed_its_removal(s); }},
-            {"role.removed_candidate",
-             [](const Seen& s) { return has_role(s, Role::Candidate) && missed_its_removal(s); }},
+            {"facts.removed", missed_its_removal},
             {"facts.role", [](const Seen& s) { return s.server().up; }},
             {"facts.paused", [](const Seen& s) { return s.server().up && s.server().paused; }},
             {"stage.paused", [](const Seen& s) { return s.server().paused && s.server().backlog.empty(); }},

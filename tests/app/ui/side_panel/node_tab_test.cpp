@@ -78,6 +78,8 @@ TEST(NodeTab, shows_which_nodes_cannot_vote) {
     EXPECT_NE(tab_text(ui, 2).find("Follower"), std::string::npos);
     EXPECT_NE(tab_text(ui, 3).find("Not a member"), std::string::npos);
     ui.pause_at(410 * sim::kMillisecond);
+    EXPECT_NE(tab_text(ui, 3).find("Not a member"), std::string::npos) << "the leader has not reached it yet";
+    ui.pause_at(420 * sim::kMillisecond);
     EXPECT_NE(tab_text(ui, 3).find("Learner"), std::string::npos) << "it is about to join";
 }
 
