@@ -43,7 +43,8 @@ std::string role_name(raft::Role role, const render::Catalog& catalog);
 // "A B | C D E".
 std::string groups_text(const sim::Partition& partition, int nodes);
 
-// Describes an input, such as "Kill C" or "Partition A B | C D E".
+// Describes an input, such as "C is killed" or "Partition A B | C D E".
+// The text never says who caused the input, because a run does not record whether the user, a file or a lesson did.
 std::string input_text(const sim::Input& input, int nodes, const render::Catalog& catalog);
 
 // "New settings: heartbeat 20 ms". Names the settings that differ from `before`, or all of them if it is nullptr.

@@ -93,7 +93,7 @@ TEST(WhyReport, explains_a_manually_delivered_message) {
     const sim::MessageId newest = session.world().network.next_id() - 1;
     std::vector<sim::TimedInput> inputs = scenario.inputs;
     inputs.push_back({kTime + 2, sim::Deliver{newest}});
-    EXPECT_EQ(explanation_title(inputs, kTime + 2), "You deliver AppendEntries A → E now");
+    EXPECT_EQ(explanation_title(inputs, kTime + 2), "AppendEntries A → E is delivered now");
 }
 
 TEST(WhyReport, says_why_an_input_had_no_effect) {

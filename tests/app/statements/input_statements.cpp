@@ -118,6 +118,11 @@ void add_node_inputs(Registry& registry) {
         return !world.servers[input.node].paused;
     });
     add_input<sim::FireTimer>(registry, {"input.timeout"});
+    add_input<sim::FireTimer>(registry, {"input.times_out"},
+                              [](const Phrase&, const auto& input, const sim::World& world) {
+                                  const sim::Server& server = world.servers[input.node];
+                                  return server.up && !server.paused && server.node.role != raft::Role::Leader;
+                              });
     add_input<sim::TakeSnapshot>(registry, {"input.snapshot"});
     add_input<sim::EndWrite>(registry, {"input.written"});
     add_input<sim::SetClock>(

@@ -192,6 +192,20 @@ TEST(Assets, are_looked_up_in_the_environment_variable_first) {
     EXPECT_EQ(app::find_assets("", program), folder.path() / "share" / "raftarium");
 }
 
+// A run does not record whether an input came from the user, a file, a lesson or the explorer.
+TEST(Catalog, no_text_about_a_run_says_that_the_user_acted) {
+    const std::regex about_run(R"((act|input|event|lost|story|move|because|why|answer)\..*)");
+    const std::regex names_user(R"(\b[Yy]our?\b|你)");
+    for (const char* language : {"en", "zh"}) {
+        for (const auto& [key, text] : catalog_of(language).all()) {
+            // These two say what the user can do next.
+            if (key == "answer.if_you_wait" || key == "answer.time_stopped") continue;
+            if (!std::regex_match(std::string(key), about_run)) continue;
+            EXPECT_FALSE(std::regex_search(std::string(text), names_user)) << key << ": " << text;
+        }
+    }
+}
+
 TEST(Catalog, input_that_ends_a_fault_has_its_own_text) {
     const render::Catalog& catalog = catalog_of("en");
     EXPECT_EQ(app::input_text(sim::Loss{0, {}, {}}, 5, catalog), "Messages are no longer lost at random (everywhere)");
