@@ -134,6 +134,29 @@ void add_correct_chapter(LessonBuilder& builder, const file::Scenario& scenario,
     builder.add_step(builder.texts(conclusion), end, kMoveSpeed);
 }
 
+bool has_stale_leader(const sim::World& world) {
+    const auto leads = [](const sim::Server& server) { return server.up && server.node.role == raft::Role::Leader; };
+    return std::ranges::count_if(world.servers, leads) > 1;
+}
+
+std::string answer_ending(const practice::Quiz& quiz, const Catalog& catalog) {
+    using enum practice::Quiz::Kind;
+    const std::string answer = choice_text(quiz, quiz.correct, catalog);
+    switch (quiz.kind) {
+        case Possible: return std::string(catalog.get("exam.end_origin"));
+        case Electable: return election_ending(quiz.logs, catalog);
+        case Repair: return repair_ending(quiz.leader, quiz.follower, std::stoull(quiz.correct), catalog);
+        case Safe: {
+            const practice::Terms safe = practice::safe_entries(quiz.logs);
+            const raft::NodeId holder = *practice::holder_of_next_entry(quiz.logs, safe);
+            std::string text = loss_ending(safe.size() + 1, quiz.logs[holder].terms[safe.size()], catalog);
+            append_sentence(text, catalog.fill("quiz.highest_safe", {{"answer", answer}}), catalog);
+            return text;
+        }
+        default: return catalog.fill("quiz.answered", {{"question", quiz_question(quiz, catalog)}, {"answer", answer}});
+    }
+}
+
 } // namespace
 
 std::filesystem::path counterexample_path(const std::filesystem::path& assets, std::string_view id) {
@@ -159,7 +182,8 @@ lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, con
 }
 
 lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
-                                         const Languages& languages, const practice::Labels& labels) {
+                                         const lesson::Texts& ending, const Languages& languages,
+                                         const practice::Labels& labels) {
     constexpr sim::Time kSecondsPerStep = 4;
     const explore::Story story = explore::story_of(run.scenario);
     LessonBuilder builder(languages);
@@ -181,7 +205,9 @@ lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::st
         builder.add_step(builder.texts(text), story.step_ends[i],
                          std::max(kMoveSpeed, duration / sim::kMillisecond / kSecondsPerStep));
     }
-    builder.add_step(builder.texts_of("exam.run_ends"), begin, kMoveSpeed);
+    if (has_stale_leader(story.run.history(0).newest_world()))
+        builder.add_step(builder.texts_of("exam.stale_leader"), begin, kMoveSpeed);
+    builder.add_step(ending, begin, kMoveSpeed);
     return std::move(builder.lesson());
 }
 
@@ -189,7 +215,9 @@ lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::opti
                                      const Languages& languages) {
     // In the order of Quiz::Kind.
     constexpr std::array kTitleKeys{"exam.origin_title", "quiz.kind_electable", "exam.loss_title", "exam.repair_title"};
-    if (run) return played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(quiz.kind)], languages);
+    const lesson::Texts ending =
+        in_all_languages(languages, [&](const Catalog& catalog) { return answer_ending(quiz, catalog); });
+    if (run) return played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(quiz.kind)], ending, languages);
     const file::Scenario& scenario = *quiz.scenario;
     LessonBuilder builder(languages);
     builder.lesson().lesson.title = builder.texts_of(quiz.is_about_reply() ? "quiz.kind_lead" : "quiz.kind_reply");
@@ -200,6 +228,7 @@ lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::opti
                      *scenario.now, kMoveSpeed);
     builder.add_step(builder.texts([&](const Catalog& catalog) { return quiz_reason(quiz, catalog); }), *scenario.until,
                      kMoveSpeed);
+    builder.add_step(ending, *scenario.until, kMoveSpeed);
     return std::move(builder.lesson());
 }
 

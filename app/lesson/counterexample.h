@@ -25,9 +25,11 @@ std::string counterexample_id(const std::filesystem::path& assets, const std::st
 lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, const Languages& languages,
                                              const explore::Explorer* explorer = nullptr);
 
-// Tells the run with a step for each leader, in the log view.
+// Tells the run with a step for each leader, in the log view. The last step has the `ending`, which answers the
+// question that the run was played for.
 lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
-                                         const Languages& languages, const practice::Labels& labels = {});
+                                         const lesson::Texts& ending, const Languages& languages,
+                                         const practice::Labels& labels = {});
 
 // Plays the answer to a question. Requires its `run` (practice::run_of) or its Quiz::scenario.
 lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::optional<practice::PlayedRun>& run,

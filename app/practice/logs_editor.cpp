@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/practice/quiz_table.h"
+#include "app/text/practice_text.h"
 #include "raft/sim/disk_check.h"
 
 namespace app {
@@ -95,6 +96,17 @@ void LogsEditor::tick(double seconds) {
     seconds_until_search_.reset();
     search(practice::kFullEffort);
     answer_about_selection();
+}
+
+std::string ending_of_run(const LogsEditor& editor, LogsRun which, const render::Catalog& catalog) {
+    if (which == LogsRun::Origin) return std::string(catalog.get("exam.end_origin"));
+    if (which == LogsRun::Repair) {
+        const SelectRepair& nodes = editor.repair_nodes();
+        return repair_ending(nodes.leader, nodes.follower, editor.repair()->kept, catalog);
+    }
+    const SelectLogEntry& entry = editor.entry();
+    return loss_ending(entry.index, editor.logs()[entry.node].terms[static_cast<std::size_t>(entry.index - 1)],
+                       catalog);
 }
 
 } // namespace app

@@ -6,6 +6,7 @@
 
 #include "app/actions/practice_action.h"
 #include "raft/practice/possibility.h"
+#include "render/catalog.h"
 #include "render/term_table.h"
 
 namespace app {
@@ -60,5 +61,8 @@ class LogsEditor {
     SelectRepair repair_nodes_;
     std::optional<practice::Repair> repair_;
 };
+
+// Returns the answer with which the run ends. Requires that the editor has that run.
+std::string ending_of_run(const LogsEditor& editor, LogsRun which, const render::Catalog& catalog);
 
 } // namespace app

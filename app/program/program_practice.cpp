@@ -203,10 +203,13 @@ void Program::make_challenge() {
 void Program::watch_logs_run(LogsRun which) {
     // In the order of LogsRun.
     constexpr std::array kTitleKeys{"exam.origin_title", "exam.loss_title", "exam.repair_title"};
-    const practice::PlayedRun* run = practice_.logs().run(which);
+    const LogsEditor& editor = practice_.logs();
+    const practice::PlayedRun* run = editor.run(which);
     if (run == nullptr) return;
-    open(played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(which)], languages_, practice_.logs().labels()),
-         "", 0);
+    const lesson::Texts ending = in_all_languages(
+        languages_, [&](const render::Catalog& catalog) { return ending_of_run(editor, which, catalog); });
+    open(played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(which)], ending, languages_, editor.labels()), "",
+         0);
 }
 
 void Program::export_practice(const ExportPractice& request) {

@@ -152,6 +152,23 @@ std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const 
     return texts;
 }
 
+std::string election_ending(const practice::Logs& logs, const Catalog& catalog) {
+    std::string text =
+        catalog.fill("exam.end_elections", {{"nodes", listed_names(practice::electable_nodes(logs), catalog, {})}});
+    append(text, catalog.get("exam.up_to_date"), catalog);
+    return text;
+}
+
+std::string loss_ending(raft::Index index, raft::Term term, const Catalog& catalog) {
+    return catalog.fill("exam.end_loss", {{"index", to_string(index)}, {"term", to_string(term)}});
+}
+
+std::string repair_ending(raft::NodeId leader, raft::NodeId follower, raft::Index kept, const Catalog& catalog) {
+    return catalog.fill(
+        "exam.end_repair",
+        {{"leader", label_of(leader, {})}, {"follower", label_of(follower, {})}, {"kept", to_string(kept)}});
+}
+
 std::string electable_text(const practice::Logs& logs, const Catalog& catalog, const Labels& labels) {
     std::string text;
     for (raft::NodeId node = 0; node < logs.size(); ++node) {

@@ -28,6 +28,11 @@ std::string possibility_reason(const practice::Possibility& possibility, const p
 // One text for each step of the run.
 std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const render::Catalog& catalog);
 
+// The conclusions of those runs. They describe the end of the run, and call the nodes by their letters.
+std::string election_ending(const practice::Logs& logs, const render::Catalog& catalog);
+std::string loss_ending(raft::Index index, raft::Term term, const render::Catalog& catalog);
+std::string repair_ending(raft::NodeId leader, raft::NodeId follower, raft::Index kept, const render::Catalog& catalog);
+
 std::string electable_text(const practice::Logs& logs, const render::Catalog& catalog,
                            const practice::Labels& labels = {});
 // Which entries are safe, which will be lost, and how the next one can be. It runs the engine.

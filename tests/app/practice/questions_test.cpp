@@ -3,8 +3,11 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <set>
 
+#include "app/lesson/counterexample.h"
 #include "app/practice/quiz_table.h"
+#include "app/text/quiz_text.h"
 #include "raft/practice/question_cases.h"
 #include "tests/app/interface.h"
 
@@ -99,6 +102,58 @@ TEST(Questions, show_me_plays_the_answer_and_back_returns_to_the_question) {
         ui.click("back");
         EXPECT_TRUE(question_in(ui).quiz().logs == quiz.logs && question_in(ui).quiz().node == quiz.node);
         EXPECT_NE(question_in(ui).given(), nullptr);
+    }
+}
+
+// The bold words with which the run of a question must end.
+std::string expected_answer(const Quiz& quiz) {
+    const std::string answer = app::choice_text(quiz, quiz.correct, languages().get("en").catalog);
+    switch (quiz.kind) {
+        case Quiz::Kind::Possible: return "these logs can occur.**";
+        case Quiz::Kind::Electable: return "logs, " + answer + " can be elected.**";
+        case Quiz::Kind::Safe: return "safe entry: " + answer + ".**";
+        case Quiz::Kind::Repair: return "kept " + quiz.correct + " of its own entries.**";
+        default: return "? **" + answer + ".**";
+    }
+}
+
+TEST(Questions, show_me_ends_with_the_answer_and_mentions_a_stale_leader_only_if_there_is_one) {
+    std::set<Quiz::Kind> kinds;
+    std::set<bool> has_stale_leaders;
+    for (std::size_t kind = 0; kind < lesson::kQuestionKinds.size(); ++kind) {
+        for (const std::string_view id : practice::cases_of(static_cast<lesson::QuestionKind>(kind))) {
+            for (std::uint64_t seed = 0; seed < 2; ++seed) {
+                const Quiz quiz = practice::quiz_of_case(id, seed);
+                const std::optional<practice::PlayedRun> run = practice::run_of(quiz);
+                if (!run && !quiz.scenario) continue;
+                kinds.insert(quiz.kind);
+                const lesson::CompiledLesson shown = app::answer_lesson(quiz, run, languages());
+                const std::size_t last = shown.steps.size() - 1;
+                EXPECT_THAT(shown.step(last).text.in("en"), testing::HasSubstr(expected_answer(quiz))) << id;
+                if (!run) continue;
+                history::Run played = shown.episodes.front().run();
+                const auto leaders = std::ranges::count(played.at(shown.steps[last].end).servers, raft::Role::Leader,
+                                                        [](const sim::Server& server) { return server.node.role; });
+                EXPECT_EQ(shown.step(last - 1).text.in("en").starts_with("A leader of an earlier term"), leaders > 1)
+                    << id;
+                has_stale_leaders.insert(leaders > 1);
+            }
+        }
+    }
+    EXPECT_GE(kinds.size(), 14U);
+    EXPECT_EQ(has_stale_leaders.size(), 2U);
+}
+
+TEST(Questions, a_run_of_typed_logs_ends_with_its_answer) {
+    for (const auto& [run, answer] : {std::pair{app::LogsRun::Origin, "these logs can occur"},
+                                      {app::LogsRun::Loss, "Entry 3 of term 2 is no longer in any log"},
+                                      {app::LogsRun::Repair, "D now has the log of A. **It has kept 2 of"}}) {
+        Interface ui;
+        ui.apply(app::ShowPractice{app::PracticePage::Logs});
+        ui.apply(app::WatchLogsRun{run});
+        ASSERT_NE(ui.program().lesson(), nullptr);
+        const lesson::CompiledLesson& shown = ui.program().lesson()->lesson();
+        EXPECT_THAT(shown.step(shown.steps.size() - 1).text.in("en"), testing::HasSubstr(answer));
     }
 }
 

@@ -100,25 +100,30 @@ void check_answers_about(const Logs& logs, Moment& moment) {
     const practice::Caveats caveats = practice::caveats_of(logs, possibility);
     const Recording origin = recording_of(possibility.run);
     check(app::assumptions_text(logs, catalog) + app::electable_text(logs, catalog) +
-              app::possibility_reason(possibility, caveats, logs, catalog),
+              app::election_ending(logs, catalog) + app::possibility_reason(possibility, caveats, logs, catalog),
           origin);
     if (!possibility.run) return;
     for (const std::string& step : app::played_run_texts(*possibility.run, catalog))
         check(step, origin);
+    check(std::string(catalog.get("exam.end_origin")), origin);
 
     const std::string safe = app::safe_text(logs, caveats, catalog);
     std::optional<practice::PlayedRun> loss;
     for (const Phrase& said : phrases_in(safe)) {
         if (said.key != "exam.can_lose") continue;
         loss = practice::run_that_loses(logs, said.node("node"), said.number("index"));
+        check(app::loss_ending(said.number("index"), said.number("term"), catalog), recording_of(loss));
         moment.check_example(app::loss_verdict(logs, said.node("node"), said.number("index"), catalog),
                              {.antecedent = &said, .detail = logs});
     }
     check(safe, recording_of(loss));
     for (NodeId leader = 0; leader < logs.size(); ++leader) {
         const auto follower = static_cast<NodeId>((leader + 1U) % logs.size());
-        if (const auto repair = practice::repair_of(logs, leader, follower))
-            check(app::repair_text(*repair, follower, logs, catalog), recording_of(repair->run));
+        if (const auto repair = practice::repair_of(logs, leader, follower)) {
+            check(app::repair_text(*repair, follower, logs, catalog) +
+                      app::repair_ending(leader, follower, repair->kept, catalog),
+                  recording_of(repair->run));
+        }
     }
 }
 
@@ -199,7 +204,7 @@ void add_origins(Registry& registry) {
     add_about_logs(registry, {"quiz.possible"}, [](L l) {
         return std::ranges::all_of(l.logs, [&](const practice::LogRow& row) { return row.current_term == l.term(); });
     });
-    add_about_logs(registry, {"exam.for_example", "exam.needs_no_leader"},
+    add_about_logs(registry, {"exam.for_example", "exam.needs_no_leader", "exam.end_origin"},
                    [](L l) { return ends_with(*l.example.run, l.logs); });
     add_about_logs(registry, {"exam.leads"}, [](L l) {
         return l.example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
@@ -237,18 +242,21 @@ void add_futures(Registry& registry) {
     add_about_logs(registry, {"exam.can_win"}, [](L l) {
         return voters_for(l, l.log()) == l.said.nodes("voters") && l.is_majority(l.said.nodes("voters"));
     });
+    add_about_logs(registry, {"exam.end_elections"},
+                   [](L l) { return winners_that(l, [](const Terms&) { return true; }) == l.said.nodes("nodes"); });
     add_about_logs(registry, {"exam.safe_up_to", "exam.first_safe"},
                    [](L l) { return winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty(); });
     add_about_logs(registry, {"exam.doomed"}, [](L l) {
         return l.has_entry(l.log()) &&
                winners_that(l, [&](const Terms& log) { return l.has_entry(log) || log.size() < l.index(); }).empty();
     });
-    add_about_logs(registry, {"exam.can_lose"}, [](L l) {
+    add_about_logs(registry, {"exam.can_lose", "exam.end_loss"}, [](L l) {
         const auto keeps_it = [&](const sim::Server& server) {
             return l.has_entry(practice::terms_of(server.node.log));
         };
-        return l.has_entry(l.log()) && !l.example.run->events.empty() &&
-               std::ranges::none_of(l.example.run->end.servers, keeps_it);
+        const NodeSet holders = l.nodes_whose_log([&](const Terms& log) { return l.has_entry(log); });
+        return (l.said.has("node") ? holders.contains(l.said.node("node")) : !holders.empty()) &&
+               !l.example.run->events.empty() && std::ranges::none_of(l.example.run->end.servers, keeps_it);
     });
     add_about_logs(registry, {"exam.loss_undecided"}, [](L l) {
         return l.has_entry(l.log()) && winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty();
@@ -294,6 +302,12 @@ void add_repairs(Registry& registry) {
     add_about_logs(registry, {"exam.skips"}, [](L l) {
         const std::vector<Index> probes = probes_of(l);
         return probes.at(1) == l.log("follower").size() && probes[0] > probes[1] + 1;
+    });
+    add_about_logs(registry, {"exam.end_repair"}, [](L l) {
+        const auto& servers = l.example.run->end.servers;
+        const raft::Log& repaired = servers[l.said.node("follower")].node.log;
+        return repaired == servers[l.said.node("leader")].node.log &&
+               practice::common_prefix_length(l.log("follower"), practice::terms_of(repaired)) == l.said.number("kept");
     });
     add_about_logs(registry, {"exam.removes_from", "exam.removes_nothing"}, [](L l) {
         const raft::Log& repaired = l.example.run->end.servers[l.said.node("follower")].node.log;
@@ -345,10 +359,13 @@ const Registration kPractice([](Registry& registry) {
     registry.texts_without_placeholders(
         {"practice.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "review.*", "sheet.*", "hands.*"});
     // Questions, goals, and frames around other texts.
-    registry.labels({"exam.loss_question", "quiz.accept", "quiz.commit", "quiz.repair", "quiz.truncate", "quiz.vote",
-                     "quiz.decided_by", "goal.commit", "goal.leader", "goal.lose_entry", "practice.try_move",
-                     "practice.rule_says", "practice.section", "practice.wrong_suspect", "quiz.number", "sheet.key",
-                     "sheet.variant", "marks.assignment", "marks.total_of"});
+    registry.labels({"exam.loss_question", "quiz.accept",        "quiz.commit",      "quiz.repair",
+                     "quiz.truncate",      "quiz.vote",          "quiz.decided_by",  "quiz.answered",
+                     "quiz.highest_safe",  "goal.commit",        "goal.leader",      "goal.lose_entry",
+                     "practice.try_move",  "practice.rule_says", "practice.section", "practice.wrong_suspect",
+                     "quiz.number",        "sheet.key",          "sheet.variant",    "marks.assignment",
+                     "marks.total_of"});
+    registry.general_texts({"exam.stale_leader"});
     // About the user's input and score.
     registry.general_texts({"exam.not_a_term", "exam.hole", "exam.several_logs", "exam.two_readings",
                             "exam.other_notation", "exam.other_columns", "exam.late_start", "exam.ignored",
