@@ -73,7 +73,7 @@ practice::Answer ChallengePlayer::answer() const {
 
 bool ChallengePlayer::is_reading_code() const {
     const lesson::Challenge& challenge = attempt().challenge();
-    return !challenge.code.empty() && (is_homework_ ? !line_ : line_ != challenge.wrong_line);
+    return !challenge.code.empty() && !(line_ && (is_homework_ || challenge.is_wrong_line(*line_)));
 }
 
 bool ChallengePlayer::hides_mistake() const {

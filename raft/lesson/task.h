@@ -1,6 +1,7 @@
 // A task: a step of a lesson in which the student acts, and the engine marks the result. raft/practice plays it.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <optional>
 #include <string>
@@ -64,6 +65,12 @@ struct Challenge {
     // If not empty, the student first marks the line of this pseudocode that has the world's mistake.
     std::vector<std::string> code = {};
     std::size_t wrong_line = 0; // from 1
+    // Changing any one of these lines repairs the code as well, so they count as right answers too.
+    std::vector<std::size_t> other_wrong_lines = {};
+
+    bool is_wrong_line(std::size_t line) const {
+        return line == wrong_line || std::ranges::count(other_wrong_lines, line) > 0;
+    }
 
     const std::vector<Goal>& conditions() const { return goals.empty() ? milestones : goals; }
 

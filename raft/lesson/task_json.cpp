@@ -56,13 +56,18 @@ void read_code(const Fields& fields, Challenge& challenge) {
                      [&](const Field& line) { challenge.code.push_back(line.text("a line of pseudocode")); });
     if (challenge.code.size() < 2 || challenge.code.size() > kMaxLines)
         return fields["code"].reject("a list of 2 to " + std::to_string(kMaxLines) + " lines");
-    challenge.wrong_line = static_cast<std::size_t>(fields["wrong_line"].unsigned_integer(1, challenge.code.size()));
+    const auto line_number = [&](const Field& number) {
+        return static_cast<std::size_t>(number.unsigned_integer(1, challenge.code.size()));
+    };
+    challenge.wrong_line = line_number(fields["wrong_line"]);
+    for_each_element(fields["other_wrong_lines"], "a list of line numbers",
+                     [&](const Field& number) { challenge.other_wrong_lines.push_back(line_number(number)); });
     if (fields["suspects"].present()) fields["suspects"].reject("no suspects in a challenge with code");
 }
 
 Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std::string>& languages) {
     fields.allow_only({"title", "hint", "why", "section", "goals", "picture", "predict", "moves", "par", "suspects",
-                       "code", "wrong_line"});
+                       "code", "wrong_line", "other_wrong_lines"});
     Challenge challenge;
     read_goals(fields["goals"], nodes, languages, challenge);
     for_each_element(fields["picture"], "a list of nodes", [&](const Field& element) {
@@ -70,7 +75,8 @@ Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std:
     });
     for_each_element(fields["predict"], "a list of messages",
                      [&](const Field& element) { challenge.cruxes.push_back(read_crux(Fields(element), nodes)); });
-    if (fields["code"].present() || fields["wrong_line"].present()) read_code(fields, challenge);
+    if (fields["code"].present() || fields["wrong_line"].present() || fields["other_wrong_lines"].present())
+        read_code(fields, challenge);
     std::array<std::string_view, kMoveKeys.size()> keys;
     std::ranges::transform(kMoveKeys, keys.begin(), [](const auto& key) { return key.first; });
     for_each_element(fields["moves"], "a list of moves", [&](const Field& element) {

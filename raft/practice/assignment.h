@@ -22,7 +22,8 @@ struct Exercise {
     lesson::WorldSetup setup;
     lesson::Texts chapter_title;
     int points = 1;
-    // Only in homework: a hash of the id and of everything that decides a mark, but not of texts or points.
+    // Only in homework: a hash of the id and of everything that decides a mark, but not of texts, points, or
+    // further lines that are accepted.
     std::string digest = {};
 };
 

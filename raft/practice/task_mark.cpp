@@ -24,7 +24,8 @@ TaskMark mark_challenge(const Exercise& exercise, const lesson::Challenge& chall
     const bool may_go_on = challenge.goals.empty() && !exercise.setup.config.disks.empty() &&
                            exercise.setup.config.options.mistakes.has(raft::MistakeInfo::NeedsReads);
     const std::optional<std::size_t> line = read_line(challenge, answer.front());
-    if (line && line != challenge.wrong_line) mark.wrong.push_back({Line, static_cast<int>(*line)});
+    const bool is_line_right = line && challenge.is_wrong_line(*line);
+    if (line && !is_line_right) mark.wrong.push_back({Line, static_cast<int>(*line)});
     for (const std::string& move : std::span(answer).subspan(line ? 1 : 0)) {
         const auto suspect = std::ranges::find(challenge.suspects, move, write_suspect);
         if (attempt.is_solved() && suspect != challenge.suspects.end() && &move == &answer.back()) {
@@ -36,7 +37,7 @@ TaskMark mark_challenge(const Exercise& exercise, const lesson::Challenge& chall
     }
     if (!attempt.is_solved()) mark.wrong.push_back({Unsolved});
     // Provoking a hidden mistake and naming it, or its line, are worth half each.
-    const bool is_found = challenge.code.empty() ? attempt.is_solved() && is_named : line == challenge.wrong_line;
+    const bool is_found = challenge.code.empty() ? attempt.is_solved() && is_named : is_line_right;
     mark.score = (attempt.is_solved() ? 0.5 : 0) + (is_found ? 0.5 : 0);
     mark.move_count = attempt.move_count();
     return with_outcome(std::move(mark));

@@ -82,8 +82,10 @@ void review_challenge(const practice::Exercise& exercise, std::span<const std::s
     const auto line_text = [&](std::size_t number) {
         return wrong_answer_text({WrongAnswer::Kind::Line, static_cast<int>(number)}, catalog);
     };
-    if (!challenge.code.empty())
-        findings.push_back(verdict_text(line ? line_text(*line) : "", line_text(challenge.wrong_line), catalog));
+    if (!challenge.code.empty()) {
+        const std::size_t right = line && challenge.is_wrong_line(*line) ? *line : challenge.wrong_line;
+        findings.push_back(verdict_text(line ? line_text(*line) : "", line_text(right), catalog));
+    }
     std::string named;
     std::string made;
     for (const raft::Mistake suspect : challenge.suspects) {

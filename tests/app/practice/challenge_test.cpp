@@ -373,5 +373,23 @@ TEST(Challenges, with_code_take_the_wrong_line_first_and_give_half_a_point_for_i
     EXPECT_TRUE(ChallengePlayer(*exercise, answer, true, languages()).is_finished()) << "homework takes any line";
 }
 
+TEST(Challenges, with_code_accept_every_line_that_repairs_it) {
+    const practice::Exercise& exercise = challenge_named("code-4");
+    practice::Answer answer = hinted_answer(exercise);
+    for (std::size_t line = 1; line <= 10; ++line) {
+        SCOPED_TRACE(line);
+        const bool repairs = line == 5 || line == 8 || line == 10;
+        answer.front() = practice::write_line(line);
+        EXPECT_EQ(practice::mark({}, exercise, "", answer).score, repairs ? 1 : 0.5);
+        EXPECT_EQ(ChallengePlayer(exercise, answer, false, languages()).rating(),
+                  repairs ? Rating::AtPar : Rating::None);
+    }
+}
+
+TEST(Challenges, the_code_of_an_election_resets_the_timer) {
+    const std::vector<std::string>& code = std::get<lesson::Challenge>(challenge_named("code-4").task.what).code;
+    EXPECT_THAT(std::vector(code.begin(), code.begin() + 4), testing::Contains(HasSubstr("reset the timer")));
+}
+
 } // namespace
 } // namespace app_tests
