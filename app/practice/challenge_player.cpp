@@ -42,6 +42,12 @@ bool is_about_commit(const history::JudgedStep& step) {
     return std::ranges::count(step.judgements, raft::Rule::CommitOnlyOnMajority, &raft::Judgement::rule) > 0;
 }
 
+// The author wrote the idea for the start of the challenge, so it need not fit after the student's own moves.
+std::string idea_note(const ChallengePlayer& player, const Catalog& catalog) {
+    if (player.turns().size() == 1) return {};
+    return std::string(catalog.get(player.is_homework() ? "practice.idea_restart" : "practice.idea_restart_or_ask"));
+}
+
 } // namespace
 
 ChallengePlayer::ChallengePlayer(const practice::Exercise& exercise, const practice::Answer& answer, bool is_homework,
@@ -293,12 +299,19 @@ void ChallengePlayer::ask_for_hint() {
     hint_ = Hint::Searching;
 }
 
+bool ChallengePlayer::is_search_slow() const {
+    constexpr float kFramesInHalfSecond = 30;
+    return search_ && search_->progress() * LiveSearch::kFramesForHint >= kFramesInHalfSecond;
+}
+
 void ChallengePlayer::continue_search() {
     search_->advance();
     const std::optional<explore::Finding>& finding = search_->explorer().finding();
     if (hint_ != Hint::Searching) {
-        if (search_->explorer().status() == explore::Explorer::Status::Proved)
+        if (search_->explorer().status() == explore::Explorer::Status::Proved) {
             turns_.back().dead_end = practice::detail::DeadEnd{};
+            hint_ = Hint::None; // the idea would hide the announcement
+        }
         if (finding || search_->explorer().proof_gap() || !search_->is_running()) search_.reset();
         return;
     }
@@ -329,8 +342,9 @@ Caption caption_of(const ChallengePlayer& player, const practice::Exercise& exer
                       message_fields_text(attempt.message_of(prediction->move)->message, catalog));
     }
     switch (player.hint()) {
-        case Hint::Idea: return prompt(localized_text(exercise.task.hint, language.code));
-        case Hint::Searching: return prompt(catalog.get("practice.searching"));
+        case Hint::Idea: return prompt(localized_text(exercise.task.hint, language.code), idea_note(player, catalog));
+        case Hint::Searching:
+            return prompt(catalog.get(player.is_search_slow() ? "practice.no_way_yet" : "practice.searching"));
         case Hint::NoWay: return prompt(catalog.get("practice.no_way"));
         case Hint::Move:
             return prompt(

@@ -80,6 +80,7 @@ class ChallengePlayer {
 
     enum class Hint : std::uint8_t { None, Idea, Searching, Move, NoWay };
     Hint hint() const { return hint_; }
+    bool is_homework() const { return is_homework_; }
     bool has_seen_idea() const { return has_seen_idea_; }
     bool has_more_hints() const;
     // nullopt unless the hint is Move.
@@ -88,6 +89,8 @@ class ChallengePlayer {
 
     // The explorer looks for a hint or for the proof of a dead end.
     bool is_searching() const { return search_.has_value(); }
+    // Most searches for a hint succeed within half a second. One that takes longer often finds nothing.
+    bool is_search_slow() const;
     // Does the work of one frame.
     void continue_search();
 

@@ -186,8 +186,8 @@ MoveReason move_reason(const history::History& history, sim::Time at, std::span<
 
 std::string dead_end_text(const practice::detail::DeadEnd& dead_end, const Catalog& catalog) {
     // In the order of DeadEnd::Kind.
-    constexpr std::array kKeys{"move.dead_term", "move.dead_entry", "practice.dead_event", "practice.dead_logs",
-                               "practice.dead_searched"};
+    constexpr std::array kKeys{"move.dead_term",     "move.dead_entry",        "practice.dead_event",
+                               "practice.dead_logs", "practice.dead_searched", "move.dead_vote"};
     const std::string why =
         catalog.fill(kKeys[static_cast<std::size_t>(dead_end.kind)], {{"node", render::node_name(dead_end.node)},
                                                                       {"index", to_string(dead_end.index)},

@@ -52,9 +52,51 @@ bool leads_to_value(const raft::Log& log, std::int64_t value) {
     return is_reached;
 }
 
-// Proves that a condition will never hold again.
+// A node that restarts may have forgotten its term and its vote.
+bool is_hard_state_kept(const Attempt& attempt) {
+    const sim::World& world = attempt.world();
+    return !attempt.challenge().moves.crashes || (world.config.options.is_correct_raft() && world.writes.empty());
+}
+
+// Returns the nodes that must match the description, whatever happens until then.
+raft::NodeSet fixed_nodes(const lesson::Group& group, const sim::World& world) {
+    return group.kind == lesson::Group::Kind::All ? lesson::members(group, world) : group.named;
+}
+
+// Returns the term in which the condition needs the node to be, if it names one.
+std::optional<raft::Term> required_term(const lesson::Condition& condition, raft::NodeId node,
+                                        const sim::World& world) {
+    if (const auto* nodes = std::get_if<lesson::NodesAre>(&condition))
+        return fixed_nodes(nodes->group, world).contains(node) ? nodes->term : std::nullopt;
+    if (const auto* all = std::get_if<lesson::AllOf>(&condition)) {
+        for (const lesson::Condition& part : all->parts) {
+            if (const auto term = required_term(part, node, world)) return term;
+        }
+    }
+    return std::nullopt;
+}
+
+// Returns a term that no node needs to pass on its way to the goal, if the goal implies one.
+std::optional<raft::Term> max_useful_term(const Attempt& attempt, const lesson::Condition& goal) {
+    const sim::World& world = attempt.world();
+    // A node in a higher term cannot help: any node that hears from it leaves the term of the goal.
+    const auto* nodes = std::get_if<lesson::NodesAre>(&goal);
+    if (nodes != nullptr && nodes->term && !nodes->group.named.empty() && world.config.options.is_correct_raft())
+        return nodes->term;
+    // With a flaw a node might ignore a higher term, so the goal must name the term of every node.
+    raft::Term max = 0;
+    for (const sim::Server& server : world.servers) {
+        const std::optional<raft::Term> term = required_term(goal, server.node.id, world);
+        if (!term || !is_hard_state_kept(attempt)) return std::nullopt;
+        max = std::max(max, *term);
+    }
+    return max;
+}
+
+// Proves that a part of the goal will never hold again.
 struct NeverHolds {
     const Attempt& attempt;
+    const lesson::Condition& goal;
     const sim::World& world = attempt.world();
 
     Proof operator()(const lesson::NodesAre& nodes) const {
@@ -63,12 +105,10 @@ struct NeverHolds {
         };
         if (nodes.value && std::ranges::none_of(world.servers, gives_value) && are_entries_final(attempt))
             return DeadEnd{DeadEnd::Kind::EntriesAreFinal};
-        const bool terms_only_grow =
-            !attempt.challenge().moves.crashes || (world.config.options.is_correct_raft() && world.writes.empty());
-        if (!nodes.term || !terms_only_grow) return std::nullopt;
+        if (!is_hard_state_kept(attempt)) return std::nullopt;
         for (const sim::Server& server : world.servers) {
-            if (server.up && nodes.group.named.contains(server.node.id) && server.node.current_term > *nodes.term)
-                return DeadEnd{.kind = DeadEnd::Kind::TermHasPassed, .node = server.node.id, .term = *nodes.term};
+            if (!server.up || !fixed_nodes(nodes.group, world).contains(server.node.id)) continue;
+            if (const Proof proof = has_passed(server.node, nodes)) return proof;
         }
         return std::nullopt;
     }
@@ -96,6 +136,20 @@ struct NeverHolds {
     }
     Proof operator()(const auto&) const { return std::nullopt; }
 
+    // A node never returns to an earlier term, and never changes its vote within a term.
+    Proof has_passed(const raft::Node& node, const lesson::NodesAre& wanted) const {
+        const std::optional<raft::Term> term = wanted.term ? wanted.term : required_term(goal, node.id, world);
+        if (!term || node.current_term < *term) return std::nullopt;
+        if (node.current_term > *term)
+            return DeadEnd{.kind = DeadEnd::Kind::TermHasPassed, .node = node.id, .term = *term};
+        const raft::Options& options = world.config.options;
+        const bool is_vote_final = node.voted_for != raft::kNobody &&
+                                   !options.disabled_rules.contains(raft::Rule::VoteOncePerTerm) &&
+                                   !options.mistakes.rules().contains(raft::Rule::VoteOncePerTerm);
+        if (!is_vote_final || !wanted.voted_for || wanted.voted_for == node.voted_for) return std::nullopt;
+        return DeadEnd{.kind = DeadEnd::Kind::VoteIsCast, .node = node.id, .term = *term};
+    }
+
     // Requires that the condition holds.
     Proof keeps_entry(const lesson::NodesAre& nodes) const {
         if (!nodes.has_entry || nodes != lesson::NodesAre{.group = nodes.group, .has_entry = nodes.has_entry} ||
@@ -120,7 +174,7 @@ struct NeverHolds {
 std::optional<DeadEnd> evident_dead_end(const Attempt& attempt) {
     const std::vector<lesson::Challenge::Goal>& goals = attempt.challenge().goals;
     if (attempt.is_solved()) return std::nullopt;
-    if (!goals.empty()) return std::visit(NeverHolds{attempt}, goals.back().condition);
+    if (!goals.empty()) return std::visit(NeverHolds{attempt, goals.back().condition}, goals.back().condition);
     // Committing too early breaks nothing unless an entry is lost.
     return attempt.world().config.options.mistakes.empty() && are_entries_final(attempt)
                ? Proof(DeadEnd{DeadEnd::Kind::EntriesAreFinal})
@@ -134,13 +188,8 @@ std::optional<explore::Request> dead_end_request(const Attempt& attempt) {
     request.allowed.duplicates = true;
     request.log = request.terms = 0; // the explorer raises them to those of the start
     if (!request.allowed.timeouts) return request;
-    // A node in a higher term cannot help: any node that hears from it leaves the term of the goal.
-    const auto* nodes = request.goal ? std::get_if<lesson::NodesAre>(&*request.goal) : nullptr;
-    const sim::Config& config = attempt.world().config;
-    if (nodes == nullptr || !nodes->term || nodes->group.named.empty() || !config.options.is_correct_raft())
-        return std::nullopt;
-    request.terms = nodes->term;
-    return request;
+    request.terms = request.goal ? max_useful_term(attempt, *request.goal) : std::nullopt;
+    return request.terms ? std::optional(std::move(request)) : std::nullopt;
 }
 
 RAFTARIUM_ABI_END

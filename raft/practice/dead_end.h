@@ -16,6 +16,7 @@ struct DeadEnd {
         HasHappened,     // the goal rules out an event that has happened
         EntriesAreFinal, // the goal needs an entry to be added or lost, and neither can happen
         Searched,        // see dead_end_request
+        VoteIsCast,      // the goal needs another vote of `node` in `term`
     };
     Kind kind = Kind::Searched;
     raft::NodeId node = 0;

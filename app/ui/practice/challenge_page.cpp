@@ -312,7 +312,7 @@ class ChallengePage {
         if (attempt_.is_solved()) return;
         move_list(context_, player_);
         if (player_.has_seen_idea() && player_.hint() != ChallengePlayer::Hint::Idea) {
-            section_heading(style_, style_.text("practice.hint"));
+            section_heading(style_, style_.text("practice.idea_heading"));
             prose(style_, context_.text(task_.exercise.task.hint), style_.theme.text);
         }
         if (is_compact_ || player_.can_undo() || player_.line() || player_.hint() != ChallengePlayer::Hint::None) {

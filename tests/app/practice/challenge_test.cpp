@@ -231,6 +231,8 @@ TEST(Challenges, do_not_say_that_an_entry_of_an_earlier_term_needs_more_copies) 
 TEST(Challenges, announce_a_dead_end_with_the_move_that_leads_into_it) {
     for (const auto& [id, script] : {std::pair<const char*, std::string>{"split-the-vote", "timeout A, timeout A"},
                                      {"split-the-vote", "timeout A, timeout B, A>C, A>D"},
+                                     {"code-1", "timeout C, timeout C, C>A"},
+                                     {"code-1", "timeout A, A>B, timeout A"},
                                      {"add-it-twice", "A>B, B>A"},
                                      {"no-leader", "timeout A, A>B, B>A"},
                                      {"overwrite-an-entry", "timeout A, A>B, B>A, A>B, B>A, A>B"},
@@ -241,6 +243,64 @@ TEST(Challenges, announce_a_dead_end_with_the_move_that_leads_into_it) {
         EXPECT_THAT(caption_after(id, script).warning, HasSubstr("Dead end"));
         EXPECT_EQ(caption_after(id, script, true).warning, "");
     }
+}
+
+TEST(Challenges, a_past_term_or_a_cast_vote_is_a_dead_end_without_a_search_and_gets_no_hint) {
+    const practice::Exercise& exercise = challenge_named("code-1");
+    for (const auto& [script, reason] : {std::pair{"timeout C, timeout C, C>A", "A has cast its vote of term 2"},
+                                         {"timeout C, timeout C, timeout C", "C is past term 2"}}) {
+        const ChallengePlayer player(exercise, answer_of(exercise, script), false, languages());
+        EXPECT_THAT(caption_of(player, exercise, languages().get("en")).warning,
+                    AllOf(HasSubstr(reason), HasSubstr("start again")));
+        EXPECT_FALSE(player.is_searching());
+        EXPECT_FALSE(player.has_more_hints());
+    }
+}
+
+TEST(Challenges, a_cast_vote_is_no_dead_end_if_the_node_can_vote_again) {
+    practice::Exercise exercise = challenge_named("code-1");
+    exercise.setup.config.options.disabled_rules = {raft::Rule::VoteOncePerTerm};
+    const ChallengePlayer player(exercise, answer_of(exercise, "timeout C, timeout C, C>A"), false, languages());
+    EXPECT_FALSE(practice::detail::evident_dead_end(player.attempt()));
+}
+
+TEST(Challenges, the_idea_says_to_start_again_once_a_move_is_made) {
+    const practice::Exercise& exercise = challenge_named("code-1");
+    for (const bool is_homework : {false, true}) {
+        // In homework, a marked line ends the hints.
+        const practice::Exercise& task = is_homework ? challenge_named("split-the-vote") : exercise;
+        const auto note_after = [&](const std::string& script) {
+            ChallengePlayer player(task, answer_of(task, script), is_homework, languages());
+            player.ask_for_hint();
+            EXPECT_EQ(player.hint(), ChallengePlayer::Hint::Idea);
+            return caption_of(player, task, languages().get("en")).note;
+        };
+        EXPECT_EQ(note_after(""), "");
+        EXPECT_THAT(note_after("timeout C"), HasSubstr("tart again"));
+    }
+}
+
+TEST(Challenges, a_dead_end_that_a_search_proves_replaces_the_idea) {
+    const practice::Exercise& exercise = challenge_named("split-the-vote");
+    ChallengePlayer player(exercise, answer_of(exercise, "timeout A, timeout B, A>C, A>D"), false, languages());
+    player.ask_for_hint();
+    while (player.is_searching())
+        player.continue_search();
+    EXPECT_THAT(caption_of(player, exercise, languages().get("en")).warning, HasSubstr("Dead end"));
+}
+
+TEST(Challenges, a_long_search_for_a_hint_soon_suggests_starting_again) {
+    // Both followers now store both entries, so no leader can lack one. Nothing proves that.
+    const practice::Exercise& exercise = challenge_named("code-3");
+    ChallengePlayer player(exercise, answer_of(exercise, "A>B, A>C"), false, languages());
+    player.ask_for_hint();
+    player.ask_for_hint();
+    const auto text = [&] { return caption_of(player, exercise, languages().get("en")).text; };
+    EXPECT_THAT(text(), Not(HasSubstr("start again")));
+    for (int frame = 0; frame < 31; ++frame)
+        player.continue_search();
+    EXPECT_TRUE(player.is_searching());
+    EXPECT_THAT(text(), HasSubstr("start again"));
 }
 
 TEST(Challenges, a_safe_entry_is_no_dead_end_if_the_members_may_change) {

@@ -59,7 +59,9 @@ void check_dead_ends(Moment& moment) {
     sim::Random random(moment.seed());
     const lesson::NodesAre leads{.group = {.named = {0}}, .role = raft::Role::Leader, .term = 3};
     const lesson::NodesAre stores{.group = {.named = {0}}, .has_entry = {{1, raft::entry_of_term(1)}}};
-    const lesson::Condition goal = random.chance(30) ? lesson::Condition(leads) : lesson::Not{{stores}};
+    const lesson::NodesAre votes{.group = {.named = {1}}, .term = 3, .voted_for = 2};
+    const std::array<lesson::Condition, 4> goals{leads, votes, lesson::Not{{stores}}, lesson::Not{{stores}}};
+    const lesson::Condition& goal = goals[moment.seed() / 10 % goals.size()];
     practice::Attempt attempt({.goals = {{goal, {}}}, .moves = {.timeouts = true}},
                               {.config = practice::cluster_with({{{1}}, {}, {{2}}})});
     std::string text;
@@ -197,6 +199,15 @@ void add_dead_ends(Registry& registry) {
                    event.world->servers[said.node("node")].node.current_term > said.number("term");
         });
     });
+    // The goal needs a vote for C.
+    registry.statement("move.dead_vote", [](P said, const Context& context) {
+        return std::ranges::all_of(context.detail<Example>().events(), [&](const Event& event) {
+            if (event.world == nullptr) return true;
+            const raft::Node& node = event.world->servers[said.node("node")].node;
+            return node.current_term > said.number("term") ||
+                   (node.current_term == said.number("term") && node.voted_for != raft::kNobody && node.voted_for != 2);
+        });
+    });
     registry.statement("move.dead_entry", [](P said, const Context& context) {
         return !context.detail<Example>().acts(raft::NodeEventKind::BecomesLeader, [&](const Step& step) {
             return !sim::contains_entry(step.after().log, {said.number("index"), said.number("term")});
@@ -210,6 +221,9 @@ const Registration kChallenges([](Registry& registry) {
                      "practice.code_does", "practice.replay_move"});
     // About the user's input and score.
     registry.general_texts({"practice.line_*", "practice.par_*", "practice.count_short", "practice.was_helped"});
+    // About hints.
+    registry.labels({"practice.idea_heading"});
+    registry.general_texts({"practice.idea_restart", "practice.idea_restart_or_ask", "practice.no_way_yet"});
     for (const auto add : {add_moves, add_fields, add_dead_ends})
         add(registry);
     registry.source("Moves", check_moves);
