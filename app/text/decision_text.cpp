@@ -45,10 +45,10 @@ std::string decision_sentence(std::string_view what, const history::Decision& de
 std::string decision_rule(const history::Decision& decision, const render::Catalog& catalog) {
     if (const auto mistake = decision.event.mistakes.first()) {
         return catalog.fill("break.title_of_mistake", {{"name", mistake_name(*mistake, catalog)}}) + " · " +
-               citation_of(*mistake);
+               citation_of(decision, catalog);
     }
     const raft::Rule rule = decision.broken_rule.value_or(decision.rule());
-    std::string citation = citation_of(rule, catalog);
+    std::string citation = decision.broken_rule ? citation_of(rule, catalog) : citation_of(decision, catalog);
     if (raft::info(rule).box <= raft::Box::AppendEntries)
         citation = catalog.fill("story.in_figure_2", {{"citation", citation}});
     return catalog.fill(decision.broken_rule ? "story.broken_rule" : "story.rule",

@@ -98,18 +98,6 @@ bool adds_several_servers(const raft::NodeEvent& event) {
     return configuration.is_joint() && configuration.members.without(configuration.old_members).size() > 1;
 }
 
-std::string citation_of_decision(const history::Decision& decision, const Catalog& catalog) {
-    const raft::NodeEvent& event = decision.event;
-    if (const auto mistake = event.mistakes.first()) return citation_of(*mistake);
-    // An election after a split vote follows from a rule for candidates (§5.2).
-    if (event.kind == NodeEventKind::StartsElection && value_of(event.reason, Fact::Votes))
-        return std::string(catalog.get("box.candidates")) + " · §5.2";
-    // Steps 7 and 8 apply if step 6 does not.
-    if (event.kind == NodeEventKind::InstallsSnapshot && event.reason.rule == raft::Rule::KeepLogAfterSnapshot)
-        return std::string(catalog.get("box.install_snapshot")) + " 7, 8 · §7";
-    return citation_of(decision.rule(), catalog);
-}
-
 void describe_node_event(Sentence& sentence, const history::Page& page, const history::Record& record, int nodes,
                          const Catalog& catalog) {
     const history::Decision decision = history::decision_of(page.node_event_of(record), {});
@@ -137,7 +125,7 @@ void describe_node_event(Sentence& sentence, const history::Page& page, const hi
     }
     sentence.rule = decision.rule();
     sentence.mistake = event.mistakes.first();
-    sentence.citation = citation_of_decision(decision, catalog);
+    sentence.citation = citation_of(decision, catalog);
     if (event.kind == NodeEventKind::IgnoresRule) { // The title already says that a rule is ignored.
         sentence.detail = ignored_judgement_text(event.reason, page.holders_of(record), nodes, catalog) +
                           flaws_text({}, event.mistakes, catalog);

@@ -181,7 +181,7 @@ std::string reason_text(const history::Decision& decision, raft::NodeSet holders
                             {{"index", std::to_string(event.index)}, {"other", judged}});
     }
     std::string text;
-    for (const raft::RuleInfo& rule : raft::kFigure2Rules) {
+    for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
         if (!decision.conditions.contains(rule.rule)) continue;
         const bool is_repeated = event.repeated && rule.rule == raft::Rule::VoteOncePerTerm;
         text += catalog.fill("why.met." + std::string(rule.id) + (is_repeated ? ".again" : ""),
@@ -207,10 +207,6 @@ std::string flaws_text(raft::RuleSet disabled_rules, raft::MistakeSet mistakes, 
 
 std::string_view mistake_name(raft::Mistake mistake, const Catalog& catalog) {
     return catalog.get("flaw." + std::string(raft::info(mistake).id));
-}
-
-std::string citation_of(raft::Mistake mistake) {
-    return "§" + std::string(raft::info(mistake).section);
 }
 
 std::string_view box_key(raft::Box box) {
@@ -240,6 +236,18 @@ std::string citation_of(raft::Rule rule, const Catalog& catalog) {
     return text + " · " +
            (is_from_thesis ? catalog.fill("box.section_of_thesis", {{"section", info.section}})
                            : "§" + std::string(info.section));
+}
+
+std::string citation_of(const history::Decision& decision, const Catalog& catalog) {
+    const raft::NodeEvent& event = decision.event;
+    if (const auto mistake = event.mistakes.first()) return "§" + std::string(raft::info(*mistake).section);
+    // An election after a split vote follows from a rule for candidates (§5.2).
+    if (event.kind == raft::NodeEventKind::StartsElection && value_of(event.reason, Fact::Votes))
+        return std::string(catalog.get("box.candidates")) + " · §5.2";
+    // Steps 7 and 8 apply if step 6 does not.
+    if (event.kind == raft::NodeEventKind::InstallsSnapshot && event.reason.rule == raft::Rule::KeepLogAfterSnapshot)
+        return std::string(catalog.get("box.install_snapshot")) + " 7, 8 · §7";
+    return citation_of(decision.rule(), catalog);
 }
 
 std::string ignored_judgement_text(const raft::Judgement& judgement, raft::NodeSet holders, int nodes,

@@ -46,8 +46,8 @@ std::string_view box_key(raft::Box box);
 
 // Example: "Leaders · §5.4.2".
 std::string citation_of(raft::Rule rule, const render::Catalog& catalog);
-// The section that says how to avoid the mistake, which need not be that of its rule.
-std::string citation_of(raft::Mistake mistake);
+// The same for the rule of a decision. For a mistake it is the section that says how to avoid it.
+std::string citation_of(const history::Decision& decision, const render::Catalog& catalog);
 
 // Keys that the functions above use. Tests check that every language has them.
 std::string rule_key(raft::Rule rule);

@@ -295,16 +295,16 @@ NodeSet nodes_that_confirmed(const Node& leader, Round round) {
 
 bool try_handle_read(Node& node, const Received& event, const ClientRequest& request, Effects& out) {
     if (node.role != Role::Leader || request.command.op != Op::Get || is_transferring(node)) return false;
-    if (errs(node, Mistake::LeaderReadsLocally, true, out)) {
-        const WaitingRead read{.client = request.client, .request = request.request, .round = node.reads.round + 1};
-        if (is_confirmed(node, read, out)) out.mark_obeyed(Rule::ReadIndex); // the leader alone is a majority
-        answer_read(node, read, out);
-        return true;
-    }
     const RuleSet extensions = node.options.extensions;
     if (extensions.contains(Rule::ReadByLease) &&
         out.judge(Rule::ReadByLease, event.lease && trusts_lease(node), {{Fact::CurrentTerm, node.current_term}})) {
         answer_read(node, {.client = request.client, .request = request.request}, out);
+        return true;
+    }
+    if (errs(node, Mistake::LeaderReadsLocally, true, out)) {
+        const WaitingRead read{.client = request.client, .request = request.request, .round = node.reads.round + 1};
+        if (is_confirmed(node, read, out)) out.mark_obeyed(Rule::ReadIndex); // the leader alone is a majority
+        answer_read(node, read, out);
         return true;
     }
     if (!extensions.contains(Rule::ReadIndex)) return false;

@@ -51,6 +51,7 @@ raft::RuleSet conditions_before(const raft::Judgement& judgement) {
         case VoteOnlyIfUpToDate: return {VoteOnlyInCurrentTerm, VoteOncePerTerm};
         case AppendOnlyIfPreviousMatches: return {AppendOnlyFromCurrentTerm};
         case RemoveConflicts: return {AppendOnlyFromCurrentTerm, AppendOnlyIfPreviousMatches};
+        case ChangeOneAtATime: return {CommitBeforeChange};
         default: return {};
     }
 }

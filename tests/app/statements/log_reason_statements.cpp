@@ -408,6 +408,8 @@ void add_membership_reasons(Registry& registry) {
                         claim.number("commit_index") <= claim.after.commit_index &&
                         term_at(claim.after.log, claim.number("commit_index")) == claim.after.current_term;
              }},
+            {{"why.met.commit_before_change"},
+             [](const StepClaim& claim) { return has_committed_in_term(claim.after); }},
             {{"why.change_one_at_a_time.held"},
              [](const StepClaim& claim) {
                  return !last_change(claim).members.empty() && is_named_entry_committed(claim);
