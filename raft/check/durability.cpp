@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "raft/core/membership.h"
@@ -44,23 +46,54 @@ NodeSet winning_votes(const sim::World& world, NodeId id, const Log& log, NodeSe
     return configuration.quorum(voters).is_reached() ? voters : NodeSet();
 }
 
+// The pending messages with entries that one leader has sent to one node. A leader only appends in its term, so they
+// are all parts of one log.
+struct Backlog {
+    NodeId receiver;
+    raft::Term term;
+    std::vector<raft::SentEntries> messages; // sorted by their last indexes
+};
+
+// Leaves out the messages of a node that still leads their term, because it can send any of its entries again.
+std::vector<Backlog> backlogs_of_former_leaders(const sim::World& world,
+                                                const std::vector<const raft::Message*>& messages) {
+    std::map<std::tuple<NodeId, raft::Term, NodeId>, std::vector<raft::SentEntries>> groups;
+    for (const raft::Message* message : messages) {
+        const std::optional<raft::SentEntries> sent = raft::entries_sent_by(message->body);
+        if (!sent || sent->entries.empty()) continue;
+        const raft::Node& sender = world.servers[message->from].node;
+        if (sender.role == raft::Role::Leader && sender.current_term == message->term) continue;
+        groups[{message->to, message->term, message->from}].push_back(*sent);
+    }
+    std::vector<Backlog> backlogs;
+    for (auto& [key, group] : groups) {
+        std::ranges::stable_sort(group, {}, &raft::SentEntries::last_index);
+        backlogs.push_back({std::get<0>(key), std::get<1>(key), std::move(group)});
+    }
+    return backlogs;
+}
+
 // Computes, as a least fixed point, the logs that each node can have until a node without the entry is elected. A node
 // may vote with any of its logs, although not all combinations can occur together. So no threat is missed.
 class PossibleLogs {
   public:
     PossibleLogs(const sim::World& world, const sim::EntryId& entry)
-        : world_(world), entry_(entry), messages_(sim::pending_messages(world)) {
+        : world_(world),
+          entry_(entry),
+          messages_(sim::pending_messages(world)),
+          backlogs_(backlogs_of_former_leaders(world, messages_)) {
         versions_.reserve(4 * world.servers.size());
         for (const sim::Server& server : world.servers) {
-            add(server.node.id, sim::log_of(server), Prerequisite::None);
-            add(server.node.id, server.disk.log, Prerequisite::Crash);
+            const raft::Term term = server.up ? server.node.current_term : server.disk.current_term;
+            add(server.node.id, sim::log_of(server), term, Prerequisite::None);
+            add(server.node.id, server.disk.log, server.disk.current_term, Prerequisite::Crash);
         }
         for (const sim::DiskWrite& write : world.writes) {
-            if (!write.written) add(write.node, write.contents.log, Prerequisite::Crash);
+            if (!write.written) add(write.node, write.contents.log, write.contents.current_term, Prerequisite::Crash);
         }
     }
 
-    std::vector<Threat> threats() && {
+    std::vector<Threat> threats() {
         const auto has_entry = [&](const Log& log) { return sim::contains_entry(log, entry_); };
         while (std::exchange(has_grown_, false)) {
             for (const sim::Server& server : world_.servers)
@@ -68,8 +101,10 @@ class PossibleLogs {
             for (NodeId node = 0; node < world_.node_count(); ++node)
                 campaign(node);
             if (!threats_.empty()) break;
-            for (auto message = messages_.rbegin(); message != messages_.rend(); ++message)
-                deliver(**message);
+            for (const Backlog& backlog : backlogs_) {
+                for (std::size_t i = 0, count = versions_.size(); i < count; ++i)
+                    deliver(backlog, Version(versions_[i]));
+            }
             if (std::ranges::all_of(versions_, has_entry, &Version::log)) break;
             for (const Leader& leader : std::exchange(leaders_, {}))
                 replicate(leader);
@@ -77,27 +112,34 @@ class PossibleLogs {
         return std::move(threats_);
     }
 
+    std::size_t work() const { return work_; }
+
   private:
     struct Version {
         NodeId node;
         Log log;
         raft::LogPosition position;
+        raft::Term min_term; // While the node has this log, it rejects the leaders of earlier terms.
         Prerequisite needs;
     };
     struct Leader {
         Log log;
-        raft::Term term;
+        raft::Term min_term;
+        raft::Term max_term; // kNewTerm if its election has not begun yet
         Prerequisite needs;
     };
 
-    void add(NodeId node, const Log& log, Prerequisite needs) {
+    void add(NodeId node, const Log& log, raft::Term min_term, Prerequisite needs) {
         const raft::LogPosition position = log.last_position();
+        work_ += versions_.size();
         for (Version& known : versions_) {
             if (known.node != node || known.position != position || known.log != log) continue;
+            has_grown_ |= min_term < known.min_term;
+            known.min_term = std::min(known.min_term, min_term);
             known.needs = std::min(known.needs, needs);
             return;
         }
-        versions_.push_back({node, log, position, needs});
+        versions_.push_back({node, log, position, min_term, needs});
         has_grown_ = true;
     }
 
@@ -164,14 +206,15 @@ class PossibleLogs {
             return node.role == raft::Role::Leader || can_win_current_term(node, allowed);
         });
         if (!needs) return;
+        const raft::Term term = node.current_term;
         const auto append = [&](const raft::Command& command) {
             Log log = node.log;
-            log.append({node.current_term, command});
-            add(node.id, log, std::max(*needs, Prerequisite::Append));
-            leaders_.push_back({std::move(log), node.current_term, *needs});
+            log.append({term, command});
+            add(node.id, log, term, std::max(*needs, Prerequisite::Append));
+            leaders_.push_back({std::move(log), term, term, *needs});
         };
-        if (node.log.last_term() != node.current_term) append({raft::Op::NoOp, 0});
-        if (node.log.last_term() == node.current_term) leaders_.push_back({node.log, node.current_term, *needs});
+        if (node.log.last_term() != term) append({raft::Op::NoOp, 0});
+        if (node.log.last_term() == term) leaders_.push_back({node.log, term, term, *needs});
         const NodeSet members = node.configuration.members;
         if ((!node.configuration.is_joint() && node.target_members.empty()) || !can_continue_change(node)) return;
         if (node.configuration.is_joint()) return append(raft::command_of({members, {}}));
@@ -194,11 +237,13 @@ class PossibleLogs {
             });
             if (!for_votes) continue;
             const Prerequisite needs = std::max(own.needs, *for_votes);
-            const auto is_same = [&](const Leader& other) {
-                return other.term == kNewTerm && other.needs <= needs && other.log == own.log;
+            const Leader leader{own.log, own.min_term + 1, kNewTerm, needs};
+            const auto covers_it = [&](const Leader& other) {
+                return other.max_term == kNewTerm && other.min_term <= leader.min_term && other.needs <= needs &&
+                       other.log == own.log;
             };
             if (sim::contains_entry(own.log, entry_)) {
-                if (std::ranges::none_of(leaders_, is_same)) leaders_.push_back({own.log, kNewTerm, needs});
+                if (std::ranges::none_of(leaders_, covers_it)) leaders_.push_back(leader);
             } else if (!threat || needs < threat->prerequisite) {
                 threat = {node, votes, needs, own.log.last_configuration_index(0, own.position.index)};
             }
@@ -206,29 +251,41 @@ class PossibleLogs {
         if (threat) threats_.push_back(*threat);
     }
 
-    void deliver(const raft::Message& message) {
-        const std::optional<raft::SentEntries> sent = raft::entries_sent_by(message.body);
-        if (!sent || sent->entries.empty() || message.term < world_.servers[message.to].disk.current_term) return;
-        const raft::Node& sender = world_.servers[message.from].node;
-        if (sender.role == raft::Role::Leader && sender.current_term == message.term) return; // replicate() covers it
-        const sim::EntryId last{sent->last_index(), sent->entries[sent->entries.size() - 1].term};
-        const auto accepts = [&](const Version& own) {
-            return own.node == message.to && sim::contains_entry(own.log, {sent->prev_index, sent->prev_term}) &&
-                   !sim::contains_entry(own.log, last);
+    // The node can get the sender's log up to the end of each message that it can accept. Of these logs, the ones that
+    // replicate() describes stand for all others, so their number does not depend on the number of messages.
+    void deliver(const Backlog& backlog, const Version& own) {
+        if (own.node != backlog.receiver || backlog.term < own.min_term) return;
+        Log log;
+        std::vector<Index> ends;
+        for (const raft::SentEntries& sent : backlog.messages) {
+            ++work_;
+            if (ends.empty()) {
+                const sim::EntryId last{sent.last_index(), sent.entries[sent.entries.size() - 1].term};
+                if (sim::contains_entry(own.log, last)) continue;
+                if (!sim::contains_entry(own.log, {sent.prev_index, sent.prev_term})) continue;
+                log = prefix_of(own.log, sent.prev_index);
+            }
+            if (sent.prev_index > log.last_index()) continue;
+            for (const raft::Entry& entry : sent.entries.without_first(log.last_index() - sent.prev_index)) {
+                log.append(entry);
+                ++work_;
+            }
+            ends.push_back(log.last_index());
+        }
+        if (ends.empty()) return;
+        const auto receive = [&](Index length) {
+            add(own.node, prefix_of(log, length), backlog.term, std::max(own.needs, Prerequisite::Delivery));
         };
-        const auto before = std::ranges::find_if(versions_, accepts);
-        if (before == versions_.end()) return;
-        // Of many messages that only extend a log beyond the entry, the longest is enough.
-        const auto is_longer = [&](const Version& own) {
-            return own.node == message.to && sim::contains_entry(own.log, last) &&
-                   sim::contains_entry(own.log, entry_) && conflict_index(own.log, before->log) == 0 &&
-                   own.log.last_configuration_index(last.index, own.position.index) == 0;
+        const auto receive_until_before = [&](Index index) {
+            const auto next = std::ranges::lower_bound(ends, index);
+            if (next != ends.begin()) receive(*std::prev(next));
         };
-        if (last.index >= entry_.index && std::ranges::any_of(versions_, is_longer)) return;
-        Log log = prefix_of(before->log, sent->prev_index);
-        for (const raft::Entry& entry : sent->entries)
-            log.append(entry);
-        add(message.to, log, std::max(before->needs, Prerequisite::Delivery));
+        if (conflict_index(own.log, log) != 0) receive(ends.front());
+        receive(ends.back());
+        if (sim::contains_entry(log, entry_)) receive_until_before(entry_.index);
+        for (Index change = log.last_configuration_index(ends.front(), ends.back()); change != 0;
+             change = log.last_configuration_index(ends.front(), change - 1))
+            receive_until_before(change);
     }
 
     // A follower can get any prefix of the leader's log. It is the best voter if the prefix ends at their first
@@ -236,18 +293,19 @@ class PossibleLogs {
     void replicate(const Leader& leader) {
         for (std::size_t i = 0, count = versions_.size(); i < count; ++i) {
             const Version own = versions_[i];
-            if (leader.term < world_.servers[own.node].disk.current_term) continue;
+            if (leader.max_term < own.min_term) continue;
+            const raft::Term term = std::max(own.min_term, leader.min_term);
             const Index common = first_difference(own.log, leader.log) - 1;
             const auto receive = [&](Index length) {
                 if (length > common) {
-                    add(own.node, prefix_of(leader.log, length),
+                    add(own.node, prefix_of(leader.log, length), term,
                         std::max({own.needs, leader.needs, Prerequisite::Delivery}));
                 }
             };
             receive(conflict_index(own.log, leader.log));
             receive(leader.log.last_index());
             // The leader's next entry removes all entries beyond its log.
-            if (common == leader.log.last_index()) add(own.node, leader.log, Prerequisite::Overwrite);
+            if (common == leader.log.last_index()) add(own.node, leader.log, term, Prerequisite::Overwrite);
             Index end = sim::contains_entry(leader.log, entry_) ? entry_.index : leader.log.last_index() + 1;
             for (; end > common; end = leader.log.last_configuration_index(common, end - 1))
                 receive(end - 1);
@@ -257,16 +315,24 @@ class PossibleLogs {
     const sim::World& world_;
     sim::EntryId entry_;
     std::vector<const raft::Message*> messages_;
+    std::vector<Backlog> backlogs_;
     std::vector<Version> versions_;
     std::vector<Leader> leaders_; // of the present round
     std::vector<Threat> threats_;
     bool has_grown_ = false;
+    std::size_t work_ = 0;
 };
 
 } // namespace
 
 std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry) {
     return PossibleLogs(world, entry).threats();
+}
+
+std::size_t detail::work_to_find_threats(const sim::World& world, const sim::EntryId& entry) {
+    PossibleLogs logs(world, entry);
+    logs.threats();
+    return logs.work();
 }
 
 // A breadth-first search. In each step a node is elected, or the newest leader replaces a follower's first conflicting

@@ -14,6 +14,56 @@ struct SafeEntry {
     sim::Time since = 0;
 };
 
+constexpr sim::Time kMs = sim::kMillisecond;
+constexpr raft::NodeId kA = 0;
+constexpr raft::NodeId kB = 1;
+constexpr raft::NodeId kC = 2;
+
+// A leads from the start, and no other node times out by itself.
+sim::World led_by_a(std::uint8_t nodes, std::vector<sim::TimedInput> inputs, sim::Time until) {
+    sim::Config config{.options = {.nodes = nodes, .replicate = raft::Replicate::AtOnce}};
+    config.timing.election = {5000 * kMs, 6000 * kMs};
+    inputs.insert(inputs.begin(), {{0, sim::FireTimer{kA}}, {100 * kMs, sim::Request{1, kA, {raft::Op::Set, 1}}}});
+    sim::Cursor cursor(config);
+    cursor.play(sim::InputSequence(inputs), until);
+    return cursor.world();
+}
+
+// A's newest entry obliges it to ask B, which refuses. To get rid of that entry, A must follow B into term 2, and then
+// it no longer accepts the entries of term 1 with which C would elect it.
+TEST(Threats, a_node_does_not_return_to_the_entries_of_an_earlier_term) {
+    const sim::World world = led_by_a(3,
+                                      {{300 * kMs, sim::Isolate{kA}},
+                                       {310 * kMs, sim::Request{2, kA, {raft::Op::Set, 2}}},
+                                       {350 * kMs, sim::ChangeMembers{{kB, kC}}},
+                                       {400 * kMs, sim::FireTimer{kB}},
+                                       {500 * kMs, sim::Isolate{kB}},
+                                       {510 * kMs, sim::Request{3, kB, {raft::Op::Set, 3}}}},
+                                      600 * kMs);
+    ASSERT_EQ(world.servers[kA].node.role, raft::Role::Leader);
+    ASSERT_EQ(world.servers[kA].node.configuration_index, 3U);
+    ASSERT_EQ(world.servers[kB].node.log.last_position(), (raft::LogPosition{2, 2}));
+    EXPECT_TRUE(check::threats_to(world, {2, 2}).empty());
+}
+
+// Each waiting message repeats all entries that C has missed, so their total size grows with the square.
+TEST(Threats, take_work_in_proportion_to_the_backlog_of_a_paused_node) {
+    const auto work_after = [](raft::ClientId requests) {
+        std::vector<sim::TimedInput> inputs{{200 * kMs, sim::Pause{kC}}};
+        for (raft::ClientId client = 2; client < 2 + requests; ++client)
+            inputs.push_back({inputs.back().at + 10 * kMs, sim::Request{client, kA, {raft::Op::Add, 1}}});
+        inputs.push_back({inputs.back().at + 100 * kMs, sim::Kill{kA}});
+        const sim::World world = led_by_a(3, inputs, inputs.back().at);
+        EXPECT_GE(world.servers[kC].backlog.size(), requests);
+        const sim::EntryId last{requests + raft::Index{1}, 1};
+        EXPECT_TRUE(check::threats_to(world, last).empty());
+        return check::detail::work_to_find_threats(world, last);
+    };
+    const std::size_t work = work_after(50);
+    EXPECT_GT(work, 50U);
+    EXPECT_LE(work_after(200), 5 * work);
+}
+
 TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
     std::size_t safe_entries = 0;
     std::size_t early = 0; // entries that no node knew to be committed
@@ -56,7 +106,6 @@ TEST(Threats, an_entry_without_threats_is_in_the_log_of_every_later_leader) {
 // Leaders follow each other quickly, each reaches only some nodes, and their messages are delayed for a long time
 // (Figure 8).
 sim::testing::RandomScenario rapid_leader_changes(std::uint64_t seed) {
-    constexpr sim::Time kMs = sim::kMillisecond;
     sim::Random random(seed);
     sim::testing::RandomScenario scenario;
     sim::Config& config = scenario.config;
