@@ -107,6 +107,7 @@ TEST(Mistakes, a_retry_is_applied_again_only_after_an_election) {
         cluster.send(sim::Retry{1});
         cluster.play({"AB", "BA"});
         EXPECT_EQ(cluster.a().machine.value, elects ? 10 : 5);
+        EXPECT_TRUE(cluster.a().pending_requests.empty()) << "the client is answered in spite of the mistake";
     }
 }
 

@@ -110,6 +110,19 @@ TEST(AppendRequestOnce, request_pending_since_earlier_term_is_answered_once) {
     EXPECT_TRUE(node.pending_requests.empty());
 }
 
+// The entry of the retry is not committed yet, but the request has taken effect with its first entry.
+TEST(ClientReplies, request_with_two_entries_is_answered_when_the_first_is_applied) {
+    Node node = reelected_leader_with_pending_request();
+    send_request(node, 1, {Op::Add, 4});
+    const Effects out = receive(node, B, 5, AppendEntries{.prev_log_index = 1, .prev_log_term = 2, .leader_commit = 1});
+    ASSERT_EQ(terms_of(node.log), (std::vector<Term>{2, 4}));
+    ASSERT_EQ(node.last_applied, 1U);
+    EXPECT_EQ(sent<ClientReply>(out),
+              (std::vector<ClientReply>{
+                  {.client = kClient, .request = 1, .outcome = Outcome::Done, .leader = B, .result = 4}}));
+    EXPECT_TRUE(node.pending_requests.empty());
+}
+
 TEST(AppendRequestOnce, retry_is_recognized_after_another_clients_request) {
     Node node = leader(3, {}, 3);
     send_request(node, 1, {Op::Add, 4});

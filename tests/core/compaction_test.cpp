@@ -109,6 +109,15 @@ TEST(Compaction, log_that_has_the_snapshots_last_entry_is_kept) {
     EXPECT_EQ(only_message<InstallSnapshotReply>(out).match_index, 4U);
 }
 
+TEST(Compaction, log_that_ends_with_the_snapshots_last_entry_is_kept) {
+    const Log log = client_request_log(1, 4);
+    Node node = start_from({.current_term = 1, .log = log}, A, options_for(5));
+    const Effects out = receive(node, B, 1, InstallSnapshot{snapshot_of(log, 4)});
+    EXPECT_TRUE(rule_held(out, Rule::KeepLogAfterSnapshot));
+    EXPECT_FALSE(node.snapshot);
+    EXPECT_EQ(only_message<InstallSnapshotReply>(out).match_index, 4U);
+}
+
 TEST(Compaction, outdated_snapshot_changes_nothing) {
     const Log log = client_request_log(1, 6);
     Node node = start_from({.current_term = 1, .log = log, .snapshot = snapshot_of(log, 6)}, A, options_for(5));
