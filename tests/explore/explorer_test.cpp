@@ -3,8 +3,10 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
+#include <map>
 #include <sstream>
 
+#include "raft/check/trial.h"
 #include "raft/explore/story.h"
 #include "raft/lesson/condition_json.h"
 #include "raft/sim/cursor.h"
@@ -105,10 +107,38 @@ TEST_P(StoredRun, is_what_the_search_finds) {
 class HarmlessFlaw : public testing::TestWithParam<Flaw> {};
 INSTANTIATE_TEST_SUITE_P(Explorer, HarmlessFlaw, testing::ValuesIn(flaws_that(false)), name_of_test);
 
+// Finding nothing means little, unless the same runs put the flaw to work and expose a harmful flaw of the same kind.
+TEST_P(HarmlessFlaw, breaks_nothing_in_schedules_that_expose_a_similar_flaw) {
+    const std::map<Flaw, Flaw> similar{{Rule::VoteOnlyInCurrentTerm, Rule::AppendOnlyFromCurrentTerm},
+                                       {Rule::AppendRequestOnce, Mistake::AppliesRetryAgain}};
+    const Rule rule = std::get<Rule>(GetParam());
+    int schedules_with_effect = 0;
+    bool exposes_similar_flaw = false;
+    for (std::uint64_t seed = 0; seed < 200; ++seed) {
+        check::Schedule schedule = check::random_schedule(seed, {rule});
+        bool was_ignored = false;
+        const auto observe = [&](const sim::World&, const sim::TraceEvent& event) {
+            const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+            was_ignored |= acted != nullptr && acted->event.ignored.contains(rule);
+        };
+        EXPECT_FALSE(check::play(schedule, observe).verdict.is_broken()) << "seed " << seed;
+        if (was_ignored) ++schedules_with_effect;
+        schedule.config = with_flaws(schedule.config, {similar.at(rule)});
+        exposes_similar_flaw = exposes_similar_flaw || check::play(schedule).verdict.is_broken();
+    }
+    EXPECT_GT(schedules_with_effect, 20);
+    EXPECT_TRUE(exposes_similar_flaw);
+}
+
 // Three nodes are the fewest in which a majority can leave a node out.
-TEST_P(HarmlessFlaw, breaks_nothing_within_small_bounds) {
-    EXPECT_EQ(explored({.flaws = {GetParam()}, .nodes = 3, .terms = 2, .log = 1, .crashes = true}).status(),
-              Status::Proved);
+TEST(Explorer, proves_a_late_vote_harmless_within_bounds_in_which_other_flaws_of_voting_break) {
+    const auto status_with = [](const Flaw& flaw) {
+        return explored({.flaws = {flaw}, .nodes = 3, .terms = 2, .log = 1, .crashes = true, .accepts_stalls = false})
+            .status();
+    };
+    EXPECT_EQ(status_with(Rule::VoteOnlyInCurrentTerm), Status::Proved);
+    for (const Flaw& flaw : Flaws{Rule::VoteOncePerTerm, Rule::VoteOnlyIfUpToDate, Mistake::VoteNotPersisted})
+        EXPECT_EQ(status_with(flaw), Status::Found) << id_of(flaw);
 }
 
 TEST(Explorer, proves_correct_raft_within_bounds) {

@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <numbers>
+
 #include "render/draw.h"
 #include "render/paint/line_patterns.h"
 
@@ -32,13 +35,14 @@ TEST(Dashes, closed_path_returns_to_its_start) {
     EXPECT_NEAR(drawn, 20, 1e-3);
 }
 
-TEST(Dashes, box_outline_stays_within_the_box) {
-    for (const Point p : box_outline({10, 10, 40, 20}, 6)) {
-        EXPECT_GE(p.x, 9.99F);
-        EXPECT_LE(p.x, 50.01F);
-        EXPECT_GE(p.y, 9.99F);
-        EXPECT_LE(p.y, 30.01F);
-    }
+TEST(Dashes, box_outline_goes_once_around_the_rounded_box) {
+    std::vector<Point> outline = box_outline({10, 10, 40, 20}, 6);
+    ASSERT_FALSE(outline.empty());
+    // Every point is as far from the box of the corners' centers as the corners are rounded.
+    for (const Point p : outline)
+        EXPECT_NEAR(distance(p, {std::clamp(p.x, 16.0F, 44.0F), std::clamp(p.y, 16.0F, 24.0F)}), 6, 0.01);
+    outline.push_back(outline.front());
+    EXPECT_NEAR(length_of(outline), 2 * (28 + 8) + 2 * std::numbers::pi * 6, 0.5);
 }
 
 TEST(Hatching, lines_end_on_the_circle) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <optional>
 #include <vector>
 
 #include "render/draw.h"
@@ -116,31 +118,32 @@ TEST(Message, in_manual_mode_does_not_cover_another_one) {
 
 // A lost message travels to the partition line that existed when it was sent, even if the partition changes meanwhile.
 TEST(Message, position_of_lost_message_depends_on_the_partition_at_send_time) {
-    const auto position_of = [](const sim::World& world, sim::MessageId id) {
-        const Scene scene = stage_scene(world, render_tests::view(), kArea);
-        const auto hit = std::ranges::find(scene.hits, Target{MessageTarget{id}}, &HitArea::target);
-        return hit == scene.hits.end() ? Point{} : hit->a;
-    };
     sim::Partition partition;
     partition.group = {0, 0, 1, 1, 1};
-    for (const bool partitioned_at_send : {false, true}) {
+    // Where A's lost requests to C, D and E are shown, if `fault` precedes it and `change` follows it.
+    const auto positions_after = [](const sim::Input& fault, const std::optional<sim::Input>& change) {
         sim::World world = sim::make_world(render_tests::config(5));
         sim::advance(world, ms(100));
-        if (partitioned_at_send) {
-            sim::apply(world, partition);
-        } else {
-            sim::apply(world, sim::Loss{100, {}, {}});
-        }
+        sim::apply(world, fault);
         sim::apply(world, sim::FireTimer{0});
         sim::advance(world, ms(103));
+        if (change) sim::apply(world, *change);
+        const Scene scene = stage_scene(world, render_tests::view(), kArea);
+        std::map<raft::NodeId, Point> positions;
         for (const sim::InFlight* in_flight : world.network.in_flight()) {
-            if (!in_flight->lost) continue;
-            sim::World other = world;
-            sim::apply(other, partitioned_at_send ? sim::Input{sim::Heal{}} : sim::Input{partition});
-            EXPECT_EQ(position_of(other, in_flight->id), position_of(world, in_flight->id)) << in_flight->message.to;
+            const auto hit = std::ranges::find(scene.hits, Target{MessageTarget{in_flight->id}}, &HitArea::target);
+            if (in_flight->lost && in_flight->message.to >= 2 && hit != scene.hits.end())
+                positions[in_flight->message.to] = hit->a;
         }
-        EXPECT_GE(world.network.in_flight_count(), 3U);
-    }
+        EXPECT_EQ(positions.size(), 3U);
+        return positions;
+    };
+    const sim::Loss loss{100, {}, {}};
+    const auto toward_the_line = positions_after(partition, std::nullopt);
+    const auto toward_the_middle = positions_after(loss, std::nullopt);
+    ASSERT_NE(toward_the_line, toward_the_middle);
+    EXPECT_EQ(positions_after(partition, sim::Heal{}), toward_the_line);
+    EXPECT_EQ(positions_after(loss, partition), toward_the_middle);
 }
 
 // The colour is that of the sender's role at the time of sending, even if the sender has become leader since.

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include "raft/file/import/trace_json.h"
 #include "raft/why/answers/idle_input.h"
@@ -168,18 +169,38 @@ TEST(Answers, in_a_trace_without_messages_compare_terms_votes_and_logs) {
     EXPECT_EQ(nodes_in(answer, Kind::NotReported), NodeSet{kE});
 }
 
+auto contents_of(const why::Statement& said) {
+    return std::tie(said.kind, said.node, said.nodes, said.peer, said.client, said.term, said.index, said.time,
+                    said.message, said.judgement.rule, said.judgement.held, said.judgement.facts, said.members,
+                    said.group, said.is_final);
+}
+
+// Some claims come true, some stay false, and for some the limit on events ends the future.
 TEST(Answers, are_the_same_in_slices) {
-    auto [run, leader, other] = cut_off_leader();
-    run.at(1000 * kMs);
-    const why::Answer whole = why::answer_to(run, {0, 1000 * kMs}, why::IsAnswered{1});
-    why::Inquiry inquiry(run, {0, 1000 * kMs}, why::IsAnswered{1});
-    std::optional<why::Answer> sliced;
-    int slices = 0;
-    for (; !sliced; ++slices)
-        sliced = inquiry.advance(run, 100);
-    EXPECT_GT(slices, 10);
-    EXPECT_TRUE(
-        std::ranges::equal(whole.statements, sliced->statements, {}, &why::Statement::kind, &why::Statement::kind));
+    constexpr std::uint64_t kMaxEvents = 400;
+    int reached_in_slices = 0;
+    int not_reached_in_slices = 0;
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+        const sim::testing::VariedRun varied = sim::testing::varied_run(seed);
+        history::Run run(varied.config, varied.inputs);
+        const sim::World world = run.at(varied.moment);
+        std::set<std::size_t> kinds;
+        for (const why::Claim& claim : all_claims(world)) {
+            if (why::is_true(claim, world) || !kinds.insert(claim.index()).second) continue;
+            SCOPED_TRACE("seed " + std::to_string(seed) + ", " + std::string(name_of(claim)));
+            const why::Answer whole = why::answer_to(run, {0, varied.moment}, claim, kMaxEvents);
+            why::Inquiry inquiry(run, {0, varied.moment}, claim, kMaxEvents);
+            std::optional<why::Answer> sliced;
+            int slices = 0;
+            for (; !sliced; ++slices)
+                sliced = inquiry.advance(run, 1 + seed % 7);
+            EXPECT_EQ(sliced->reached, whole.reached);
+            EXPECT_TRUE(std::ranges::equal(whole.statements, sliced->statements, {}, contents_of, contents_of));
+            if (slices > 1) ++(whole.reached ? reached_in_slices : not_reached_in_slices);
+        }
+    }
+    EXPECT_GT(reached_in_slices, 10);
+    EXPECT_GT(not_reached_in_slices, 10);
 }
 
 TEST(Answers, nearly_always_give_a_reason) {
