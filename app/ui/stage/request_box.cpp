@@ -317,21 +317,28 @@ float frame_width(const Style& style) {
 
 } // namespace
 
+std::string_view held_request_key(const sim::World& world, raft::NodeId node) {
+    const sim::Groups groups = sim::groups_of(world);
+    raft::NodeSet side;
+    for (raft::NodeId other = 0; other < world.node_count(); ++other) {
+        if (groups.by_node[other] == groups.by_node[node]) side.insert(other);
+    }
+    // During a membership change, another node of the side may need fewer votes than this one.
+    const auto can_win = [&](const sim::Server& server) {
+        return side.contains(server.node.id) && server.node.configuration.quorum(side).is_reached();
+    };
+    const bool can_elect = !world.config.options.is_correct_raft() || std::ranges::any_of(world.servers, can_win);
+    return can_elect ? "gesture.held" : "gesture.held_in_minority";
+}
+
 void draw_held_requests(const Style& style, const sim::World& world, std::span<const RequestForm> requests,
                         render::Scene& stage) {
     std::array<float, raft::kMaxNodes> offsets{};
     for (const RequestForm& form : requests) {
         const render::HitArea* disc = disc_of(stage, *form.to);
         if (disc == nullptr) continue;
-        const sim::Groups groups = sim::groups_of(world);
-        raft::NodeSet side;
-        for (raft::NodeId node = 0; node < world.node_count(); ++node) {
-            if (groups.by_node[node] == groups.by_node[*form.to]) side.insert(node);
-        }
-        const bool can_elect = !world.config.options.is_correct_raft() ||
-                               world.servers[*form.to].node.configuration.quorum(side).is_reached();
         draw_chip(style, form, disc->a + render::Point{0, disc->radius + offsets[*form.to]},
-                  can_elect ? "gesture.held" : "gesture.held_in_minority", stage);
+                  held_request_key(world, *form.to), stage);
         offsets[*form.to] += 2 * style.em;
     }
 }

@@ -4,6 +4,7 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "app/actions/action.h"
 #include "app/actions/request_form.h"
@@ -31,6 +32,9 @@ struct RequestBoxMemory {
     render::Point stage_corner;
     ValueChip& value;
 };
+
+// Returns the key of the remark on a value that waits at the node.
+std::string_view held_request_key(const sim::World& world, raft::NodeId node);
 
 // Draws the values that wait at their nodes; see HoldRequest.
 void draw_held_requests(const Style& style, const sim::World& world, std::span<const RequestForm> requests,
