@@ -204,6 +204,7 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
         asked.reached = *finding.reached;
         asked.has_other_past = finding.kind != why::Finding::Kind::Now;
         const std::string tried = app::finding_text(finding, claim, inputs, world, Moment::catalog());
+        moment.check_frame(phrases_in(tried).front(), tried, {.detail = asked});
         moment.check_part(phrases_in(tried).front().phrase("outcome"), tried, {.detail = asked});
     }
 }
@@ -278,7 +279,7 @@ const Registration kAnswers([](Registry& registry) {
     registry.source("why not", check_answers);
     registry.source("inputs without effect", check_idle_inputs);
     add_idle_inputs(registry);
-    registry.labels({"tried.*", "ask.configuration", "ask.entry", "answer.if_you_wait", "answer.without_inputs"});
+    registry.labels({"ask.configuration", "ask.entry", "answer.if_you_wait", "answer.without_inputs"});
     registry.general_texts({"ask.safe.assumes"});
     for (const auto& [key, text] : marker_catalog().all()) {
         if (!key.starts_with("ask.")) continue;

@@ -217,10 +217,10 @@ void add_dead_ends(Registry& registry) {
 
 const Registration kChallenges([](Registry& registry) {
     // Questions, goals, and frames around other texts.
-    registry.labels({"practice.will_*", "practice.goal_is", "practice.goal_term", "practice.empty_row",
-                     "practice.code_does", "practice.replay_move"});
+    registry.labels(
+        {"practice.goal_is", "practice.goal_term", "practice.empty_row", "practice.code_does", "practice.replay_move"});
     // About the user's input and score.
-    registry.general_texts({"practice.line_*", "practice.par_*", "practice.count_short", "practice.was_helped"});
+    registry.general_texts({"practice.count_short", "practice.was_helped"});
     // About hints.
     registry.labels({"practice.idea_heading"});
     registry.general_texts({"practice.idea_restart", "practice.idea_restart_or_ask", "practice.no_way_yet"});

@@ -129,10 +129,10 @@ void check_laboratory(Moment& moment) {
 }
 
 const Registration kLabRegistration([](Registry& registry) {
-    registry.texts_without_placeholders({"lab.*"});
+    registry.general_texts({"lab.*"});
     // These only frame values, which tests/lab and tests/app/lab check.
-    registry.labels({"lab.pair", "lab.percentile", "lab.sweep", "lab.result_at", "lab.trial", "lab.confidence",
-                     "lab.refused*", "lab.enter_range", "lab.predicted_*"});
+    registry.labels(
+        {"lab.pair", "lab.percentile", "lab.sweep", "lab.result_at", "lab.trial", "lab.confidence", "lab.enter_range"});
     add_trial_statements(registry);
     add_sample_statements(registry);
     registry.source("laboratory", check_laboratory);

@@ -356,7 +356,7 @@ void add_quizzes(Registry& registry) {
 }
 
 const Registration kPractice([](Registry& registry) {
-    registry.texts_without_placeholders(
+    registry.general_texts(
         {"practice.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "review.*", "sheet.*", "hands.*"});
     // Questions, goals, and frames around other texts.
     registry.labels({"exam.loss_question", "quiz.accept",        "quiz.commit",      "quiz.repair",

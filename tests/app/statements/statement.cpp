@@ -53,6 +53,7 @@ const Predicate* predicate_of(const std::string& key) {
 // --- Registry ---
 
 void Registry::add(std::string_view key, Entry entry) {
+    entry.is_wildcard = key.ends_with(kWildcard);
     if (!entries_.emplace(key, std::move(entry)).second) repeated_.emplace_back(key);
 }
 
@@ -64,11 +65,6 @@ void Registry::labels(Keys keys) {
 void Registry::general_texts(Keys keys) {
     for (const std::string_view key : keys)
         add(key, {Kind::GeneralText, {}});
-}
-
-void Registry::texts_without_placeholders(Keys keys) {
-    for (const std::string_view key : keys)
-        add(key, {Kind::GeneralText, {}, false});
 }
 
 void Registry::statement(std::string_view key, const Predicate& predicate) {
@@ -104,8 +100,10 @@ std::vector<std::string> Registry::mistakes(const render::Catalog& catalog) cons
     std::vector<std::string> found;
     for (const auto& [key, text] : catalog.all()) {
         const Entry* entry = find(key);
-        if (entry == nullptr || (!entry->allows_placeholders && text.find('{') != std::string::npos)) {
+        if (entry == nullptr) {
             found.push_back(key + " has no kind");
+        } else if (entry->kind != Kind::Statement && entry->is_wildcard && text.find('{') != std::string::npos) {
+            found.push_back(key + " has a placeholder, and needs a predicate or an exemption by name");
         } else if (entry->kind == Kind::Statement && !entry->predicate) {
             found.push_back(key + " has no predicate");
         }
@@ -160,6 +158,10 @@ void Moment::check_part(const Phrase& phrase, std::string_view text, const Subje
     check(phrase, {*this, subject.world != nullptr ? *subject.world : world(), subject}, text);
 }
 
+void Moment::check_frame(const Phrase& phrase, std::string_view text, const Subject& subject) {
+    evaluate(phrase, {*this, subject.world != nullptr ? *subject.world : world(), subject}, text);
+}
+
 bool Example::acts(raft::NodeEventKind kind, const std::function<bool(const Step&)>& matches) const {
     return std::ranges::any_of(events(),
                                [&](const Event& event) { return event.is(kind) && matches(*event.as<Acted>()->step); });
@@ -177,12 +179,18 @@ void Moment::check(const Phrase& phrase, const Context& context, std::string_vie
     constexpr std::array kExampleGroups{"story.", "verdict.", "exam.", "quiz.", "move."};
     const auto is_its_group = [&](const char* group) { return phrase.key.starts_with(group); };
     if (context.subject.detail.type() == typeid(Example) && std::ranges::none_of(kExampleGroups, is_its_group)) return;
-    std::string problem;
     const Context inner{*this, context.world, context.subject, &phrase};
     for (const Phrase::Fact& fact : phrase.facts) {
-        if (fact.text == "{" + fact.name + "}") problem = "a placeholder has no value";
         for (const Phrase& nested : fact.phrases)
             check(nested, inner, text);
+    }
+    evaluate(phrase, context, text);
+}
+
+void Moment::evaluate(const Phrase& phrase, const Context& context, std::string_view text) {
+    std::string problem;
+    for (const Phrase::Fact& fact : phrase.facts) {
+        if (fact.text == "{" + fact.name + "}") problem = "a placeholder has no value";
     }
     try {
         const Predicate* predicate = predicate_of(phrase.key);

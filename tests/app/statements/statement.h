@@ -78,19 +78,18 @@ using Keys = std::initializer_list<std::string_view>;
 enum class Kind : std::uint8_t { Label, GeneralText, Statement };
 
 // A key that ends in "*" stands for all keys that begin like it. An exact key wins over these, and a longer beginning
-// over a shorter one. The test fails for a key that is registered twice or is not in the catalog.
+// over a shorter one. A text with a placeholder may state a fact, so only its exact key can make it a label or a
+// general text. The test fails for a key that is registered twice or is not in the catalog.
 class Registry {
   public:
     struct Entry {
         Kind kind = Kind::Label;
         Predicate predicate;
-        bool allows_placeholders = true;
+        bool is_wildcard = false;
     };
 
     void labels(Keys keys);
     void general_texts(Keys keys);
-    // Like general_texts, but a text with a placeholder may state a fact, and needs a kind of its own.
-    void texts_without_placeholders(Keys keys);
     void statement(std::string_view key, const Predicate& predicate);
     void statements(Keys keys, const Predicate& predicate);
     // Names statements that the usual number of runs need not produce. All others must occur.
@@ -149,6 +148,8 @@ class Moment {
     void check(std::string_view text, const Subject& subject = {});
     // The same for one of its phrases.
     void check_part(const Phrase& phrase, std::string_view text, const Subject& subject);
+    // The same without the phrases in its placeholders, whose predicates need another subject.
+    void check_frame(const Phrase& phrase, std::string_view text, const Subject& subject);
 
     // The same for a text about another run. It skips the sentences of events, which are checked on the random run.
     void check_example(std::string_view text, Example example);
@@ -158,6 +159,7 @@ class Moment {
 
   private:
     void check(const Phrase& phrase, const Context& context, std::string_view text);
+    void evaluate(const Phrase& phrase, const Context& context, std::string_view text);
 
     std::uint64_t seed_;
     FindingsByKey& findings_;

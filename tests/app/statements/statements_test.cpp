@@ -80,16 +80,24 @@ TEST(Statements, mistakes_in_the_kinds_are_reported) {
     Registry kinds;
     kinds.labels({"menu.*", "menu.open", "menu.open", "gone"});
     kinds.statement("menu.leads", nullptr);
-    kinds.texts_without_placeholders({"story.*"});
-    const render::Catalog catalog({{"menu.open", ""},
-                                   {"menu.save", ""},
-                                   {"menu.leads", ""},
-                                   {"new", ""},
+    const render::Catalog catalog({{"menu.open", ""}, {"menu.save", ""}, {"menu.leads", ""}, {"new", ""}});
+    EXPECT_THAT(kinds.mistakes(catalog),
+                testing::UnorderedElementsAre("new has no kind", "menu.leads has no predicate",
+                                              "menu.open is registered twice", "gone is not in the catalog"));
+}
+
+TEST(Statements, a_wildcard_exempts_no_text_with_a_placeholder) {
+    Registry kinds;
+    kinds.labels({"menu.*", "menu.kill"});
+    kinds.general_texts({"story.*"});
+    kinds.statement("event.*", [](const Phrase&, const Context&) { return false; });
+    const render::Catalog catalog({{"menu.kill", "{node}"},
+                                   {"menu.leads", "{node}"},
                                    {"story.end", ""},
-                                   {"story.wins", "{node}"}});
-    EXPECT_THAT(kinds.mistakes(catalog), testing::UnorderedElementsAre(
-                                             "new has no kind", "story.wins has no kind", "menu.leads has no predicate",
-                                             "menu.open is registered twice", "gone is not in the catalog"));
+                                   {"story.wins", "{node}"},
+                                   {"event.wins", "{node}"}});
+    EXPECT_THAT(kinds.mistakes(catalog), testing::ElementsAre(testing::StartsWith("menu.leads has a placeholder"),
+                                                              testing::StartsWith("story.wins has a placeholder")));
 }
 
 } // namespace

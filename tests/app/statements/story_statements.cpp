@@ -193,11 +193,11 @@ void add_verdicts(Registry& registry) {
 }
 
 const Registration kStories([](Registry& registry) {
-    registry.texts_without_placeholders({"flaw.*", "break.*", "story.*", "verdict.*"});
+    registry.general_texts({"flaw.*", "break.*", "story.*", "verdict.*"});
     // Frames around other texts, and the progress of a search.
-    registry.labels({"break.card_of_*", "break.title_of_*", "break.searching", "break.shortening", "story.sentence",
-                     "story.sentence_with_reason", "story.instead", "story.omitted", "story.although", "story.because",
-                     "story.rule", "story.in_figure_2"});
+    registry.labels({"break.searching", "break.shortening", "story.sentence", "story.sentence_with_reason",
+                     "story.instead", "story.omitted", "story.although", "story.because", "story.rule",
+                     "story.in_figure_2"});
     add_steps(registry);
     add_endings(registry);
     add_verdicts(registry);

@@ -1,0 +1,45 @@
+// The texts with placeholders that state nothing about a run, in groups whose other texts a wildcard covers. Each is
+// listed by name, so that a new one needs a decision.
+#include "tests/app/statements/statement.h"
+
+namespace app_tests::statements {
+namespace {
+
+const Registration kExemptTexts([](Registry& registry) {
+    // clang-format off
+    // Frames around texts that have kinds of their own, and the titles of items.
+    registry.labels({
+        "box.section_of_thesis", "break.card_of_fault", "break.card_of_mistake", "break.card_of_rule",
+        "break.title_of_fault", "break.title_of_mistake", "break.title_of_rule", "break.title_of_several",
+        "course.continue", "course.continue_at", "course.minutes", "course.to_topic", "hand.does", "hand.does.finger",
+        "help.language", "kind.breaks.next", "kind.challenge.next", "kind.lab.next", "kind.lesson.next",
+        "kind.question.next", "kind.scenario.next", "kind.trace.next", "setup.name"});
+    // Commands, and questions to the user. They name their objects, and claim nothing about them.
+    registry.labels({
+        "futures.title_count", "menu.beat", "menu.clock", "menu.cut", "menu.deliver_messages", "menu.drop_messages",
+        "menu.hand_over", "menu.hand_over_from", "menu.isolate", "menu.join", "menu.join_again", "menu.kill",
+        "menu.leave", "menu.mend", "menu.messages", "menu.pause", "menu.rejoin", "menu.request", "menu.restart",
+        "menu.restart_damaged", "menu.resume", "menu.select_node", "menu.several", "menu.snapshot", "menu.stay",
+        "menu.stay_out", "menu.timeout", "practice.will_accept", "practice.will_commit", "practice.will_lead",
+        "practice.will_vote", "steps.message_to"});
+    // About files and links, and about what the user has typed or selected.
+    registry.general_texts({
+        "error.browser_cannot_read", "error.export", "error.link", "error.link_part", "error.no_opener", "error.open",
+        "error.paste", "error.recording", "error.save", "error.settings", "error.unsound", "error.unsound_one",
+        "file.replaces", "film.hint", "film.lasts", "film.lasts_longer", "film.no_name", "film.records",
+        "futures.deleted_several", "futures.deleted_several.finger", "gesture.held", "keys.why_select", "lab.refused",
+        "lab.refused_cluster", "lab.refused_fixed", "lab.refused_timers", "setup.empty", "setup.no_number",
+        "setup.no_time", "setup.order", "setup.out_of_range", "until.gives_up", "until.no_entry", "until.problem"});
+    // About the user's progress, answers and score. The tests of lessons, experiments and challenges
+    // check which answer is right.
+    registry.general_texts({
+        "lab.predicted_nothing", "lab.predicted_right", "lab.predicted_wrong", "lesson.beat_of", "lesson.goes_on",
+        "lesson.goes_on.finger", "lesson.outcome", "lesson.outcome_other", "lesson.outcome_right",
+        "lesson.pace_automatic", "lesson.plays_until", "lesson.print_choices", "lesson.waits_for",
+        "lesson.waits_for_answer", "lesson.you_said", "practice.line_found", "practice.line_is_right",
+        "practice.line_recorded", "practice.par_about", "practice.par_result"});
+    // clang-format on
+});
+
+} // namespace
+} // namespace app_tests::statements
