@@ -194,8 +194,8 @@ std::optional<Index> index_with_majority(const Node& node, Index first, Index la
                   quorum.agreeing_nodes)) {
         return has_majority ? index : node.log.last_index(); // with the rule disabled, the entire log counts
     }
-    if (errs(node, Mistake::HalfIsMajority, Rule::CommitOnlyOnMajority, storage_quorum(node, last).is_half(), out))
-        return last;
+    const bool half_would_commit = storage_quorum(node, last).is_half() && commits_by_counting(node, last);
+    if (errs(node, Mistake::HalfIsMajority, Rule::CommitOnlyOnMajority, half_would_commit, out)) return last;
     out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, index);
     if (out.trace_level() != TraceLevel::Off && !commits_by_counting(node, index))
         out.add_lasting_obstacle(Rule::CommitOnlyCurrentTerm);

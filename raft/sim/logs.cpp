@@ -10,11 +10,16 @@ namespace sim {
 RAFTARIUM_ABI_BEGIN
 
 // Two logs that hold the same entry are identical up to it (Log Matching, §5.3), so any log with the last committed
-// entry contains all of them. If a rule is disabled, there may be no such log.
+// entry contains all of them. With a flaw there may be no such log, or different ones. Then a node that has committed
+// the entry has the right one.
 Commitments::Commitments(const World& world) : world_(world) {
     if (world.committed.index == 0) return;
+    bool is_confirmed = false;
     for (const Server& server : world.servers) {
-        if (contains_entry(log_of(server), world.committed)) committed_ = &log_of(server);
+        const bool has_committed = server.up && server.node.commit_index >= world.committed.index;
+        if (!contains_entry(log_of(server), world.committed) || (is_confirmed && !has_committed)) continue;
+        committed_ = &log_of(server);
+        is_confirmed = has_committed && !world.config.options.is_correct_raft();
     }
 }
 

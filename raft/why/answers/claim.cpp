@@ -82,10 +82,10 @@ struct IsTrue {
     bool operator()(const VotesFor& claim) const {
         const raft::Node& voter = server(claim.node).node;
         const raft::Node& candidate = server(claim.candidate).node;
-        // A candidate that reports nothing is known only through the voter, and a stopped one may have lost its term.
-        const bool has_lost_term = !server(claim.candidate).up && voter.current_term > candidate.current_term;
-        const bool in_its_term = voter.current_term == candidate.current_term || has_lost_term ||
-                                 !sim::Capabilities(world).knows_state(claim.candidate);
+        // A candidate that reports nothing is known only through the voter. One that is behind its voter has lost its
+        // term.
+        const bool in_its_term =
+            voter.current_term >= candidate.current_term || !sim::Capabilities(world).knows_state(claim.candidate);
         if (voter.voted_for == claim.candidate && in_its_term) return true;
         // The voter may have moved on to a later term or stopped, but its earlier reply still counts.
         const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;

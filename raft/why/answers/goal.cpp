@@ -95,7 +95,9 @@ bool Goal::known(const sim::World& world, NodeId node) {
     const sim::Server& server = world.servers[node];
     const raft::Index until =
         std::holds_alternative<IsUpToDate>(claim_) ? server.node.last_applied : server.node.commit_index;
-    return server.up && until >= found_.index && contains_entry(server.node.log, found_);
+    // Once Log Matching is violated, the index and the term do not identify the entry.
+    return server.up && until >= found_.index && contains_entry(server.node.log, found_) &&
+           is_target_entry(server.node.log.at(found_.index), found_.index);
 }
 
 // The client may send its next request at the same moment, so its recent requests are searched too.

@@ -275,11 +275,7 @@ void add_request_stories(Registry& registry) {
     using C = const Context&;
     using Append = const raft::NodeEvent&;
     add_entry_statement(registry, "line.committed", [](P, Append append, raft::NodeId, C context) {
-        // With a flaw, the entry may have replaced one that its node had already committed.
-        const auto covers_it = [&](const sim::Server& server) {
-            return append.index <= server.node.commit_index && server.node.log.at(append.index) == append.entry;
-        };
-        return commits(context.moment.past(), append.entry) || std::ranges::any_of(context.world.servers, covers_it);
+        return commits(context.moment.past(), append.entry);
     });
     add_entry_statement(registry, "line.lost", [](P, Append append, raft::NodeId, C context) {
         return is_never_committed(context, append.entry);

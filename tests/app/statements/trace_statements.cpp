@@ -57,9 +57,6 @@ std::string keys_of(const Acted& acted, bool with_terms) {
     constexpr std::array kReported{StartsElection, BecomesLeader,    AdoptsTerm,     StepsDown,          GrantsVote,
                                    RefusesVote,    RequestsPreVotes, RefusesPreVote, DisregardsCandidate};
     if (std::ranges::count(kReported, event.kind) == 0) return {};
-    const bool uses_leases = node.options.extensions.contains(raft::Rule::ReadByLease);
-    // The text of this rule describes etcd's. With lease reads, a node also refuses because it has just restarted.
-    if (event.reason.rule == raft::Rule::DisregardCandidates && uses_leases) return {};
     return fmt::format(R"("event":"{}","term":{},"rule":"{}","held":{}{})", name_of(event.kind), node.current_term,
                        raft::info(event.reason.rule).id, event.reason.held,
                        event.peer < raft::kMaxNodes ? ",\"peer\":" + quoted_name(event.peer) : "");
@@ -161,8 +158,11 @@ void add_events(Registry& registry) {
         return learners_of(step.after()).contains(said.node("peer")) &&
                said.text("op") == app::command_text(raft::command_of(step.after().configuration));
     });
-    add_step(registry, "trace.why.disregard_candidates.held",
-             [](P, S step) { return step.before.role == Role::Leader || step.before.leader != raft::kNobody; });
+    add_step(registry, "trace.why.disregard_candidates.held", [](P, S step) {
+        // With lease reads, a node also remembers a leader that it no longer follows.
+        return step.before.role == Role::Leader || step.before.leader != raft::kNobody ||
+               step.before.options.extensions.contains(raft::Rule::ReadByLease);
+    });
     add_step(registry, "trace.why.lead_with_majority.held",
              [](P, S step) { return becomes(Role::Leader, step) && has_majority(step, step.before.votes_granted); });
     add_step(registry, "trace.why.stand_only_with_pre_votes.failed", [](P, S step) {
