@@ -74,7 +74,7 @@ class StoryCollector {
     bool add_to_story(const Sentence& sentence) {
         const auto [page, record] = history_.event(sentence.number);
         if (record.kind == Record::Kind::Client) {
-            add_client_event(page.client_event_of(record), record);
+            add_client_event(page, record);
             return !history::is_wrong_answer(record, history_.operations());
         }
         // A dropped change of members has the number of another event, but it has no node.
@@ -202,14 +202,16 @@ class StoryCollector {
         return nullptr;
     }
 
-    void add_client_event(const sim::ClientEvent& event, const Record& record) {
+    void add_client_event(const history::Page& page, const Record& record) {
+        const sim::ClientEvent event = page.client_event_of(record);
         EventStory& request = add_step(find_request(event.client, event.request), StoryKind::Request);
-        const raft::NodeId previous = request.client.node;
-        if (event.kind == sim::ClientEvent::Kind::Redirected && previous != raft::kNobody) {
+        if (event.kind == sim::ClientEvent::Kind::Redirected && page.cause_of(record) != 0) {
+            // A late reply may come from another node than the one that the client asked last.
+            const raft::NodeId sender = history_.event(page.cause_of(record)).record.peer;
             const history::LeadershipPeriods& periods = history_.highlights().periods();
             const sim::Groups& groups = periods.all()[periods.index_at(record.at)].groups;
-            if (groups.by_node[previous] != groups.by_node[event.node]) {
-                request.redirected_by = previous;
+            if (sender < raft::kMaxNodes && groups.by_node[sender] != groups.by_node[event.node]) {
+                request.redirected_by = sender;
                 request.redirected_to = event.node;
             }
         }

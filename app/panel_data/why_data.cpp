@@ -76,19 +76,31 @@ std::optional<Sentence> newest_event(const Session& session, const EventListData
     return input && (!listed || listed->at < input->at) ? input : listed;
 }
 
+// Adds the flaws that have led to the event, unless its sentence names them already.
+void add_earlier_flaws(Sentence& sentence, const history::History& history, const render::Catalog& catalog) {
+    const history::RecordedEvent event = history.event(sentence.number);
+    const why::Miscount earlier = why::miscount_of(history, event);
+    if (earlier.ignored_rules.empty()) return;
+    const raft::NodeEvent own = event.page.node_event_of(event.record);
+    sentence.detail +=
+        flaws_text(earlier.disabled_rules.without(own.disabled), earlier.mistakes.without(own.mistakes), catalog);
+    if (sentence.mistake || earlier.mistakes.empty()) return;
+    sentence.mistake = earlier.mistakes.first();
+    sentence.citation = citation_of(*sentence.mistake, catalog);
+}
+
 ExplainedEvent explain_event(const Session& session, const Sentence& sentence, const render::Catalog& catalog) {
     const history::Run& run = session.run();
     const why::EventAt event{{session.position().branch, sentence.at}, sentence.number};
     const sim::Time earliest = session.playing() ? event.position.at - kCauseHorizon : 0;
     ExplainedEvent explained{.sentence = sentence};
-    if (sentence.mistake) {
-        explained.rule = catalog.fill("practice.code_does", {{"does", card_of(*sentence.mistake, catalog).does}});
+    add_earlier_flaws(explained.sentence, session.history(), catalog);
+    if (const auto mistake = explained.sentence.mistake) {
+        explained.rule = catalog.fill("practice.code_does", {{"does", card_of(*mistake, catalog).does}});
     } else if (sentence.rule) {
         explained.rule =
             catalog.fill("why.rule", {{"rule", catalog.get(rule_key(*sentence.rule, run.config().options))}});
     }
-    const why::Miscount miscount = why::miscount_of(session.history(), session.history().event(sentence.number));
-    explained.sentence.detail += flaws_text(miscount.disabled_rules, miscount.mistakes, catalog);
     CausePath path;
     explained.causes =
         cause_sentences(run, event, earliest, catalog,

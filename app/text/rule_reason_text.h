@@ -46,7 +46,9 @@ std::string_view box_key(raft::Box box);
 
 // Example: "Leaders · §5.4.2".
 std::string citation_of(raft::Rule rule, const render::Catalog& catalog);
-// The same for the rule of a decision. For a mistake it is the section that says how to avoid it.
+// The place that says how to avoid the mistake. Its section need not be that of its rule.
+std::string citation_of(raft::Mistake mistake, const render::Catalog& catalog);
+// One of these, for what has decided.
 std::string citation_of(const history::Decision& decision, const render::Catalog& catalog);
 
 // Keys that the functions above use. Tests check that every language has them.

@@ -114,7 +114,6 @@ Observation observe(Property property, const sim::World& world, const Win* win, 
                                                 : observe_committed_entry(*win, catalog);
 }
 
-// "“one vote in a term”, “a leader needs a majority”"
 // Names the guards on which the cluster cannot rely, and the mistakes that weaken one. A mistake that only costs
 // progress obeys its rule too strictly.
 std::string names_of_flaws(raft::RuleSet guards, const raft::Options& options, const Catalog& catalog) {

@@ -208,6 +208,8 @@ bool repeats(const why::Statement& reason, const why::Statement& present) {
         case Kind::RejectsLeader:
             return reason.kind == Kind::Refused && reason.nodes == raft::NodeSet{present.node} &&
                    reason.node == present.peer && reason.judgement.rule == raft::Rule::AppendOnlyFromCurrentTerm;
+        case Kind::RuleDisabled: return reason.kind == present.kind && reason.judgement.rule == present.judgement.rule;
+        case Kind::MakesMistake: return reason.kind == present.kind && reason.mistake == present.mistake;
         case Kind::RefusedByMistake: return reason.kind == present.kind && same_parties;
         case Kind::OldTerm: return reason.kind == Kind::OldTermWith && same_parties;
         case Kind::Disconnected:

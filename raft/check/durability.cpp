@@ -101,6 +101,7 @@ class PossibleLogs {
             for (NodeId node = 0; node < world_.node_count(); ++node)
                 campaign(node);
             if (!threats_.empty()) break;
+            // Delivering adds versions, which may move the vector, so it gets a copy.
             for (const Backlog& backlog : backlogs_) {
                 for (std::size_t i = 0, count = versions_.size(); i < count; ++i)
                     deliver(backlog, Version(versions_[i]));

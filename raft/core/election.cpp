@@ -197,8 +197,10 @@ bool adopt_higher_term(Node& node, const Message& message, Effects& out) {
         return false;
     }
     node.current_term = message.term;
-    if (!errs(node, Mistake::VoteNotCleared, Rule::VoteOncePerTerm, node.voted_for != kNobody, out))
-        node.voted_for = kNobody;
+    // An old vote stops nothing if the rule that reads it is disabled.
+    const bool vote_matters = node.voted_for != kNobody && !node.options.disabled_rules.contains(Rule::VoteOncePerTerm);
+    errs(node, Mistake::VoteNotCleared, Rule::VoteOncePerTerm, vote_matters, out);
+    if (!makes(node, Mistake::VoteNotCleared)) node.voted_for = kNobody;
     node.pre_votes = {};
     out.persist = true;
     out.emit(NodeEventKind::AdoptsTerm, node.current_term, message.from);

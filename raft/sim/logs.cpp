@@ -21,6 +21,9 @@ Commitments::Commitments(const World& world) : world_(world) {
         committed_ = &log_of(server);
         is_confirmed = has_committed && !world.config.options.is_correct_raft();
     }
+    // Without these rules, one leader is enough for two entries with the same index and term.
+    constexpr raft::RuleSet kIdentifyEntries{raft::Rule::AppendOnlyAsLeader, raft::Rule::AppendOnlyIfPreviousMatches};
+    if (!is_confirmed && world.config.options.disabled_rules.has_any(kIdentifyEntries)) committed_ = nullptr;
 }
 
 Commitment Commitments::status_of(raft::NodeId node, raft::Index index) const {

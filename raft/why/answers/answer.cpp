@@ -43,10 +43,7 @@ struct AddReasons {
     void operator()(const KnowsCommitted& claim) {
         reasons.commit_unknown(claim.node, entry_of(claim.node, claim.index));
     }
-    void operator()(const IsUpToDate& claim) {
-        reasons.omissions(claim.node, {raft::Rule::ApplyWhatIsCommitted});
-        reasons.commit_unknown(claim.node, world.committed);
-    }
+    void operator()(const IsUpToDate& claim) { reasons.stale_value(claim.node); }
     void operator()(const HasLeader&) { reasons.no_leader(); }
     void operator()(const VotesFor& claim) { reasons.no_vote(claim.node, claim.candidate); }
     void operator()(const HasLeadersLog& claim) { reasons.other_log(claim.node); }
@@ -164,7 +161,7 @@ std::optional<Answer> Inquiry::advance(const history::Run& run, std::uint64_t ev
     Answer answer{.statements = {}, .reached = played_.reached()};
     AddReasons add{run, position_, played_, answer.statements};
     std::visit(add, claim_);
-    // A flaw stays when all other obstacles are gone, so it comes first.
+    // A flaw stays when all other obstacles are gone, so it precedes them.
     const auto other_branch = std::ranges::find(answer.statements, Kind::IfTimerFired, &Statement::kind);
     std::stable_partition(answer.statements.begin(), other_branch, [](const Statement& statement) {
         return statement.kind == Kind::RuleDisabled || statement.kind == Kind::MakesMistake;

@@ -90,7 +90,11 @@ struct IsTrue {
         // The voter may have moved on to a later term or stopped, but its earlier reply still counts.
         const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;
         const sim::RecentVoteRequest& request = server(claim.node).recent.vote_requests[candidate.id];
-        if (counts && request.term == candidate.current_term && request.answered && !request.refused_by) return true;
+        const bool is_granted = request.term == candidate.current_term && request.answered && !request.refused_by;
+        // A node that has lost its term asks in that term again, and the earlier reply is then worth nothing.
+        if (counts && is_granted && world.config.options.undermined_rules.empty() &&
+            !world.config.options.mistakes.has(raft::MistakeInfo::WritesNoTerm))
+            return true;
         const bool only_current_votes =
             !world.config.options.broken_rules().contains(raft::Rule::CountOnlyCurrentVotes);
         const bool leads = candidate.role == raft::Role::Leader;

@@ -172,9 +172,12 @@ void Reasons::add_who_is_heard() {
 }
 
 void Reasons::no_leader() {
-    for (NodeId node = 0; node < world_.node_count(); ++node)
-        omissions(node, {raft::Rule::StartElectionOnTimeout});
     const Election* election = election_to_quote(std::nullopt);
+    // Without a future, an election in progress may well succeed.
+    if (played_.has_future() || election == nullptr) {
+        for (NodeId node = 0; node < world_.node_count(); ++node)
+            omissions(node, {raft::Rule::StartElectionOnTimeout});
+    }
     if (election != nullptr && !is_future(election->started) && (played_.reached() || !played_.has_future()))
         return add_election(*election);
 
@@ -182,11 +185,16 @@ void Reasons::no_leader() {
         return is_future(leadership.started) ? 0 : leadership.term;
     });
     const bool had_leader = last != played_.leaderships().end() && !is_future(last->started);
-    if (had_leader && (!server(last->leader).up || (server(last->leader).paused && is_future(last->ended)))) {
-        const Kind kind = server(last->leader).up ? Kind::LeaderPaused : Kind::LeaderStopped;
-        add({.kind = kind, .node = last->leader, .term = last->term});
+    // A trace need not report the term.
+    const auto add_stopped = [&](NodeId leader, raft::Term term) {
+        if (term != 0) add({.kind = Kind::LeaderStopped, .node = leader, .term = term});
+    };
+    if (had_leader && !server(last->leader).up) {
+        add_stopped(last->leader, last->term);
+    } else if (had_leader && server(last->leader).paused && is_future(last->ended)) {
+        add({.kind = Kind::LeaderPaused, .node = last->leader, .term = last->term});
     } else if (const auto silent = silent_leader(world_)) {
-        add({.kind = Kind::LeaderStopped, .node = *silent, .term = server(*silent).node.current_term});
+        add_stopped(*silent, server(*silent).node.current_term);
     }
     if (election != nullptr) {
         if (played_.leaderships().empty() || !is_future(played_.leaderships().back().started)) add_who_is_heard();

@@ -143,7 +143,8 @@ void Reasons::add_count(const Leadership& leadership, const sim::EntryId& entry)
         if (own == 0) return; // no number of copies commits the entry
         index = std::max(index, own);
     }
-    if (leadership.commit_index < index) omissions(leadership.leader, {raft::Rule::CommitOnlyCurrentTerm});
+    if (leadership.commit_index < index && has_entry(leadership.log, entry))
+        omissions(leadership.leader, {raft::Rule::CommitOnlyCurrentTerm});
     if (sim::Capabilities(world_).knows_all_events()) add_copies(leadership, index);
 }
 
@@ -227,8 +228,8 @@ void Reasons::add_follower(const Leadership& leadership, NodeId follower, const 
 
 void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
     add_if_down(node);
-    const bool is_own_entry = sim::contains_entry(sim::log_of(server(node)), entry);
-    asked_log_ = is_own_entry ? &sim::log_of(server(node)) : sim::Commitments(world_).log();
+    if (asked_log_ == nullptr) asked_log_ = &sim::log_of(server(node));
+    const bool is_own_entry = has_entry(sim::log_of(server(node)), entry);
     if (is_own_entry && sim::Commitments(world_).status_of(node, entry.index) == sim::Commitment::NotCommitted) {
         add({.kind = Kind::NotCommitted});
         if (played_.reached() || played_.end().committed.index < entry.index) return not_committed(node, entry.index);
@@ -260,6 +261,12 @@ void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
     }
     add({.kind = Kind::LeaderUnaware, .node = leadership->leader, .index = entry.index});
     if (has_entry(leadership->log, entry)) add_count(*leadership, entry);
+}
+
+void Reasons::stale_value(NodeId node) {
+    omissions(node, {raft::Rule::ApplyWhatIsCommitted});
+    asked_log_ = sim::Commitments(world_).log();
+    commit_unknown(node, world_.committed);
 }
 
 void Reasons::other_log(NodeId node) {

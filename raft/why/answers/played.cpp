@@ -66,6 +66,7 @@ Played::Played(const history::Run& run, history::BranchTime position, const Opti
 
     const bool time_runs = sim::Capabilities(now_).can_simulate() && now_.config.time_mode == sim::TimeMode::Timed;
     has_future_ = time_runs && options.max_events > 0;
+    if (has_future_) omissions_.clear();
     in_future_ = true;
     horizon_ = now_.now + (has_future_ ? kTrialDuration : 0);
     max_events_ = options.max_events;

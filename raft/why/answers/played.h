@@ -131,7 +131,7 @@ class Played final : public sim::StepObserver {
     const std::vector<Election>& elections() const { return elections_; }
     const std::vector<Leadership>& leaderships() const { return leaderships_; }
 
-    // Each omission is listed once.
+    // Those of the future, or of the past if there is none. Each is listed once.
     const std::vector<Omission>& omissions() const { return omissions_; }
 
     [[deprecated("use omissions")]] raft::RuleSet ignored_rules() const { return ignored_rules_; }

@@ -262,27 +262,40 @@ struct AddPresentReasons {
 
     // --- Entries ---
 
-    // Says why no number of copies lets the leader commit the entry, if that is so.
+    bool add_if_too_few_counted(const raft::Node& leader, raft::Index index) {
+        const NodeSet counted = nodes_where([&](NodeId node) { return leader.match_index[node] >= index; });
+        return known.knows_all_events() && add_if_too_few({.kind = Kind::Copies,
+                                                           .node = leader.id,
+                                                           .nodes = counted,
+                                                           .term = leader.current_term,
+                                                           .index = index},
+                                                          leader.configuration);
+    }
+
+    // Says what the leader waits for, if no number of copies of this entry would let it commit it.
     bool add_if_copies_are_useless(NodeId id, raft::Index index) {
         const raft::Node& leader = state(id);
         if (const auto mistake = obstacle_to_commit(world, id)) {
             add(*mistake);
             return true;
         }
-        if (leader.log.term_at(index) >= leader.current_term || raft::commits_by_counting(leader, index)) return false;
-        add({.kind = Kind::OldTerm, .node = id, .term = leader.log.term_at(index), .index = index});
+        const raft::Term term = leader.log.term_at(index);
+        if (term >= leader.current_term || raft::commits_by_counting(leader, index)) return false;
+        raft::Index own = index;
+        while (own <= leader.log.last_index() && leader.log.term_at(own) != leader.current_term)
+            ++own;
+        if (own > leader.log.last_index()) {
+            add({.kind = Kind::OldTerm, .node = id, .term = term, .index = index});
+        } else {
+            add({.kind = Kind::OldTermWith, .node = id, .term = term, .index = own});
+            add_if_too_few_counted(leader, own);
+        }
         return true;
     }
 
     // Says why a leader that stores the entry has not committed it.
     bool add_count(NodeId id, raft::Index index) {
-        const raft::Node& leader = state(id);
-        if (add_if_down(id) || add_if_copies_are_useless(id, index)) return true;
-        const NodeSet counted = nodes_where([&](NodeId node) { return leader.match_index[node] >= index; });
-        return known.knows_all_events() &&
-               add_if_too_few(
-                   {.kind = Kind::Copies, .node = id, .nodes = counted, .term = leader.current_term, .index = index},
-                   leader.configuration);
+        return add_if_down(id) || add_if_copies_are_useless(id, index) || add_if_too_few_counted(state(id), index);
     }
 
     // `client` is set if the question is about its request.
@@ -335,7 +348,8 @@ struct AddPresentReasons {
         const raft::Index index = world.committed.index;
         const raft::Log* committed = sim::Commitments(world).log();
         if (committed != nullptr && add_if_leader_lacks(claim.node, *committed, index)) return;
-        const bool has_it = sim::contains_entry(log(claim.node), world.committed);
+        const bool has_it = committed != nullptr ? stores(claim.node, *committed, index)
+                                                 : sim::contains_entry(log(claim.node), world.committed);
         add_lack({.kind = has_it ? Kind::NotApplied : Kind::LacksCommitted, .node = claim.node, .index = index});
     }
 
@@ -413,12 +427,29 @@ struct AddPresentReasons {
     void operator()(const SurvivesFailure&) {}
 };
 
+// Returns whether the reason would pass by itself in a correct cluster.
+bool is_passing(const Statement& reason) {
+    constexpr std::array kPassing{Kind::Copies,         Kind::FewCopies,  Kind::OldTermWith, Kind::CommitNotHeard,
+                                  Kind::LacksCommitted, Kind::NotApplied, Kind::NoCandidate};
+    return std::ranges::count(kPassing, reason.kind) > 0;
+}
+
+// Returns the flaw because of which waiting does not help, if the answer names one.
+const Statement* lasting_flaw(const Answer& answer) {
+    const std::vector<Statement>& statements = answer.statements;
+    if (statements.size() < 2 || statements[0].kind != Kind::NotReached) return nullptr;
+    const bool is_flaw = statements[1].kind == Kind::RuleDisabled || statements[1].kind == Kind::MakesMistake;
+    return is_flaw ? &statements[1] : nullptr;
+}
+
 } // namespace
 
 std::vector<Statement> present_reasons(const history::Run& run, history::BranchTime position, const sim::World& world,
                                        const Claim& claim, const Answer& answer) {
     AddPresentReasons add{run, position, world, answer};
     std::visit(add, claim);
+    const Statement* flaw = lasting_flaw(answer);
+    if (flaw != nullptr && !add.statements.empty() && std::ranges::all_of(add.statements, is_passing)) return {*flaw};
     return std::move(add.statements);
 }
 

@@ -38,6 +38,7 @@ class Reasons {
     // log_reasons.cpp
     void not_committed(NodeId node, raft::Index index);
     void commit_unknown(NodeId node, const sim::EntryId& entry);
+    void stale_value(NodeId node);
     void other_log(NodeId node);
     void not_joined(NodeId node);
     void no_answer(raft::ClientId client);

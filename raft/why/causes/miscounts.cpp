@@ -2,26 +2,44 @@
 
 namespace why {
 RAFTARIUM_ABI_BEGIN
+namespace {
 
-Miscount miscount_of(const history::History& history, const history::RecordedEvent& event) {
-    using enum raft::NodeEventKind;
-    const history::Record& result = event.record;
-    const bool elected = result.is(BecomesLeader);
+using history::Record;
+
+// Collects the flaws of the node's earlier events that `contribute`, back to the one that `begins` the matter.
+Miscount flaws_before(const history::History& history, const history::RecordedEvent& event, auto begins,
+                      auto contributes) {
     Miscount miscount;
-    if (history.newest_world().config.options.is_correct_raft() || (!elected && !result.is(Commits))) return miscount;
     const history::EventRange earlier(history, 1, event.number());
     for (auto next = earlier.end(); next != earlier.begin();) {
         const auto [page, record] = *--next;
-        if (record.node != result.node) continue;
-        if (record.is(elected ? StartsElection : BecomesLeader)) break;
-        const bool counted = elected ? record.is(CountsVote) : record.is(MatchAdvances) && record.last >= result.last;
-        if (!counted || !record.is(history::Record::kIgnored)) continue;
-        const raft::NodeEvent count = page.node_event_of(record);
-        miscount.disabled_rules.insert_all(count.disabled);
-        miscount.mistakes.insert_all(count.mistakes);
+        if (record.node != event.record.node) continue;
+        if (begins(record)) break;
+        if (!contributes(record) || !record.is(Record::kIgnored)) continue;
+        const raft::NodeEvent flawed = page.node_event_of(record);
+        miscount.ignored_rules.insert_all(flawed.ignored);
+        miscount.disabled_rules.insert_all(flawed.disabled);
+        miscount.mistakes.insert_all(flawed.mistakes);
     }
-    const raft::NodeEvent own = event.page.node_event_of(result);
-    return {miscount.disabled_rules.without(own.disabled), miscount.mistakes.without(own.mistakes)};
+    return miscount;
+}
+
+} // namespace
+
+Miscount miscount_of(const history::History& history, const history::RecordedEvent& event) {
+    using enum raft::NodeEventKind;
+    if (history.newest_world().config.options.is_correct_raft()) return {};
+    const Record& result = event.record;
+    const auto is = [](raft::NodeEventKind kind) { return [kind](const Record& record) { return record.is(kind); }; };
+    if (result.is(BecomesLeader)) return flaws_before(history, event, is(StartsElection), is(CountsVote));
+    if (result.is(Commits)) {
+        return flaws_before(history, event, is(BecomesLeader), [&](const Record& record) {
+            return record.is(MatchAdvances) && record.last >= result.last;
+        });
+    }
+    if (!result.is(RefusesVote) || result.rule != raft::Rule::VoteOncePerTerm) return {};
+    const auto casts_vote = [](const Record& record) { return record.is(StartsElection) || record.is(GrantsVote); };
+    return flaws_before(history, event, casts_vote, is(AdoptsTerm));
 }
 
 RAFTARIUM_ABI_END

@@ -1,4 +1,4 @@
-// Finds out whether a leader counted votes or acknowledgements that it should not have counted.
+// Finds out whether a node acted on votes or acknowledgements that it should not have had.
 #pragma once
 
 #include "raft/core/rules.h"
@@ -8,19 +8,20 @@ namespace why {
 RAFTARIUM_ABI_BEGIN
 
 struct Miscount {
+    raft::RuleSet ignored_rules; // as in raft::NodeEvent
     raft::RuleSet disabled_rules;
     raft::MistakeSet mistakes;
 };
 
 // For a won election or a commit, returns the flaws because of which some of the votes or acknowledgements behind it
-// were counted, except those that the event reports itself. Both sets are empty for other events.
+// were counted. For a refusal because of an earlier vote, it returns those that kept this vote in a new term. All sets
+// are empty for other events.
 Miscount miscount_of(const history::History& history, const history::RecordedEvent& event);
 
 [[deprecated("use miscount_of")]] inline raft::RuleSet rules_against_count(const history::History& history,
                                                                            const history::RecordedEvent& event) {
-    Miscount miscount = miscount_of(history, event);
-    miscount.disabled_rules.insert_all(miscount.mistakes.rules());
-    return miscount.disabled_rules;
+    return event.record.is(raft::NodeEventKind::RefusesVote) ? raft::RuleSet()
+                                                             : miscount_of(history, event).ignored_rules;
 }
 
 RAFTARIUM_ABI_END

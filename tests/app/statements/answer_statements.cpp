@@ -81,7 +81,9 @@ struct Holds {
     }
     bool operator()(const why::IsUpToDate& claim) const {
         // With a rule disabled, the node may have applied another entry at that index.
-        const bool has_it = &world == &asked || sim::contains_entry(node(claim.node).log, asked.committed);
+        // And if no log has the entry any more, a later one with its index and term is another entry.
+        const bool has_it = &world == &asked || (sim::Commitments(asked).log() != nullptr &&
+                                                 has_committed_entry(node(claim.node).log, asked));
         return has_it && node(claim.node).last_applied >= asked.committed.index;
     }
     bool operator()(const why::IsAnswered& claim) const {
@@ -92,9 +94,13 @@ struct Holds {
         };
         return client != nullptr && (is_done(*client) || std::ranges::any_of(client->recent.past, is_done));
     }
+    // Of two leaders of one term, "the leader" is the one that inputs go to.
     bool operator()(const why::HasVote& claim) const {
-        return any_node(
-            [&](NodeId id) { return is_current_leader(id) && node(id).configuration.contains(claim.node); });
+        return any_node([&](NodeId id) {
+            const auto running = sim::current_leader(world);
+            const bool is_rival = running && running != id && node(*running).current_term == node(id).current_term;
+            return is_current_leader(id) && !is_rival && node(id).configuration.contains(claim.node);
+        });
     }
     bool operator()(const why::Arrives& claim) const { return world.network.find(claim.message) == nullptr; }
     // tests/why/safety checks the analysis of all futures. These are its consequences that one world shows.
@@ -319,9 +325,9 @@ const Registration kAnswers([](Registry& registry) {
                         });
     registry.statement("ask.up_to_date.so_equal", [](const Phrase& said, const Context& context) {
         const auto& steps = context.moment.past().steps;
-        const bool has_flaw = !context.world.config.options.is_correct_raft();
+        const bool disabled = !context.world.config.options.disabled_rules.empty();
         return !holds(context, context.world) &&
-               (has_flaw || std::ranges::any_of(steps, [&](const auto& step) {
+               (disabled || std::ranges::any_of(steps, [&](const auto& step) {
                     return step->after().last_applied == context.world.committed.index &&
                            step->after().machine.value == context.world.servers[said.node("node")].node.machine.value;
                 }));
@@ -357,6 +363,12 @@ sim::EntryId Asked::entry(const sim::World& world) const {
         return world.committed;
     };
     return std::visit(of_claim, claim);
+}
+
+bool has_committed_entry(const raft::Log& log, const sim::World& world) {
+    const raft::Log* committed = sim::Commitments(world).log();
+    const raft::Index index = world.committed.index;
+    return sim::contains_entry(log, world.committed) && (committed == nullptr || log.at(index) == committed->at(index));
 }
 
 bool elects_after_failures(const sim::World& world, int failures) {

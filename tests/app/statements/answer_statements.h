@@ -19,6 +19,9 @@ struct Asked {
     sim::EntryId entry(const sim::World& world) const;
 };
 
+// Returns whether the log has the newest committed entry of that world, and not just one with its index and term.
+bool has_committed_entry(const raft::Log& log, const sim::World& world);
+
 // Returns whether links and logs allow an election after any `failures` nodes stop. Ignores latencies.
 bool elects_after_failures(const sim::World& world, int failures);
 

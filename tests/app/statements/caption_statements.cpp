@@ -23,7 +23,9 @@ raft::NodeSet recorded_voters(const Context& context, raft::NodeId candidate) {
     for (const Event& event : context.moment.past().between(0, context.world.now)) {
         if (!event.is(raft::NodeEventKind::GrantsVote)) continue;
         const raft::NodeEvent& vote = event.as<Acted>()->event;
-        if (vote.peer == candidate && vote.term == context.detail<raft::Term>()) voters.insert(event.node);
+        const bool is_undone_by_crash = context.world.servers[event.node].node.current_term < vote.term;
+        if (vote.peer == candidate && vote.term == context.detail<raft::Term>() && !is_undone_by_crash)
+            voters.insert(event.node);
     }
     return voters;
 }

@@ -275,7 +275,12 @@ void add_request_stories(Registry& registry) {
     using C = const Context&;
     using Append = const raft::NodeEvent&;
     add_entry_statement(registry, "line.committed", [](P, Append append, raft::NodeId, C context) {
-        return commits(context.moment.past(), append.entry);
+        // With a flaw, the entry may have replaced one below its node's commit index.
+        const auto covers_it = [&](const sim::Server& server) {
+            return !server.node.options.is_correct_raft() && append.index <= server.node.commit_index &&
+                   server.node.log.at(append.index) == append.entry;
+        };
+        return commits(context.moment.past(), append.entry) || std::ranges::any_of(context.world.servers, covers_it);
     });
     add_entry_statement(registry, "line.lost", [](P, Append append, raft::NodeId, C context) {
         return is_never_committed(context, append.entry);
@@ -307,10 +312,15 @@ void add_request_stories(Registry& registry) {
     registry.statement("line.across_partition", [](P said, C context) {
         return has_client_event(context, [&](const Event& event, const sim::ClientEvent& client) {
             if (client.kind != sim::ClientEvent::Kind::Redirected) return false;
-            const sim::Groups groups = sim::groups_of(*event.world);
+            // In manual mode, a link may be cut after the event but at the same time.
+            const auto separates_them = [&](const Event& other) {
+                if (other.world == nullptr) return false;
+                const sim::Groups groups = sim::groups_of(*other.world);
+                return groups.by_node[said.node("node")] != groups.by_node[client.node];
+            };
             const auto& reply = std::get<Transmitted>(context.moment.past().event(event.cause).payload);
             return reply.in_flight.message.from == said.node("node") && client.node == said.node("peer") &&
-                   groups.by_node[said.node("node")] != groups.by_node[client.node];
+                   std::ranges::any_of(context.moment.past().between(event.at, event.at), separates_them);
         });
     });
 }

@@ -176,7 +176,7 @@ void add_follower_reasons(Registry& registry) {
             {{"why.commit_what_leader_committed.held", "why.commit_what_leader_committed.held.ignored"},
              [](const StepClaim& claim) {
                  return claim.is("leader_commit", claim.request<AppendEntries>().leader_commit) &&
-                        claim.is("commit_index", claim.before.commit_index) &&
+                        claim.had_commit_index(claim.number("commit_index")) &&
                         claim.request<AppendEntries>().leader_commit > claim.before.commit_index;
              }},
             {{"why.commit_what_leader_committed.failed"},

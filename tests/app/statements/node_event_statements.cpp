@@ -272,7 +272,7 @@ void add_replication_events(Registry& registry) {
             {{"event.commits"}, [](const StepClaim& claim) { return claim.leads() && is_committed_now(claim); }},
             {{"event.learns_commit", "event.learns_several_commits"},
              [](const StepClaim& claim) {
-                 return number_of_entries_fits(claim) && first_entry(claim) == claim.before.commit_index + 1 &&
+                 return number_of_entries_fits(claim) && claim.had_commit_index(first_entry(claim) - 1) &&
                         is_committed_now(claim);
              }},
             {{"event.applies", "event.applies_members", "event.applies_without_answer"},

@@ -172,16 +172,16 @@ void add_entries(Registry& registry) {
     });
     add(registry, "leader_lacks",
         [](R r) { return leads(r) && r.state(r.node()).current_term == r.term() && !stores_it(r, r.state(r.node())); });
-    // It has counted a majority for an entry of its own term.
+    add(registry, "old_term_with", [](R r) {
+        const raft::Node& leader = r.state(r.node());
+        return leads(r) && entry_of(r).term == r.term() && r.term() < leader.current_term &&
+               leader.commit_index < r.index() && sim::contains_entry(leader.log, {r.index(), leader.current_term});
+    });
+    add(registry, "rule_disabled",
+        [](R r) { return r.state(0).options.disabled_rules.contains(rule_named(r.said.phrase("rule"))); });
     add(registry, "makes_mistake", [](R r) {
-        const raft::Node& leader = r.state(r.one);
-        const auto can_be_committed = [&](raft::Index index) {
-            const NodeSet counted =
-                nodes_where(r, [&](const sim::Server& server) { return leader.match_index[server.node.id] >= index; });
-            return index > leader.commit_index && leader.configuration.quorum(counted).is_reached();
-        };
-        return r.mistake() == raft::Mistake::CommitScanStops && makes(leader, r.mistake()) &&
-               std::ranges::any_of(leader.match_index, can_be_committed);
+        return makes(r.state(0), r.mistake()) &&
+               r.any_step([&](const Step& step) { return is_changed_by(step, r.mistake()); });
     });
     add(registry, "commit_not_heard",
         [](R r) { return r.state(r.node()).commit_index == r.index() && r.index() < entry_of(r).index; });

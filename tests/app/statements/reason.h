@@ -191,7 +191,7 @@ struct Reason {
         const auto is_same = [&](const auto& claim) {
             if constexpr (requires { claim.index; })
                 return holder.log.at(id.index) == state(claim.node).log.at(id.index);
-            return true;
+            return has_committed_entry(holder.log, world());
         };
         return std::visit(is_same, asked().claim);
     }

@@ -50,9 +50,9 @@ bool is_changed_by(const Step& step, raft::Mistake mistake) {
         raft::Effects effects(raft::TraceLevel::Events);
         step.repeat(node, effects);
         node.options.mistakes = {};
-        std::vector<std::pair<raft::NodeEventKind, bool>> actions;
+        std::vector<std::tuple<raft::NodeEventKind, bool, raft::Rule>> actions;
         for (const raft::NodeEvent& event : effects.events)
-            actions.emplace_back(event.kind, event.repeated);
+            actions.emplace_back(event.kind, event.repeated, event.reason.rule);
         return std::tuple(node, effects.messages, effects.arm_timer, actions);
     };
     const raft::MistakeSet mistakes = step.before.options.mistakes;

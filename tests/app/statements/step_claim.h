@@ -85,6 +85,13 @@ struct StepClaim {
     }
     bool had_all_sent_entries() const;
 
+    // Returns whether this was the follower's commit index before the event. One that commits too early does so twice
+    // in a step.
+    bool had_commit_index(raft::Index index) const {
+        return index == before.commit_index ||
+               (makes(before, raft::Mistake::CommitsOwnLastEntry) && index == before.log.last_index());
+    }
+
     // Returns the nodes whose copies of the entry the leader has counted by the end of the step.
     raft::NodeSet copies_counted(raft::Index index) const;
 

@@ -127,7 +127,19 @@ TEST(Reasons, a_voter_that_prefers_its_longer_log_is_not_said_to_be_more_up_to_d
     for (const std::int64_t value : {1, 2})
         scenario.config.disks[kB].log.append({.term = 1, .command = {raft::Op::Set, value}});
     EXPECT_THAT(explain(scenario, 15 * kMs, why::VotesFor{kB, kA}),
-                AllOf(HasSubstr("Because B refuses to vote for A, by the mistake"), Not(HasSubstr("up to date"))));
+                AllOf(HasSubstr("makes B refuse to vote for A"), Not(HasSubstr("up to date"))));
+}
+
+TEST(Reasons, a_refusal_because_of_a_vote_of_an_earlier_term_names_the_mistake) {
+    EXPECT_THAT(explain(counterexample("vote_not_cleared"), 400 * kMs),
+                AllOf(HasSubstr("refuses"), HasSubstr("the vote is not cleared"), Not(HasSubstr("one vote per term"))));
+}
+
+TEST(Reasons, a_flaw_comes_before_copies_that_would_not_help) {
+    EXPECT_THAT(explain(counterexample("commit_scan_stops"), 687 * kMs, why::Committed{kA, 2}),
+                HasSubstr("Because the nodes make the mistake"));
+    EXPECT_THAT(explain(counterexample("match_what_is_acknowledged"), 900 * kMs, why::Committed{kB, 1}),
+                HasSubstr("Because the rule “update matchIndex on success” is disabled"));
 }
 
 TEST(Reasons, a_mistake_is_named_once_for_an_event) {
@@ -139,7 +151,7 @@ TEST(Reasons, a_mistake_is_named_once_for_an_event) {
 
 TEST(Reasons, say_how_many_votes_suffice_by_a_mistake) {
     EXPECT_THAT(explain(counterexample("half_is_majority"), 50 * kMs, why::Leads{kA}),
-                HasSubstr("needs 2 of 4, by the mistake “half of the nodes count as a majority”"));
+                HasSubstr("needs 2 of 4 because of the mistake “half of the nodes count as a majority”"));
 }
 
 } // namespace

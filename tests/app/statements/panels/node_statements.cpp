@@ -72,11 +72,11 @@ bool is_member_by_own_log(const Seen& s) {
     return members_by_log(s.server()).contains(s.place.node);
 }
 
-// Returns whether a committed configuration excludes the node although its own log does not.
 bool knows_a_leader(const Seen& s) {
     return s.node().leader != raft::kNobody;
 }
 
+// Returns whether a committed configuration excludes the node although its own log does not.
 bool missed_its_removal(const Seen& s) {
     return is_member_by_own_log(s) && !is_member_for_leader(s) && s.any_node([&](const Server& other) {
         return !members_by_log(other, s.world.committed.index).contains(s.place.node);
@@ -89,7 +89,7 @@ raft::NodeSet voters(const Seen& s, bool granted) {
     for (const auto& step : s.past().steps) {
         if (step->node != s.place.node || !step->message || step->after().current_term != s.node().current_term)
             continue;
-        const bool counts_any_term = s.node().options.disabled_rules.contains(raft::Rule::CountOnlyCurrentVotes);
+        const bool counts_any_term = s.node().options.broken_rules().contains(raft::Rule::CountOnlyCurrentVotes);
         if (step->message->term != s.node().current_term && !counts_any_term) continue;
         const auto* reply = std::get_if<raft::RequestVoteReply>(&step->message->body);
         if (reply != nullptr && reply->vote_granted == granted) nodes.insert(step->message->from);
