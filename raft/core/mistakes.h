@@ -36,13 +36,6 @@ enum class Mistake : std::uint8_t {
     AppliesRetryAgain,
 };
 
-// The worst that a mistake or another flaw does by itself.
-enum class Damage : std::uint8_t {
-    Safety,   // a property of Figure 3, or linearizability, can be violated
-    Progress, // the cluster can stay stuck where a correct one makes progress
-    Cost,     // neither is known to happen: the flaw wastes time or space
-};
-
 // All that the program knows about a mistake. Code outside raft/core reads this, and names no single mistake.
 struct MistakeInfo {
     // Bit flags.
@@ -63,12 +56,15 @@ struct MistakeInfo {
         AcceptsHalf = 512,  // half of the members win an election or commit an entry
     };
 
+    // What it can break. A mistake that breaks only progress obeys its rule too strictly.
+    enum class Breaks : std::uint8_t { Safety, Progress };
+
     Mistake mistake;
     std::string_view id;           // stable: files and translations use it
     Rule rule;                     // the rule that it gets wrong, by being too lax or too strict
     RuleSet other_rules = {};      // further rules on which the cluster can then not rely
     std::string_view section = {}; // of the extended paper, which says how to do it right
-    Damage damage = Damage::Safety;
+    Breaks breaks = Breaks::Safety;
     int traits = 0;
 };
 
@@ -76,16 +72,16 @@ struct MistakeInfo {
 inline constexpr auto kMistakes = [] {
     using enum Mistake;
     using enum Rule;
-    using enum Damage;
+    using enum MistakeInfo::Breaks;
     using enum MistakeInfo::Trait;
     return std::to_array<MistakeInfo>({
         // clang-format off
         {AppendEntriesClearsVote, "append_entries_clears_vote", VoteOncePerTerm, {},
          "5.2", Safety, AllowsProof},
         {VoteNotPersisted, "vote_not_persisted", VoteOncePerTerm, {},
-         "5.2", Safety, NeedsCrashes | AllowsProof | WritesNoVote},
+         "2", Safety, NeedsCrashes | AllowsProof | WritesNoVote},
         {ReplyBeforeWrite, "reply_before_write", VoteOncePerTerm, {CommitOnlyOnMajority},
-         "5.2", Safety, NeedsCrashes | NeedsSlowDisk | SendsBeforeWrite},
+         "2", Safety, NeedsCrashes | NeedsSlowDisk | SendsBeforeWrite},
         {CountsVotesNotVoters, "counts_votes_not_voters", LeadWithMajority, {},
          "5.2", Safety, AllowsProof},
         {HalfIsMajority, "half_is_majority", LeadWithMajority, {CommitOnlyOnMajority},
@@ -107,7 +103,7 @@ inline constexpr auto kMistakes = [] {
         {LeaderReadsLocally, "leader_reads_locally", ReadIndex, {},
          "8", Safety, NeedsReads | AllowsProof},
         {TermNotPersisted, "term_not_persisted", StepDownOnHigherTerm, {VoteOncePerTerm},
-         "5.1", Safety, NeedsCrashes | WritesNoTerm},
+         "2", Safety, NeedsCrashes | WritesNoTerm},
         {VoteNotCleared, "vote_not_cleared", StepDownOnHigherTerm, {},
          "5.2", Progress, AllowsProof | KeepsOldVote},
         {CountsVotesAsFollower, "counts_votes_as_follower", CountOnlyCurrentVotes, {},
@@ -150,7 +146,7 @@ class MistakeSet {
     constexpr bool empty() const { return bits_ == 0; }
     constexpr std::uint32_t bits() const { return bits_; }
 
-    // The rules that these mistakes get wrong.
+    // The rules that these mistakes get wrong, and those on which the cluster can then not rely.
     constexpr RuleSet rules() const {
         RuleSet rules;
         for (const MistakeInfo& mistake : kMistakes) {

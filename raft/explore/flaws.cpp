@@ -30,7 +30,8 @@ std::optional<Flaw> find_flaw(std::string_view id) {
 
 Damage damage_of(const Flaw& flaw) {
     using enum raft::Rule;
-    if (const auto* mistake = std::get_if<raft::Mistake>(&flaw)) return raft::info(*mistake).damage;
+    if (const auto* mistake = std::get_if<raft::Mistake>(&flaw))
+        return raft::info(*mistake).breaks == raft::MistakeInfo::Breaks::Safety ? Damage::Safety : Damage::Progress;
     const auto* rule = std::get_if<raft::Rule>(&flaw);
     if (rule == nullptr || *rule == RemoveConflicts || *rule == FollowLeaderOfThisTerm) return Damage::Safety;
     if (*rule == CatchUpBeforeVoting) return Damage::Progress;

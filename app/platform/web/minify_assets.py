@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""minify_assets.py SOURCE TARGET: copies the JSON assets for the page, without the white space that only people need."""
+"""minify_assets.py SOURCE TARGET: copies the JSON assets for the page, without their white space."""
 
 import pathlib
 import re

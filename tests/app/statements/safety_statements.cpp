@@ -246,7 +246,7 @@ void add_log_observations(Registry& registry) {
     registry.statement("safety.mistake", [](const Phrase& said, const Context& context) {
         const raft::Mistake mistake = mistake_named(said.phrase("name"));
         return context.world.config.options.mistakes.contains(mistake) &&
-               raft::info(mistake).damage == raft::Damage::Safety;
+               raft::info(mistake).breaks == raft::MistakeInfo::Breaks::Safety;
     });
     registry.statement("safety.unguarded",
                        [](const Phrase& said, const Context&) { return !said.fact("flaws").phrases.empty(); });
