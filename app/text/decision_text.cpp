@@ -48,7 +48,7 @@ std::string decision_rule(const history::Decision& decision, const render::Catal
                citation_of(decision, catalog);
     }
     const raft::Rule rule = decision.broken_rule.value_or(decision.rule());
-    std::string citation = decision.broken_rule ? citation_of(rule, catalog) : citation_of(decision, catalog);
+    std::string citation = citation_of(decision, catalog);
     if (raft::info(rule).box <= raft::Box::AppendEntries)
         citation = catalog.fill("story.in_figure_2", {{"citation", citation}});
     return catalog.fill(decision.broken_rule ? "story.broken_rule" : "story.rule",

@@ -123,7 +123,7 @@ void describe_node_event(Sentence& sentence, const history::Page& page, const hi
         sentence.detail = judgement_text(event.reason, page.holders_of(record), nodes, catalog);
         return;
     }
-    sentence.rule = decision.rule();
+    sentence.rule = event.disabled.empty() ? decision.rule() : decision.broken_rule;
     sentence.mistake = event.mistakes.first();
     sentence.citation = citation_of(decision, catalog);
     if (event.kind == NodeEventKind::IgnoresRule) { // The title already says that a rule is ignored.

@@ -240,7 +240,7 @@ std::string citation_of(raft::Rule rule, const Catalog& catalog) {
 
 std::string citation_of(raft::Mistake mistake, const Catalog& catalog) {
     const raft::MistakeInfo& info = raft::info(mistake);
-    const std::string section = "§" + std::string(info.section);
+    std::string section = "§" + std::string(info.section);
     if (!raft::is_in_figure_2(info.rule)) return section;
     return std::string(catalog.get(box_key(raft::info(info.rule).box))) + " · " + section;
 }
@@ -248,6 +248,7 @@ std::string citation_of(raft::Mistake mistake, const Catalog& catalog) {
 std::string citation_of(const history::Decision& decision, const Catalog& catalog) {
     const raft::NodeEvent& event = decision.event;
     if (const auto mistake = event.mistakes.first()) return citation_of(*mistake, catalog);
+    if (decision.broken_rule) return citation_of(*decision.broken_rule, catalog);
     // An election after a split vote follows from a rule for candidates (§5.2).
     if (event.kind == raft::NodeEventKind::StartsElection && value_of(event.reason, Fact::Votes))
         return std::string(catalog.get("box.candidates")) + " · §5.2";

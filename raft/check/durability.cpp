@@ -330,7 +330,7 @@ std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entr
     return PossibleLogs(world, entry).threats();
 }
 
-std::size_t detail::work_to_find_threats(const sim::World& world, const sim::EntryId& entry) {
+std::size_t work_to_find_threats(const sim::World& world, const sim::EntryId& entry) {
     PossibleLogs logs(world, entry);
     logs.threats();
     return logs.work();

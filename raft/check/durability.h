@@ -33,10 +33,8 @@ struct Threat {
 // Returns the most direct threats, at most one for each node. If there is none, the entry is safe: it stays forever.
 std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry);
 
-namespace detail {
 // Returns how many messages, entries and logs threats_to() visits, so that a test can bound its work without a clock.
 std::size_t work_to_find_threats(const sim::World& world, const sim::EntryId& entry);
-} // namespace detail
 
 // An election in a new term, and what the winner replicates.
 struct Takeover {

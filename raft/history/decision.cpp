@@ -65,7 +65,9 @@ void select_rule(Decision& decision, raft::Rule rule, std::span<const raft::Judg
         if (judgement.held) held.insert(judgement.rule);
     }
     const bool refuses = raft::info(decision.event.kind).is(raft::NodeEventInfo::Refuses);
-    decision.conditions = refuses ? raft::RuleSet() : conditions_before(decision.judgement).intersection_with(held);
+    decision.conditions = refuses || decision.broken_rule
+                              ? raft::RuleSet()
+                              : conditions_before(decision.judgement).intersection_with(held);
 }
 
 struct StepCollector final : sim::StepObserver {

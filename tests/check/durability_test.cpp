@@ -57,7 +57,7 @@ TEST(Threats, take_work_in_proportion_to_the_backlog_of_a_paused_node) {
         EXPECT_GE(world.servers[kC].backlog.size(), requests);
         const sim::EntryId last{requests + raft::Index{1}, 1};
         EXPECT_TRUE(check::threats_to(world, last).empty());
-        return check::detail::work_to_find_threats(world, last);
+        return check::work_to_find_threats(world, last);
     };
     const std::size_t work = work_after(50);
     EXPECT_GT(work, 50U);

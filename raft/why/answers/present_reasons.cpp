@@ -298,6 +298,13 @@ struct AddPresentReasons {
         return add_if_down(id) || add_if_copies_are_useless(id, index) || add_if_too_few_counted(state(id), index);
     }
 
+    bool add_if_never_applied(const raft::Node& node, raft::Index index) {
+        if (node.commit_index < index || !node.options.disabled_rules.contains(Rule::ApplyWhatIsCommitted))
+            return false;
+        add({.kind = Kind::RuleDisabled, .nodes = {node.id}, .judgement = {.rule = Rule::ApplyWhatIsCommitted}});
+        return true;
+    }
+
     // `client` is set if the question is about its request.
     void add_uncommitted(NodeId node, raft::Index index, raft::ClientId client = 0) {
         const sim::EntryId entry{index, log(node).term_at(index)};
@@ -346,6 +353,7 @@ struct AddPresentReasons {
     void operator()(const IsUpToDate& claim) {
         if (add_if_down(claim.node)) return;
         const raft::Index index = world.committed.index;
+        if (add_if_never_applied(state(claim.node), index)) return;
         const raft::Log* committed = sim::Commitments(world).log();
         if (committed != nullptr && add_if_leader_lacks(claim.node, *committed, index)) return;
         const bool has_it = committed != nullptr ? stores(claim.node, *committed, index)
@@ -378,11 +386,7 @@ struct AddPresentReasons {
         const auto pending = std::ranges::find_if(node.pending_requests, is_it);
         if (pending != node.pending_requests.end() && node.last_applied < pending->index &&
             pending->index <= node.log.last_index() && is_it(node.log.at(pending->index))) {
-            if (node.commit_index < pending->index) {
-                add_commit_unknown(node.id, pending->index, client.id);
-            } else {
-                add({.kind = Kind::NotApplied, .node = node.id, .index = pending->index});
-            }
+            if (!add_if_never_applied(node, pending->index)) add_commit_unknown(node.id, pending->index, client.id);
             return true;
         }
         const auto read = std::ranges::find_if(node.reads.waiting, is_it);

@@ -37,6 +37,7 @@ Miscount miscount_of(const history::History& history, const history::RecordedEve
             return record.is(MatchAdvances) && record.last >= result.last;
         });
     }
+    if (result.is(GrantsVote)) return flaws_before(history, event, is(AdoptsTerm), is(ErasesVote));
     if (!result.is(RefusesVote) || result.rule != raft::Rule::VoteOncePerTerm) return {};
     const auto casts_vote = [](const Record& record) { return record.is(StartsElection) || record.is(GrantsVote); };
     return flaws_before(history, event, casts_vote, is(AdoptsTerm));

@@ -211,7 +211,7 @@ TEST(Challenges, give_each_move_its_own_label_and_one_place) {
 TEST(Challenges, say_what_decided_and_in_red_what_a_missing_rule_allowed) {
     using Tone = app::Caption::Tone;
     const app::Caption first = caption_after("vote-twice", "timeout A, timeout B, A>C");
-    EXPECT_THAT(first.text, AllOf(HasSubstr("C grants its vote to A"), HasSubstr("no vote for another")));
+    EXPECT_THAT(first.text, AllOf(HasSubstr("C grants its vote to A"), HasSubstr("no other vote")));
     EXPECT_EQ(first.tone, Tone::Plain);
     const app::Caption second = caption_after("vote-twice", "timeout A, timeout B, A>C, B>C");
     EXPECT_THAT(second.text, HasSubstr("although it already voted for A"));

@@ -53,7 +53,7 @@ std::string explain(const file::Scenario& scenario, sim::Time at, const std::opt
 }
 
 TEST(Reasons, a_granted_vote_names_the_term_the_free_vote_and_the_log) {
-    const auto names_all = AllOf(HasSubstr("term is not lower"), HasSubstr("no vote for another"), HasSubstr("log"));
+    const auto names_all = AllOf(HasSubstr("term is not outdated"), HasSubstr("no other vote"), HasSubstr("log"));
     int granted = 0;
     for (const std::string_view id : practice::cases_of(lesson::QuestionKind::Reply)) {
         for (std::uint64_t seed = 0; seed < 6; ++seed) {
@@ -140,6 +140,17 @@ TEST(Reasons, a_flaw_comes_before_copies_that_would_not_help) {
                 HasSubstr("Because the nodes make the mistake"));
     EXPECT_THAT(explain(counterexample("match_what_is_acknowledged"), 900 * kMs, why::Committed{kB, 1}),
                 HasSubstr("Because the rule “update matchIndex on success” is disabled"));
+}
+
+TEST(Reasons, a_second_vote_names_the_flaw_that_allowed_it) {
+    EXPECT_THAT(explain(counterexample("append_entries_clears_vote"), 150 * kMs),
+                AllOf(HasSubstr("grants its vote"), HasSubstr("the mistake “AppendEntries clears the vote”")));
+    EXPECT_THAT(explain(counterexample("vote_once_per_term"), 110 * kMs), HasSubstr("Rule: one vote per term"));
+}
+
+TEST(Reasons, an_entry_that_is_never_applied_is_not_said_to_wait) {
+    EXPECT_THAT(explain(counterexample("apply_what_is_committed"), 1500 * kMs, why::IsUpToDate{kB}),
+                HasSubstr("Because the rule “apply committed entries” is disabled"));
 }
 
 TEST(Reasons, a_mistake_is_named_once_for_an_event) {
