@@ -350,8 +350,8 @@ const Registration kAnswers([](Registry& registry) {
                    "answer.loss_undecided", "answer.stale_match_index", "answer.change_waits.*",
                    "answer.confirmations.final", "answer.counts_nobody", "answer.followers", "answer.no_lease",
                    "answer.only_one_heard", "answer.pre_votes", "answer.refused.follow_leader_of_this_term",
-                   "answer.reply_dropped", "answer.reply_undone", "answer.too_slow", "ask.up_to_date.by_now",
-                   "ask.voted.by_now"});
+                   "answer.reply_dropped", "answer.reply_undone", "answer.too_slow", "ask.survives_failure.then",
+                   "ask.up_to_date.by_now", "ask.voted.by_now"});
 });
 
 } // namespace

@@ -227,7 +227,7 @@ const Registration kPresentReasons([](Registry& registry) {
         add_group(registry);
     registry.rare({"because.change_waits", "because.change_waits.end_joint_consensus", "because.not_asked",
                    "because.read_needs_own_term", "because.refused.disregard_candidates", "because.reply_lost",
-                   "because.holds_vote", "because.refused_by_mistake"});
+                   "because.entry_removed", "because.holds_vote", "because.refused_by_mistake"});
 });
 
 } // namespace
