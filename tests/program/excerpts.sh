@@ -18,7 +18,7 @@ has .out "entry 31 of term 6"
 why_no_vote 's/vote: 0/vote: c/'
 has .out "voted for C in term 8"
 why_no_vote '3d; s/rejected\(.*\) term 8/ignored\1 term 7: lease is not expired (remaining ticks: 9)/'
-has .out "lease is not expired"
+has .out "a lease may not have expired"
 why_no_vote '4d'
 has .out "The trace does not report why."
 
