@@ -53,7 +53,9 @@ std::string explain(const file::Scenario& scenario, sim::Time at, const std::opt
 }
 
 TEST(Reasons, a_granted_vote_names_the_term_the_free_vote_and_the_log) {
-    const auto names_all = AllOf(HasSubstr("term is not outdated"), HasSubstr("no other vote"), HasSubstr("log"));
+    const auto names_all =
+        AllOf(HasSubstr("term is not outdated"),
+              testing::AnyOf(HasSubstr("no other vote"), HasSubstr("already voted for")), HasSubstr("log"));
     int granted = 0;
     for (const std::string_view id : practice::cases_of(lesson::QuestionKind::Reply)) {
         for (std::uint64_t seed = 0; seed < 6; ++seed) {

@@ -234,8 +234,11 @@ TEST(Tally, shows_old_and_new_members_in_separate_rows) {
 TEST(Role, server_that_is_not_a_member_is_dotted_and_has_no_ring) {
     sim::Config config = render_tests::config(5);
     config.options.initial_members = raft::NodeSet::first(3);
-    history::Run run(config, {{ms(100), sim::FireTimer{0}}, {ms(400), sim::ChangeMembers{raft::NodeSet::first(4)}}});
-    const Scene scene = stage_scene(run.at(ms(401)), render_tests::view(), kArea);
+    history::Run run(config, {{ms(100), sim::FireTimer{0}},
+                              {ms(300), sim::Loss{100, 3, 0}},
+                              {ms(400), sim::ChangeMembers{raft::NodeSet::first(4)}}});
+    // D has heard from the leader, which does not hear that D has caught up.
+    const Scene scene = stage_scene(run.at(ms(480)), render_tests::view(), kArea);
     const Theme& theme = light_theme();
     int dotted = 0;
     int rings = 0;
