@@ -28,7 +28,8 @@ include(${PROJECT_SOURCE_DIR}/third_party/licences.cmake)
 set(licences ${CMAKE_CURRENT_BINARY_DIR}/licences.txt)
 raftarium_licences(${licences} "Dear ImGui" nlohmann-json fmt stb minizip qrcode-generator Emscripten Inter Noto DejaVu)
 add_custom_target(page ALL
-  COMMAND ${CMAKE_COMMAND} -E copy_if_different ${scripts} ${web}/preview.png ${licences} ${RAFTARIUM_QRCODE} ${page}
+  COMMAND ${RAFTARIUM_PYTHON} -B ${web}/copy_scripts.py ${page} ${scripts}
+  COMMAND ${CMAKE_COMMAND} -E copy_if_different ${web}/preview.png ${licences} ${RAFTARIUM_QRCODE} ${page}
   COMMAND ${CMAKE_COMMAND} -E copy_if_different ${faces}/face3.otf ${page}/chinese.otf
   COMMAND ${CMAKE_COMMAND} -E copy_if_different ${faces}/face4.otf ${page}/chinese-bold.otf
   COMMAND ${RAFTARIUM_NODE} ${web}/write_pages.js ${web}/index.html ${page}
