@@ -48,7 +48,7 @@ std::string_view box_key(raft::Box box);
 std::string citation_of(raft::Rule rule, const render::Catalog& catalog);
 // The place that says how to avoid the mistake. Its section need not be that of its rule.
 std::string citation_of(raft::Mistake mistake, const render::Catalog& catalog);
-// One of these, for what has decided.
+// The citation of the decision's mistake, or else of its rule.
 std::string citation_of(const history::Decision& decision, const render::Catalog& catalog);
 
 // Keys that the functions above use. Tests check that every language has them.

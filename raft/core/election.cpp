@@ -85,7 +85,7 @@ bool is_log_up_to_date(const Node& node, const RequestVote& request, Effects& ou
     return is_up_to_date;
 }
 
-// Follows the event of a refusal that has another reason.
+// Call this after the event of a refusal. If the candidate's log is outdated as well, it records that in the event.
 void report_outdated_log(const Node& node, LogPosition candidate, Effects& out) {
     if (out.trace_level() == TraceLevel::Off || out.events.back().reason.rule == Rule::VoteOnlyIfUpToDate) return;
     const LogPosition own = node.log.last_position();

@@ -58,7 +58,7 @@ bool is_hard_state_kept(const Attempt& attempt) {
     return !attempt.challenge().moves.crashes || (world.config.options.is_correct_raft() && world.writes.empty());
 }
 
-// Returns the nodes that must match the description, whatever happens until then.
+// Returns the nodes that the goal's description applies to in every possible future.
 raft::NodeSet fixed_nodes(const lesson::Group& group, const sim::World& world) {
     return group.kind == lesson::Group::Kind::All ? lesson::members(group, world) : group.named;
 }

@@ -91,7 +91,8 @@ struct IsTrue {
         const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;
         const sim::RecentVoteRequest& request = server(claim.node).recent.vote_requests[candidate.id];
         const bool is_granted = request.term == candidate.current_term && request.answered && !request.refused_by;
-        // A node that has lost its term asks in that term again, and the earlier reply is then worth nothing.
+        // A node whose disk has lost its term can hold a second election in that term, where the old reply does not
+        // count.
         if (counts && is_granted && world.config.options.undermined_rules.empty() &&
             !world.config.options.mistakes.has(raft::MistakeInfo::WritesNoTerm))
             return true;

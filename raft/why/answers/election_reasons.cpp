@@ -84,7 +84,7 @@ void Reasons::add_start(const Election& election) {
 void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
     if (add_if_down(voter)) return;
     if (!sim::Capabilities(world_).knows_state(voter)) return add({.kind = Kind::NotReported, .nodes = {voter}});
-    // A node that asks for pre-votes is still a follower, and means the next term.
+    // A node that asks for pre-votes is still a follower. It asks about an election in its next term.
     const raft::Node& asking = server(candidate).node;
     const sim::VoteRequest next{asking.current_term + 1, sim::EntryId{asking.log.last_index(), asking.log.last_term()}};
     const sim::VoteRequest request =

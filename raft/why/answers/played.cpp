@@ -153,7 +153,7 @@ void Played::track_omissions(const sim::StepReport& report) {
         for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
             if (rule.kind == raft::RuleKind::Trigger && event.disabled.contains(rule.rule)) add(rule.rule, {});
         }
-        // In other events, a mistake makes the node do too much.
+        // Only these events are omissions. In the others, a mistake makes the node act when it should not.
         const bool does_nothing = event.kind == NodeEventKind::IgnoresRule ||
                                   event.kind == NodeEventKind::KeepsUncommitted ||
                                   event.kind == NodeEventKind::RefusesVote;

@@ -93,7 +93,7 @@ struct AddPresentReasons {
         if (!leader && known.knows_all_events()) add({.kind = Kind::NoLeader});
     }
 
-    // The node waits in vain to hear of a committed entry of this log if the leader does not have that entry.
+    // A leader that lacks the committed entry at `index` of `holder` cannot tell the node that it is committed.
     bool add_if_leader_lacks(NodeId node, const raft::Log& holder, raft::Index index) {
         const auto leader = newest_leader(world);
         if (!leader || !known.knows_all_events() || state(node).commit_index >= index || stores(*leader, holder, index))
@@ -431,7 +431,7 @@ struct AddPresentReasons {
     void operator()(const SurvivesFailure&) {}
 };
 
-// Returns whether the reason would pass by itself in a correct cluster.
+// Returns whether the reason is a delay that ends by itself in a correct cluster.
 bool is_passing(const Statement& reason) {
     constexpr std::array kPassing{Kind::Copies,         Kind::FewCopies,  Kind::OldTermWith, Kind::CommitNotHeard,
                                   Kind::LacksCommitted, Kind::NotApplied, Kind::NoCandidate};

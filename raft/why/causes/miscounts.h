@@ -14,8 +14,8 @@ struct Miscount {
 };
 
 // For a won election or a commit, returns the flaws because of which some of the votes or acknowledgements behind it
-// were counted. For a refusal because of an earlier vote, it returns those that kept this vote in a new term. All sets
-// are empty for other events.
+// were counted. For a refusal because of an earlier vote, it returns those that kept this vote in a new term, and for
+// a granted vote those that erased an earlier one. All sets are empty for other events.
 Miscount miscount_of(const history::History& history, const history::RecordedEvent& event);
 
 [[deprecated("use miscount_of")]] inline raft::RuleSet rules_against_count(const history::History& history,
