@@ -9,6 +9,11 @@
 namespace sim {
 RAFTARIUM_ABI_BEGIN
 
+bool has_same_entry(const raft::Log& log, const raft::Log& holder, raft::Index index) {
+    if (!contains_entry(log, {index, holder.term_at(index)})) return false;
+    return index == 0 || raft::may_be_same(log.at(index), holder.at(index));
+}
+
 // Two logs that hold the same entry are identical up to it (Log Matching, §5.3), so any log with the last committed
 // entry contains all of them. With a flaw there may be no such log, or different ones. Then a node that has committed
 // the entry has the right one.

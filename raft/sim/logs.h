@@ -28,6 +28,10 @@ inline bool contains_entry(const raft::Log& log, const EntryId& entry) {
     return entry.index <= log.last_index() && log.term_at(entry.index) == entry.term;
 }
 
+// Returns whether the log has the entry that `holder` has at `index`. This compares the commands too, because once Log
+// Matching is violated, an index and a term no longer identify an entry.
+bool has_same_entry(const raft::Log& log, const raft::Log& holder, raft::Index index);
+
 // Whether the cluster has committed an entry, and whether a node knows it yet. A node learns of a commit late and
 // forgets it when it stops, but the entry stays committed.
 enum class Commitment : std::uint8_t {

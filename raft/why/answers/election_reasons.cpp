@@ -91,7 +91,10 @@ void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
         vote_request_of(world_, candidate)
             .value_or(sim::Capabilities(world_).knows_all_events() ? next : sim::VoteRequest{});
     std::optional<Statement> obstacle = obstacle_to_vote(world_, voter, candidate, request);
-    if (!obstacle) return static_cast<void>(add_if_disconnected(candidate, voter));
+    if (!obstacle) {
+        add_if_disconnected(candidate, voter);
+        return;
+    }
     if (obstacle->kind == Kind::VotedForItself) obstacle->kind = Kind::VotedForOther; // it has refused nothing yet
     add(*obstacle);
 }

@@ -44,9 +44,8 @@ raft::Index first_known_difference(const raft::Log& a, const raft::Log& b) {
 } // namespace
 
 bool Reasons::has_entry(const raft::Log& log, const sim::EntryId& entry) const {
-    if (!sim::contains_entry(log, entry)) return false;
-    const bool is_asked = asked_log_ != nullptr && entry.index > 0 && sim::contains_entry(*asked_log_, entry);
-    return !is_asked || raft::may_be_same(log.at(entry.index), asked_log_->at(entry.index));
+    const bool is_asked = asked_log_ != nullptr && sim::contains_entry(*asked_log_, entry);
+    return is_asked ? sim::has_same_entry(log, *asked_log_, entry.index) : sim::contains_entry(log, entry);
 }
 
 // --- Leaders ---

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "raft/core/client.h"
-#include "raft/core/foreign_command.h"
 #include "raft/core/replication.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
@@ -39,10 +38,8 @@ struct AddPresentReasons {
     const raft::Node& state(NodeId node) const { return world.servers[node].node; }
     const raft::Log& log(NodeId node) const { return sim::log_of(world.servers[node]); }
     bool leads(NodeId node) const { return world.servers[node].up && state(node).role == Role::Leader; }
-    // Once Log Matching is violated, an index and a term do not identify an entry.
     bool stores(NodeId node, const raft::Log& holder, raft::Index index) const {
-        return sim::contains_entry(log(node), {index, holder.term_at(index)}) &&
-               raft::may_be_same(log(node).at(index), holder.at(index));
+        return sim::has_same_entry(log(node), holder, index);
     }
 
     NodeSet nodes_where(auto matches) const {
