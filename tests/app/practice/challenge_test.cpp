@@ -247,7 +247,7 @@ TEST(Challenges, announce_a_dead_end_with_the_move_that_leads_into_it) {
 
 TEST(Challenges, a_past_term_or_a_cast_vote_is_a_dead_end_without_a_search_and_gets_no_hint) {
     const practice::Exercise& exercise = challenge_named("code-1");
-    for (const auto& [script, reason] : {std::pair{"timeout C, timeout C, C>A", "A has cast its vote of term 2"},
+    for (const auto& [script, reason] : {std::pair{"timeout C, timeout C, C>A", "A has already voted in term 2"},
                                          {"timeout C, timeout C, timeout C", "C is past term 2"}}) {
         const ChallengePlayer player(exercise, answer_of(exercise, script), false, languages());
         EXPECT_THAT(caption_of(player, exercise, languages().get("en")).warning,
