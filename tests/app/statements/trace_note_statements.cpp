@@ -1,8 +1,9 @@
-// The notes that say what an import has left out. Each log is composed from random numbers of lines, tests or files, so
-// the right values are known before it is read.
+// The notes on what an import has left out or doubts. Each log is composed from random numbers of lines, tests or
+// files, so the right values are known before it is read.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
 
 #include "app/files/open_document.h"
@@ -20,6 +21,21 @@ using TrueNotes = std::map<std::string, std::vector<std::string>>;
 struct ComposedLog {
     std::string text = {};
     TrueNotes notes = {};
+};
+
+// What the predicates know about an imported log.
+struct Import {
+    TrueNotes notes;
+    check::Verdict verdict;
+
+    bool judges_at_most(std::initializer_list<check::Property> allowed) const {
+        for (std::size_t i = 0; i < check::kPropertyIds.size(); ++i) {
+            const auto property = static_cast<check::Property>(i);
+            const bool is_judged = verdict.status_of(property) != check::Status::Unknown;
+            if (is_judged && std::ranges::count(allowed, property) == 0) return false;
+        }
+        return true;
+    }
 };
 
 // Server 0 leads. In the test that is used, some lines of server 1 say only its term, and some say nothing.
@@ -43,6 +59,29 @@ ComposedLog lab_log(sim::Random& random) {
     return log;
 }
 
+// Server 0 leads term 2, which the log says, implies or leaves out. Server 1 may print an older term or commit index.
+ComposedLog doubtful_lab_log(sim::Random& random) {
+    ComposedLog log{.text = "001000 PERS S1 Saved State T:2 VF:0\n001100 CMIT S1 CI:2\n"};
+    switch (random.between(0, 2)) {
+        case 0: log.text += "001200 LEAD S0 T2 becomes leader\n"; break;
+        case 1:
+            log.text += "001200 LOG1 S0 T2 -> S1 Sending PLI: 0 PLT: 0 N: 0 LC: 0 - []\n";
+            log.notes["inferred_leaders"] = {};
+            break;
+        default: log.notes["no_leader"] = {};
+    }
+    if (random.chance(50)) {
+        log.text += "001300 PERS S1 Saved State T:1 VF:1\n";
+        log.notes["old_instance"] = {};
+    }
+    if (random.chance(50)) {
+        log.text += "001400 CMIT S1 CI:1\n";
+        log.notes["commit_decreases"] = {};
+        log.notes["skipped"] = {"1"};
+    }
+    return log;
+}
+
 ComposedLog model_checker_log(sim::Random& random) {
     const auto traces = random.between(2, 5);
     ComposedLog log{.notes = {{"error_traces", {std::to_string(traces)}}}};
@@ -61,6 +100,21 @@ ComposedLog long_server_log(sim::Random& random) {
     for (int line = 1; line <= old_lines; ++line)
         log.text += fmt::format("raft2024/01/02 10:00:0{0} INFO: a1 became follower at term {0}\n", line);
     log.text += "raft2024/03/02 10:00:00 INFO: a1 became follower at term 10\n";
+    return log;
+}
+
+// A member starts one election after another. The log may list the newest first, and may have each line twice.
+ComposedLog copied_server_log(sim::Random& random) {
+    const bool is_newest_first = random.chance(50);
+    const bool is_repeated = random.chance(50);
+    ComposedLog log;
+    for (int term = 1; term <= 4; ++term) {
+        std::string lines = fmt::format("raft2024/01/02 10:00:0{0} INFO: a1 became candidate at term {0}\n", term);
+        if (is_repeated) lines += lines;
+        log.text = is_newest_first ? lines + log.text : log.text + lines;
+    }
+    if (is_newest_first) log.notes["newest_first"] = {};
+    if (is_repeated) log.notes["repeated"] = {};
     return log;
 }
 
@@ -98,8 +152,8 @@ ComposedLog state_trace_with_restart(sim::Random& random) {
 
 // The log is read from a folder that may have other files too.
 void check_notes(Moment& moment) {
-    constexpr std::array kLogs{lab_log,         lab_log,           model_checker_log,
-                               long_server_log, large_state_trace, state_trace_with_restart};
+    constexpr std::array kLogs{lab_log,         lab_log,           doubtful_lab_log,  model_checker_log,
+                               long_server_log, copied_server_log, large_state_trace, state_trace_with_restart};
     if (moment.seed() % 5 != 0) return;
     sim::Random random(moment.seed());
     ComposedLog log = kLogs[moment.seed() % kLogs.size()](random);
@@ -112,19 +166,34 @@ void check_notes(Moment& moment) {
     }
     const auto imported = app::import_paths(std::vector{folder.path().string()}, std::nullopt);
     ASSERT_TRUE(std::holds_alternative<file::ImportedRun>(imported)) << log.text;
-    const sim::World world = sim::make_world(std::get<file::ImportedRun>(imported).scenario.config);
-    moment.check(app::trace_notes_text(world, {}, Moment::catalog()), {.detail = log.notes});
+    history::Run run(std::get<file::ImportedRun>(imported).scenario.config);
+    const sim::World world = run.at(sim::kLatest);
+    const check::Verdict verdict = run.history(0).verdict();
+    moment.check(app::trace_notes_text(world, verdict, Moment::catalog()), {.detail = Import{log.notes, verdict}});
+}
+
+bool is_true_note(const Phrase& said, const Context& context) {
+    std::vector<std::string> values;
+    for (const char* placeholder : {"first", "second"}) {
+        if (said.has(placeholder)) values.push_back(said.text(placeholder));
+    }
+    return values == context.detail<Import>().notes.at(said.key.substr(said.key.rfind('.') + 1));
 }
 
 const Registration kTraceNotes([](Registry& registry) {
-    registry.statements({"trace.note.error_traces", "trace.note.failed_test", "trace.note.last_test",
-                         "trace.note.mostly_skipped", "trace.note.omitted", "trace.note.only_terms",
-                         "trace.note.other_files", "trace.note.skipped", "trace.note.too_old", "trace.note.undone"},
+    registry.statement("trace.note.*", is_true_note);
+    // These also say which properties are judged.
+    registry.statement("trace.nothing_judged", [](const Phrase&, const Context& context) {
+        return context.detail<Import>().judges_at_most({});
+    });
+    registry.statements({"trace.note.mostly_skipped", "trace.note.no_leader"},
                         [](const Phrase& said, const Context& context) {
-                            std::vector values{said.text("first")};
-                            if (said.has("second")) values.push_back(said.text("second"));
-                            return values == context.detail<TrueNotes>().at(said.key.substr(said.key.rfind('.') + 1));
+                            return is_true_note(said, context) && context.detail<Import>().judges_at_most({});
                         });
+    registry.statement("trace.note.old_instance", [](const Phrase& said, const Context& context) {
+        return is_true_note(said, context) &&
+               context.detail<Import>().judges_at_most({check::Property::ElectionSafety});
+    });
     registry.source("notes of an import", check_notes);
 });
 

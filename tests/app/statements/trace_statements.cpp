@@ -11,6 +11,7 @@
 #include "raft/file/import/trace_json.h"
 #include "raft/history/record.h"
 #include "raft/why/answers/present_reasons.h"
+#include "render/stage/node_picture.h"
 #include "tests/app/statements/statement.h"
 
 namespace app_tests::statements {
@@ -121,6 +122,7 @@ void check_trace(Moment& moment) {
     }
     check_answer(moment, run, world, why::HasLeader{});
     for (NodeId node = 0; node < world.node_count(); ++node) {
+        check_trace_phrases(moment, std::string(Moment::catalog().get(render::role_label_key(world, node))), node, {});
         check_answer(moment, run, world, why::Leads{node});
         check_answer(moment, run, world, why::VotesFor{node, static_cast<NodeId>((node + 1) % world.node_count())});
     }
@@ -227,6 +229,9 @@ void add_answers(Registry& registry) {
 const Registration kTraces([](Registry& registry) {
     add_events(registry);
     add_answers(registry);
+    registry.statement("trace.silent", [](const Phrase&, const Context& context) {
+        return are_silent({context.subject.node}, context.world);
+    });
     registry.source("imported trace", check_trace);
 });
 

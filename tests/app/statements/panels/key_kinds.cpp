@@ -44,7 +44,10 @@ void add_general_texts(Registry& registry) {
                             "means.request", "means.round", "means.append.entries", "means.append_reply.success",
                             "means.install.part", "means.install.parts"});
     // About the shipped scenarios and lessons, which have tests of their own.
-    registry.general_texts({"scenario.*", "lesson.*", "classic.*", "trace.*"});
+    registry.general_texts({"scenario.*", "lesson.*", "classic.*"});
+    // About the sample traces and the ways to open one, and what a node's silence can mean in any trace.
+    registry.general_texts({"trace.etcd", "trace.last*", "trace.open*", "trace.paste*", "trace.recipe*",
+                            "trace.silent.means", "trace.two-leaders", "trace.yours"});
     // About the user's gesture, about the labels of a picture, and what a situation needs that was not found.
     registry.general_texts({"gesture.*", "timeline.and_more", "faults.why_*"});
     // About the program, its files and its view.
