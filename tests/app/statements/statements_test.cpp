@@ -53,7 +53,7 @@ TEST(Statements, are_true_in_random_runs) {
         ADD_FAILURE() << key << " fails " << found.false_count << " of " << found.count << " times, first with "
                       << found.first_false;
     }
-    if (runs < kUsualRuns) return;
+    if (runs < kUsualRuns || first_seed() != 1) return; // only the first runs have all counterexamples and lessons
     for (const auto& [key, text] : marker_catalog().all()) {
         const Registry::Entry* entry = registry().find(key);
         if (entry == nullptr || entry->kind != Kind::Statement || findings.contains(key)) continue;
