@@ -80,6 +80,14 @@ const raft::Entry& applied_entry(const StepClaim& claim, Index index) {
     return (is_early ? claim.before : claim.after).log.at(index);
 }
 
+raft::Applied apply_entry(const StepClaim& claim, raft::StateMachine& machine, Index index) {
+    raft::Entry entry = applied_entry(claim, index);
+    const raft::Applied applied = raft::apply(machine, entry);
+    if (applied.took_effect || !makes(claim.before, raft::Mistake::AppliesRetryAgain)) return applied;
+    entry.client = 0; // no session then recognizes it
+    return raft::apply(machine, entry);
+}
+
 // Returns the state machine before the named entry, if the node applies that entry in this step.
 std::optional<raft::StateMachine> machine_before_entry(const StepClaim& claim) {
     const Index index = claim.number("index");
@@ -88,7 +96,7 @@ std::optional<raft::StateMachine> machine_before_entry(const StepClaim& claim) {
         return std::nullopt;
     raft::StateMachine machine = claim.before.machine;
     for (Index earlier = claim.before.last_applied + 1; earlier < index; ++earlier)
-        raft::apply(machine, applied_entry(claim, earlier));
+        apply_entry(claim, machine, earlier);
     return machine;
 }
 
@@ -278,9 +286,7 @@ void add_replication_events(Registry& registry) {
             {{"event.applies", "event.applies_members", "event.applies_without_answer"},
              [](const StepClaim& claim) {
                  raft::StateMachine machine = machine_before_entry(claim).value();
-                 raft::Entry entry = applied_entry(claim, claim.number("index"));
-                 if (makes(claim.before, raft::Mistake::AppliesRetryAgain)) entry.client = 0; // it has no session then
-                 const raft::Applied applied = raft::apply(machine, entry);
+                 const raft::Applied applied = apply_entry(claim, machine, claim.number("index"));
                  return applied.took_effect &&
                         (!claim.said.has("result") || claim.said.text("result") == std::to_string(applied.result));
              }},
