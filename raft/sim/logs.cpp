@@ -8,6 +8,14 @@
 
 namespace sim {
 RAFTARIUM_ABI_BEGIN
+namespace {
+
+// The snapshot of a stopped server still shows that its entries were committed.
+raft::Index commit_index_of(const Server& server) {
+    return server.up ? server.node.commit_index : server.disk.snapshot.last_index();
+}
+
+} // namespace
 
 bool has_same_entry(const raft::Log& log, const raft::Log& holder, raft::Index index) {
     if (!contains_entry(log, {index, holder.term_at(index)})) return false;
@@ -21,7 +29,7 @@ Commitments::Commitments(const World& world) : world_(world) {
     if (world.committed.index == 0) return;
     bool is_confirmed = false;
     for (const Server& server : world.servers) {
-        const bool has_committed = server.up && server.node.commit_index >= world.committed.index;
+        const bool has_committed = commit_index_of(server) >= world.committed.index;
         if (!contains_entry(log_of(server), world.committed) || (is_confirmed && !has_committed)) continue;
         committed_ = &log_of(server);
         is_confirmed = has_committed && !world.config.options.is_correct_raft();
@@ -38,8 +46,8 @@ Commitment Commitments::status_of(raft::NodeId node, raft::Index index) const {
     if (server.up && index <= server.node.commit_index) return Commitment::Known;
     // If a rule is disabled, nodes may commit different entries, and world_.committed follows only some of them.
     const auto knows_committed = [&](const Server& other) {
-        return other.up && index <= std::min(other.node.commit_index, other.node.log.last_index()) &&
-               other.node.log.at(index) == log.at(index);
+        return index <= std::min(commit_index_of(other), log_of(other).last_index()) &&
+               log_of(other).at(index) == log.at(index);
     };
     if (!world_.config.options.is_correct_raft() && std::ranges::any_of(world_.servers, knows_committed))
         return Commitment::NotKnownHere;

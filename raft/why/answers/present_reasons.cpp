@@ -99,10 +99,12 @@ struct AddPresentReasons {
         return true;
     }
 
-    // The tally keeps the nodes outside its group, so that "only" is true.
+    // A tally of what exists keeps the nodes outside its group, so that "only" is true. But a leader counts only the
+    // copies within the group, and so perhaps not its own (thesis 4.2.2).
     bool add_if_too_few(Statement tally, const raft::Configuration& configuration) {
         if (set_quorum(tally, configuration, world.config.options)) return false;
         add(tally);
+        if (tally.kind == Kind::Copies) statements.back().nodes = tally.nodes.intersection_with(tally.members);
         // Faults are no reason while a majority can be reached.
         if (tally.node != raft::kNobody &&
             (!is_running(world.servers[tally.node]) ||

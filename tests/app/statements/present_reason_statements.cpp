@@ -23,20 +23,22 @@ void add(Registry& registry, std::string_view name, bool (*check)(R)) {
     });
 }
 
-// The sentence lists exactly these nodes, and they are no majority of the group that it names.
-bool are_too_few(R r, NodeSet counted) {
+enum class Lists : std::uint8_t { AllNodes, NodesOfGroup };
+
+// The sentence lists exactly these nodes, or those of them in the group that it names, and they are no majority of it.
+bool are_too_few(R r, NodeSet counted, Lists lists = Lists::AllNodes) {
     const NodeSet listed = r.said.has("nodes")              ? r.said.nodes("nodes")
                            : r.said.key.ends_with(".alone") ? NodeSet{r.node()}
                                                             : NodeSet();
     const Phrase& quorum = r.said.phrase("quorum");
     const auto lacks_majority = [&](const raft::Configuration& configuration) {
         return std::ranges::any_of(std::array{configuration.members, configuration.old_members}, [&](NodeSet group) {
-            return std::cmp_equal(quorum.number("size"), group.size()) &&
+            return listed == (lists == Lists::AllNodes ? counted : counted.intersection_with(group)) &&
+                   std::cmp_equal(quorum.number("size"), group.size()) &&
                    std::cmp_equal(quorum.number("needed"), r.needed_of(group)) &&
                    counted.intersection_with(group).size() < r.needed_of(group);
         });
     };
-    if (listed != counted) return false;
     if (r.said.has("node")) return lacks_majority(r.state(r.node()).configuration);
     return lacks_majority(sim::configuration_of(r.world())) || !nodes_where(r, [&](const sim::Server& server) {
                                                                     return lacks_majority(server.node.configuration);
@@ -160,10 +162,9 @@ void add_entries(Registry& registry) {
         return are_too_few(r, nodes_where(r, [&](const sim::Server& server) { return stores_it(r, server.node); }));
     });
     add(registry, "copies*", [](R r) {
-        return leads(r) && r.index() == entry_of(r).index &&
-               are_too_few(r, nodes_where(r, [&](const sim::Server& server) {
-                               return r.state(r.node()).match_index[server.node.id] >= r.index();
-                           }));
+        const NodeSet counted = nodes_where(
+            r, [&](const sim::Server& server) { return r.state(r.node()).match_index[server.node.id] >= r.index(); });
+        return leads(r) && r.index() == entry_of(r).index && are_too_few(r, counted, Lists::NodesOfGroup);
     });
     add(registry, "old_term", [](R r) {
         const raft::Node& leader = r.state(r.node());

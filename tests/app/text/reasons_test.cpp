@@ -104,6 +104,24 @@ TEST(Reasons, another_entry_with_the_same_index_and_term_is_no_copy) {
     EXPECT_THAT(explain(scenario, 60 * kMs, why::Committed{kA, 1}), HasSubstr("Because only A stores it"));
 }
 
+TEST(Reasons, a_leader_that_removes_itself_does_not_count_its_own_copy) {
+    file::Scenario scenario =
+        led_by_a({{30 * kMs, sim::Request{1, kA, {raft::Op::Set, 5}}}, {100 * kMs, sim::ChangeMembers{{kB, kC}}}});
+    scenario.config.options.replicate = raft::Replicate::AtOnce;
+    EXPECT_THAT(explain(scenario, 115 * kMs, why::Committed{kA, 2}),
+                AllOf(HasSubstr("Because A has counted no copy of entry 2"), Not(HasSubstr("its own copy"))));
+}
+
+TEST(Reasons, an_entry_in_the_snapshot_of_a_stopped_node_is_committed) {
+    file::Scenario scenario =
+        led_by_a({{30 * kMs, sim::Request{1, kA, {raft::Op::Set, 5}}}, {62 * kMs, sim::Kill{kA}}});
+    scenario.config.options.replicate = raft::Replicate::AtOnce;
+    scenario.config.options.snapshot_every = 1;
+    scenario.config.options.disabled_rules = {raft::Rule::AppendOnlyIfPreviousMatches};
+    EXPECT_THAT(explain(scenario, 63 * kMs, why::KnowsCommitted{kB, 1}),
+                HasSubstr("Why does B not know that SET 5 is committed?"));
+}
+
 TEST(Reasons, a_flaw_is_not_named_where_it_decides_nothing) {
     EXPECT_THAT(explain(counterexample("catch_up_before_voting"), 125 * kMs, why::Leads{kB}),
                 AllOf(HasSubstr("B is stopped"), Not(HasSubstr("rule"))));
