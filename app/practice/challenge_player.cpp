@@ -42,7 +42,7 @@ bool is_about_commit(const history::JudgedStep& step) {
     return std::ranges::count(step.judgements, raft::Rule::CommitOnlyOnMajority, &raft::Judgement::rule) > 0;
 }
 
-// The author wrote the idea for the start of the challenge, so it need not fit after the student's own moves.
+// The first hint (the idea) is written for the start of the challenge. After a move, this note advises starting again.
 std::string idea_note(const ChallengePlayer& player, const Catalog& catalog) {
     if (player.turns().size() == 1) return {};
     return std::string(catalog.get(player.is_homework() ? "practice.idea_restart" : "practice.idea_restart_or_ask"));

@@ -19,7 +19,8 @@ bool is_tally(const why::Statement& statement) {
     return !statement.members.empty();
 }
 
-// If a vote is never cleared, it may be from any term. Its sentence then names that mistake instead of a term.
+// Returns the mistake of keeping old votes, if the cluster makes it and the statement is about a vote. The vote may
+// then be from any term, so the sentence names the mistake instead of a term.
 std::optional<raft::Mistake> mistake_about_vote(const why::Statement& statement, const sim::World& world) {
     const bool is_about_vote = statement.kind == Kind::VotedForOther || statement.kind == Kind::VotedForItself ||
                                (statement.kind == Kind::Refused && value_of(statement.judgement, raft::Fact::VotedFor));

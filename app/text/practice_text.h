@@ -28,7 +28,8 @@ std::string possibility_reason(const practice::Possibility& possibility, const p
 // One text for each step of the run.
 std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const render::Catalog& catalog);
 
-// The conclusions of those runs. They describe the end of the run, and call the nodes by their letters.
+// These return the last sentence of a run that "Show me" plays. It answers the question, and calls the nodes by their
+// letters.
 std::string election_ending(const practice::Logs& logs, const render::Catalog& catalog);
 std::string loss_ending(raft::Index index, raft::Term term, const render::Catalog& catalog);
 std::string repair_ending(raft::NodeId leader, raft::NodeId follower, raft::Index kept, const render::Catalog& catalog);

@@ -46,7 +46,7 @@ std::string_view box_key(raft::Box box);
 
 // Example: "Leaders · §5.4.2".
 std::string citation_of(raft::Rule rule, const render::Catalog& catalog);
-// The place that says how to avoid the mistake. Its section need not be that of its rule.
+// Cites the part of the paper that says how to avoid the mistake. This may be another section than that of its rule.
 std::string citation_of(raft::Mistake mistake, const render::Catalog& catalog);
 // The citation of the decision's mistake, or else of its rule.
 std::string citation_of(const history::Decision& decision, const render::Catalog& catalog);

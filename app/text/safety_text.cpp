@@ -114,8 +114,8 @@ Observation observe(Property property, const sim::World& world, const Win* win, 
                                                 : observe_committed_entry(*win, catalog);
 }
 
-// Names the guards on which the cluster cannot rely, and the mistakes that weaken one. A mistake that only costs
-// progress obeys its rule too strictly.
+// Lists the flaws that undermine `guards`, the rules on which a property rests. A mistake that breaks only progress is
+// left out, because it obeys its rule too strictly.
 std::string names_of_flaws(raft::RuleSet guards, const raft::Options& options, const Catalog& catalog) {
     std::string names;
     const auto add = [&](std::string_view key, std::string_view name) {

@@ -252,8 +252,8 @@ class PossibleLogs {
         if (threat) threats_.push_back(*threat);
     }
 
-    // The node can get the sender's log up to the end of each message that it can accept. Of these logs, the ones that
-    // replicate() describes stand for all others, so their number does not depend on the number of messages.
+    // Adds the logs that the node can have after it accepts some of these messages. Each is a prefix of the sender's
+    // log. As in replicate(), only a few prefixes can matter, so the number of logs does not grow with the backlog.
     void deliver(const Backlog& backlog, const Version& own) {
         if (own.node != backlog.receiver || backlog.term < own.min_term) return;
         Log log;

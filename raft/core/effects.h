@@ -114,7 +114,7 @@ class Effects {
         ignored_.insert(rule);
     }
 
-    // The same, and names the mistake.
+    // Records that the node acts against the rule because of this mistake.
     [[gnu::noinline]] void ignore(Rule rule, Mistake mistake) {
         ignore(rule);
         mistakes_.insert(mistake);

@@ -334,8 +334,8 @@ struct NodeEvent {
     RuleSet passed;                 // other rules whose conditions were true since the step's previous event
     Judgement reason;
 
-    // What lies behind `ignored`.
-    RuleSet disabled;    // those of its rules that the user disabled
+    // These say why the rules in `ignored` were ignored.
+    RuleSet disabled;    // the ignored rules that the user has disabled
     MistakeSet mistakes; // the mistakes that changed this action
 
     // A node stops at the first condition that fails. If a later one fails too and is harder to meet, this is its rule:

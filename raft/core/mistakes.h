@@ -56,7 +56,7 @@ struct MistakeInfo {
         AcceptsHalf = 512,  // half of the members win an election or commit an entry
     };
 
-    // What it can break. A mistake that breaks only progress obeys its rule too strictly.
+    // What a mistake can break. One that breaks only progress obeys its rule too strictly.
     enum class Breaks : std::uint8_t { Safety, Progress };
 
     Mistake mistake;
@@ -157,7 +157,7 @@ class MistakeSet {
         return rules;
     }
 
-    // Those of these mistakes that have the trait.
+    // Returns the mistakes of this set that have the trait.
     constexpr MistakeSet with(MistakeInfo::Trait trait) const {
         MistakeSet found;
         for (std::uint32_t rest = bits_; rest != 0; rest &= rest - 1) {
@@ -168,7 +168,7 @@ class MistakeSet {
     }
     constexpr bool has(MistakeInfo::Trait trait) const { return !empty() && !with(trait).empty(); }
 
-    // The first in the order of the enumerators, or nullopt if the set is empty.
+    // Returns the mistake of this set that comes first in kMistakes, or nullopt if the set is empty.
     constexpr std::optional<Mistake> first() const {
         return empty() ? std::nullopt : std::optional(static_cast<Mistake>(std::countr_zero(bits_)));
     }

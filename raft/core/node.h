@@ -256,7 +256,7 @@ inline bool is_pre_candidate(const Node& node) {
     return node.pre_votes.granted.contains(node.id);
 }
 
-// For a mistake that no event reports. Otherwise a step calls errs().
+// Returns whether the node makes the mistake. If an event should report the mistake, call errs() instead.
 inline bool makes(const Node& node, Mistake mistake) {
     return node.options.mistakes.contains(mistake);
 }
@@ -281,7 +281,8 @@ inline bool errs(const Node& node, Mistake mistake, bool matters, Effects& out) 
     return errs(node, mistake, decision != mistaken_decision, out) ? mistaken_decision : decision;
 }
 
-// Returns how many of this many members win an election or commit an entry: a majority, unless by a mistake.
+// Returns how many votes win an election, or copies commit an entry, in a group of this size. That is a majority,
+// unless a mistake accepts half.
 inline int quorum_size(const Options& options, int members) {
     return options.mistakes.has(MistakeInfo::AcceptsHalf) ? (members + 1) / 2 : majority_of(members);
 }

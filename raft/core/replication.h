@@ -40,7 +40,8 @@ void count_own_log(Node& node, Index stored, Effects& out);
 // Returns the servers that the leader knows to store the entry, whether or not they are members.
 NodeSet nodes_storing(const Node& leader, Index index);
 
-// Returns whether enough copies of this entry of its log make the leader commit it (§5.4.2).
+// Returns whether the leader commits the entry at `index` once it has counted enough copies. It does not do so for an
+// entry of an earlier term (§5.4.2).
 bool commits_by_counting(const Node& leader, Index index);
 
 // Commits the entries that a majority stores, counting replicas only for entries of the leader's term. Called when the

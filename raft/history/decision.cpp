@@ -94,8 +94,8 @@ Decision decision_of(const raft::NodeEvent& event, std::span<const raft::Judgeme
     for (const raft::RuleInfo& rule : raft::kAllRules) {
         if (event.ignored.contains(rule.rule)) decision.broken_rule = rule.rule;
     }
-    // The last rule checked before a request is appended is whether it is a retry, but its reason is that the node
-    // leads.
+    // The last rule that a node checks before it appends a request is whether the request is a retry. But the reason to
+    // give is that the node leads.
     if (event.kind == raft::NodeEventKind::AppendsRequest && event.reason.rule == raft::Rule::AppendRequestOnce &&
         event.ignored.empty()) {
         decision.judgement = {.rule = raft::Rule::AppendOnlyAsLeader, .held = true, .facts = {}};

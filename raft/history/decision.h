@@ -21,10 +21,11 @@ struct Decision {
     // too.
     raft::RuleSet conditions = {};
 
-    // The rule to name. Of several conditions that fail, it is the one that would remain if the others were met.
+    // Returns the rule that an explanation names. If several conditions fail, it is the one that would still fail if
+    // the others were met.
     raft::Rule rule() const { return event.lasting_obstacle.value_or(event.refused_by.value_or(judgement.rule)); }
 
-    // The mistake of the event that gets this rule wrong, if there is one.
+    // Returns the mistake by which the node got rule() wrong in this event, if there is one.
     std::optional<raft::Mistake> mistake_in_rule() const;
 };
 

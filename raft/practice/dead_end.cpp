@@ -52,18 +52,19 @@ bool leads_to_value(const raft::Log& log, std::int64_t value) {
     return is_reached;
 }
 
-// A node that restarts may have forgotten its term and its vote.
+// Returns whether no node can forget its term or its vote in this challenge. That takes a crash, together with a flaw
+// or an unfinished write.
 bool is_hard_state_kept(const Attempt& attempt) {
     const sim::World& world = attempt.world();
     return !attempt.challenge().moves.crashes || (world.config.options.is_correct_raft() && world.writes.empty());
 }
 
-// Returns the nodes that the goal's description applies to in every possible future.
+// Returns the nodes that belong to the group whatever happens next. A group such as "the leader" has none.
 raft::NodeSet fixed_nodes(const lesson::Group& group, const sim::World& world) {
     return group.kind == lesson::Group::Kind::All ? lesson::members(group, world) : group.named;
 }
 
-// Returns the term in which the condition needs the node to be, if it names one.
+// Returns the term that the node must be in for the condition to hold, or nullopt if the condition names none.
 std::optional<raft::Term> required_term(const lesson::Condition& condition, raft::NodeId node,
                                         const sim::World& world) {
     if (const auto* nodes = std::get_if<lesson::NodesAre>(&condition))
@@ -76,7 +77,7 @@ std::optional<raft::Term> required_term(const lesson::Condition& condition, raft
     return std::nullopt;
 }
 
-// Returns a term that no node needs to pass on its way to the goal, if the goal implies one.
+// Returns the highest term that a search for the goal must consider, or nullopt if the goal implies no such limit.
 std::optional<raft::Term> max_useful_term(const Attempt& attempt, const lesson::Condition& goal) {
     const sim::World& world = attempt.world();
     // A node in a higher term cannot help: any node that hears from it leaves the term of the goal.

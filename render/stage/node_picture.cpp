@@ -257,7 +257,8 @@ std::string_view role_label_key(const sim::World& world, raft::NodeId node) {
     if (role == DisplayedRole::Leader && is_transferring(server.node)) return "role.hands_over";
     const sim::Membership membership = sim::membership_of(world, node);
     if (role != DisplayedRole::Follower || membership == sim::Membership::Member) return role_key(role);
-    // A server knows that it is to join only while it follows a leader. A trace need not report that.
+    // A server learns that it is joining from the leader's messages. A trace may not report whom a server follows, so
+    // there the label does not wait for that.
     const bool is_reached = server.node.leader != raft::kNobody || !sim::Capabilities(world).can_simulate();
     return membership == sim::Membership::Learner && is_reached ? "role.learner" : "role.no_member";
 }

@@ -112,7 +112,7 @@ void expect_agreement(RandomCluster& simulation) {
     }
 }
 
-TEST(RandomCluster, nodes_agree_with_all_rules_enabled) {
+TEST(RandomCluster, nodes_agree_with_is_correct_raft) {
     for (std::uint64_t seed = 0; seed < 300; ++seed) {
         SCOPED_TRACE(seed);
         RandomCluster simulation(seed, {});

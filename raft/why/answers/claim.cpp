@@ -82,8 +82,8 @@ struct IsTrue {
     bool operator()(const VotesFor& claim) const {
         const raft::Node& voter = server(claim.node).node;
         const raft::Node& candidate = server(claim.candidate).node;
-        // A candidate that reports nothing is known only through the voter. One that is behind its voter has lost its
-        // term.
+        // If a trace reports nothing about the candidate, only the voter's state is known. The voter can be in a later
+        // term than its candidate if the candidate's disk has lost that term.
         const bool in_its_term =
             voter.current_term >= candidate.current_term || !sim::Capabilities(world).knows_state(claim.candidate);
         if (voter.voted_for == claim.candidate && in_its_term) return true;

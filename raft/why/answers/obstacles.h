@@ -19,11 +19,11 @@ std::optional<Statement> obstacle_to_vote(const sim::World& world, raft::NodeId 
 // Returns why the follower would reject every AppendEntries of the leader, or nullopt if it can accept one.
 std::optional<Statement> obstacle_to_entries(const sim::World& world, raft::NodeId follower, raft::NodeId leader);
 
-// Returns the mistake that keeps the leader from committing entries of which it has counted enough copies, if any.
+// If the leader has counted enough copies of an entry and a mistake keeps it from committing, returns that mistake.
 std::optional<Statement> obstacle_to_commit(const sim::World& world, raft::NodeId leader);
 
-// Sets the group of a tally that is further from its majority, and the mistake that lowers what the group needs.
-// Returns whether the tally's nodes are enough.
+// Fills in `group`, `members` and `mistake` of the tally, and returns whether its nodes are enough. In joint consensus,
+// the group is the one that is further from its majority.
 bool set_quorum(Statement& tally, const raft::Configuration& configuration, const raft::Options& options);
 
 RAFTARIUM_ABI_END

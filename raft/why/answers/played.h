@@ -27,7 +27,7 @@ struct Leg {
     sim::Time ended = sim::kNever;              // when the receiver handled it, or when it was lost
     sim::LostBy lost_by = sim::LostBy::Nothing; // Stopped and never sent: the sender crashed
     std::optional<raft::Judgement> refusal = {};
-    std::optional<raft::Mistake> mistake = {}; // which caused the refusal
+    std::optional<raft::Mistake> mistake = {}; // the mistake that caused the refusal
 
     bool is_lost() const { return lost_by != sim::LostBy::Nothing; }
     bool was_handled() const { return ended != sim::kNever && !is_lost(); }
@@ -131,7 +131,8 @@ class Played final : public sim::StepObserver {
     const std::vector<Election>& elections() const { return elections_; }
     const std::vector<Leadership>& leaderships() const { return leaderships_; }
 
-    // Those of the future, or of the past if there is none. Each is listed once.
+    // Returns what nodes omit after the time of the question, or before it if the run cannot be played on. Each
+    // omission is listed once.
     const std::vector<Omission>& omissions() const { return omissions_; }
 
     [[deprecated("use omissions")]] raft::RuleSet ignored_rules() const { return ignored_rules_; }

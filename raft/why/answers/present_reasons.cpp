@@ -76,8 +76,8 @@ struct AddPresentReasons {
         });
     }
 
-    // Says why the leader does not give the node what it lacks. While the leader can reach the node, a later term of
-    // the node is the reason, and otherwise it comes after the faults.
+    // Adds `lack`, which says what a node lacks, and why the leader does not send it. If the node would reject the
+    // leader's term and nothing else is in the way, that rejection replaces `lack`.
     void add_lack(const Statement& lack) {
         const NodeId node = lack.node;
         const auto leader = newest_leader(world);
@@ -99,12 +99,13 @@ struct AddPresentReasons {
         return true;
     }
 
-    // A tally of what exists keeps the nodes outside its group, so that "only" is true. But a leader counts only the
-    // copies within the group, and so perhaps not its own (thesis 4.2.2).
+    // A tally lists nodes outside its group too, so that the word "only" in its sentence is true. The exception is a
+    // leader's count of copies: it counts only the group, which need not include itself (thesis 4.2.2).
     bool add_if_too_few(Statement tally, const raft::Configuration& configuration) {
         if (set_quorum(tally, configuration, world.config.options)) return false;
-        add(tally);
-        if (tally.kind == Kind::Copies) statements.back().nodes = tally.nodes.intersection_with(tally.members);
+        Statement listed = tally;
+        if (tally.kind == Kind::Copies) listed.nodes = tally.nodes.intersection_with(tally.members);
+        add(listed);
         // Faults are no reason while a majority can be reached.
         if (tally.node != raft::kNobody &&
             (!is_running(world.servers[tally.node]) ||
@@ -431,13 +432,13 @@ struct AddPresentReasons {
 };
 
 // Returns whether the reason is a delay that ends by itself in a correct cluster.
-bool is_passing(const Statement& reason) {
-    constexpr std::array kPassing{Kind::Copies,         Kind::FewCopies,  Kind::OldTermWith, Kind::CommitNotHeard,
-                                  Kind::LacksCommitted, Kind::NotApplied, Kind::NoCandidate};
-    return std::ranges::count(kPassing, reason.kind) > 0;
+bool is_temporary(const Statement& reason) {
+    constexpr std::array kTemporary{Kind::Copies,         Kind::FewCopies,  Kind::OldTermWith, Kind::CommitNotHeard,
+                                    Kind::LacksCommitted, Kind::NotApplied, Kind::NoCandidate};
+    return std::ranges::count(kTemporary, reason.kind) > 0;
 }
 
-// Returns the flaw because of which waiting does not help, if the answer names one.
+// If the answer says that waiting does not help and blames a flaw first, returns the statement about that flaw.
 const Statement* lasting_flaw(const Answer& answer) {
     const std::vector<Statement>& statements = answer.statements;
     if (statements.size() < 2 || statements[0].kind != Kind::NotReached) return nullptr;
@@ -452,7 +453,7 @@ std::vector<Statement> present_reasons(const history::Run& run, history::BranchT
     AddPresentReasons add{run, position, world, answer};
     std::visit(add, claim);
     const Statement* flaw = lasting_flaw(answer);
-    if (flaw != nullptr && !add.statements.empty() && std::ranges::all_of(add.statements, is_passing)) return {*flaw};
+    if (flaw != nullptr && !add.statements.empty() && std::ranges::all_of(add.statements, is_temporary)) return {*flaw};
     return std::move(add.statements);
 }
 

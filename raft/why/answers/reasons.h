@@ -45,8 +45,8 @@ class Reasons {
 
     // reasons.cpp
     void not_arrived(sim::MessageId message);
-    // Quotes what the node omits of these rules, unless the claim becomes true anyway. With a `sender`, messages from
-    // other nodes do not count.
+    // Adds a statement for each of these rules that the node fails to carry out because of a flaw. It adds none if the
+    // claim becomes true anyway. If `sender` is set, it skips the node's reactions to other senders.
     void omissions(NodeId node, raft::RuleSet rules, NodeId sender = raft::kNobody);
 
     [[deprecated("use omissions")]] void disabled_rules() {

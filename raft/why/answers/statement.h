@@ -158,7 +158,7 @@ struct Statement {
     raft::Quorum::Group group = raft::Quorum::Group::Members;
     bool is_final = false; // the count at the end of an attempt that fails, instead of the present one
 
-    std::optional<raft::Mistake> mistake = {}; // in a tally: the one by which half of `members` are enough
+    std::optional<raft::Mistake> mistake = {}; // also set in a tally if half of `members` are enough
 };
 
 constexpr bool is_outcome(Statement::Kind kind) {

@@ -6,7 +6,8 @@ namespace {
 
 using history::Record;
 
-// Collects the flaws of the node's earlier events that `contribute`, back to the one that `begins` the matter.
+// Goes back through the events of the same node until one satisfies `begins`, and collects the flaws of those that
+// satisfy `contributes`.
 Miscount flaws_before(const history::History& history, const history::RecordedEvent& event, auto begins,
                       auto contributes) {
     Miscount miscount;

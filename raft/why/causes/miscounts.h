@@ -1,4 +1,4 @@
-// Finds out whether a node acted on votes or acknowledgements that it should not have had.
+// Finds the flaws in a node's earlier events that led to a won election, a commit, or a granted or refused vote.
 #pragma once
 
 #include "raft/core/rules.h"

@@ -26,8 +26,8 @@ struct Holds {
 
     const raft::Node& node(NodeId id) const { return world.servers[id].node; }
     bool leads(NodeId id) const { return world.servers[id].up && node(id).role == Role::Leader; }
-    // In another branch, a client's entry may have another index. Without one of two rules, logs may have it at
-    // several.
+    // In another branch, a client's entry may have another index. But if one of the two rules below is disabled, it may
+    // be at several indexes, and then its index must match too.
     bool has(NodeId id, raft::Index up_to, const raft::Entry& entry, raft::Index index) const {
         const raft::Log& log = node(id).log;
         const bool by_index =

@@ -353,8 +353,7 @@ void add_leader_reasons(Registry& registry) {
                  const raft::Index last = claim.number("last_index");
                  const raft::NodeId server = claim.said.node("server");
                  const raft::Disk& disk = claim.step.world.servers[server].disk;
-                 const bool may_have_lost_it =
-                     !claim.all_rules_enabled() || disk.current_term > claim.after.current_term;
+                 const bool may_have_lost_it = !claim.is_correct_raft() || disk.current_term > claim.after.current_term;
                  return last > 0 && last == claim.after.log.last_index() &&
                         claim.copies_counted(last).contains(server) &&
                         (may_have_lost_it || term_at(disk.log, last) == claim.after.log.last_term());

@@ -82,7 +82,8 @@ struct Crash {
     const Event& event;
 };
 
-// The same name on the disk is the vote of an earlier term, unless the node writes its votes without their terms.
+// If the disk has an earlier term, its vote is from that term, even if it is for the same candidate. That does not hold
+// for a node that never writes its term.
 bool loses_vote(const Crash& crash) {
     const bool is_older =
         crash.memory.current_term != crash.disk.current_term && !makes(crash.memory, raft::Mistake::TermNotPersisted);

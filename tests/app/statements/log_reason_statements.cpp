@@ -41,7 +41,7 @@ bool counts_copies(const StepClaim& claim, Majority majority) {
     const Index index = counted_entry(claim);
     const raft::NodeSet counted = claim.copies_counted(index);
     for (const sim::Server& server : claim.step.world.servers) {
-        const bool must_have_it = claim.all_rules_enabled() && counted.contains(server.node.id) &&
+        const bool must_have_it = claim.is_correct_raft() && counted.contains(server.node.id) &&
                                   server.disk.current_term == claim.after.current_term;
         if (must_have_it && term_at(server.disk.log, index) != term_at(claim.after.log, index)) return false;
     }

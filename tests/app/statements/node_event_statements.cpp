@@ -63,7 +63,7 @@ bool appends_own_entry(const StepClaim& claim) {
 bool is_committed_now(const StepClaim& claim) {
     const Index index = claim.number("index");
     if (index <= claim.before.commit_index || index > claim.after.commit_index) return false;
-    if (!claim.all_rules_enabled()) return true;
+    if (!claim.is_correct_raft()) return true;
     raft::NodeSet holders;
     for (const sim::Server& server : claim.step.world.servers) {
         if (term_at(server.disk.log, index) == named_entry(claim).term) holders.insert(server.node.id);

@@ -28,7 +28,7 @@ struct Step {
     const raft::Node& after() const { return world.servers[node].node; }
 };
 
-// Returns the value of Step::repeat.
+// Returns a function that lets a node handle this event.
 std::function<void(raft::Node&, raft::Effects&)> step_with(const raft::Event& event);
 
 struct Acted {

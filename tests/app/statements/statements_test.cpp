@@ -16,8 +16,8 @@ namespace {
 constexpr std::uint64_t kUsualRuns = 300;
 constexpr std::uint64_t kRunsPerCounterexample = 5;
 
-// Random runs seldom get as far with a flaw as its counterexample does. Each is looked at at its end, and in later
-// rounds at a random time.
+// Random runs seldom reach the damage that a flaw can do, so the stored counterexamples are checked too: first each at
+// its end, and then at random times.
 sim::testing::VariedRun counterexample_run(std::uint64_t number) {
     std::vector<explore::Flaw> flaws = explore::all_flaws();
     std::erase_if(flaws, [](const explore::Flaw& flaw) { return explore::damage_of(flaw) == explore::Damage::Cost; });

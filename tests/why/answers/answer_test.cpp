@@ -169,10 +169,19 @@ TEST(Answers, in_a_trace_without_messages_compare_terms_votes_and_logs) {
     EXPECT_EQ(nodes_in(answer, Kind::NotReported), NodeSet{kE});
 }
 
+std::vector<why::Claim> one_false_claim_of_each_kind(const sim::World& world) {
+    std::vector<why::Claim> claims;
+    std::set<std::size_t> kinds;
+    for (const why::Claim& claim : all_claims(world)) {
+        if (!why::is_true(claim, world) && kinds.insert(claim.index()).second) claims.push_back(claim);
+    }
+    return claims;
+}
+
 auto contents_of(const why::Statement& said) {
     return std::tie(said.kind, said.node, said.nodes, said.peer, said.client, said.term, said.index, said.time,
                     said.message, said.judgement.rule, said.judgement.held, said.judgement.facts, said.members,
-                    said.group, said.is_final);
+                    said.group, said.is_final, said.mistake);
 }
 
 // Some claims come true, some stay false, and for some the limit on events ends the future.
@@ -184,9 +193,7 @@ TEST(Answers, are_the_same_in_slices) {
         const sim::testing::VariedRun varied = sim::testing::varied_run(seed);
         history::Run run(varied.config, varied.inputs);
         const sim::World world = run.at(varied.moment);
-        std::set<std::size_t> kinds;
-        for (const why::Claim& claim : all_claims(world)) {
-            if (why::is_true(claim, world) || !kinds.insert(claim.index()).second) continue;
+        for (const why::Claim& claim : one_false_claim_of_each_kind(world)) {
             SCOPED_TRACE("seed " + std::to_string(seed) + ", " + std::string(name_of(claim)));
             const why::Answer whole = why::answer_to(run, {0, varied.moment}, claim, kMaxEvents);
             why::Inquiry inquiry(run, {0, varied.moment}, claim, kMaxEvents);
@@ -210,9 +217,7 @@ TEST(Answers, nearly_always_give_a_reason) {
         const sim::testing::VariedRun varied = sim::testing::varied_run(seed);
         history::Run run(varied.config, varied.inputs);
         const sim::World world = run.at(varied.moment);
-        std::set<std::size_t> kinds;
-        for (const why::Claim& claim : all_claims(world)) {
-            if (why::is_true(claim, world) || !kinds.insert(claim.index()).second) continue;
+        for (const why::Claim& claim : one_false_claim_of_each_kind(world)) {
             ++answers;
             const why::Answer answer = why::answer_to(run, {0, varied.moment}, claim);
             const auto is_reason = [](const why::Statement& statement) { return statement.kind > Kind::TimeStopped; };
