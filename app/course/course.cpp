@@ -24,13 +24,24 @@ std::string picture_in(const file::Fields& fields) {
     return fields["picture"].present() ? fields["picture"].text("an item, such as \"scenario=story\"") : "";
 }
 
+std::vector<std::string> ideas_in(const file::Field& list) {
+    std::vector<std::string> ideas;
+    for (std::size_t i = 0; list.present() && i < list.list("a list of ideas").size(); ++i)
+        ideas.push_back(list.element(i).name("the id of an idea"));
+    return ideas;
+}
+
 CourseItem read_item(const file::Fields& fields) {
     constexpr int kMaxMinutes = 600;
     CourseItem item{.picture = picture_in(fields)};
     if (fields["minutes"].present()) item.minutes = static_cast<int>(fields["minutes"].integer(1, kMaxMinutes));
+    if (fields["core"].present()) item.is_core = fields["core"].boolean();
+    if (fields["card"].present()) item.has_card = fields["card"].boolean();
+    item.teaches = ideas_in(fields["teaches"]);
+    item.needs = ideas_in(fields["needs"]);
     for (std::size_t kind = 0; kind < kItemKinds.size(); ++kind) {
         if (!fields[kItemKinds[kind]].present()) continue;
-        fields.allow_only({kItemKinds[kind], "minutes", "picture"});
+        fields.allow_only({kItemKinds[kind], "minutes", "picture", "core", "card", "teaches", "needs"});
         item.kind = static_cast<ItemKind>(kind);
         item.id = fields[kItemKinds[kind]].text("an id");
     }
@@ -62,6 +73,11 @@ std::optional<sim::World> picture_moment(const OpenedFile& opened) {
     return best;
 }
 
+const CourseItem* successor_in(const std::vector<const CourseItem*>& items, const CourseItem* item) {
+    const auto position = std::ranges::find(items, item);
+    return position == items.end() || position + 1 == items.end() ? nullptr : *(position + 1);
+}
+
 } // namespace
 
 std::string item_key(ItemKind kind, std::string_view id) {
@@ -72,6 +88,14 @@ std::vector<const CourseItem*> Topic::items() const {
     std::vector<const CourseItem*> all;
     for (const Section& section : sections)
         all.insert(all.end(), section.items.begin(), section.items.end());
+    return all;
+}
+
+std::vector<const CourseItem*> Topic::cards() const {
+    std::vector<const CourseItem*> all = items();
+    if (!is_subject()) return all;
+    std::erase_if(all, [](const CourseItem* item) { return !item->has_card; });
+    std::stable_partition(all.begin(), all.end(), [](const CourseItem* item) { return item->is_core; });
     return all;
 }
 
@@ -86,6 +110,7 @@ Course::Course(std::filesystem::path assets, const Languages& languages, const L
     : assets_(std::move(assets)), languages_(languages), lessons_(lessons), scenarios_(scenarios), practice_(practice) {
     read_file();
     add_derived_topics();
+    add_core_path();
 }
 
 lesson::Texts Course::texts_of(const std::string& key) const {
@@ -111,7 +136,7 @@ void Course::read_file() {
     problem_ = std::holds_alternative<file::Problem>(parsed) ? std::get<file::Problem>(parsed) : problem.get();
 }
 
-// Returns nullptr if the item does not exist. An item that is listed again keeps its minutes and its picture.
+// Returns nullptr if the item does not exist. An item that is listed again stays as it was listed first.
 const CourseItem* Course::add_item(CourseItem item) {
     using enum ItemKind;
     if (item.kind == Lesson) item.path = lessons_.path_of(item.id);
@@ -149,6 +174,16 @@ void Course::add_derived_topics() {
     // A challenge that has a successor is in no topic, but its links still open it.
     for (const practice::Exercise& task : practice_.shipped().exercises)
         add_item({ItemKind::Challenge, task.id});
+}
+
+void Course::add_core_path() {
+    Topic path{std::string(kCorePath), "learn"};
+    for (const Topic& listed : topics_) {
+        Topic::Section section{texts_of("topic." + listed.id), listed.items()};
+        std::erase_if(section.items, [&](auto* item) { return !item->is_core || topic_of(item) != &listed; });
+        if (!section.items.empty()) path.sections.push_back(std::move(section));
+    }
+    topics_.push_back(std::move(path));
 }
 
 void Course::add_own_lesson(const std::string& name) {
@@ -189,26 +224,28 @@ const CourseItem* Course::item_at(const std::string& path) const {
 }
 
 const CourseItem* Course::after(const CourseItem* item, const Topic* list) const {
-    const bool is_listed = list != nullptr && list->place != "learn" && list->section_of(item) != nullptr;
-    bool has_passed = false;
-    for (const Topic& candidate : topics_) {
-        if (is_listed ? &candidate != list : candidate.place != "learn") continue;
-        for (const CourseItem* other : candidate.items()) {
-            if (has_passed && other != item && (is_listed || topic_of(other) == &candidate)) return other;
-            has_passed |= other == item;
-        }
-    }
-    return nullptr;
+    if (list != nullptr && !list->is_subject() && list->section_of(item) != nullptr)
+        return successor_in(list->items(), item);
+    if (core_path().section_of(item) != nullptr) return successor_in(core_path().items(), item);
+    const Topic* own = topic_of(item);
+    if (own == nullptr) return nullptr;
+    // An item without a card leads on too, but nothing leads to it.
+    std::vector<const CourseItem*> deeper = own->items();
+    std::erase_if(deeper, [&](auto* other) { return other != item && (other->is_core || !other->has_card); });
+    return successor_in(deeper, item);
 }
 
-const CourseItem* Course::item_to_continue() const {
-    const LessonProgress& progress = lessons_.progress();
-    // Older progress files name no last item.
-    const bool has_only_steps = progress.last_item.empty() && progress.find(kFirstLesson) != nullptr;
-    const CourseItem* item = find(has_only_steps ? item_key(ItemKind::Lesson, kFirstLesson) : progress.last_item);
-    for (std::size_t left = items_.size(); left > 0 && item != nullptr && is_done(*item); --left)
-        item = after(item);
-    return item;
+const CourseItem* Course::position_on_path() const {
+    std::vector<const CourseItem*> path = core_path().items();
+    // The search wraps around, so that it finds the items that the user has skipped.
+    std::rotate(path.begin(), std::ranges::find(path, find(lessons_.progress().last_item)), path.end());
+    const auto open = std::ranges::find_if_not(path, [&](const CourseItem* item) { return is_done(*item); });
+    return open == path.end() ? nullptr : *open;
+}
+
+const CourseItem* Course::unfinished_detour() const {
+    const CourseItem* item = find(lessons_.progress().last_item);
+    return item != nullptr && core_path().section_of(item) == nullptr && !is_done(*item) ? item : nullptr;
 }
 
 const practice::Exercise* Course::exercise(const CourseItem& item) const {

@@ -26,8 +26,17 @@ struct CourseItem {
     int minutes = 0;     // an estimate; 0: unknown
     std::string picture; // the key of an item whose picture it borrows; may be empty
 
+    bool is_core = false; // it is on the core path
+    bool has_card = true; // on the page of its topic; otherwise only menus and links lead to it
+    // The ids of ideas. The course's order must teach each idea before an item needs it.
+    std::vector<std::string> teaches = {};
+    std::vector<std::string> needs = {};
+
     std::string key() const { return item_key(kind, id); }
 };
+
+// The id of the list of all core items.
+inline constexpr std::string_view kCorePath = "core";
 
 // A topic, or another list of items such as a lecture plan. The catalog has "topic.ID" and "topic.ID.about".
 struct Topic {
@@ -40,7 +49,11 @@ struct Topic {
     std::string picture = {}; // the key of an item
     std::vector<Section> sections = {};
 
+    // Returns whether this is one of the topics of Learn, which show their core items first.
+    bool is_subject() const { return place == "learn" && id != kCorePath; }
     std::vector<const CourseItem*> items() const;
+    // Returns the items that have a card on its page, in the order of that page.
+    std::vector<const CourseItem*> cards() const;
     const Section* section_of(const CourseItem* item) const;
 };
 
@@ -54,18 +67,24 @@ class Course {
 
     // What is wrong with the course file, if anything.
     const std::optional<file::Problem>& problem() const { return problem_; }
-    // Those of the file, and then "own" and "scenarios".
+    // Those of the file, and then "own", "scenarios" and the core path.
     const std::vector<Topic>& topics() const { return topics_; }
+    // The core path has a section with the core items of each topic.
+    const Topic& core_path() const { return topics_.back(); }
     // These return nullptr if there is none. An item's own topic is the first one that lists it.
     const Topic* topic(std::string_view id) const;
     const Topic* topic_of(const CourseItem* item) const;
     const CourseItem* find(std::string_view key) const;
     const CourseItem* item_at(const std::string& path) const;
 
-    // Returns the next item in `list` or, if that lacks `item`, in the topics of Learn; nullptr at their end.
+    // Returns the item that follows, or nullptr at the end. A `list` such as a lecture plan decides the order if it has
+    // the item. Otherwise a core item leads along the core path, and any other one through the rest of its topic.
     const CourseItem* after(const CourseItem* item, const Topic* list = nullptr) const;
-    // Returns the item that the user opened last or, if that is done, the next one that is not.
-    const CourseItem* item_to_continue() const;
+    // Returns the item of the core path that the user opened last or, if that is done, the next one that is not.
+    // Returns nullptr if all are done.
+    const CourseItem* position_on_path() const;
+    // Returns the item that the user opened last, if it is unfinished and not on the core path.
+    const CourseItem* unfinished_detour() const;
     bool is_done(const CourseItem& item) const;
     Rating rating(const CourseItem& item) const;
     std::string title(const CourseItem& item, const Language& language) const;
@@ -85,6 +104,7 @@ class Course {
   private:
     void read_file();
     void add_derived_topics();
+    void add_core_path();
     const CourseItem* add_item(CourseItem item);
     void add_own(const CourseItem* item, std::string_view topic_id);
     const lab::Experiment& experiment(const CourseItem& item) const;

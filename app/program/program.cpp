@@ -157,8 +157,6 @@ PanelContext Program::panel_context(const std::string& suggested_path, double se
             .view_state = view_state_,
             .data = data(),
             .scenario_hint = run_->scenario_hint(),
-
-            .has_last_run = autosave_.offered() != nullptr,
             .earlier_runs = autosave_.earlier(),
             .lesson = lesson(),
             .card_languages = run_->lesson_languages(),

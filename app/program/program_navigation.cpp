@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "app/program/program.h"
-#include "app/ui/learn/learn_screen.h"
+#include "app/ui/learn/topic_screen.h"
 #include "app/ui/places.h"
 
 namespace app {

@@ -65,7 +65,7 @@ void search_status(const Style& style, const LiveSearch& search, Actions& action
 
 } // namespace
 
-void BreakDialog::flaw_row(const Style& style, const explore::Flaw& flaw, Actions& actions) {
+void BreakDialog::flaw_row(const Style& style, const Course& course, const explore::Flaw& flaw, Actions& actions) {
     const std::string id(explore::id_of(flaw));
     const std::string name = flaw_name(flaw, style.catalog);
     const std::string card = lesson::strip_markup(card_text(flaw, style.catalog));
@@ -84,15 +84,20 @@ void BreakDialog::flaw_row(const Style& style, const explore::Flaw& flaw, Action
     const bool is_hovered = ImGui::IsItemHovered();
     if (expanded_ != flaw) item_tooltip(style, card);
 
-    // The triangle points right if the row plays a run, and down if it opens a card.
+    // The triangle points right if the row plays a run, and down if it opens a card. A check mark replaces it once the
+    // user has watched that run.
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     draw.AddRectFilled(corner, {corner.x + width, corner.y + height},
                        to_u32(is_hovered ? style.theme.border : style.theme.sunken), style.em * 0.3F);
     const float radius = style.em * 0.26F;
     const ImVec2 center{corner.x + padding + radius, corner.y + height / 2};
-    draw.AddTriangleFilled({center.x - radius, center.y - radius},
-                           {center.x + radius, breaks ? center.y : center.y - radius},
-                           {breaks ? center.x - radius : center.x, center.y + radius}, to_u32(style.theme.muted_text));
+    if (const CourseItem* item = course.find(item_key(ItemKind::Counterexample, id)); item && course.is_done(*item)) {
+        draw_check_mark(style, center, CheckMark::Done);
+    } else {
+        draw.AddTriangleFilled(
+            {center.x - radius, center.y - radius}, {center.x + radius, breaks ? center.y : center.y - radius},
+            {breaks ? center.x - radius : center.x, center.y + radius}, to_u32(style.theme.muted_text));
+    }
     draw_wrapped({corner.x + indent, std::round(center.y - text_height / 2)}, width - indent, name, style.theme.text);
 
     ImGui::SameLine();
@@ -101,7 +106,7 @@ void BreakDialog::flaw_row(const Style& style, const explore::Flaw& flaw, Action
     if (expanded_ == flaw) text_wrapped(card, style.theme.text);
 }
 
-void BreakDialog::flaw_list(const Style& style, Actions& actions) {
+void BreakDialog::flaw_list(const Style& style, const Course& course, Actions& actions) {
     const TextStyle text_style(style, kSmall);
     text_wrapped(style.text("break.about"), style.theme.muted_text);
     const bool has_columns = dialog_columns(style, kMinColumnWidth, 3) == 3;
@@ -120,7 +125,7 @@ void BreakDialog::flaw_list(const Style& style, Actions& actions) {
             text_wrapped(style.text(group.heading_key), style.theme.text);
         }
         for (const explore::Flaw& flaw : explore::all_flaws()) {
-            if (group.contains(flaw)) flaw_row(style, flaw, actions);
+            if (group.contains(flaw)) flaw_row(style, course, flaw, actions);
         }
     }
     ImGui::PopStyleVar(2);
@@ -178,7 +183,7 @@ void BreakDialog::show(const Style& style, const PanelContext& context, Actions&
     } else {
         {
             const DialogBody body(style);
-            flaw_list(style, actions);
+            flaw_list(style, context.course, actions);
         }
         buttons(style, context, actions);
     }

@@ -15,8 +15,8 @@ class BreakDialog {
 
   private:
     void classics(const Style& style, const Course& course, Actions& actions);
-    void flaw_row(const Style& style, const explore::Flaw& flaw, Actions& actions);
-    void flaw_list(const Style& style, Actions& actions);
+    void flaw_row(const Style& style, const Course& course, const explore::Flaw& flaw, Actions& actions);
+    void flaw_list(const Style& style, const Course& course, Actions& actions);
     void buttons(const Style& style, const PanelContext& context, Actions& actions) const;
 
     bool shows_all_ = false;

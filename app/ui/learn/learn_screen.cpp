@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "app/commands/cluster_commands.h"
+#include "app/ui/learn/core_path_card.h"
 #include "app/ui/shared/cards.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
@@ -16,22 +17,41 @@ namespace {
 
 struct PlayWithCluster : ScreenAction {};
 
-// Offers the item at which the user stopped, and the run of the last session.
-std::vector<std::pair<std::string, Action>> ways_to_continue(const Style& style, const PanelContext& context) {
+std::string continue_text(const Style& style, const Workspace& workspace, const CourseItem& item) {
+    const std::size_t step = item.kind == ItemKind::Lesson ? workspace.lessons.resume_step(item.id) : 0;
+    return style.catalog.fill(
+        step > 0 ? "course.continue_at" : "course.continue",
+        {{"title", workspace.course.title(item, workspace.language())}, {"step", std::to_string(step + 1)}});
+}
+
+// After the end of the core path, the main button offers its last item again.
+const CourseItem* item_of_main_button(const Course& course) {
+    if (const CourseItem* item = course.position_on_path()) return item;
+    const std::vector<const CourseItem*> path = course.core_path().items();
+    return path.empty() ? course.find(item_key(ItemKind::Lesson, kFirstLesson)) : path.back();
+}
+
+std::string main_button_text(const Style& style, const Workspace& workspace) {
+    const CourseItem* item = item_of_main_button(workspace.course);
+    if (item == nullptr || (item->id == kFirstLesson && workspace.lessons.progress().find(kFirstLesson) == nullptr))
+        return std::string(style.text("course.start"));
+    if (!workspace.course.is_done(*item)) return continue_text(style, workspace, *item);
+    return style.catalog.fill("course.again", {{"title", workspace.course.title(*item, workspace.language())}});
+}
+
+// Offers what the user has left unfinished beside the core path, and the run of the last session.
+std::vector<std::pair<std::string, Action>> ways_to_continue(const Style& style, const Workspace& workspace) {
     std::vector<std::pair<std::string, Action>> ways;
-    if (const CourseItem* item = context.course.item_to_continue()) {
-        const std::size_t step = item->kind == ItemKind::Lesson ? context.lessons.resume_step(item->id) : 0;
-        const std::string title = context.course.title(*item, style.languages.get(style.language));
-        const std::string text = style.catalog.fill(step > 0 ? "course.continue_at" : "course.continue",
-                                                    {{"title", title}, {"step", std::to_string(step + 1)}});
-        ways.emplace_back(text + " ▸###continue_course", context.course.action_to_open(*item));
+    if (const CourseItem* item = workspace.course.unfinished_detour()) {
+        ways.emplace_back(continue_text(style, workspace, *item) + " ▸###continue_detour",
+                          workspace.course.action_to_open(*item));
     }
-    if (context.has_last_run)
+    if (workspace.autosave.offered() != nullptr)
         ways.emplace_back(style.imgui_label("course.last_run", "continue_last"), ContinueLastRun{});
     return ways;
 }
 
-void topics_heading(const Style& style, const PanelContext& context, Actions& actions) {
+void topics_heading(const Style& style, const Workspace& workspace, Actions& actions) {
     {
         const TextStyle text_style(style, kTitle, render::Weight::Bold);
         ImGui::AlignTextToFramePadding();
@@ -39,7 +59,7 @@ void topics_heading(const Style& style, const PanelContext& context, Actions& ac
     }
     float right = ImGui::GetCursorPosX() + ImGui::GetContentRegionAvail().x;
     const float left = ImGui::GetItemRectMax().x + style.em;
-    for (const auto& [label, action] : ways_to_continue(style, context)) {
+    for (const auto& [label, action] : ways_to_continue(style, workspace)) {
         right -= button_width(style, label);
         if (right > left) ImGui::SameLine(right);
         const std::size_t id = label.rfind("###");
@@ -78,7 +98,8 @@ bool LearnScreen::apply(const Action& action, Actions& consequences) {
     if (const auto* inputs = action.get_if<ApplyInputs>()) {
         cluster_.apply(*inputs);
     } else if (action.get_if<ContinueLesson>() != nullptr) {
-        consequences.emplace_back(OpenLesson{workspace().lessons.path_of(kFirstLesson), {}});
+        const Course& course = workspace().course;
+        if (const CourseItem* item = item_of_main_button(course)) consequences.push_back(course.action_to_open(*item));
     } else if (action.get_if<PlayWithCluster>() != nullptr) {
         consequences.emplace_back(PlayOn{cluster_.run().config(), current_inputs(cluster_.scenario()), cluster_.now()});
     } else {
@@ -114,7 +135,7 @@ void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
     constexpr float kHeadlineWidth = 15.6F; // in multiples of its text size
     const bool stacks = is_stacked(style);
     const float width = std::round(ImGui::GetContentRegionAvail().x * (stacks ? 1 : 0.52F));
-    const float height = std::round(std::clamp(ImGui::GetWindowHeight() - style.em * 23, style.em * 19, style.em * 44));
+    const float height = std::round(std::clamp(ImGui::GetWindowHeight() - style.em * 30, style.em * 19, style.em * 44));
     const ImVec2 corner = ImGui::GetCursorPos();
     if (!stacks) ImGui::SetCursorPosY(corner.y + std::round(height / 2 - style.em * 9));
     {
@@ -129,8 +150,9 @@ void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
     stacks ? draw_cluster(style, {width, std::min(width * 0.66F, height)}, actions) : ImGui::Dummy({0, style.em / 2});
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
                         {ImGui::GetFontSize(), std::max(style.em * 0.9F, ImGui::GetStyle().FramePadding.y)});
-    if (primary_button(style, style.imgui_label("course.start", "start_walkthrough").c_str()))
-        actions.emplace_back(ContinueLesson{});
+    const std::string arrow = " ▸";
+    const std::string text = ellipsize(main_button_text(style, workspace()), width - button_width(style, arrow));
+    if (primary_button(style, (text + arrow + "###continue_path").c_str())) actions.emplace_back(ContinueLesson{});
     const std::string play = style.imgui_label("course.play", "play_with_cluster");
     if (ImGui::GetItemRectSize().x + style.em + button_width(style, play) <= width) ImGui::SameLine();
     if (ImGui::Button(play.c_str())) actions.emplace_back(PlayWithCluster{});
@@ -146,19 +168,12 @@ ScreenLayout LearnScreen::draw(const Style& style, const PanelContext& context, 
         unfinished_homework_rows(style, workspace().practice, 1, actions);
         if (!workspace().practice.unfinished_homework().empty()) ImGui::Dummy({0, style.em}); // the cluster reaches up
         draw_introduction(style, actions);
-        topics_heading(style, context, actions);
+        core_path_card(style, context.course, actions);
+        topics_heading(style, workspace(), actions);
         std::vector<Card> cards = topic_cards(style, context.course, place());
         for (std::size_t i = 0; i < cards.size(); ++i)
             cards[i].title.insert(0, std::to_string(i + 1) + " ");
         card_grid(style, context.course, "", cards, actions);
-    });
-    return {};
-}
-
-ScreenLayout TopicScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
-    draw_column(style, ("###topic_" + topic_.id).c_str(), kPageWidth, [&] {
-        page_heading(style, "topic." + topic_.id);
-        topic_sections(style, context.course, &topic_, actions);
     });
     return {};
 }

@@ -1,4 +1,4 @@
-// Learn: the home page with its live cluster, and the page of a topic.
+// Learn: the home page with its live cluster, the core path and the topics.
 #pragma once
 
 #include "app/ui/shared/screen.h"
@@ -30,24 +30,6 @@ class LearnScreen final : public Screen {
     double seconds_without_input_ = 0;
     render::LayoutCache node_positions_;
     render::Scene stage_;
-};
-
-class TopicScreen final : public Screen {
-  public:
-    TopicScreen(const Workspace& workspace, const Topic& topic) : Screen(workspace), topic_(topic) {}
-
-    std::string place() const override { return topic_.place; }
-    std::string spoken_text() const override {
-        return std::string(workspace().language().catalog.get("topic." + topic_.id));
-    }
-    ShareLink link() const override {
-        return {.page = "topic=" + topic_.id, .language = workspace().settings.language};
-    }
-    const Topic* topic() const override { return &topic_; }
-    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
-
-  private:
-    const Topic& topic_;
 };
 
 } // namespace app

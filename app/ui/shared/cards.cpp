@@ -68,11 +68,8 @@ void draw_grid_card(const Style& style, const Course& course, const Card& card, 
     const sim::World* world = course.picture(card.picture);
     render::Scene scene = world == nullptr ? render::Scene{} : render::thumbnail_scene(*world, theme, layout.picture);
     const float rounding = style.em * kCardPadding;
-    scene.shapes.insert(
-        scene.shapes.begin(),
-        {render::Box{
-             {1, 1, size.x - 2, size.y - 2}, rounding, theme.surface, {is_hovered ? theme.text : theme.border, 1}},
-         render::Box{layout.picture, rounding, theme.background, {}}});
+    scene.shapes.insert(scene.shapes.begin(), {card_frame(style, size, is_hovered, card.is_highlighted),
+                                               render::Box{layout.picture, rounding, theme.background, {}}});
     if (card.progress) {
         const float height = std::round(style.em * kCardProgressHeight);
         render::Rect bar{layout.text.x, layout.text.bottom() - height, layout.text.width, height};
@@ -110,6 +107,14 @@ void unfinished_homework_rows(const Style& style, const Practice& practice, std:
     }
 }
 
+render::Box card_frame(const Style& style, ImVec2 size, bool is_hovered, bool is_highlighted) {
+    const render::Theme& theme = style.theme;
+    return {{1, 1, size.x - 2, size.y - 2},
+            style.em * kCardPadding,
+            theme.surface,
+            {is_hovered || is_highlighted ? theme.text : theme.border, is_highlighted ? 2.0F : 1.0F}};
+}
+
 std::string stars_text(Rating rating) {
     std::string text;
     for (const Rating mark : {Rating::Solved, Rating::WithoutHints, Rating::AtPar})
@@ -127,9 +132,16 @@ Card card_of(const Style& style, const Course& course, const CourseItem& item) {
             item.key(), &item};
 }
 
+std::vector<Card> cards_of(const Style& style, const Course& course, const std::vector<const CourseItem*>& items) {
+    std::vector<Card> cards;
+    for (const CourseItem* item : items)
+        cards.push_back(card_of(style, course, *item));
+    return cards;
+}
+
 Card card_of(const Style& style, const Course& course, const Topic& topic) {
     Card card = tool_card(style, "topic." + topic.id, {ShowTopic{topic.id}});
-    const std::vector<const CourseItem*> items = topic.items();
+    const std::vector<const CourseItem*> items = topic.cards();
     card.picture = topic.picture.empty() && !items.empty() ? items.front()->key() : topic.picture;
     const auto done = std::ranges::count_if(items, [&](const CourseItem* item) { return course.is_done(*item); });
     if (topic.place == "learn" && !items.empty())
@@ -144,7 +156,8 @@ Card tool_card(const Style& style, const std::string& key, Actions actions) {
 std::vector<Card> topic_cards(const Style& style, const Course& course, std::string_view place) {
     std::vector<Card> cards;
     for (const Topic& topic : course.topics()) {
-        if (topic.place == place && !topic.sections.empty()) cards.push_back(card_of(style, course, topic));
+        if (topic.place == place && &topic != &course.core_path() && !topic.sections.empty())
+            cards.push_back(card_of(style, course, topic));
     }
     return cards;
 }
@@ -155,7 +168,7 @@ std::string next_item_text(const Style& style, const Course& course, const Cours
 }
 
 void card_grid(const Style& style, const Course& course, std::string_view heading, const std::vector<Card>& cards,
-               Actions& actions) {
+               Actions& actions, int max_columns) {
     const float gap = std::round(style.em * (is_stacked(style) ? 0.5F : 1));
     if (!heading.empty()) {
         ImGui::Dummy({0, gap / 2});
@@ -163,7 +176,8 @@ void card_grid(const Style& style, const Course& course, std::string_view headin
         text_wrapped(heading, style.theme.text);
     }
     const float available_width = ImGui::GetContentRegionAvail().x + gap;
-    const auto columns = static_cast<std::size_t>(std::clamp(available_width / (kMinCardWidth * style.em), 1.0F, 3.0F));
+    const auto columns = static_cast<std::size_t>(
+        std::clamp(static_cast<int>(available_width / (kMinCardWidth * style.em)), 1, max_columns));
     const float width = std::floor(available_width / static_cast<float>(columns)) - gap;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {gap, gap});
     for (std::size_t first = 0; first < cards.size(); first += columns) {
@@ -182,10 +196,8 @@ void card_grid(const Style& style, const Course& course, std::string_view headin
 void topic_sections(const Style& style, const Course& course, const Topic* topic, Actions& actions) {
     if (topic == nullptr) return;
     for (const Topic::Section& section : topic->sections) {
-        std::vector<Card> cards;
-        std::ranges::transform(section.items, std::back_inserter(cards),
-                               [&](auto* item) { return card_of(style, course, *item); });
-        card_grid(style, course, localized_text(section.title, style.language), cards, actions);
+        card_grid(style, course, localized_text(section.title, style.language), cards_of(style, course, section.items),
+                  actions);
     }
 }
 

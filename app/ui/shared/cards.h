@@ -14,20 +14,24 @@ struct Card {
     std::string picture = {};           // the key of an item; may be empty
     const CourseItem* item = nullptr;   // gives the tooltip and the check mark
     std::optional<float> progress = {}; // from 0 to 1
+    bool is_highlighted = false;
 };
 
 Card card_of(const Style& style, const Course& course, const CourseItem& item);
+std::vector<Card> cards_of(const Style& style, const Course& course, const std::vector<const CourseItem*>& items);
 Card card_of(const Style& style, const Course& course, const Topic& topic);
 // Its texts have the catalog keys KEY and KEY.about.
 Card tool_card(const Style& style, const std::string& key, Actions actions);
-// Returns the cards of the topics that this place offers, except for empty ones.
+// Returns the cards of the topics that this place offers, except for empty ones and the core path.
 std::vector<Card> topic_cards(const Style& style, const Course& course, std::string_view place);
 // "Next challenge: Elect a leader".
 std::string next_item_text(const Style& style, const Course& course, const CourseItem& item);
 
-// Draws in up to three columns. The heading may be empty.
+// The background and border of a card whose corner is at the origin.
+render::Box card_frame(const Style& style, ImVec2 size, bool is_hovered, bool is_highlighted);
+// The heading may be empty.
 void card_grid(const Style& style, const Course& course, std::string_view heading, const std::vector<Card>& cards,
-               Actions& actions);
+               Actions& actions, int max_columns = 3);
 // Draws a grid for each section. The topic may be null.
 void topic_sections(const Style& style, const Course& course, const Topic* topic, Actions& actions);
 

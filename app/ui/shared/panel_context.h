@@ -33,7 +33,6 @@ struct PanelContext {
     const ViewState& view_state;
     const PanelData& data;
     std::string_view scenario_hint;           // a hint for the open scenario; may be empty
-    bool has_last_run = false;                // the run of the last session can be continued
     std::span<const EarlierRun> earlier_runs; // for the menu
     const LessonPlayer* lesson = nullptr;     // the open lesson, or nullptr
     CardLanguages card_languages;             // of the lesson

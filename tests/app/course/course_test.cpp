@@ -20,7 +20,7 @@ void finish_lesson(Interface& ui) {
     ui.run_frames();
 }
 
-TEST(Course, everything_shipped_is_two_clicks_from_the_home_page) {
+TEST(Course, everything_shipped_is_in_a_topic_and_opens_from_its_card_or_from_the_list_of_its_kind) {
     std::set<std::string> missing;
     for (const auto& [folder, prefix] : {std::pair{"lessons", "lesson="},
                                          {"scenarios", "scenario="},
@@ -40,10 +40,18 @@ TEST(Course, everything_shipped_is_two_clicks_from_the_home_page) {
     for (const std::string_view topic : lesson::kTopics) {
         ui.click("topic." + std::string(topic));
         for (const app::CourseItem* item : course.topic(topic)->items()) {
-            ui.choose({item->key()});
+            const int topic_page = ui.program().visit();
+            if (item->has_card) {
+                ui.choose({item->key()});
+            } else if (item->kind == app::ItemKind::Scenario) {
+                ui.choose({"topic.scenarios", item->key()});
+            } else {
+                ui.choose({"course.counterexamples", "all_flaws", "break_" + item->id});
+            }
             EXPECT_EQ(missing.erase(open_item(ui)), 1U) << item->key();
             EXPECT_GT(item->minutes, 0) << item->key();
-            ui.apply(app::GoBack{});
+            ui.program().return_to(topic_page);
+            ui.run_frames();
             while (course.picture(item->key()) == nullptr && course.lacks_picture())
                 ui.run_frames(1);
             EXPECT_NE(course.picture(item->key()), nullptr) << item->key();
@@ -96,20 +104,22 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
         Interface ui({.folder = folder.path(), .page = "lesson=old-term-commit"});
         finish_lesson(ui);
         ui.click("lesson_next");
-        ASSERT_EQ(open_item(ui), "scenario=figure-8");
+        ASSERT_EQ(open_item(ui), "question=safe");
+        ui.choose({"title_menu", "related", "scenario=figure-8"});
         EXPECT_FALSE(ui.exists("next_item"));
         ui.press("End");
         ui.click("next_item");
-        ASSERT_EQ(open_item(ui), "challenge=figure-8");
+        ASSERT_EQ(open_item(ui), "lesson=answered-then-cut-off");
+        ui.apply(app::GoBack{});
         ui.choose({"title_menu", "related", "breaks=commit_only_current_term"});
         finish_lesson(ui);
         ui.click("lesson_next");
-        EXPECT_EQ(open_item(ui), "breaks=commit_scan_stops");
+        EXPECT_EQ(open_item(ui), "lesson=answered-then-cut-off");
 
         ui.apply(app::OpenLink{"#question=safe"});
         ui.apply(app::GiveAnswer{std::get<app::QuizPlayer>(ui.program().practice()->task().player).quiz().correct});
         ui.choose({"next_item"});
-        EXPECT_EQ(open_item(ui), "question=possible");
+        EXPECT_EQ(open_item(ui), "lesson=what-must-be-on-disk");
         ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
         ui.choose({"timeout A", "deliver 1", "deliver 2"});
         ui.run_frames(60); // the deciding vote lands
@@ -122,8 +132,8 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
         EXPECT_TRUE(course.is_done(*course.find(key))) << key;
     for (const char* key : {"challenge=figure-8", "breaks=commit_scan_stops", "question=possible"})
         EXPECT_FALSE(course.is_done(*course.find(key))) << key;
-    ui.click("continue_course");
-    EXPECT_EQ(open_item(ui), "scenario=first-election");
+    ui.click("continue_path");
+    EXPECT_EQ(open_item(ui), "lesson=terms-are-a-clock");
 }
 
 TEST(Course, a_lecture_plan_leads_on_in_its_own_order) {
@@ -142,10 +152,8 @@ TEST(Course, continues_a_lesson_from_an_older_progress_file) {
     std::filesystem::create_directory(folder.path() / "state");
     std::ofstream(folder.path() / "state" / "lessons.json") << R"({"lessons": {"walkthrough": {"beat": "silence"}}})";
     Interface ui({.folder = folder.path(), .page = "place=learn"});
-    for (const char* button : {"continue_course", "start_walkthrough"}) {
-        ui.choose({"place_learn", button});
-        EXPECT_EQ(ui.program().lesson()->content().id, "silence") << button;
-    }
+    ui.click("continue_path");
+    EXPECT_EQ(ui.program().lesson()->content().id, "silence");
 }
 
 TEST(Course, lists_a_teachers_lesson_under_its_topic_from_then_on) {

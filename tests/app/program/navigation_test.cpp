@@ -76,12 +76,12 @@ TEST(Navigation, back_retraces_the_way_and_finds_each_screen_as_it_was) {
     const sim::World before = ui.world();
     std::vector<std::string> titles;
     for (const char* control :
-         {"place_learn", "topic.elections", "scenario=first-election", "place_practice", "challenge=split-the-vote",
+         {"place_learn", "topic.elections", "scenario=leader-pauses", "place_practice", "challenge=split-the-vote",
           "place_teach", "teacher.mark", "place_your-raft", "trace=etcd", "place_play"}) {
         titles.push_back(ui.program().window_title() + address_of(ui));
         ui.choose({control});
     }
-    EXPECT_EQ(address_of(ui), "scenario=first-election") << "Play shows the latest run of the engine";
+    EXPECT_EQ(address_of(ui), "scenario=leader-pauses") << "Play shows the latest run of the engine";
     for (; !titles.empty(); titles.pop_back()) {
         titles.size() % 2 == 0 ? ui.click("back") : ui.press("Alt ←");
         EXPECT_EQ(ui.program().window_title() + address_of(ui), titles.back());
