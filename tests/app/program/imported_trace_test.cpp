@@ -111,7 +111,7 @@ TEST(ImportedTraceWindow, lists_events_and_says_that_no_reason_was_given) {
     EXPECT_EQ(votes[0].citation, "");
     const auto partitioned = sentences_at(session, 900 * kMs, "en");
     EXPECT_THAT(partitioned.front().title, testing::HasSubstr("A E | B C D"));
-    EXPECT_EQ(sentences_at(session, 1140 * kMs, "zh")[0].detail, "跟踪文件没有报告原因");
+    EXPECT_EQ(sentences_at(session, 1140 * kMs, "zh")[0].detail, "轨迹中没有记录原因");
 }
 
 // An event is explained only if the trace names its rule and all the facts that the sentence needs.
