@@ -20,6 +20,8 @@ KindScore score_of(const CaseScores& scores, lesson::QuestionKind kind) {
         const CaseScore score = score_of_case(scores, id);
         sum.asked += score.asked;
         sum.right += score.right;
+        ++sum.case_count;
+        if (score.right > 0) ++sum.solved_cases;
     }
     return sum;
 }

@@ -21,6 +21,10 @@ using CaseScores = std::map<std::string, CaseScore, std::less<>>; // by the id o
 struct KindScore {
     std::uint32_t asked = 0;
     std::uint32_t right = 0;
+    std::size_t case_count = 0;
+    std::size_t solved_cases = 0; // those that were answered correctly at least once
+
+    bool is_complete() const { return solved_cases == case_count; }
 };
 
 KindScore score_of(const CaseScores& scores, lesson::QuestionKind kind);

@@ -85,7 +85,11 @@ void PracticeScreen::enter() {
         if (!reviewed_student_) reviewed_student_ = student;
         if (reviewed_student_ != student) practice_.apply(ShowPractice{PracticePage::Marks});
     }
-    if (question_) practice_.resume(*question_);
+    if (question_) {
+        practice_.resume(*question_);
+    } else {
+        memory_.wants_more_questions = is_finished();
+    }
     if (practice_.page() == PracticePage::Assignment || (task() != nullptr && item() == nullptr))
         assignment_ = *practice_.assignment();
 }
@@ -132,6 +136,8 @@ const CourseItem* PracticeScreen::item() const {
 
 bool PracticeScreen::is_finished() const {
     if (task() == nullptr) return false;
+    if (const auto* random = std::get_if<OpenRandomQuestion>(&opening_))
+        return practice_.random_score(random->kind).is_complete();
     const auto* quiz = std::get_if<QuizPlayer>(&task()->player);
     return quiz != nullptr ? quiz->right_count() == quiz->count()
                            : std::get<ChallengePlayer>(task()->player).is_finished();

@@ -11,7 +11,6 @@
 #include "app/ui/practice/practice_screen.h"
 #include "app/ui/shared/sentence_symbols.h"
 #include "app/ui/shared/widgets.h"
-#include "raft/practice/question_cases.h"
 
 namespace app {
 namespace {
@@ -155,11 +154,8 @@ void draw_quiz_progress(const PracticeContext& context, const QuizPlayer& player
     if (player.count() > 1)
         section_heading(context.style, fill("quiz.number", "number", player.number(), player.count()));
     if (task.source != OpenExercise::Source::Random) return;
-    const auto kind = std::get<lesson::QuestionKind>(task.exercise.task.what);
-    const std::vector<std::string_view> cases = practice::cases_of(kind);
-    const auto level = static_cast<std::size_t>(std::ranges::find(cases, player.quiz().case_id) - cases.begin()) + 1;
-    const KindScore score = context.practice.random_score(kind);
-    section_heading(context.style, fill("quiz.level", "number", level, cases.size()),
+    const KindScore score = context.practice.random_score(std::get<lesson::QuestionKind>(task.exercise.task.what));
+    section_heading(context.style, fill("quiz.cases_solved", "number", score.solved_cases, score.case_count),
                     score.asked == 0 ? "" : fill("quiz.score", "right", score.right, score.asked));
 }
 
@@ -198,10 +194,17 @@ void draw_quiz_buttons(const PracticeContext& context, const QuizPlayer& player)
         return action_button(context, {.key = "quiz.check", .is_enabled = !nodes.empty(), .is_primary = true},
                              GiveAnswer{nodes});
     }
+    // The answer that completes a kind of random questions leads on in the course, unless the student wants more.
+    const bool leads_on = task.source == OpenExercise::Source::Random && context.window.is_finished &&
+                          context.window.next_item != nullptr && !context.memory.wants_more_questions;
+    if (leads_on && page_button(context, {"quiz.another"})) {
+        context.memory.wants_more_questions = true;
+        context.actions.emplace_back(ContinueTask{});
+    }
     action_button(
         context,
         {.key = "practice.next", .is_enabled = is_answered, .is_primary = true, .begins_row = task.is_homework},
-        ContinueTask{});
+        leads_on ? Action(OpenNextItem{}) : ContinueTask{});
 }
 
 } // namespace
@@ -214,7 +217,8 @@ void quiz_page(const PracticeContext& context, const QuizPlayer& player) {
         {[&] { draw_quiz_picture(context.style, player); },
          [&] {
              draw_quiz_panel(context, player);
-             next_item_row(context, player.answer().size() == player.count());
+             const bool is_random = context.practice.task().source == OpenExercise::Source::Random;
+             next_item_row(context, is_random ? context.window.is_finished : player.answer().size() == player.count());
          },
          [&] { draw_quiz_buttons(context, player); }, std::min(picture_height, ImGui::GetIO().DisplaySize.y * 0.42F)});
 }

@@ -4,6 +4,7 @@
 
 #include <fstream>
 
+#include "raft/practice/question_cases.h"
 #include "tests/app/interface.h"
 
 namespace app_tests {
@@ -117,8 +118,10 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
         EXPECT_EQ(open_item(ui), "lesson=answered-then-cut-off");
 
         ui.apply(app::OpenLink{"#question=safe"});
-        ui.apply(app::GiveAnswer{std::get<app::QuizPlayer>(ui.program().practice()->task().player).quiz().correct});
-        ui.choose({"next_item"});
+        for (std::size_t i = 0; i < practice::cases_of(lesson::QuestionKind::Safe).size(); ++i) {
+            ui.apply(app::GiveAnswer{std::get<app::QuizPlayer>(ui.program().practice()->task().player).quiz().correct});
+            ui.click("practice.next");
+        }
         EXPECT_EQ(open_item(ui), "lesson=what-must-be-on-disk");
         ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
         ui.choose({"timeout A", "deliver 1", "deliver 2"});

@@ -79,13 +79,33 @@ TEST(Questions, practice_goes_over_easy_and_hard_cases_keeps_its_score_and_retur
     }
     Interface ui({.folder = folder.path(), .page = "question=repair"});
     for (int i = 0; i < 3; ++i) {
+        if (i > 0) ui.click("practice.next");
         cases.push_back(answer_question(ui, true));
-        ui.click("practice.next");
     }
     EXPECT_THAT(cases, testing::ElementsAre("short-log", "long-log", "short-log", "several-terms"));
     const app::KindScore score = ui.program().practice()->random_score(lesson::QuestionKind::Repair);
     EXPECT_EQ(score.asked, 4U);
     EXPECT_EQ(score.right, 3U);
+}
+
+TEST(Questions, a_kind_is_done_only_when_its_hardest_case_is_solved_and_then_offers_more) {
+    Interface ui({.page = "question=safe"});
+    const app::CourseItem& item = *ui.program().screen().item();
+    for (const bool rightly : {true, true, false, true}) {
+        answer_question(ui, rightly);
+        EXPECT_FALSE(ui.program().course().is_done(item));
+        EXPECT_FALSE(ui.exists("next_item"));
+        ui.click("practice.next");
+    }
+    EXPECT_EQ(answer_question(ui, true), "figure-8");
+    EXPECT_TRUE(ui.program().course().is_done(item));
+
+    ui.click("quiz.another");
+    answer_question(ui, true);
+    ui.click("practice.next");
+    EXPECT_EQ(ui.program().screen().item(), &item);
+    ui.choose({"next_item"});
+    EXPECT_EQ(ui.program().screen().item(), ui.program().course().after(&item));
 }
 
 TEST(Questions, show_me_plays_the_answer_and_back_returns_to_the_question) {
