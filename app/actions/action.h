@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -33,6 +34,12 @@
 #include "render/catalog.h"
 #include "render/scene.h"
 #include "render/view.h"
+
+namespace lesson {
+RAFTARIUM_ABI_BEGIN
+struct CompiledLesson;
+RAFTARIUM_ABI_END
+} // namespace lesson
 
 namespace app {
 
@@ -445,6 +452,9 @@ struct WatchRun { // Opens a run and plays this part of it, at a speed that suit
     file::Scenario scenario;
     sim::Range part;
 };
+struct WatchLesson { // Opens a lesson that has no file.
+    std::shared_ptr<const lesson::CompiledLesson> lesson;
+};
 struct ContinueLastRun {};
 struct ContinueEarlierRun { // Continues an autosaved run chosen from the menu.
     std::string path;
@@ -469,10 +479,11 @@ struct ShowWhatBreaks {
 };
 struct CancelSearch {};
 
-using FileAction = std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun,
-                                PasteRun, ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun,
-                                ContinueEarlierRun, CreateCluster, ReplayWithRuleToggled, ReplayWithFlaws,
-                                ShowWhatBreaks, CancelSearch, PlayOn, WatchRun, OfferTextFile, SaveTextFile>;
+using FileAction =
+    std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun, PasteRun,
+                 ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun, ContinueEarlierRun,
+                 CreateCluster, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch, PlayOn, WatchRun,
+                 WatchLesson, OfferTextFile, SaveTextFile>;
 
 // --- Navigation between screens, handled by Program ---
 
@@ -485,8 +496,9 @@ struct ShowTopic {
 };
 struct ShowRun {}; // Returns from a page to the run that was shown last.
 struct OpenNextItem {};
+struct OpenExam {};
 
-using NavigationAction = std::variant<GoBack, ShowPlace, ShowTopic, ShowRun, OpenNextItem>;
+using NavigationAction = std::variant<GoBack, ShowPlace, ShowTopic, ShowRun, OpenNextItem, OpenExam>;
 
 // The base of actions that a screen defines and handles by itself. They need no entry in this file.
 struct ScreenAction {};

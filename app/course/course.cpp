@@ -14,6 +14,8 @@
 namespace app {
 namespace {
 
+constexpr std::string_view kExamId = "practice";
+
 template <class Visitor>
 void for_each_object(const file::Field& list, const Visitor& visit) {
     for (std::size_t i = 0; i < list.list("a list").size(); ++i)
@@ -45,7 +47,8 @@ CourseItem read_item(const file::Fields& fields) {
         item.kind = static_cast<ItemKind>(kind);
         item.id = fields[kItemKinds[kind]].text("an id");
     }
-    if (item.id.empty()) fields.as_field().reject("a key lesson, scenario, challenge, question, breaks, trace or lab");
+    if (item.id.empty())
+        fields.as_field().reject("a key lesson, scenario, challenge, question, breaks, trace, lab or exam");
     return item;
 }
 
@@ -147,7 +150,8 @@ const CourseItem* Course::add_item(CourseItem item) {
         item.path = counterexample_path(assets_, item.id).string();
     std::error_code error;
     const bool exists = std::filesystem::is_regular_file(item.path, error) || exercise(item) != nullptr ||
-                        (item.kind == Question && std::ranges::count(lesson::kQuestionKinds, item.id) > 0);
+                        (item.kind == Question && std::ranges::count(lesson::kQuestionKinds, item.id) > 0) ||
+                        (item.kind == Exam && item.id == kExamId);
     return exists ? &items_.try_emplace(item.key(), item).first->second : nullptr;
 }
 
@@ -183,6 +187,7 @@ void Course::add_core_path() {
         std::erase_if(section.items, [&](auto* item) { return !item->is_core || topic_of(item) != &listed; });
         if (!section.items.empty()) path.sections.push_back(std::move(section));
     }
+    if (exam() != nullptr) path.sections.push_back({texts_of("kind.exam"), {exam()}});
     topics_.push_back(std::move(path));
 }
 
@@ -221,6 +226,17 @@ const CourseItem* Course::find(std::string_view key) const {
 const CourseItem* Course::item_at(const std::string& path) const {
     const auto found = std::ranges::find_if(items_, [&](const auto& entry) { return entry.second.path == path; });
     return path.empty() || found == items_.end() ? nullptr : &found->second;
+}
+
+const CourseItem* Course::exam() const {
+    return find(item_key(ItemKind::Exam, kExamId));
+}
+
+const CourseItem* Course::lesson_about(std::string_view idea) const {
+    for (const CourseItem* item : core_path().items()) {
+        if (std::ranges::count(item->teaches, idea) > 0) return item;
+    }
+    return nullptr;
 }
 
 const CourseItem* Course::after(const CourseItem* item, const Topic* list) const {
@@ -285,6 +301,7 @@ std::string Course::title(const CourseItem& item, const Language& language) cons
         case ItemKind::Trace: return std::string(catalog.get("trace." + item.id));
         case ItemKind::Experiment:
             return experiment(item).title.empty() ? item.id : localized_text(experiment(item).title, language.code);
+        case ItemKind::Exam: return std::string(catalog.get("paper.title"));
         case ItemKind::Scenario: break;
     }
     const auto scenario = std::ranges::find(scenarios_.scenarios(), item.id, &LibraryScenario::id);
@@ -308,6 +325,7 @@ std::string Course::about(const CourseItem& item, const Language& language) cons
 Action Course::action_to_open(const CourseItem& item, std::optional<std::size_t> chapter) const {
     if (item.kind == ItemKind::Challenge)
         return OpenTask{static_cast<std::size_t>(exercise(item) - practice_.shipped().exercises.data())};
+    if (item.kind == ItemKind::Exam) return OpenExam{};
     if (item.kind != ItemKind::Question) return OpenLesson{item.path, chapter};
     const auto index = std::ranges::find(lesson::kQuestionKinds, item.id) - lesson::kQuestionKinds.begin();
     return OpenRandomQuestion{static_cast<lesson::QuestionKind>(index)};

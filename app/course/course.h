@@ -11,10 +11,10 @@
 
 namespace app {
 
-enum class ItemKind : std::uint8_t { Lesson, Scenario, Challenge, Question, Counterexample, Trace, Experiment };
+enum class ItemKind : std::uint8_t { Lesson, Scenario, Challenge, Question, Counterexample, Trace, Experiment, Exam };
 // In the order of ItemKind. The course file, links, the progress file and catalog keys ("kind.NAME") use these names.
-inline constexpr std::array<std::string_view, 7> kItemKinds{"lesson", "scenario", "challenge", "question",
-                                                            "breaks", "trace",    "lab"};
+inline constexpr std::array<std::string_view, 8> kItemKinds{"lesson", "scenario", "challenge", "question",
+                                                            "breaks", "trace",    "lab",       "exam"};
 
 // Returns a key such as "lesson=walkthrough", which is also the link to a shipped item.
 std::string item_key(ItemKind kind, std::string_view id);
@@ -22,7 +22,7 @@ std::string item_key(ItemKind kind, std::string_view id);
 struct CourseItem {
     ItemKind kind{};
     std::string id;      // the path for a lesson from outside the assets
-    std::string path;    // empty for challenges and questions
+    std::string path;    // empty for challenges, questions and the exam
     int minutes = 0;     // an estimate; 0: unknown
     std::string picture; // the key of an item whose picture it borrows; may be empty
 
@@ -69,13 +69,16 @@ class Course {
     const std::optional<file::Problem>& problem() const { return problem_; }
     // Those of the file, and then "own", "scenarios" and the core path.
     const std::vector<Topic>& topics() const { return topics_; }
-    // The core path has a section with the core items of each topic.
+    // The core path has a section with the core items of each topic, and ends with the exam.
     const Topic& core_path() const { return topics_.back(); }
     // These return nullptr if there is none. An item's own topic is the first one that lists it.
     const Topic* topic(std::string_view id) const;
     const Topic* topic_of(const CourseItem* item) const;
     const CourseItem* find(std::string_view key) const;
     const CourseItem* item_at(const std::string& path) const;
+    const CourseItem* exam() const;
+    // Returns the first item of the core path that teaches the idea.
+    const CourseItem* lesson_about(std::string_view idea) const;
 
     // Returns the item that follows, or nullptr at the end. A `list` such as a lecture plan decides the order if it has
     // the item. Otherwise a core item leads along the core path, and any other one through the rest of its topic.

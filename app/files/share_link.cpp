@@ -22,7 +22,7 @@ constexpr std::array<std::string_view, 12> kParameters{
     "run=", "lesson=", "scenario=", "breaks=", "challenge=", "beat=",
     "at=",  "lang=",   "theme=",    "tab=",    "why=",       "panels="};
 
-constexpr std::array<std::string_view, 5> kPageParameters{"lab=", "place=", "topic=", "question=", "trace="};
+constexpr std::array<std::string_view, 6> kPageParameters{"lab=", "place=", "topic=", "question=", "trace=", "exam="};
 
 bool is_word_char(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';

@@ -232,6 +232,11 @@ void Practice::record_answer() {
     if ((task_->is_homework ? answered : quiz.right_count()) == quiz.count()) work.finished[id] = 0;
 }
 
+std::optional<FileProblem> Practice::save_exam_try(ExamTry exam) {
+    progress_.set_exam(std::move(exam));
+    return progress_.save();
+}
+
 void Practice::make_challenge(file::Scenario start, sim::World world) {
     challenge_maker_.emplace(std::move(start), std::move(world), *languages_);
 }

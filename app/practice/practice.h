@@ -62,6 +62,10 @@ class Practice {
     // Call when any text has been saved or copied.
     std::optional<FileProblem> note_exported(std::string_view text);
 
+    const ExamTry& exam_try() const { return progress_.exam(); }
+    // Returns a problem if the progress cannot be saved.
+    std::optional<FileProblem> save_exam_try(ExamTry exam);
+
     // --- A student's homework ---
 
     // The latest first.

@@ -78,7 +78,25 @@ Work read_work(const json& object) {
     return work;
 }
 
+ExamTry read_exam(const json& object) {
+    ExamTry exam{count_in(member_of(object, "number")), member_of(object, "finished") == json(true)};
+    const json answers = member_of(object, "answers");
+    for (const auto& [id, answer] : answers.items()) {
+        if (answer.is_string()) exam.answers[id] = answer.get<std::string>();
+    }
+    return exam;
+}
+
+json write_exam(const ExamTry& exam) {
+    return {{"number", exam.number}, {"finished", exam.is_finished}, {"answers", exam.answers}};
+}
+
 } // namespace
+
+std::string ExamTry::answer_to(std::string_view id) const {
+    const auto found = answers.find(id);
+    return found == answers.end() ? "" : found->second;
+}
 
 Rating Work::rating_of(const practice::Exercise& exercise) const {
     const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
@@ -91,6 +109,7 @@ Rating Work::rating_of(const practice::Exercise& exercise) const {
 PracticeProgress::PracticeProgress(std::filesystem::path file) : file_(std::move(file)) {
     const json root = read_json(file_);
     homework_ = strings_in(member_of(root, "homework"));
+    exam_ = read_exam(member_of(root, "exam"));
     const json all = member_of(root, "work");
     for (const auto& [key, work] : all.items())
         work_[key] = read_work(work);
@@ -109,6 +128,11 @@ const Work& PracticeProgress::find(const std::string& key) const {
 void PracticeProgress::set_homework(std::vector<std::string> files) {
     homework_ = std::move(files);
     is_homework_edited_ = true;
+}
+
+void PracticeProgress::set_exam(ExamTry exam) {
+    exam_ = std::move(exam);
+    is_exam_edited_ = true;
 }
 
 bool PracticeProgress::is_handed_in(const std::string& key_prefix) const {
@@ -135,7 +159,8 @@ std::optional<FileProblem> PracticeProgress::save() {
     }
     edited_key_.clear();
     const json homework = std::exchange(is_homework_edited_, false) ? json(homework_) : member_of(stored, "homework");
-    const json root{{"homework", homework}, {"work", all}};
+    const json exam = std::exchange(is_exam_edited_, false) ? write_exam(exam_) : member_of(stored, "exam");
+    const json root{{"homework", homework}, {"work", all}, {"exam", exam}};
     auto problem = write_user_file(file_, root.dump(-1, ' ', false, json::error_handler_t::replace) + '\n');
     return problem && std::exchange(problem_reported_, true) ? std::nullopt : problem;
 }

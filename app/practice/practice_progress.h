@@ -32,6 +32,16 @@ struct Work {
     Rating rating_of(const practice::Exercise& exercise) const;
 };
 
+// The latest try at the practice exam.
+struct ExamTry {
+    std::uint32_t number = 0; // chooses the questions; 0: there has been no try
+    bool is_finished = false;
+    std::map<std::string, std::string, std::less<>> answers = {}; // by the id of the question
+
+    // Returns an empty text if the question has no answer.
+    std::string answer_to(std::string_view id) const;
+};
+
 class PracticeProgress {
   public:
     // With an empty path, nothing is persisted. Invalid parts of the file are skipped.
@@ -51,12 +61,17 @@ class PracticeProgress {
     // Returns whether some work whose key begins like this has answers, and none is unfinished.
     bool is_handed_in(const std::string& key_prefix) const;
 
+    const ExamTry& exam() const { return exam_; }
+    void set_exam(ExamTry exam);
+
   private:
     std::filesystem::path file_;
     std::map<std::string, Work> work_;
     std::string edited_key_;
     std::vector<std::string> homework_;
     bool is_homework_edited_ = false;
+    ExamTry exam_;
+    bool is_exam_edited_ = false;
     Work no_work_;
     bool problem_reported_ = false;
 };

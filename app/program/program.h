@@ -101,6 +101,7 @@ class Program {
     void change_stack(std::size_t count, std::shared_ptr<Screen> added);
     std::shared_ptr<Screen> screen_of_place(const std::string& id);
     void open_page(const std::string& parameter);
+    void open_exam();
     const CourseItem* next_item() const;
     Document& document() const { return run_->document(); }
     PanelContext panel_context(const std::string& suggested_path, double seconds) const;

@@ -4,6 +4,7 @@
 #include "app/program/program.h"
 #include "app/ui/learn/topic_screen.h"
 #include "app/ui/places.h"
+#include "app/ui/practice/exam_screen.h"
 
 namespace app {
 
@@ -52,6 +53,13 @@ void Program::open_page(const std::string& parameter) {
     show_error(view_state_, "error.link_part", parameter);
 }
 
+void Program::open_exam() {
+    auto source = load_exam_source(assets_);
+    if (const auto* problem = std::get_if<file::Problem>(&source))
+        return show_error(view_state_, "error.open", problem->location + ": " + problem->message);
+    push(std::make_shared<ExamScreen>(workspace_, std::get<ExamSource>(std::move(source))));
+}
+
 // Follows the list from which the user came, such as a lecture plan.
 const CourseItem* Program::next_item() const {
     const auto list = std::find_if(stack_.rbegin(), stack_.rend(),
@@ -71,6 +79,7 @@ void Program::handle(const NavigationAction& action) {
                    [&](const ShowPlace& place) { open_page("place=" + place.id); },
                    [&](const ShowTopic& topic) { open_page("topic=" + topic.id); },
                    [&](ShowRun) { push(run_); },
+                   [&](OpenExam) { open_exam(); },
                    [&](OpenNextItem) {
                        if (const CourseItem* next = next_item()) return apply(course_.action_to_open(*next, 0));
                        apply(screen().item() == nullptr ? Action(GoBack{}) : ShowPlace{screen().place()});

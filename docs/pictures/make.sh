@@ -57,10 +57,12 @@ settle() {
 }
 
 # open_window SETTINGS ARGUMENT…: starts the program. SETTINGS are members of settings.json; they may be empty.
+# If the variable `practice` is set, it is the content of practice.json.
 open_window() {
     local window
     rm -rf "$XDG_CONFIG_HOME" "$XDG_STATE_HOME"
-    mkdir -p "$XDG_CONFIG_HOME/raftarium"
+    mkdir -p "$XDG_CONFIG_HOME/raftarium" "$XDG_STATE_HOME/raftarium"
+    [[ -z ${practice:-} ]] || echo "$practice" >"$XDG_STATE_HOME/raftarium/practice.json"
     cat >"$XDG_CONFIG_HOME/raftarium/settings.json" <<END
 { "language": "en", "theme": "light", "reduced_motion": true, "timeline": false, "tabs": ["events", "why"],
   "window": { "at": [0, 0, $width, $height] }${1:+, $1} }
@@ -221,6 +223,16 @@ picture_challenge() {
 picture_exam_logs() {
     open_window '' '#challenge=all'
     dismiss 335 140
+    save
+}
+
+# The student gives the second answer to every question.
+picture_exam_result() {
+    practice='{ "exam": { "number": 1 } }' open_window '' '#exam=practice'
+    for _ in {1..20}; do press 2 Right; done
+    press Return
+    xdotool mousemove 2 400 click --repeat 6 5
+    settle
     save
 }
 

@@ -26,30 +26,12 @@ std::string status_key(MarkFlag flag) {
     return "marks." + std::string(practice::detail::kFlagNames[static_cast<std::size_t>(flag)]);
 }
 
-// `given` is empty if there is no answer.
-std::string verdict_text(const std::string& given, const std::string& right, const Catalog& catalog) {
-    return catalog.fill(given.empty()    ? "review.no_answer"
-                        : given == right ? "review.right_answer"
-                                         : "review.wrong_answer",
-                        {{"given", given}, {"right", right}});
-}
-
-TaskReview::Question review_question(const practice::Quiz& quiz, const std::string& given, const Catalog& catalog) {
-    const bool is_offered = practice::detail::is_offered(quiz, given);
-    const std::string shown = is_offered ? choice_text(quiz, given, catalog) : given.empty() ? "" : "?";
-    return {quiz,
-            given.empty()           ? TaskOutcome::Unanswered
-            : given == quiz.correct ? TaskOutcome::Right
-                                    : TaskOutcome::Wrong,
-            verdict_text(shown, choice_text(quiz, quiz.correct, catalog), catalog),
-            quiz_reason(quiz, catalog, is_offered ? given : ""), quiz_details(quiz, catalog)};
-}
-
 void review_questions(std::span<const practice::Quiz> quizzes, const practice::Answer& answer, const Catalog& catalog,
                       TaskReview& review) {
     std::string lost;
     for (std::size_t i = 0; i < quizzes.size(); ++i) {
-        review.questions.push_back(review_question(quizzes[i], i < answer.size() ? answer[i] : "", catalog));
+        review.questions.push_back(
+            {review_answer(quizzes[i], i < answer.size() ? answer[i] : "", catalog), quizzes[i]});
         if (review.questions.back().outcome != TaskOutcome::Right)
             lost += (lost.empty() ? "" : ", ") + std::to_string(i + 1);
     }
@@ -170,6 +152,23 @@ std::string short_note_text(const MarkRow& row, const Catalog& catalog) {
     for (const MarkFlag flag : row.flags)
         note.append(note.empty() ? "" : " · ").append(catalog.get(status_key(flag) + ".short"));
     return note;
+}
+
+std::string verdict_text(const std::string& given, const std::string& right, const Catalog& catalog) {
+    return catalog.fill(given.empty()    ? "review.no_answer"
+                        : given == right ? "review.right_answer"
+                                         : "review.wrong_answer",
+                        {{"given", given}, {"right", right}});
+}
+
+AnswerReview review_answer(const practice::Quiz& quiz, const std::string& given, const Catalog& catalog) {
+    const bool is_offered = practice::detail::is_offered(quiz, given);
+    const std::string shown = is_offered ? choice_text(quiz, given, catalog) : given.empty() ? "" : "?";
+    return {given.empty()           ? TaskOutcome::Unanswered
+            : given == quiz.correct ? TaskOutcome::Right
+                                    : TaskOutcome::Wrong,
+            verdict_text(shown, choice_text(quiz, quiz.correct, catalog), catalog),
+            quiz_reason(quiz, catalog, is_offered ? given : ""), quiz_details(quiz, catalog)};
 }
 
 TaskReview review_task(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,

@@ -30,14 +30,22 @@ std::string status_text(const MarkRow& row, const render::Catalog& catalog);
 std::string note_text(const MarkRow& row, const render::Catalog& catalog);
 std::string short_note_text(const MarkRow& row, const render::Catalog& catalog);
 
-// Its texts have **bold** words.
+// The texts of a review have **bold** words.
+struct AnswerReview {
+    TaskOutcome outcome = TaskOutcome::Unanswered;
+    std::string verdict; // the given and the right answer
+    std::string reason;
+    std::string details;
+};
+
+// `given` is empty if there is no answer.
+std::string verdict_text(const std::string& given, const std::string& right, const render::Catalog& catalog);
+// It may run the engine.
+AnswerReview review_answer(const practice::Quiz& quiz, const std::string& given, const render::Catalog& catalog);
+
 struct TaskReview {
-    struct Question {
+    struct Question : AnswerReview {
         practice::Quiz quiz;
-        TaskOutcome outcome = TaskOutcome::Unanswered;
-        std::string verdict; // the given and the right answer
-        std::string reason;
-        std::string details;
     };
     std::vector<std::string> findings;
     std::vector<Question> questions;

@@ -79,7 +79,7 @@ std::string core_path_progress(const Style& style, const Course& course) {
     for (const CourseItem* item : path) {
         if (course.is_done(*item)) {
             ++done;
-        } else {
+        } else if (item != course.exam()) {
             minutes_left += item->minutes;
         }
     }

@@ -6,7 +6,7 @@
 
 namespace app {
 
-// "3 of 22 done · 106 min left".
+// "3 of 22 done · 86 min to the exam".
 std::string core_path_progress(const Style& style, const Course& course);
 
 // The card fills the available width, and opens the page of the core path.

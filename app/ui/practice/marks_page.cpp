@@ -7,6 +7,7 @@
 
 #include "app/text/practice_text.h"
 #include "app/ui/practice/practice_screen.h"
+#include "app/ui/practice/quiz_widgets.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
 #include "raft/practice/student_names.h"

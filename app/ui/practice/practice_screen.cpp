@@ -3,7 +3,6 @@
 #include <imgui.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "app/text/practice_text.h"
 #include "app/ui/shared/cards.h"
@@ -13,7 +12,6 @@ namespace app {
 namespace {
 
 constexpr float kAssignmentWidth = 38; // em
-constexpr std::string_view kNextKey = "practice.next";
 
 void home_page(const PracticeContext& context) {
     const Style& style = context.style;
@@ -50,20 +48,7 @@ void home_page(const PracticeContext& context) {
 } // namespace
 
 bool page_button(const PracticeContext& context, const ActionButton& button) {
-    const Style& style = context.style;
-    const std::string label = style.imgui_label(button.key, button.key);
-    if (!button.begins_row) continue_row(style, label);
-    ImGui::BeginDisabled(!button.is_enabled);
-    const bool is_pressed = button.is_primary && button.is_enabled
-                                ? primary_button(style, label.c_str())
-                                : ImGui::Button(label.c_str(), {button_width(style, label), 0});
-    ImGui::EndDisabled();
-    PageKeys& keys = context.memory.keys;
-    const bool has_key = button.choice ? keys.choice == button.choice
-                                       : (keys.enter && button.is_primary) || (keys.next && button.key == kNextKey);
-    const bool is_pressed_by_key = has_key && button.is_enabled;
-    if (is_pressed_by_key) keys = {};
-    return is_pressed || is_pressed_by_key;
+    return page_button(context.style, context.memory.keys, button);
 }
 
 void action_button(const PracticeContext& context, const ActionButton& button, const Action& action) {
@@ -90,7 +75,8 @@ void PracticeScreen::enter() {
     } else {
         memory_.wants_more_questions = is_finished();
     }
-    if (practice_.page() == PracticePage::Assignment || (task() != nullptr && item() == nullptr))
+    if (practice_.page() == PracticePage::Assignment ||
+        (task() != nullptr && task()->source == OpenExercise::Source::Assignment))
         assignment_ = *practice_.assignment();
 }
 
@@ -156,8 +142,7 @@ bool PracticeScreen::apply(const Action& action, Actions& consequences) {
         practice_.apply(opening_);
         return true;
     }
-    if (const auto* next = action.get_if<ContinueLesson>()) memory_.keys = {.next = true, .enter = next->is_enter};
-    if (const auto* answer = action.get_if<ChooseAnswer>()) memory_.keys = {.choice = answer->choice};
+    note_key(memory_.keys, action);
     if (action.get_if<LessonBack>() != nullptr && task() != nullptr && !is_finished() &&
         std::holds_alternative<ChallengePlayer>(task()->player))
         consequences.emplace_back(UndoAnswer{});
@@ -170,8 +155,7 @@ bool PracticeScreen::apply(const Action& action, Actions& consequences) {
 
 ScreenLayout PracticeScreen::draw(const Style& style, const PanelContext& window, Actions& actions) {
     const PracticeContext context{style, practice_, memory_, actions, window};
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing,
-                        {std::round(style.em * 0.45F), std::round(style.em * (is_stacked(style) ? 0.3F : 0.5F))});
+    push_task_spacing(style);
     switch (context.practice.page()) {
         case PracticePage::Home: draw_column(style, "###home", kPageWidth, [&] { home_page(context); }); break;
         case PracticePage::Assignment:

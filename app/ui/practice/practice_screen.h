@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/session/session.h"
+#include "app/ui/practice/page_keys.h"
 #include "app/ui/shared/page_widgets.h"
 #include "app/ui/shared/screen.h"
 
@@ -18,14 +19,6 @@ struct ChallengeMemory {
     bool was_finished = true;                     // in the last frame; reopening a solved challenge does not replay it
     std::optional<double> replay_seconds;         // since the replay began; negative while it is about to
     std::optional<std::size_t> reviewed_turn;     // at which a student's run stands unless it is replayed
-};
-
-// The shortcut keys that the user has just pressed. When the page is next drawn, the matching button acts as if it had
-// been clicked.
-struct PageKeys {
-    bool next = false;
-    bool enter = false;
-    std::optional<std::size_t> choice = {}; // 0 for the key 1
 };
 
 // The state that the pages keep between frames.
@@ -95,16 +88,7 @@ class PracticeScreen final : public Screen {
     PracticeMemory memory_;
 };
 
-// A button continues the row of the last item, unless `begins_row`.
-struct ActionButton {
-    std::string_view key; // the catalog key of its label, and its id
-    bool is_enabled = true;
-    bool is_primary = false;
-    bool begins_row = false;
-    std::optional<std::size_t> choice = {}; // it is this answer to a question, counted from 0
-};
-// Draws the button, and returns whether the user has clicked it or pressed its key. The key is a digit for a choice,
-// Enter for the primary button, and → for Next.
+// The same as in page_keys.h, with the keys of the context.
 bool page_button(const PracticeContext& context, const ActionButton& button);
 // Adds the action if the button is pressed.
 void action_button(const PracticeContext& context, const ActionButton& button, const Action& action);
@@ -125,7 +109,5 @@ void review_page(const PracticeContext& context);
 // The parts of that page that stand beside a student's run.
 void review_panel(const PracticeContext& context);
 void review_buttons(const PracticeContext& context);
-
-render::Color outcome_color(const render::Theme& theme, TaskOutcome outcome);
 
 } // namespace app

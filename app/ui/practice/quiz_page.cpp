@@ -1,14 +1,11 @@
 // The page of a question: the logs and perhaps a message, and beside them the choices.
-#include <fmt/format.h>
 #include <imgui.h>
 #include <imgui_internal.h>
-
-#include <algorithm>
-#include <cmath>
 
 #include "app/text/practice_text.h"
 #include "app/text/quiz_text.h"
 #include "app/ui/practice/practice_screen.h"
+#include "app/ui/practice/quiz_widgets.h"
 #include "app/ui/shared/sentence_symbols.h"
 #include "app/ui/shared/widgets.h"
 
@@ -17,101 +14,23 @@ namespace {
 
 using practice::Quiz;
 
-constexpr float kFactsWidth = 40; // em
-
-float table_height(const Style& style, std::size_t rows, const Quiz& quiz) {
-    const bool is_crowded = quiz.is_about_message() && rows > 3;
-    const float pitch = is_stacked(style) ? (is_crowded ? 1.8F : 2.5F) : (is_crowded ? 3.2F : 4.0F);
-    return style.em * (1.3F + pitch * static_cast<float>(rows));
-}
-
-// It includes what the answer adds to the table, so that nothing else moves then.
-float reserved_height(const Style& style, const QuizPlayer& player) {
-    const Quiz& quiz = player.quiz();
-    std::size_t rows = player.table().rows.size();
-    if (quiz.is_about_rejection()) rows = 2;
-    if (std::holds_alternative<raft::AppendEntries>(quiz.message.body)) rows = 3;
-    return table_height(style, rows, quiz) + (quiz.kind == Quiz::Kind::Safe ? 1.8F * style.em : 0);
-}
-
-void draw_quiz_logs(const Style& style, const QuizPlayer& player) {
-    const render::TermTable& table = player.table();
-    const float top = ImGui::GetCursorPosY();
-    const float reserved = reserved_height(style, player);
-    const float height = table.safe ? reserved : table_height(style, table.rows.size(), player.quiz());
-    scene_item(style, render::term_table_scene(table, plain_view(style), {ImGui::GetContentRegionAvail().x, height}));
-    ImGui::SetCursorPosY(top);
-    ImGui::Dummy({1, std::round(reserved)});
-}
-
-void draw_facts(const Style& style, const Quiz& quiz) {
-    const std::vector<std::string> facts = quiz_facts(quiz, style.catalog);
-    if (facts.empty()) return;
-    const float size = is_stacked(style) ? kSmall : kTitle;
-    prose(style, facts.front(), style.theme.text, size);
-    tinted_box(style, style.theme.accent, [&] { prose(style, facts.back(), style.theme.text, size); });
-}
-
-// If the panes are stacked, the panel has the texts, because their height varies.
-void draw_quiz_picture(const Style& style, const QuizPlayer& player) {
-    if (is_stacked(style)) return draw_quiz_logs(style, player);
-    const ImVec2 space = ImGui::GetContentRegionAvail();
-    const float height = reserved_height(style, player) + style.em * (player.quiz().is_about_message() ? 13.0F : 2.0F);
-    ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), std::round((space.y - height) * 0.4F)));
-    draw_quiz_logs(style, player);
-    const float width = std::min(space.x, kFactsWidth * style.em);
-    ImGui::SetCursorPosX(ImGui::GetCursorPosX() + std::round((space.x - width) / 2));
-    ImGui::BeginChild("###facts", {width, 0}, ImGuiChildFlags_AutoResizeY);
-    draw_facts(style, player.quiz());
-    prose(style, quiz_legend(player.quiz(), style.catalog), style.theme.muted_text, kSmall);
-    ImGui::EndChild();
-}
-
-// A digit picks the choice at that position, unless the choices are numbers themselves.
-bool is_chosen_by_digit(const PracticeContext& context, const Quiz& quiz, const std::string& choice) {
-    const std::optional<std::size_t> position = context.memory.keys.choice;
-    // The table of commands has no key 0, because no node has that number.
-    const bool is_zero_typed =
-        context.window.view_state.dialog == Dialog::None && ImGui::GetIO().InputQueueCharacters.contains('0');
-    if (!position) return is_zero_typed && choice == "0";
-    const auto is_number = [](const std::string& text) { return text.front() >= '0' && text.front() <= '9'; };
-    if (std::ranges::any_of(quiz.choices, is_number)) return choice == std::to_string(*position + 1);
-    return *position < quiz.choices.size() && choice == quiz.choices[*position];
-}
-
-void draw_quiz_choices(const PracticeContext& context, const QuizPlayer& player) {
-    const Quiz& quiz = player.quiz();
-    const bool is_set = quiz.kind == Quiz::Kind::Electable;
+void draw_choices(const PracticeContext& context, const QuizPlayer& player) {
     const bool is_homework = context.practice.task().is_homework;
+    // A set of nodes is an answer only when the student has it checked.
+    const bool needs_check = player.quiz().kind == Quiz::Kind::Electable && !is_homework;
     std::string& draft = context.memory.chosen_nodes;
-    const std::string chosen = player.given() != nullptr ? *player.given() : is_set ? draft : "";
-    const bool is_final = player.given() != nullptr && !is_homework;
-    const char* const padding = quiz.choices.size() <= 2 ? "     " : context.style.touch_size > 0 ? "" : " ";
-    for (const std::string& choice : quiz.choices) {
-        const std::string label =
-            fmt::format("{0}{1}{0}###choice_{2}", padding, choice_text(quiz, choice, context.style.catalog), choice);
-        if (&choice != &quiz.choices.front()) continue_row(context.style, label);
-        const bool is_chosen = is_set ? chosen.find(choice) != std::string::npos : chosen == choice;
-        const bool is_correct = is_set ? quiz.correct.find(choice) != std::string::npos : quiz.correct == choice;
-        const bool is_marked = is_final && (is_chosen || is_correct);
-        const render::Theme& theme = context.style.theme;
-        ImGui::BeginDisabled(is_final && !is_marked);
-        const bool is_pressed = segment_button(context.style, label, is_chosen,
-                                               !is_marked   ? theme.text
-                                               : is_correct ? theme.leader_text
-                                                            : theme.trouble_text);
-        ImGui::EndDisabled();
-        if (is_final || !(is_pressed || is_chosen_by_digit(context, quiz, choice))) continue;
-        std::string answer = is_set ? chosen + choice : choice;
-        if (is_set && is_chosen) std::erase(answer, choice.front());
-        if (is_set) std::ranges::sort(answer);
-        if (is_set && !is_homework) {
-            draft = answer;
-        } else {
-            context.actions.emplace_back(GiveAnswer{answer});
-        }
-    }
     if (player.given() != nullptr) draft.clear();
+    const std::optional<std::string> answer =
+        quiz_choices(context.style, player.quiz(),
+                     {.chosen = player.given() != nullptr ? *player.given() : draft,
+                      .is_final = player.given() != nullptr && !is_homework,
+                      .digit = typed_digit(context.memory.keys, context.window.view_state)});
+    if (!answer) return;
+    if (needs_check) {
+        draft = *answer;
+    } else {
+        context.actions.emplace_back(GiveAnswer{*answer});
+    }
 }
 
 void draw_feedback(const PracticeContext& context, const QuizPlayer& player) {
@@ -168,9 +87,9 @@ void draw_quiz_panel(const PracticeContext& context, const QuizPlayer& player) {
     if (!is_stacked(style)) title_text(style, exercise_title(exercise, style.language, style.catalog));
     if (!is_stacked(style)) prose(style, context.text(exercise.text), style.theme.muted_text);
     draw_quiz_progress(context, player);
-    if (is_stacked(style)) draw_facts(style, player.quiz());
+    if (is_stacked(style)) draw_quiz_facts(style, player.quiz());
     prose(style, quiz_question(player.quiz(), style.catalog), style.theme.text);
-    draw_quiz_choices(context, player);
+    draw_choices(context, player);
     if (player.given() != nullptr) return draw_feedback(context, player);
     if (!is_stacked(style)) return;
     prose(style, context.text(exercise.text), style.theme.muted_text, kSmall);
@@ -211,16 +130,16 @@ void draw_quiz_buttons(const PracticeContext& context, const QuizPlayer& player)
 
 void quiz_page(const PracticeContext& context, const QuizPlayer& player) {
     const SymbolScope symbols(context.style, raft::kMaxNodes);
-    const float picture_height = reserved_height(context.style, player) + 0.6F * context.style.em;
-    draw_panes(
-        context.style, context.practice.task().exercise.id + std::to_string(player.number()),
-        {[&] { draw_quiz_picture(context.style, player); },
-         [&] {
-             draw_quiz_panel(context, player);
-             const bool is_random = context.practice.task().source == OpenExercise::Source::Random;
-             next_item_row(context, is_random ? context.window.is_finished : player.answer().size() == player.count());
-         },
-         [&] { draw_quiz_buttons(context, player); }, std::min(picture_height, ImGui::GetIO().DisplaySize.y * 0.42F)});
+    draw_panes(context.style, context.practice.task().exercise.id + std::to_string(player.number()),
+               {[&] { draw_quiz_picture(context.style, player.quiz(), player.table()); },
+                [&] {
+                    draw_quiz_panel(context, player);
+                    const bool is_random = context.practice.task().source == OpenExercise::Source::Random;
+                    next_item_row(context,
+                                  is_random ? context.window.is_finished : player.answer().size() == player.count());
+                },
+                [&] { draw_quiz_buttons(context, player); },
+                quiz_picture_height(context.style, player.quiz(), player.table())});
 }
 
 } // namespace app

@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include "app/practice/quiz_table.h"
-#include "app/text/quiz_text.h"
 #include "app/ui/practice/practice_screen.h"
+#include "app/ui/practice/quiz_widgets.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
 
@@ -19,19 +18,6 @@ const TaskReview* shown_review(const PracticeContext& context) {
     const auto& reviews = context.practice.teaching().review().by_language;
     const auto found = reviews.find(context.style.language);
     return found == reviews.end() ? nullptr : &found->second;
-}
-
-void draw_reviewed_question(const Style& style, const TaskReview::Question& question) {
-    const render::TermTable table = table_of(question.quiz);
-    const float height = style.em * (1.3F + 2.5F * static_cast<float>(table.rows.size()));
-    scene_item(style, render::term_table_scene(table, plain_view(style), {ImGui::GetContentRegionAvail().x, height}));
-    for (const std::string& fact : quiz_facts(question.quiz, style.catalog))
-        prose(style, fact, style.theme.text);
-    prose(style, quiz_question(question.quiz, style.catalog), style.theme.text);
-    const render::Color color = outcome_color(style.theme, question.outcome);
-    tinted_box(style, color, [&] { prose(style, question.verdict, color); });
-    prose(style, question.reason, style.theme.text);
-    prose(style, question.details, style.theme.muted_text, kSmall);
 }
 
 void draw_review(const PracticeContext& context, const TaskReview& review) {
@@ -51,7 +37,8 @@ void draw_review(const PracticeContext& context, const TaskReview& review) {
                                                                {"count", std::to_string(review.questions.size())}}));
         }
         ImGui::PushID(static_cast<int>(i));
-        draw_reviewed_question(style, review.questions[i]);
+        draw_asked_quiz(style, review.questions[i].quiz);
+        draw_answer_review(style, review.questions[i]);
         ImGui::PopID();
     }
 }
@@ -89,12 +76,6 @@ void draw_student(const PracticeContext& context) {
 }
 
 } // namespace
-
-render::Color outcome_color(const render::Theme& theme, TaskOutcome outcome) {
-    // In the order of TaskOutcome.
-    return std::array{theme.leader_text,  theme.candidate_text, theme.trouble_text,
-                      theme.trouble_text, theme.muted_text,     theme.client_text}[static_cast<std::size_t>(outcome)];
-}
 
 void review_panel(const PracticeContext& context) {
     draw_student(context);

@@ -44,6 +44,11 @@ bool is_stacked(const Style& style) {
     return screen.x < screen.y || screen.x < style.em * 36;
 }
 
+void push_task_spacing(const Style& style) {
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing,
+                        {std::round(style.em * 0.45F), std::round(style.em * (is_stacked(style) ? 0.3F : 0.5F))});
+}
+
 void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
     const float em = style.em;
     render::Rect picture = rest_of_window();

@@ -15,6 +15,9 @@ namespace app {
 // Returns whether the panel is below the picture, as on a phone.
 bool is_stacked(const Style& style);
 
+// Sets the narrow spacing between the items of a task's page. The caller ends it with ImGui::PopStyleVar().
+void push_task_spacing(const Style& style);
+
 struct Panes {
     std::function<void()> picture; // may scroll
     std::function<void()> panel;   // scrolls

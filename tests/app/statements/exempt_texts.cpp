@@ -13,7 +13,7 @@ const Registration kExemptTexts([](Registry& registry) {
         "break.title_of_fault", "break.title_of_mistake", "break.title_of_rule", "break.title_of_several",
         "course.again", "course.continue", "course.continue_at", "course.minutes", "course.minutes_left",
         "course.to_topic", "hand.does", "hand.does.finger",
-        "help.language", "kind.breaks.next", "kind.challenge.next", "kind.lab.next", "kind.lesson.next",
+        "help.language", "kind.breaks.next", "kind.challenge.next", "kind.exam.next", "kind.lab.next", "kind.lesson.next",
         "kind.question.next", "kind.scenario.next", "kind.trace.next", "setup.name"});
     // Commands, and questions to the user. They name their objects, and claim nothing about them.
     registry.labels({
@@ -38,7 +38,7 @@ const Registration kExemptTexts([](Registry& registry) {
         "lesson.goes_on.finger", "lesson.outcome", "lesson.outcome_other", "lesson.outcome_right",
         "lesson.pace_automatic", "lesson.plays_until", "lesson.print_choices", "lesson.waits_for",
         "lesson.waits_for_answer", "lesson.you_said", "practice.line_found", "practice.line_is_right",
-        "practice.line_recorded", "practice.par_about", "practice.par_result"});
+        "practice.line_recorded", "practice.par_about", "practice.par_result", "paper.answered", "paper.lesson"});
     // clang-format on
 });
 

@@ -1,0 +1,158 @@
+#include "app/practice/exam.h"
+
+#include <algorithm>
+#include <numeric>
+#include <random>
+
+#include "app/lesson/counterexample.h"
+#include "app/lesson/lesson_library.h"
+#include "app/practice/quiz_table.h"
+
+namespace app {
+namespace {
+
+std::string idea_in(const std::string& id) {
+    return id.substr(0, id.rfind('-'));
+}
+
+bool is_situation(const lesson::Chapter& chapter) {
+    if (chapter.steps.size() < 2 || !chapter.steps[1].question) return false;
+    return std::ranges::all_of(chapter.steps[1].question->choices,
+                               [](const lesson::Choice& choice) { return choice.kind == lesson::Choice::Kind::Text; });
+}
+
+// Sorting by this key shuffles. Unlike std::shuffle, it gives a stored try the same order with every compiler.
+std::uint64_t shuffle_key(std::uint32_t try_number, const std::string& id) {
+    return practice::hash_of_text(try_number, id);
+}
+
+ExamSituation play_situation(const lesson::Lesson& situations, const lesson::Chapter& chapter,
+                             std::uint32_t try_number) {
+    lesson::Lesson alone = situations;
+    alone.title = chapter.title;
+    alone.chapters = {chapter};
+    lesson::CompiledLesson compiled = lesson::compile(std::move(alone));
+    sim::World world = compiled.episodes.front().run().at(compiled.steps.front().end);
+    std::vector<std::size_t> order(chapter.steps[1].question->choices.size());
+    std::iota(order.begin(), order.end(), std::size_t{0});
+    std::ranges::sort(order, {}, [&](std::size_t choice) {
+        return shuffle_key(try_number, chapter.id + ' ' + std::to_string(choice));
+    });
+    return {std::move(compiled), std::move(world), std::move(order)};
+}
+
+AnswerReview review_situation(const ExamSituation& situation, const std::string& given, const Language& language) {
+    const lesson::Question& question = situation.question();
+    const std::size_t correct = situation.lesson.steps[1].question->correct;
+    AnswerReview review{.reason = localized_text(question.explanation, language.code)};
+    std::string given_text;
+    for (std::size_t choice = 0; choice < question.choices.size(); ++choice) {
+        if (given != ExamSituation::answer_of(choice)) continue;
+        given_text = localized_text(question.choices[choice].text, language.code);
+        review.outcome = choice == correct ? TaskOutcome::Right : TaskOutcome::Wrong;
+    }
+    review.verdict =
+        verdict_text(given_text, localized_text(question.choices[correct].text, language.code), language.catalog);
+    return review;
+}
+
+} // namespace
+
+std::variant<ExamSource, file::Problem> load_exam_source(const std::filesystem::path& assets) {
+    const std::string generated_path = (assets / "exam" / "generated.json").string();
+    const std::string situations_path = (assets / "exam" / "situations.json").string();
+    const auto in_file = [](const std::string& path, const file::Problem& problem) {
+        return file::Problem{path + ": " + problem.location, problem.message};
+    };
+
+    const auto tasks = load_lesson(generated_path);
+    if (const auto* problem = std::get_if<file::Problem>(&tasks)) return in_file(generated_path, *problem);
+    auto generated = practice::assignment_of(std::get<LoadedLesson>(tasks).lesson, {});
+    if (const auto* problem = std::get_if<file::Problem>(&generated)) return in_file(generated_path, *problem);
+    auto situations = load_lesson(situations_path);
+    if (const auto* problem = std::get_if<file::Problem>(&situations)) return in_file(situations_path, *problem);
+
+    ExamSource source{std::get<practice::Assignment>(std::move(generated)),
+                      std::get<LoadedLesson>(std::move(situations)).lesson};
+    for (const practice::Exercise& exercise : source.generated.exercises) {
+        if (exercise.task.cases.empty())
+            return in_file(generated_path, {exercise.id, "expected a question with cases"});
+    }
+    for (const lesson::Chapter& chapter : source.situations.chapters) {
+        if (!is_situation(chapter))
+            return in_file(situations_path,
+                           {chapter.id, "expected a second step that asks, with texts as its choices"});
+    }
+    return source;
+}
+
+std::string ExamQuestion::correct_answer() const {
+    if (const auto* quiz = std::get_if<practice::Quiz>(&what)) return quiz->correct;
+    return ExamSituation::answer_of(std::get<ExamSituation>(what).lesson.steps[1].question->correct);
+}
+
+std::vector<ExamQuestion> exam_questions(const ExamSource& source, std::uint32_t try_number) {
+    std::vector<ExamQuestion> questions;
+    for (const practice::Exercise& exercise : source.generated.exercises) {
+        // The number of the try takes the place of a student's name.
+        std::vector<practice::Quiz> quizzes =
+            practice::quizzes_of(source.generated, exercise, std::to_string(try_number));
+        for (std::size_t i = 0; i < quizzes.size(); ++i)
+            questions.push_back(
+                {exercise.id + '.' + std::to_string(i + 1), idea_in(exercise.id), std::move(quizzes[i])});
+    }
+    std::map<std::string, std::vector<const lesson::Chapter*>> chapters_by_idea;
+    for (const lesson::Chapter& chapter : source.situations.chapters)
+        chapters_by_idea[idea_in(chapter.id)].push_back(&chapter);
+    for (const auto& [idea, chapters] : chapters_by_idea) {
+        const lesson::Chapter& chapter = *chapters[try_number % chapters.size()];
+        questions.push_back({chapter.id, idea, play_situation(source.situations, chapter, try_number)});
+    }
+    std::ranges::sort(questions, {},
+                      [&](const ExamQuestion& question) { return shuffle_key(try_number, question.id); });
+    return questions;
+}
+
+ExamTry next_try(const ExamTry& earlier) {
+    // The first number is random, so that the students of a class get different questions.
+    constexpr std::uint32_t kFirstNumbers = 1'000'000;
+    return {.number = (earlier.number == 0 ? std::random_device()() % kFirstNumbers : earlier.number) + 1};
+}
+
+ExamReview review_exam_answer(const ExamQuestion& question, const std::string& given, const Languages& languages) {
+    const auto* quiz = std::get_if<practice::Quiz>(&question.what);
+    ExamReview review{.is_right = given == question.correct_answer()};
+    for (const Language& language : languages.all()) {
+        review.by_language[language.code] =
+            quiz != nullptr ? review_answer(*quiz, given, language.catalog)
+                            : review_situation(std::get<ExamSituation>(question.what), given, language);
+    }
+    if (quiz != nullptr) review.run = practice::run_of(*quiz);
+    return review;
+}
+
+bool has_answer_lesson(const ExamQuestion& question, const ExamReview& review) {
+    const auto* quiz = std::get_if<practice::Quiz>(&question.what);
+    return quiz == nullptr || quiz->scenario || review.run;
+}
+
+lesson::CompiledLesson answer_lesson(const ExamQuestion& question, const ExamReview& review,
+                                     const Languages& languages) {
+    if (const auto* quiz = std::get_if<practice::Quiz>(&question.what))
+        return answer_lesson(*quiz, review.run, languages);
+    // The student has seen the answer, so the lesson does not ask again.
+    lesson::Lesson shown = std::get<ExamSituation>(question.what).lesson.lesson;
+    shown.chapters.front().steps[1].question.reset();
+    return lesson::compile(std::move(shown));
+}
+
+std::string question_as_text(const ExamQuestion& question, const Language& language) {
+    if (const auto* quiz = std::get_if<practice::Quiz>(&question.what))
+        return lesson::strip_markup(question_as_text(*quiz, language.catalog));
+    const auto& situation = std::get<ExamSituation>(question.what);
+    std::string text = localized_text(situation.text(), language.code);
+    append_sentence(text, localized_text(situation.question().text, language.code), language.catalog);
+    return lesson::strip_markup(text);
+}
+
+} // namespace app

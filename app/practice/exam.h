@@ -1,0 +1,71 @@
+// The practice exam: the questions of a try, and their review.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <variant>
+
+#include "app/practice/homework/review.h"
+#include "app/practice/practice_progress.h"
+#include "raft/lesson/compile.h"
+
+namespace app {
+
+// What the questions are drawn from. The id of each task and each chapter is IDEA-N, such as "persistence-2".
+struct ExamSource {
+    // A try has all questions of this assignment, in a variant of its own.
+    practice::Assignment generated;
+    // A try has one chapter for each idea of this lesson. The chapter's first step describes a situation, and its
+    // second step asks what follows.
+    lesson::Lesson situations;
+};
+
+// Reads the folder "exam" of the assets. The location of a problem begins with the file's path.
+std::variant<ExamSource, file::Problem> load_exam_source(const std::filesystem::path& assets);
+
+// A written question. The engine has played it, so it knows the right choice.
+struct ExamSituation {
+    lesson::CompiledLesson lesson;  // has only this chapter
+    sim::World world;               // at the end of the first step
+    std::vector<std::size_t> order; // in which the choices are offered
+
+    const lesson::Texts& text() const { return lesson.step(0).text; }
+    const lesson::Question& question() const { return *lesson.step(1).question; }
+    // An answer is the index of a choice in the file.
+    static std::string answer_of(std::size_t choice) { return std::to_string(choice); }
+};
+
+struct ExamQuestion {
+    std::string id; // unique in the try
+    std::string idea;
+    std::variant<practice::Quiz, ExamSituation> what;
+
+    std::string correct_answer() const;
+};
+
+// Returns the questions in a mixed order. Consecutive numbers never give the same situation for an idea that has
+// several.
+std::vector<ExamQuestion> exam_questions(const ExamSource& source, std::uint32_t try_number);
+
+// Returns a try without answers that follows `earlier`.
+ExamTry next_try(const ExamTry& earlier);
+
+struct ExamReview {
+    bool is_right = false;
+    std::map<std::string, AnswerReview, std::less<>> by_language;
+    std::optional<practice::PlayedRun> run = {}; // see practice::run_of
+};
+
+// Runs the engine. `given` is empty if there is no answer.
+ExamReview review_exam_answer(const ExamQuestion& question, const std::string& given, const Languages& languages);
+
+// Returns whether a run shows the answer. Logs that cannot occur have none.
+bool has_answer_lesson(const ExamQuestion& question, const ExamReview& review);
+// Requires has_answer_lesson().
+lesson::CompiledLesson answer_lesson(const ExamQuestion& question, const ExamReview& review,
+                                     const Languages& languages);
+
+// The whole question as plain text, for screen readers.
+std::string question_as_text(const ExamQuestion& question, const Language& language);
+
+} // namespace app

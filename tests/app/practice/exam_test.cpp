@@ -1,0 +1,186 @@
+// The practice exam: its questions, a try, and the result.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "app/lesson/lesson_library.h"
+#include "app/ui/practice/exam_screen.h"
+#include "tests/app/interface.h"
+
+namespace app_tests {
+namespace {
+
+using testing::HasSubstr;
+
+const app::ExamScreen& exam_of(Interface& ui) {
+    return dynamic_cast<const app::ExamScreen&>(ui.program().screen());
+}
+
+app::ExamSource shipped_source() {
+    return std::get<app::ExamSource>(app::load_exam_source(assets()));
+}
+
+// The first try of a student has a random number, so a test begins with a stored one.
+void store_try(const TempFolder& folder, int number) {
+    std::filesystem::create_directory(folder.path() / "state");
+    std::ofstream(folder.path() / "state" / "practice.json") << R"({"exam": {"number": )" << number << "}}";
+}
+
+void click_answer(Interface& ui, const std::string& answer, bool is_set) {
+    if (!is_set) return ui.choose({"choice_" + answer});
+    for (const char node : answer)
+        ui.choose({std::string("choice_") + node});
+}
+
+void answer_correctly(Interface& ui) {
+    const app::ExamQuestion& question = *exam_of(ui).shown_question();
+    const auto* quiz = std::get_if<practice::Quiz>(&question.what);
+    click_answer(ui, question.correct_answer(), quiz != nullptr && quiz->kind == practice::Quiz::Kind::Electable);
+}
+
+void answer_wrongly(Interface& ui) {
+    const app::ExamQuestion& question = *exam_of(ui).shown_question();
+    const auto* quiz = std::get_if<practice::Quiz>(&question.what);
+    const std::vector<std::string> choices = quiz != nullptr ? quiz->choices : std::vector<std::string>{"0", "1"};
+    click_answer(ui, choices[choices[0] == question.correct_answer() ? 1 : 0], false);
+}
+
+TEST(Exam, asks_about_the_ideas_that_it_declares_and_each_try_is_new) {
+    Interface ui({.page = "place=learn"});
+    const std::vector<std::string>& needs = ui.program().course().exam()->needs;
+    const app::ExamSource source = shipped_source();
+    std::set<std::string> earlier;
+    for (std::uint32_t number = 1; number <= 5; ++number) {
+        std::set<std::string> ideas;
+        std::set<std::string> texts;
+        std::size_t repeated = 0;
+        const std::vector<app::ExamQuestion> questions = app::exam_questions(source, number);
+        for (const app::ExamQuestion& question : questions) {
+            ideas.insert(question.idea);
+            const std::string text = app::question_as_text(question, languages().get("en"));
+            texts.insert(text);
+            repeated += earlier.count(text);
+        }
+        EXPECT_THAT(ideas, testing::UnorderedElementsAreArray(needs));
+        EXPECT_EQ(texts.size(), questions.size());
+        EXPECT_EQ(repeated, 0U) << number;
+        earlier = texts;
+    }
+    for (const app::Language& language : languages().all()) {
+        for (const std::string& idea : needs)
+            EXPECT_TRUE(language.catalog.contains("idea." + idea)) << idea;
+    }
+}
+
+TEST(Exam, the_engine_confirms_every_situation_and_its_answer_has_no_favourite_position) {
+    const app::ExamSource source = shipped_source();
+    for (const lesson::Defect& defect : lesson::check(source.situations).defects)
+        ADD_FAILURE() << defect.location << ": " << defect.message;
+    std::set<std::ptrdiff_t> positions;
+    for (std::uint32_t number = 1; number <= 4; ++number) {
+        for (const app::ExamQuestion& question : app::exam_questions(source, number)) {
+            const auto* situation = std::get_if<app::ExamSituation>(&question.what);
+            if (situation == nullptr) continue;
+            const std::size_t correct = std::stoul(question.correct_answer());
+            positions.insert(std::ranges::find(situation->order, correct) - situation->order.begin());
+        }
+    }
+    EXPECT_THAT(positions, testing::ElementsAre(0, 1, 2, 3));
+}
+
+TEST(Exam, shows_the_same_page_after_a_right_and_a_wrong_answer) {
+    std::array<std::vector<std::string>, 2> pages;
+    for (const bool is_right : {false, true}) {
+        const TempFolder folder;
+        store_try(folder, 7);
+        Interface ui({.folder = folder.path(), .page = "exam=practice"});
+        while (exam_of(ui).shown_question() != nullptr) {
+            if (is_right) {
+                answer_correctly(ui);
+            } else {
+                answer_wrongly(ui);
+            }
+            std::string page = ui.program().screen_reader_text();
+            for (const Interface::Item& control : ui.items())
+                page += control.label + (control.enabled ? "\n" : " (disabled)\n");
+            pages[is_right ? 1 : 0].push_back(page);
+            ui.click("practice.next");
+        }
+    }
+    EXPECT_EQ(pages[0].size(), 20U);
+    EXPECT_EQ(pages[0], pages[1]);
+}
+
+TEST(Exam, keeps_its_answers_and_its_result_when_the_program_closes) {
+    const TempFolder folder;
+    store_try(folder, 3);
+    const app_tests::Setup setup{.folder = folder.path(), .page = "exam=practice"};
+    {
+        Interface ui(setup);
+        answer_wrongly(ui);
+        ui.click("practice.next");
+        answer_correctly(ui);
+    }
+    {
+        Interface ui(setup);
+        EXPECT_EQ(exam_of(ui).shown_question(), &exam_of(ui).questions()[2]);
+        ui.click("paper.overview");
+        ui.press("Enter");
+        ASSERT_FALSE(ui.program().screen().is_finished()) << "Enter does not finish while questions are open";
+        ui.click("paper.finish");
+    }
+    Interface ui(setup);
+    EXPECT_EQ(ui.program().screen_reader_text(), "1 of 20 right");
+    ui.click("paper.again");
+    ui.click("paper.overview");
+    EXPECT_EQ(ui.program().screen_reader_text(), "0 of 20 answered");
+}
+
+TEST(Exam, each_missed_question_leads_to_its_run_and_to_the_lesson_that_teaches_its_idea) {
+    const TempFolder folder;
+    store_try(folder, 2);
+    Interface ui({.folder = folder.path(), .page = "exam=practice"});
+    answer_correctly(ui);
+    ui.choose({"paper.overview", "paper.finish"});
+    EXPECT_FALSE(ui.exists("lesson_1"));
+    const std::vector<app::ExamQuestion> questions = exam_of(ui).questions();
+    for (std::size_t index = 1; index < questions.size(); ++index) {
+        const app::ExamQuestion& question = questions[index];
+        SCOPED_TRACE(question.id);
+        ui.choose({"lesson_" + std::to_string(index + 1)});
+        EXPECT_THAT(ui.program().screen().item()->teaches, testing::Contains(question.idea));
+        ui.apply(app::GoBack{});
+
+        const auto* quiz = std::get_if<practice::Quiz>(&question.what);
+        if (quiz != nullptr && quiz->kind == practice::Quiz::Kind::Possible && quiz->correct == "no") continue;
+        ui.choose({"show_" + std::to_string(index + 1)});
+        ASSERT_FALSE(ui.program().is_on_page());
+        EXPECT_THAT(ui.program().lesson()->lesson().defects, testing::IsEmpty());
+        while (!ui.program().is_on_page())
+            ui.program().apply(app::ContinueLesson{});
+        ui.run_frames();
+        ASSERT_EQ(ui.program().screen_reader_text(), "1 of 20 right");
+    }
+}
+
+TEST(Exam, practice_offers_it_and_the_exam_questions_before_the_challenges) {
+    Interface ui({.size = {393, 660}, .pointing_device = app::PointingDevice::Touch, .page = "place=practice"});
+    for (const char* card : {"exam=practice", "question=electable"})
+        EXPECT_LT(ui.rect_of(card).value().bottom(), 660) << card;
+    ui.choose({"exam=practice", "paper.begin"});
+    EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
+}
+
+TEST(Exam, a_damaged_file_is_named_with_its_problem) {
+    const TempFolder folder;
+    std::filesystem::copy(assets() / "exam", folder.path() / "exam");
+    std::filesystem::copy(assets() / "lessons" / "write-then-read.json", folder.path() / "exam" / "situations.json",
+                          std::filesystem::copy_options::overwrite_existing);
+    const auto problem = std::get<file::Problem>(app::load_exam_source(folder.path()));
+    EXPECT_THAT(problem.location, HasSubstr("situations.json"));
+    EXPECT_THAT(problem.message, HasSubstr("expected a second step that asks"));
+}
+
+} // namespace
+} // namespace app_tests
