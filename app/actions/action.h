@@ -478,12 +478,13 @@ struct ShowWhatBreaks {
     bool from_here = false; // the counterexample continues the open run
 };
 struct CancelSearch {};
+struct ReadLesson {}; // Opens or saves the reading page of the lesson.
 
 using FileAction =
     std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun, PasteRun,
                  ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun, ContinueEarlierRun,
                  CreateCluster, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch, PlayOn, WatchRun,
-                 WatchLesson, OfferTextFile, SaveTextFile>;
+                 WatchLesson, OfferTextFile, SaveTextFile, ReadLesson>;
 
 // --- Navigation between screens, handled by Program ---
 

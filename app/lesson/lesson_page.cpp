@@ -106,7 +106,7 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
     // From the end to the beginning, because a text may contain a placeholder's name.
     std::string html = replace_first(
         replace_first(replace_first(std::string(kHead), "{about}", about), "{title}", title), "{language}", code);
-    html += symbol_style() + "\n</head>\n<body>\n<h1>" + title + "</h1>\n<p>" + about + "</p>\n";
+    html += symbol_style() + "\n</head>\n<body>\n<main>\n<h1>" + title + "</h1>\n<p>" + about + "</p>\n";
     std::string previous_picture;
     std::optional<history::Run> episode;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
@@ -139,7 +139,7 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
         }
         html += "</figcaption>\n</figure>\n";
     }
-    return html + "</body>\n</html>\n";
+    return html + "</main>\n</body>\n</html>\n";
 }
 
 } // namespace app

@@ -7,6 +7,7 @@
 #include "app/os/system.h"
 #include "app/text/languages.h"
 #include "app/ui/lab/experiment_screen.h"
+#include "app/ui/shared/focus_watch.h"
 #include "app/ui/shared/shortcuts.h"
 
 namespace app {
@@ -47,6 +48,7 @@ Program::Program(Startup startup)
       open_clipboard_(std::move(startup.open_clipboard)),
       downloads_files_(startup.downloads_files),
       has_full_screen_(startup.has_full_screen),
+      has_reading_pages_(startup.has_reading_pages),
       is_embedded_(startup.is_embedded),
       settings_(startup.settings, startup.saved_settings.value_or(startup.settings), startup.folders.settings_file()),
       scenarios_(startup.assets),
@@ -206,9 +208,7 @@ void Program::frame(double seconds) {
                                        .is_on_page = is_on_page(),
                                        .has_own_picture = !top.picture_name().empty(),
                                        .offers_next_item = memory().offers_next_item});
-    const std::string path = suggested_path(view_state_.dialog);
-    window_.draw(style(), panel_context(path, elapsed), top, plan_top_bar(style(), top, can_go_back(), is_embedded_),
-                 actions);
+    draw_window(elapsed, actions);
     text_.glossary.show(style());
     // Dialogs are ImGui popups too, but do not count as menus.
     const bool menu_open = view_state_.dialog == Dialog::None && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);
@@ -217,6 +217,20 @@ void Program::frame(double seconds) {
     for (const Action& action : actions)
         apply(action);
     delay_input_on_focus_change();
+}
+
+void Program::draw_window(double seconds, Actions& actions) {
+    Screen& top = *stack_.back().screen;
+    const FocusWatch focus_watch;
+    accessibility_.begin_frame(style(), !input_queue_.is_busy());
+    const std::string path = suggested_path(view_state_.dialog);
+    window_.draw(style(), panel_context(path, seconds), top, plan_top_bar(style(), top, can_go_back(), is_embedded_),
+                 actions);
+    accessibility_.end_frame(visit());
+    // The buttons of a lesson change with its steps. The focus then goes to the one that leads on.
+    const bool is_in_lesson = view_state_.keyboard_focus && !is_on_page() && document().lesson_in_control();
+    if (focus_watch.release_lost_focus() && is_in_lesson && !ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup))
+        view_state_.focus = ViewState::Focus::Card;
 }
 
 void Program::delay_input_on_focus_change() {

@@ -23,6 +23,7 @@
 #include "app/ui/input_queue.h"
 #include "app/ui/main_window.h"
 #include "app/ui/play/run_screen.h"
+#include "app/ui/shared/accessibility_tree.h"
 #include "app/ui/shared/rich_text.h"
 
 namespace app {
@@ -45,7 +46,7 @@ class Program {
 
     // Returns whether there is input that no frame has handled yet. If so, the next frame must follow immediately, and
     // the current one need not be painted.
-    bool has_pending_input() const { return InputQueue::has_pending_input(); }
+    bool has_pending_input() const { return InputQueue::has_pending_input() || accessibility_.has_requests(); }
 
     // Lets real time pass without a frame, while the run is paused. Returns whether the picture has changed.
     bool idle(double seconds);
@@ -84,6 +85,8 @@ class Program {
     std::string screen_reader_text() const { return screen().spoken_text(); }
     // Describes what the user has just selected, asked, or focused with the keyboard.
     std::string screen_reader_focus() const { return is_on_page() ? "" : run_->spoken_focus(); }
+    // The controls and texts of the window. They are collected only for a platform that asks for them.
+    AccessibilityTree& accessibility() { return accessibility_; }
     // A link that opens the current view.
     ShareLink link() const { return screen().link(); }
 
@@ -142,6 +145,7 @@ class Program {
     void open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
     void save();
     void save(const std::string& path);
+    void read_lesson();
     void copy_run();
     void paste_run();
     void open_link(std::string_view text);
@@ -149,6 +153,7 @@ class Program {
     void record(const RecordFilm& film);
     void continue_recording();
     PictureContents picture_contents() const;
+    void draw_window(double seconds, Actions& actions);
     void advance(double seconds);
     void delay_input_on_focus_change();
 
@@ -166,6 +171,7 @@ class Program {
     OpenClipboard open_clipboard_;
     bool downloads_files_;
     bool has_full_screen_;
+    bool has_reading_pages_;
     bool is_embedded_;
     SettingsFile settings_;
     ScenarioLibrary scenarios_;
@@ -197,6 +203,7 @@ class Program {
     float text_scale_ = 1;
     float touch_size_ = 0; // smallest size of a touch target in pixels; 0 with a mouse
     TextState text_;
+    AccessibilityTree accessibility_;
     MainWindow window_;
 
     // The control that receives the keyboard input.

@@ -5,6 +5,7 @@
 #include "app/files/share_link.h"
 #include "app/io/file_system.h"
 #include "app/lesson/counterexample.h"
+#include "app/lesson/lesson_page.h"
 #include "app/program/media_export.h"
 #include "app/program/program.h"
 #include "app/text/short_text.h"
@@ -30,6 +31,7 @@ void Program::handle(const FileAction& action) {
                        apply(ShowDialog{Dialog::SaveText});
                    },
                    [&](const SaveTextFile& file) { save_offered_file(file.path); },
+                   [&](ReadLesson) { read_lesson(); },
                    [&](const WatchRun& run) { watch(run); },
                    [&](const WatchLesson& shown) { open(*shown.lesson, "", 0); },
                    [&](const OpenLink& link) { open_link(link.text); },
@@ -240,6 +242,17 @@ void Program::save_offered_file(const std::string& path) {
     view_state_.dialog = Dialog::None;
     show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
     report_progress_problem(practice_.note_exported(offered_file_.text));
+}
+
+// A browser translates only pages that have an address, so a page that is served is preferred to a generated one.
+void Program::read_lesson() {
+    if (is_on_page() || lesson() == nullptr) return;
+    const Language& language = languages_.get(settings().language);
+    const CourseItem* item = screen().item();
+    const std::string name = (item != nullptr ? item->id : "lesson") + "." + language.code + ".html";
+    if (has_reading_pages_ && item != nullptr && item->kind == ItemKind::Lesson)
+        return apply(OpenUrl{"reading/" + name + "#" + lesson()->content().id});
+    apply(OfferTextFile{name, lesson_page(lesson()->lesson(), language)});
 }
 
 void Program::copy_run() {

@@ -46,8 +46,9 @@ struct Startup {
     OpenClipboard open_clipboard = {};          // may be empty
     bool downloads_files = false;               // files are downloaded: a saved file cannot be written again
     bool has_full_screen = true;
-    bool is_embedded = false; // in a frame of another web page
-    std::string page = {};    // replaces the scenario and the lesson; see ShareLink::page
+    bool has_reading_pages = false; // those of the shipped lessons are in the folder reading/ beside the web page
+    bool is_embedded = false;       // in a frame of another web page
+    std::string page = {};          // replaces the scenario and the lesson; see ShareLink::page
 
     bool has_hand_ins = false; // in `file`; they replace the scenario
 

@@ -27,6 +27,8 @@ class InputQueue {
 
     // Returns whether there is input that no frame has handled yet.
     static bool has_pending_input();
+    // Returns whether input from another source must wait, because it would overtake earlier input or meet a new state.
+    bool is_busy() const { return delay_frames_ > 0 || has_pending_input(); }
 
   private:
     // ImGui gives the keyboard focus to a field two frames after it was requested.

@@ -61,7 +61,9 @@ void MainWindow::draw(const Style& style, const PanelContext& context, Screen& s
     ImGui::PopStyleColor();
     draw_edge(style, Edge::Bottom);
     if (layout.focuses_top_bar) ImGui::SetKeyboardFocusHere();
+    set_accessible_area(AccessibleNode::Area::TopBar);
     top_bar(style, context, screen, bar, actions);
+    set_accessible_area(AccessibleNode::Area::Screen);
     ImGui::EndChild();
     draw_dialog(style, context, actions);
     ImGui::End();

@@ -174,6 +174,7 @@ void notice_card(const Style& style, const PanelContext& context, const NoticePl
             ImGui::PushStyleColor(ImGuiCol_Text, to_u32(style.theme.surface));
             if (ImGui::Button((std::string(kDismiss) + "###dismiss").c_str(), {button_width(style, kDismiss), 0}))
                 actions.emplace_back(DismissNotice{});
+            name_item(style.text("spoken.close"));
             ImGui::PopStyleColor(2);
             right -= em * kButtonGap / 2;
         }

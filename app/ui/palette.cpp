@@ -130,6 +130,7 @@ void Palette::show(const Style& style, const PanelContext& context, Actions& act
     const bool is_edited =
         ImGui::InputTextWithHint("###query", std::string(style.text("palette.hint")).c_str(), &query_,
                                  ImGuiInputTextFlags_CallbackHistory, [](ImGuiInputTextCallbackData*) { return 0; });
+    describe_field(query_, style.text("palette.hint"));
     const bool is_entered = ImGui::IsItemFocused() && enter_pressed();
     const std::vector<const PaletteEntry*> found = matches();
     if (is_entered && found.empty()) ImGui::SetKeyboardFocusHere(-1);

@@ -20,8 +20,9 @@ constexpr float kPi = std::numbers::pi_v<float>;
 
 void view_items(const Style& style, const PanelContext& context, Actions& actions) {
     const Settings& settings = context.settings;
-    const auto item = [&](Command command, bool checked = false) {
-        command_item(style, context, command, actions, {.checked = checked});
+    const auto item = [&](Command command, std::optional<bool> checked = {}) {
+        command_item(style, context, command, actions, {.checked = checked.value_or(false)});
+        if (checked) mark_item_on(*checked);
     };
     if (context.has_full_screen) item(Command::FullScreen);
     item(Command::Present, settings.presenting);
@@ -156,6 +157,7 @@ float bar_buttons_width(const Style& style) {
 void bar_buttons(const Style& style, Actions& actions) {
     if (flat_button(style, (style.languages.abbreviations() + "###language").c_str()))
         actions.emplace_back(SwitchLanguage{});
+    name_item(style.languages.next_after(style.language).name());
     item_tooltip(style,
                  style.catalog.fill("help.language", {{"name", style.languages.next_after(style.language).name()}}));
     ImGui::SameLine(0, 0);
@@ -185,6 +187,8 @@ void title_button(const Style& style, const std::string& title, const render::Re
     const float x = std::round(is_right_aligned ? space.right() - width : space.x);
     ImGui::SetCursorPos({x, std::round((space.height - height) / 2)});
     if (ImGui::Button("###title_menu", {width, height})) ImGui::OpenPopup("###title_popup");
+    name_item(title);
+    accessible_tooltip(style.text("help.title_menu"));
     float y = std::round((space.height - text_height) / 2);
     for (const std::string_view line : wrapped_lines(text, wrap_width)) {
         ImGui::GetWindowDrawList()->AddText({x + padding, y}, to_u32(style.theme.text), line.data(),
@@ -231,6 +235,7 @@ void top_bar(const Style& style, const PanelContext& context, const Screen& scre
         const TextStyle text_style(style, kTitle, render::Weight::Bold);
         ImGui::SetCursorPos({left, std::round((plan.row_height - ImGui::GetTextLineHeight()) / 2)});
         text_colored(style.text("app.product"), style.theme.text);
+        mark_text_as(AccessibleNode::Role::Text);
         left += name_width(style);
     }
     if (plan.has_places) {

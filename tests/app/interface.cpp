@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "app/files/open_document.h"
+#include "app/ui/shared/item_observer.h"
 #include "tests/source_folder.h"
 
 namespace app_tests {
@@ -44,10 +45,6 @@ std::vector<sim::TimedInput> inputs_of(const app::Session& session) {
 
 namespace {
 
-std::vector<Interface::Item>& items_of(ImGuiContext* context) {
-    return *static_cast<std::vector<Interface::Item>*>(context->TestEngine);
-}
-
 render::Rect as_rect(const ImRect& box) {
     return {box.Min.x, box.Min.y, box.GetWidth(), box.GetHeight()};
 }
@@ -62,42 +59,38 @@ std::string id_of_label(std::string_view label) {
 }
 
 } // namespace
-} // namespace app_tests
 
-// ImGui calls these hooks during a frame if IMGUI_ENABLE_TEST_ENGINE is set. All four must be defined here.
-void ImGuiTestEngineHook_ItemAdd(ImGuiContext* context, ImGuiID id, const ImRect& box, const ImGuiLastItemData* data) {
-    if (id == 0) return;
-    ImGuiWindow* window = context->CurrentWindow;
-    ImRect clipped = box;
-    clipped.ClipWith(window->ClipRect);
-    const bool inside = clipped.Min.x < clipped.Max.x && clipped.Min.y < clipped.Max.y;
-    const bool enabled = data == nullptr || (data->ItemFlags & ImGuiItemFlags_Disabled) == 0;
-    app_tests::items_of(context).push_back({.id = id,
-                                            .seed = window->IDStack.empty() ? 0 : window->IDStack.back(),
-                                            .label = {},
-                                            .rect = app_tests::as_rect(inside ? clipped : box),
-                                            .full_rect = app_tests::as_rect(box),
-                                            .enabled = enabled,
-                                            .visible = inside,
-                                            .window = window});
-}
+class Interface::ItemRecorder : public app::ItemObserver {
+  public:
+    explicit ItemRecorder(std::vector<Item>& items) : items_(items) {}
 
-void ImGuiTestEngineHook_ItemInfo(ImGuiContext* context, ImGuiID id, const char* label, ImGuiItemStatusFlags flags) {
-    auto& items = app_tests::items_of(context);
-    const auto item =
-        std::find_if(items.rbegin(), items.rend(), [id](const auto& candidate) { return candidate.id == id; });
-    if (item == items.rend()) return;
-    item->label = app_tests::id_of_label(label);
-    item->opens_menu = (flags & ImGuiItemStatusFlags_Openable) != 0;
-}
+  private:
+    void on_item(ImGuiID id, const ImRect& box, const ImGuiLastItemData* data) override {
+        ImGuiWindow* window = ImGui::GetCurrentWindowRead();
+        ImRect clipped = box;
+        clipped.ClipWith(window->ClipRect);
+        const bool inside = clipped.Min.x < clipped.Max.x && clipped.Min.y < clipped.Max.y;
+        const bool enabled = data == nullptr || (data->ItemFlags & ImGuiItemFlags_Disabled) == 0;
+        items_.push_back({.id = id,
+                          .seed = window->IDStack.empty() ? 0 : window->IDStack.back(),
+                          .label = {},
+                          .rect = as_rect(inside ? clipped : box),
+                          .full_rect = as_rect(box),
+                          .enabled = enabled,
+                          .visible = inside,
+                          .window = window});
+    }
 
-void ImGuiTestEngineHook_Log(ImGuiContext*, const char*, ...) {}
+    void on_label(ImGuiID id, std::string_view label, ImGuiItemStatusFlags status) override {
+        const auto item =
+            std::find_if(items_.rbegin(), items_.rend(), [id](const auto& candidate) { return candidate.id == id; });
+        if (item == items_.rend()) return;
+        item->label = id_of_label(label);
+        item->opens_menu = (status & ImGuiItemStatusFlags_Openable) != 0;
+    }
 
-const char* ImGuiTestEngine_FindItemDebugLabel(ImGuiContext*, ImGuiID) {
-    return nullptr;
-}
-
-namespace app_tests {
+    std::vector<Item>& items_;
+};
 
 TempFolder::TempFolder() {
     std::string pattern = (std::filesystem::temp_directory_path() / "raftarium-test-XXXXXX").string();
@@ -154,8 +147,7 @@ Interface::Interface(Setup setup)
       imgui_(ImGui::CreateContext()),
       pointing_device_(setup.pointing_device) {
     ImGui::SetCurrentContext(imgui_);
-    imgui_->TestEngine = &items_;
-    imgui_->TestEngineHookItems = true;
+    recorder_ = std::make_unique<ItemRecorder>(items_);
     ImGuiIO& io = ImGui::GetIO();
     io.IniFilename = nullptr;
     io.DeltaTime = 1.0F / 60;
@@ -192,6 +184,7 @@ Interface::~Interface() {
     for (ImTextureData* texture : ImGui::GetPlatformIO().Textures)
         texture->SetStatus(ImTextureStatus_Destroyed);
     program_.reset();
+    recorder_.reset();
     ImGui::DestroyContext(imgui_);
 }
 

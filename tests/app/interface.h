@@ -162,6 +162,8 @@ class Interface {
     std::unique_ptr<app::Program> program_;
     app::PointingDevice pointing_device_;
     std::vector<Item> items_;
+    class ItemRecorder;
+    std::unique_ptr<ItemRecorder> recorder_;
 };
 
 } // namespace app_tests

@@ -13,6 +13,7 @@ import traceback
 from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.common.keys import Keys
 
+import accessibility_test  # noqa: F401 (marks its tests)
 import film_test  # noqa: F401 (marks its tests)
 import kept_files_test  # noqa: F401 (marks its tests)
 import lab_test  # noqa: F401 (marks its tests)

@@ -160,6 +160,12 @@ EMSCRIPTEN_KEEPALIVE void raftarium_text(Page* page, const char* text) {
     page->wake();
 }
 
+// Called when a screen reader acts on an element of mirror.js. `kind` is an AccessibleRequest::Kind.
+EMSCRIPTEN_KEEPALIVE void raftarium_request(Page* page, int kind, ImGuiID key, const char* text) {
+    page->program().accessibility().request({static_cast<app::AccessibleRequest::Kind>(kind), key, text});
+    page->wake();
+}
+
 // Pastes the text as if the user had copied it and pressed Ctrl V.
 EMSCRIPTEN_KEEPALIVE void raftarium_paste(Page* page, const char* text) {
     app::script::set_pasted_text(text);

@@ -11,8 +11,6 @@
 namespace app {
 namespace {
 
-std::string focused_label; // the label of the focused control in the last frame, with its id: "Continue###next"
-
 bool has_scroll_bar(const ImGuiWindow& window) {
     return window.ScrollMax.y > 0 && (window.Flags & ImGuiWindowFlags_NoScrollWithMouse) == 0;
 }
@@ -112,28 +110,4 @@ bool scroll_by_touch(ImVec2 at, bool is_vertical, float delta) {
     return is_consumed;
 }
 
-void watch_controls() {
-    ImGui::GetCurrentContext()->TestEngineHookItems = true;
-}
-
-std::string focused_control(const render::Catalog& catalog) {
-    const ImGuiContext& imgui = *ImGui::GetCurrentContext();
-    if (!imgui.NavCursorVisible || imgui.NavId == 0) focused_label.clear();
-    const std::size_t id_start = focused_label.find("##");
-    if (id_start != 0) return focused_label.substr(0, id_start);
-    // An icon-only button is named by its help text.
-    const std::string key = "help." + focused_label.substr(std::min(focused_label.size(), std::size_t{3}));
-    return catalog.contains(key) ? std::string(catalog.get(key)) : std::string();
-}
-
 } // namespace app
-
-// Dear ImGui reports the labels of its controls only to its test engine, through these four functions.
-void ImGuiTestEngineHook_ItemInfo(ImGuiContext* context, ImGuiID id, const char* name, ImGuiItemStatusFlags) {
-    if (id == context->NavId) app::focused_label = name;
-}
-void ImGuiTestEngineHook_ItemAdd(ImGuiContext*, ImGuiID, const ImRect&, const ImGuiLastItemData*) {}
-void ImGuiTestEngineHook_Log(ImGuiContext*, const char*, ...) {}
-const char* ImGuiTestEngine_FindItemDebugLabel(ImGuiContext*, ImGuiID) {
-    return nullptr;
-}

@@ -1,13 +1,11 @@
-// Input in the browser: key codes, scrolling by touch, and the keyboard focus.
+// Input in the browser: key codes, and scrolling by touch.
 #pragma once
 
-#include <string>
 #include <string_view>
 
 #include <imgui.h>
 
 #include "app/session/view_state.h"
-#include "render/catalog.h"
 
 namespace app {
 
@@ -22,11 +20,5 @@ bool consumes_scroll(const ViewState& view_state, ImVec2 at, float delta_y);
 // Scrolls the window at `at` to follow a touch that moved down or right by `delta` pixels. At its end, the parent
 // window scrolls on. Returns true if the movement has no other effect, even if nothing scrolls.
 bool scroll_by_touch(ImVec2 at, bool is_vertical, float delta);
-
-// Call once. Makes Dear ImGui report the labels of its controls.
-void watch_controls();
-
-// The name of the control that has the keyboard focus, for screen readers; empty if there is none.
-std::string focused_control(const render::Catalog& catalog);
 
 } // namespace app

@@ -11,7 +11,6 @@
 #include "app/platform/pixels.h"
 #include "app/platform/web/browser_glyphs.h"
 #include "app/platform/web/film.h"
-#include "app/platform/web/input.h"
 #include "app/platform/web/script.h"
 #include "raft/core/reflection.h"
 
@@ -25,6 +24,13 @@ constexpr double kMaxSleep = 60;
 constexpr double kTextCursorBlink = 0.2;
 // The maximum number of frames that are computed without painting while input is pending.
 constexpr int kMaxUnpaintedFrames = 8;
+// While the picture moves, the elements for screen readers follow it at this interval, in seconds.
+constexpr double kMirrorInterval = 0.25;
+
+// The name of a slider or a list says little without its value.
+std::string spoken_name(const AccessibleNode& control) {
+    return control.value.empty() || control.is_field() ? control.name : control.name + ": " + control.value;
+}
 
 } // namespace
 
@@ -40,6 +46,7 @@ std::variant<std::unique_ptr<Page>, std::string> Page::open(const StartupRequest
     startup.open_clipboard = script::open_copied;
     startup.downloads_files = true;
     startup.has_full_screen = script::has_full_screen();
+    startup.has_reading_pages = script::has_reading_pages();
     return std::unique_ptr<Page>(new Page(std::move(startup)));
 }
 
@@ -50,7 +57,6 @@ Page::Page(Startup startup) : program_(std::move(startup)) {
     io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;
     reload_fonts();
     ImGui_ImplOpenGL3_Init(kShaderVersion);
-    watch_controls();
     script::connect_clipboard();
     script::connect_input_method();
     wake();
@@ -80,6 +86,7 @@ void Page::on_context_restored() {
 // Passes on to the script what changes outside the canvas: the cursor, the title, texts for screen readers, the
 // address.
 void Page::update_page() {
+    mirror_.update(program_.accessibility());
     script::update_page(ImGui::GetMouseCursor(), ImGui::GetIO().WantTextInput, program_.window_title(),
                         program_.settings().language);
     const std::optional<Notice>& notice = program_.view_state().notice;
@@ -108,9 +115,10 @@ void Page::go(const std::string& link, int visit) {
 void Page::announce_focus() {
     const ViewState& view_state = program_.view_state();
     const render::Catalog& catalog = program_.catalog();
+    const AccessibleNode* control = program_.accessibility().focused();
     Focus current{.target = view_state.keyboard_focus && view_state.hovered ? view_state.hovered : view_state.selected,
                   .question = view_state.tab == Tab::Why ? view_state.question : std::nullopt,
-                  .control = focused_control(catalog),
+                  .control = control != nullptr ? spoken_name(*control) : std::string(),
                   .typing = ImGui::GetIO().WantTextInput};
     // The answer to a question is computed at the beginning of the next frame.
     if (current.question && current.question != focus_.question && !std::exchange(awaits_answer_, true)) return;
@@ -179,6 +187,11 @@ double Page::frame(double now, int width, int height, float scale) {
     const bool typing = ImGui::GetIO().WantTextInput;
     if (program_.seconds_until_change() <= 0 || program_.has_pending_input()) wake();
     if (frames_left_ > 0 || typing) {
+        const bool is_last_before_rest = frames_left_ == 1;
+        if (is_last_before_rest || now - last_refresh_time_ >= kMirrorInterval) {
+            program_.accessibility().refresh();
+            last_refresh_time_ = now;
+        }
         draw(since_last, elapsed, width, height, scale);
         --frames_left_;
         update_page();

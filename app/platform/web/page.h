@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "app/actions/startup_request.h"
+#include "app/platform/web/mirror.h"
 #include "app/program/program.h"
 
 namespace app {
@@ -73,7 +74,9 @@ class Page {
         friend bool operator==(const Focus&, const Focus&) = default;
     };
     Focus focus_;
-    bool awaits_answer_ = false; // a question was asked in the last frame, and its answer is not computed yet
+    Mirror mirror_;
+    double last_refresh_time_ = 0; // of the accessibility tree
+    bool awaits_answer_ = false;   // a question was asked in the last frame, and its answer is not computed yet
     struct Location {
         std::string parameters;
         int visit = 0;

@@ -6,6 +6,7 @@ const field = document.getElementById("text"); // receives text from a phone's k
 const by_finger = matchMedia("(pointer: coarse)"); // is the device mainly used by touch?
 let raftarium, page, frame_request = 0, frame_timer = 0, lost = false, returning = false;
 const in_frame = window !== window.top;
+const is_single_file = !document.currentScript.src;
 let left = in_frame; // keys belong to the surrounding page until the user clicks here
 document.documentElement.classList.toggle("in-frame", in_frame);
 
@@ -159,6 +160,8 @@ const services = {
   complain,
   save,
   films,
+  mirror,
+  hasReadingPages: () => !is_single_file,
   probeEncoders: () => films.probe(() => send_event("redraw")),
   persist: () => storage.persist(),
   // Moves the hidden text field, where an input method shows its candidates. On a phone it stays, or the page would scroll.
@@ -217,7 +220,8 @@ const services = {
     if (document.documentElement.lang !== language) document.documentElement.lang = language;
     load_fonts_for(language);
     const to = writes ? field : canvas;
-    if (!left && document.activeElement !== to && document.hasFocus()) to.focus({ preventScroll: true });
+    // A screen reader keeps its place among the mirrored elements.
+    if (!left && document.activeElement !== to && document.hasFocus() && !mirror.has_focus()) to.focus({ preventScroll: true });
   },
 };
 
@@ -297,6 +301,7 @@ function listen_to_keys() {
   });
   addEventListener("focus", () => send_event("focus", 1));
   for (const comes of ["pointerdown", "focus"]) canvas.addEventListener(comes, () => { left = false; });
+  document.getElementById("mirror").addEventListener("focusin", () => { left = false; });
   addEventListener("blur", () => send_event("focus", 0));
 }
 
@@ -382,7 +387,7 @@ async function start() {
   // index.html has begun with it; the program gets the same context.
   if (!canvas.getContext("webgl2", drawing)) {
     program_files.catch(() => {}); // they are not needed
-    document.getElementById("read").hidden = location.protocol === "file:"; // the single file has only the program
+    document.getElementById("read").hidden = is_single_file; // the single file has only the program
     return complain("This browser shows no WebGL 2, which Raftarium draws with.");
   }
   const [program, data] = await program_files;

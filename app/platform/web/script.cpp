@@ -18,6 +18,7 @@ EM_JS(void, raftarium_place_text_cursor, (float x, float y, float height),
       { Module.page.placeTextCursor(x, y, height); });
 EM_JS(void, raftarium_persist, (), { Module.page.persist(); });
 EM_JS(bool, raftarium_has_full_screen, (), { return Boolean(document.fullscreenEnabled); });
+EM_JS(bool, raftarium_has_reading_pages, (), { return Module.page.hasReadingPages(); });
 EM_JS(void, raftarium_full_screen, (), { Module.page.fullScreen(); });
 EM_JS(void, raftarium_open_address, (const char* address), { Module.page.openAddress(UTF8ToString(address)); });
 EM_JS(void, raftarium_complain, (const char* what), { Module.page.complain(UTF8ToString(what)); });
@@ -96,6 +97,10 @@ void request_persistent_storage() {
 
 bool has_full_screen() {
     return raftarium_has_full_screen();
+}
+
+bool has_reading_pages() {
+    return raftarium_has_reading_pages();
 }
 
 void toggle_full_screen() {

@@ -24,6 +24,8 @@ void request_persistent_storage();
 // False on an iPhone, and in a frame that is not allowed to fill the screen.
 bool has_full_screen();
 void toggle_full_screen();
+// False in the single-file page.
+bool has_reading_pages();
 void open_address(const std::string& address);
 // Shows a one-line error instead of the program.
 void show_fatal_error(const std::string& message);

@@ -81,6 +81,7 @@ void BreakDialog::flaw_row(const Style& style, const Course& course, const explo
         if (breaks) actions.emplace_back(ShowWhatBreaks{{flaw}});
         expanded_ = breaks || expanded_ == flaw ? std::nullopt : std::optional(flaw);
     }
+    if (!breaks) mark_item_expanded(expanded_ == flaw);
     const bool is_hovered = ImGui::IsItemHovered();
     if (expanded_ != flaw) item_tooltip(style, card);
 
@@ -103,6 +104,7 @@ void BreakDialog::flaw_row(const Style& style, const Course& course, const explo
     ImGui::SameLine();
     bool is_ticked = explore::contains(*ticked_, flaw);
     if (checkbox(style, ("###tick_" + id).c_str(), &is_ticked)) explore::toggle(*ticked_, flaw);
+    name_item(name);
     if (expanded_ == flaw) text_wrapped(card, style.theme.text);
 }
 
@@ -123,6 +125,7 @@ void BreakDialog::flaw_list(const Style& style, const Course& course, Actions& a
         {
             const TextStyle heading(style, kSmall, render::Weight::Bold);
             text_wrapped(style.text(group.heading_key), style.theme.text);
+            mark_text_as(AccessibleNode::Role::Heading);
         }
         for (const explore::Flaw& flaw : explore::all_flaws()) {
             if (group.contains(flaw)) flaw_row(style, course, flaw, actions);

@@ -67,6 +67,7 @@ bool cluster_number_field(const Style& style, ClusterForm& form, ClusterField fi
     const std::string name = std::string("###") + id;
     const bool entered = ImGui::InputText(name.c_str(), &form.text(field),
                                           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
+    describe_field(form.text(field));
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
     if (is_narrow(style)) return entered;
@@ -76,6 +77,7 @@ bool cluster_number_field(const Style& style, ClusterForm& form, ClusterField fi
         ImGui::SameLine(0, style.em * 0.25F);
         const std::string button = std::string(direction < 0 ? "−###less_" : "+###more_") + id;
         if (ImGui::Button(button.c_str(), button_size)) step_field(form, field, direction);
+        name_item(style.text(direction < 0 ? "spoken.decrease" : "spoken.increase"));
     }
     ImGui::PopItemFlag();
     return entered;

@@ -146,6 +146,7 @@ void FileDialog::show(const Style& style, Dialog dialog, const std::string& sugg
     focus_requested_ = false;
     ImGui::SetNextItemWidth(-FLT_MIN);
     const bool entered = ImGui::InputText("###path", &path_, ImGuiInputTextFlags_EnterReturnsTrue);
+    describe_field(path_, style.text("spoken.file"));
     if (ImGui::IsItemEdited() && std::filesystem::path(path_).parent_path() != folder_) read_folder();
     if (is_export(dialog)) {
         const TextStyle text_style(style, kSmall);

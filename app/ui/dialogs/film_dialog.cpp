@@ -70,6 +70,7 @@ void FilmDialog::draw_fields(const Style& style) {
         ImGui::SameLine(0, style.em * 0.5F);
         ImGui::SetNextItemWidth(style.em * kTimeFieldWidth);
         ImGui::InputText(id, &value, ImGuiInputTextFlags_AutoSelectAll);
+        describe_field(value);
         ImGui::SameLine(0, style.em);
     };
     time_field("film.from", "###film_from", form_.from);
@@ -81,12 +82,13 @@ void FilmDialog::draw_fields(const Style& style) {
     if (begin_combo(style, "###film_speed", speed_name(form_.speed).c_str(), style.em * kSpeedFieldWidth)) {
         for (const double speed : kSpeeds) {
             const bool selected = speed == form_.speed;
-            if (ImGui::Selectable(speed_name(speed).c_str(), selected)) form_.speed = speed;
+            if (combo_item(speed_name(speed), selected)) form_.speed = speed;
         }
         end_combo();
     }
     ImGui::SetNextItemWidth(-FLT_MIN);
     ImGui::InputText("###film_path", &form_.path);
+    describe_field(form_.path, style.text("spoken.file"));
     if (form_.kinds.empty()) return;
     const TextStyle text_style(style, kSmall);
     text_wrapped(style.catalog.fill("film.hint", {{"endings", listed_endings(form_.kinds, style.catalog)}}),

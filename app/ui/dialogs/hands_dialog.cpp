@@ -31,6 +31,7 @@ void HandsDialog::draw_bar(const Style& style, std::size_t round, std::size_t ch
     ImGui::SetNextItemWidth(style.em * kCountFieldWidth);
     ImGui::BeginDisabled(!is_current);
     ImGui::InputInt(("###hands_" + std::to_string(round + 1) + '_' + std::to_string(choice + 1)).c_str(), &hands, 0);
+    describe_field(std::to_string(hands));
     ImGui::EndDisabled();
     hands = std::clamp(hands, 0, kMaxHands);
     const int total = std::accumulate(hands_[round].begin(), hands_[round].end(), 0);

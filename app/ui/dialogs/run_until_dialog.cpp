@@ -41,6 +41,10 @@ void RunUntilDialog::radio_button(const Style& style, Choice choice, const char*
     ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.muted_text));
     if (just_opened_ && form_.choice == choice) ImGui::SetKeyboardFocusHere();
     if (ImGui::RadioButton(label.c_str(), form_.choice == choice)) form_.choice = choice;
+    if (AccessibleNode* node = accessible_item()) {
+        node->role = AccessibleNode::Role::Radio;
+        node->is_on = form_.choice == choice;
+    }
     choice_focused_ |= ImGui::IsItemFocused();
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
@@ -53,6 +57,7 @@ bool RunUntilDialog::number_field(const Style& style, std::string& text, Choice 
     ImGui::SetNextItemWidth(style.em * kNumberFieldWidth);
     const bool entered = ImGui::InputText((std::string("###") + id).c_str(), &text,
                                           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
+    describe_field(text);
     if (ImGui::IsItemActive()) form_.choice = choice;
     return entered;
 }
@@ -60,6 +65,7 @@ bool RunUntilDialog::number_field(const Style& style, std::string& text, Choice 
 bool RunUntilDialog::custom_condition(const Style& style) {
     ImGui::SetNextItemWidth(-1);
     const bool entered = ImGui::InputText("###condition", &form_.custom, ImGuiInputTextFlags_EnterReturnsTrue);
+    describe_field(form_.custom);
     if (ImGui::IsItemActive()) form_.choice = Choice::Custom;
     const TextStyle text_style(style, kSmall);
     ImGui::AlignTextToFramePadding();

@@ -281,6 +281,7 @@ void ExperimentScreen::draw_verdict(const Style& style) const {
 void ExperimentScreen::draw_heading(const Style& style, bool is_compact, Actions& actions) const {
     const float size = is_compact && !style.presenting ? kNormal : lab_.view().sweep ? kTitle : render::kHugeText;
     prose(style, result_text(), lab_.refusal() ? style.theme.trouble_text : style.theme.text, size);
+    mark_text_as(AccessibleNode::Role::Title);
     // The setting at fault may be out of sight, and a fixed one has no slider at all.
     const auto conflict = lab_.refusal() ? lab_.refusal()->conflict : std::nullopt;
     if (conflict && primary_button(style, style.imgui_label("lab.use_allowed", "use_allowed").c_str())) {
@@ -311,6 +312,7 @@ void ExperimentScreen::draw_plot(const Style& style, float height, Actions& acti
     }
 
     const bool is_pressed = ImGui::InvisibleButton("###plot", {width, scene.area.height});
+    describe_picture(style.catalog.fill("spoken.plot", {{"x", plot.plot.x_title}, {"y", plot.plot.y_title}}));
     const ImVec2 mouse = ImGui::GetIO().MousePos;
     const auto dot = is_pressed || ImGui::IsItemHovered()
                          ? nearest_dot(dots, {mouse.x, mouse.y}, std::max(2 * style.em, style.touch_size))

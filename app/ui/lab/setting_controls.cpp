@@ -90,6 +90,11 @@ lab::Value slider_track(const Style& style, Setting setting, const lab::Settings
     ImGui::InvisibleButton(label.c_str(), size, ImGuiButtonFlags_EnableNav);
 
     int steps = arrow_steps();
+    if (collects_accessibility()) {
+        steps += describe_slider(setting_name(setting, style.catalog),
+                                 setting_value_text(setting, settings.get(setting), style.catalog),
+                                 static_cast<double>((first - corner.x) / size.x));
+    }
     bool moves_width = is_range && ImGui::GetIO().KeyShift;
     if (ImGui::IsItemActive() && ImGui::IsMouseDown(ImGuiMouseButton_Left)) {
         ImGuiStorage& drag = *ImGui::GetStateStorage();
@@ -144,7 +149,8 @@ void row_name(const Style& style, std::string_view name, float control_width) {
     ImGui::SetCursorPosX(right - control_width);
 }
 
-// Returns the index of the choice that the user selects. Without a name, the box takes the whole row.
+// Returns the index of the choice that the user selects. Without a name, the box takes the whole row, and screen
+// readers get the text "spoken.ID".
 std::optional<std::size_t> choice_row(const Style& style, std::string_view name, std::string_view id,
                                       const std::vector<std::string>& choices, const std::string& current) {
     float width = ImGui::GetContentRegionAvail().x;
@@ -153,10 +159,14 @@ std::optional<std::size_t> choice_row(const Style& style, std::string_view name,
         row_name(style, name, width);
     }
     std::optional<std::size_t> selected;
-    if (!begin_combo(style, ("###" + std::string(id)).c_str(), current.c_str(), width)) return selected;
+    const std::string label = "###" + std::string(id);
+    const ImGuiID combo = ImGui::GetID(label.c_str());
+    const bool is_open = begin_combo(style, label.c_str(), current.c_str(), width);
+    if (AccessibleNode* node = accessible_item(combo); node != nullptr && name.empty())
+        node->name = style.text("spoken." + std::string(id));
+    if (!is_open) return selected;
     for (std::size_t i = 0; i < choices.size(); ++i) {
-        if (ImGui::Selectable((choices[i] + "###choice" + std::to_string(i)).c_str(), choices[i] == current))
-            selected = i;
+        if (combo_item(choices[i] + "###choice" + std::to_string(i), choices[i] == current)) selected = i;
     }
     end_combo();
     return selected;
@@ -176,6 +186,7 @@ void number_rows(const Style& style, Setting setting, LabView& view, std::option
         std::string typed = current;
         ImGui::SetNextItemWidth(width);
         ImGui::InputText(id.c_str(), &typed, ImGuiInputTextFlags_AutoSelectAll);
+        describe_field(typed);
         if (ImGui::IsItemDeactivatedAfterEdit() && typed != current) {
             const auto value = lab::parse_value(setting, typed);
             if (value) view.set(setting, *value);

@@ -47,6 +47,7 @@ bool row_button(const Style& style, const RowButton& button) {
     ImGui::PushStyleColor(ImGuiCol_ButtonHovered, to_u32(primary ? theme.muted_text : theme.border));
     ImGui::PushStyleColor(ImGuiCol_ButtonActive, to_u32(primary ? theme.muted_text : theme.border));
     const bool pressed = ImGui::Button(id, button_size);
+    name_item(text);
     ImGui::PopStyleColor(3);
     const ImU32 color = ImGui::GetColorU32(to_vec4(primary ? theme.surface : theme.text));
     ImGui::EndDisabled();
@@ -99,6 +100,8 @@ std::optional<ExtraButton> extra_button(const Style& style, const PanelContext& 
         button = {"###lesson_explore", "lesson.explore", LeaveLesson{}};
     } else if (context.lesson->is_asking() && available_width >= kMinWidthForClass * style.em) {
         button = {"###show_of_hands", "hands.title", ShowDialog{Dialog::ShowOfHands}};
+    } else if (context.lesson->step() == 0 && !context.lesson->is_asking() && style.touch_size > 0) {
+        button = {"###lesson_read", "lesson.read", ReadLesson{}};
     } else if (context.lesson->is_asking() || context.lesson->step() == 0 ||
                !find_urls(context.lesson->content().text.in({})).empty()) {
         return std::nullopt; // an introduction and further reading have no event to explain

@@ -209,6 +209,28 @@ std::string dot_tooltip_text(const Style& style, const PanelContext& context, st
                                {"detail", lesson::strip_markup(localized_text(texts, context.card_languages.first))}});
 }
 
+// Draws the link to the reading page at the right end of a row, and returns the width that it takes. It is too small
+// for a finger, so a touch screen has a button in the first step instead.
+float reading_link(const Style& style, const render::Rect& row, Actions& actions) {
+    constexpr float kMinRowWidth = 26; // em
+    if (style.touch_size > 0 || style.presenting || row.width < kMinRowWidth * style.em) return 0;
+    const TextStyle text_style(style, kSmall);
+    const std::string_view text = style.text("lesson.read");
+    const float width = text_width(text);
+    const ImVec2 corner{std::round(row.right() - width), row.y};
+    ImGui::SetCursorScreenPos(corner);
+    if (ImGui::InvisibleButton(style.imgui_label("lesson.read", "lesson_read").c_str(), {width, row.height},
+                               ImGuiButtonFlags_EnableNav))
+        actions.emplace_back(ReadLesson{});
+    if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    const ImU32 color = to_u32(ImGui::IsItemHovered() ? style.theme.text : style.theme.muted_text);
+    item_tooltip(style, style.text("help.lesson_read"));
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddText(corner, color, text.data(), text.data() + text.size());
+    draw.AddRectFilled({corner.x, row.bottom() - 1}, {corner.x + width, row.bottom()}, color);
+    return width + style.em;
+}
+
 void chapter_row(const Style& style, const PanelContext& context, float width) {
     const LessonPlayer& lesson = *context.lesson;
     const std::string_view language = context.card_languages.first;
@@ -249,6 +271,7 @@ void chapter_row(const Style& style, const PanelContext& context, float width) {
     }
     ImGui::SetCursorScreenPos(corner);
     text_colored(ellipsize(title, available_width - style.em), style.theme.muted_text);
+    mark_text_as(AccessibleNode::Role::Title);
 }
 
 // Draws a dot for each step of the chapter. A click on a dot goes to that step.
@@ -271,6 +294,10 @@ void step_dots(const Style& style, const PanelContext& context, ImVec2 size, Act
         }
         const bool hovered = ImGui::IsItemHovered();
         const bool current = first + i == lesson.step();
+        if (AccessibleNode* node = accessible_item()) {
+            node->name = step_number_text(style, lesson, first + i);
+            node->is_current = current;
+        }
         render::Color color = first + i <= lesson.step() ? style.theme.text : style.theme.ring_track;
         if (hovered) color = style.theme.accent;
         // Align the first dot with the text above.
@@ -288,6 +315,7 @@ bool choice_button(const Style& style, std::size_t number, const std::string& te
     const float key_cap_size = std::round(em * choice_text_size(size) * kDigitSize);
     const float width = choice_width(style, text, size);
     const bool pressed = ImGui::Button(("###choice" + digit).c_str(), {width, 0});
+    name_item(text);
     const ImVec2 min = ImGui::GetItemRectMin();
     const float middle = std::round((min.y + ImGui::GetItemRectMax().y) / 2);
     const float left = std::round(min.x + (width - text_width(text) - key_cap_size - em * 0.5F) / 2);
@@ -329,7 +357,8 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
     for (const CardParagraph& paragraph : body.paragraphs) {
         if (y > corner.y) y += style.em * kParagraphGap;
         const render::Paragraph lines = layout_card_paragraph(style, paragraph, size, width);
-        draw_paragraph(style, lines, {corner.x, y}, paragraph.muted ? style.theme.muted_text : style.theme.text);
+        draw_paragraph(style, paragraph.text, lines, {corner.x, y},
+                       paragraph.muted ? style.theme.muted_text : style.theme.text);
         url_links(style, lines, {corner.x, y}, links, actions);
         y += lines.height();
     }
@@ -413,8 +442,9 @@ void lesson_card(const Style& style, const PanelContext& context, const LessonCa
     if (lesson.taken_over()) return exploring_row(style, plan.buttons, row, focus, actions);
 
     lesson_progress_bar(style, lesson, card, em * 0.75F);
+    const float link_width = reading_link(style, on_screen(plan.chapter), actions);
     ImGui::SetCursorPos({plan.chapter.x, plan.chapter.y});
-    chapter_row(style, context, plan.chapter.width);
+    chapter_row(style, context, plan.chapter.width - link_width);
     ImGui::SetCursorPos({plan.text.x, plan.text.y});
     if (ImGui::BeginChild("###lesson_text", {plan.text.width, plan.text.height}, ImGuiChildFlags_NavFlattened)) {
         const SymbolScope symbols = card_symbols(style, context);

@@ -37,6 +37,7 @@ void lesson_items(const Style& style, const PanelContext& context, Actions& acti
             {std::to_string(i + 1) + "   " + localized_text(chapter.title, style.language) + "###chapter_" + chapter.id,
              GoToStep{compiled.first_step(i)}, context.lesson->compiled_step().chapter == i});
     }
+    menu_rows(style, {{style.imgui_label("lesson.read", "read_lesson"), ReadLesson{}}}, actions);
     if (chapters.size() > 1) submenu_of_rows(style, style.imgui_label("menu.chapters", "chapters"), chapters, actions);
     submenu_of_rows(style, style.imgui_label("menu.lesson_options", "lesson_options"),
                     lesson_option_rows(style, context.settings), actions);

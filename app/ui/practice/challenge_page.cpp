@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/text/challenge_text.h"
 #include "app/text/flaw_text.h"
 #include "app/text/input_group_text.h"
 #include "app/text/practice_text.h"
@@ -15,6 +16,7 @@
 #include "app/ui/shared/widgets.h"
 #include "raft/sim/logs.h"
 #include "render/cluster_logs.h"
+#include "render/format.h"
 
 namespace app {
 namespace {
@@ -40,6 +42,21 @@ bool is_about_logs(const practice::Attempt& start) {
     return challenge.moves.writes || challenge.moves.changes ||
            std::ranges::any_of(start.world().servers, has_entries) ||
            std::ranges::any_of(challenge.picture, shows_entries);
+}
+
+// Lists the state and the log of each node, for those who cannot see the picture.
+std::string spoken_cluster(const sim::World& world, const render::Catalog& catalog) {
+    std::string text;
+    for (const sim::Server& server : world.servers) {
+        text += render::node_name(server.node.id) + ": " + node_state_text(server, catalog);
+        const raft::Log& log = sim::log_of(server);
+        std::string terms;
+        for (raft::Index i = sim::snapshot_of(server).last_index() + 1; i <= log.last_index(); ++i)
+            terms += " " + std::to_string(log.at(i).term);
+        if (!terms.empty()) text.append(" · ").append(catalog.get("spoken.terms")).append(terms);
+        text += ". ";
+    }
+    return text;
 }
 
 class ChallengePage {
@@ -204,6 +221,7 @@ class ChallengePage {
         }
         scene.area = area;
         const std::optional<render::Target> clicked = scene_item(style_, scene);
+        if (collects_accessibility()) describe_picture(spoken_cluster(world, style_.catalog));
         if (clicked && !attempt_.is_solved()) handle_click(*clicked);
     }
 
@@ -280,6 +298,11 @@ class ChallengePage {
                 context_.actions.emplace_back(GiveAnswer{answer});
             }
             const bool is_marked = player_.line() == line;
+            if (AccessibleNode* node = accessible_item()) {
+                if (!is_clickable) node->role = AccessibleNode::Role::Code;
+                node->name = std::to_string(line) + " " + code[line - 1];
+                node->is_current = is_marked;
+            }
             const render::Color fill = is_marked && !is_clickable
                                            ? render::mixed(style_.theme.trouble, style_.theme.surface, 0.16F)
                                        : is_marked || (is_clickable && ImGui::IsItemHovered()) ? style_.theme.border

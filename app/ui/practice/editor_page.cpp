@@ -43,6 +43,7 @@ struct Stepper {
 void stepper(const Style& style, const Stepper& spec, int& value) {
     ImGui::PushItemFlag(ImGuiItemFlags_ButtonRepeat, true);
     if (square_button(style, "−###fewer_" + spec.id, value > spec.min)) --value;
+    name_item(std::string(style.text("spoken.decrease")) + ": " + spec.text);
     ImGui::SameLine(0, 0);
     const float left = ImGui::GetCursorPosX();
     ImGui::SetCursorPosX(left + std::round((spec.text_width - text_width(spec.text)) / 2));
@@ -50,6 +51,7 @@ void stepper(const Style& style, const Stepper& spec, int& value) {
     ImGui::SameLine();
     ImGui::SetCursorPosX(left + spec.text_width);
     if (square_button(style, "+###more_" + spec.id, value < spec.max)) ++value;
+    name_item(std::string(style.text("spoken.increase")) + ": " + spec.text);
     ImGui::PopItemFlag();
 }
 
@@ -148,6 +150,7 @@ class EditorPage {
         if (ImGui::InputTextMultiline("###instructions", &instructions,
                                       {-FLT_MIN, ImGui::GetFrameHeight() + (lines - 1) * ImGui::GetTextLineHeight()}))
             draft_.instructions = with_text(draft_.instructions, language, instructions);
+        describe_text_area(instructions);
         ImGui::PopStyleVar();
         ImGui::AlignTextToFramePadding();
         text_colored(style_.text("teacher.sign_in"), style_.theme.muted_text);

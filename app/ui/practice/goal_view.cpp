@@ -103,6 +103,7 @@ void goal_strip(const PracticeContext& context, const practice::Attempt& attempt
         const ImVec2 corner = ImGui::GetCursorScreenPos();
         ImGui::GetWindowDrawList()->AddText({corner.x, corner.y + std::round(style.em * 0.2F)},
                                             to_u32(style.theme.muted_text), text.c_str());
+        accessible_text(text, {corner.x, corner.y, text_width(text), height});
         ImGui::NewLine();
     } else {
         draw_goal_picture(style, attempt.challenge(), height, ImGui::GetContentRegionAvail().x);

@@ -31,8 +31,9 @@ void text_box(const PracticeContext& context) {
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {style.em * 0.6F, std::round(style.em * 0.3F)});
     const float min_height = std::round(3 * ImGui::GetTextLineHeight() + style.em * 0.8F);
     const float height = is_stacked(style) ? min_height : std::max(min_height, ImGui::GetContentRegionAvail().y);
-    if (ImGui::InputTextMultiline("###logs_text", &text, {-FLT_MIN, height}))
-        context.actions.emplace_back(EditLogs{std::move(text)});
+    const bool is_edited = ImGui::InputTextMultiline("###logs_text", &text, {-FLT_MIN, height});
+    describe_text_area(text, style.text("exam.title"));
+    if (is_edited) context.actions.emplace_back(EditLogs{std::move(text)});
     ImGui::PopStyleVar(2);
 }
 

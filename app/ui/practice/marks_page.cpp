@@ -93,7 +93,7 @@ class MarksPage {
         std::vector<std::string> headers = book.assignments();
         headers.emplace_back();
         for (std::size_t i = 0; i < headers.size(); ++i) {
-            if (ImGui::Selectable((label(headers[i]) + "###column" + std::to_string(i)).c_str(), headers[i] == chosen))
+            if (combo_item(label(headers[i]) + "###column" + std::to_string(i), headers[i] == chosen))
                 context_.actions.emplace_back(ChooseGradeColumn{headers[i]});
         }
         end_combo();
@@ -275,6 +275,7 @@ class MarksPage {
         if (ImGui::InvisibleButton(("###row" + std::to_string(target.row) + '_' + id).c_str(), size,
                                    ImGuiButtonFlags_EnableNav))
             context_.actions.emplace_back(target);
+        name_item(text.empty() ? style_.text("spoken.empty") : text);
         if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         ImDrawList& draw = *ImGui::GetWindowDrawList();
         draw.AddRectFilled({corner.x, corner.y + 1}, {corner.x + size.x, corner.y + size.y},

@@ -90,6 +90,7 @@ class MoveList {
     bool framed_button(const std::string& label, ImVec2 size, bool is_highlighted) const {
         const bool is_pressed =
             ImGui::InvisibleButton(label.c_str(), {std::max(1.0F, size.x), size.y}, ImGuiButtonFlags_EnableNav);
+        if (AccessibleNode* node = accessible_item()) node->is_current = is_highlighted;
         const render::Color fill =
             is_highlighted ? render::mixed(theme_.accent, theme_.surface, 0.14F) : theme_.surface;
         render::Scene scene;
@@ -131,6 +132,9 @@ class MoveList {
         const std::string name = render::node_name(node);
         if (ImGui::InvisibleButton((name + "###node " + name).c_str(), {height_, height_}, ImGuiButtonFlags_EnableNav))
             memory_.node = node;
+        mark_item_on(node == memory_.node);
+        if (messages > 0)
+            accessible_tooltip(std::string(style_.text("spoken.messages")) + " " + std::to_string(messages));
         render::Scene scene;
         if (node == memory_.node) scene.shapes.emplace_back(item_box(theme_.sunken, {theme_.text, 2}));
         if (node != memory_.node) {
@@ -188,11 +192,13 @@ class MoveList {
             player_.prediction() ? player_.prediction()->move : player_.hinted_move();
         handle(move, framed_button(text + "###" + practice::write_move(move), {width, height_}, move == marked));
         write_line(text, kNormal, 0.32F, render::Align::Left, theme_.text);
-        write_line(message_fields_text(in_flight.message, style_.catalog), kSmall, 0.69F, render::Align::Left,
-                   theme_.muted_text);
+        const std::string fields = message_fields_text(in_flight.message, style_.catalog);
+        accessible_tooltip(fields);
+        write_line(fields, kSmall, 0.69F, render::Align::Left, theme_.muted_text);
         ImGui::SameLine();
         if (expects_reply(in_flight.message)) {
             handle(move, text_button(with_reply, "exchange " + number, {reply_width, height_}, false), true);
+            name_item(text + " " + with_reply);
             // The tooltip covers other moves, so it appears only at the beginning.
             if (attempt_.move_count() <= 1 && !player_.prediction())
                 item_tooltip(style_, style_.text("practice.with_reply_about"));
@@ -204,6 +210,7 @@ class MoveList {
         const bool hides_marked =
             marked && marked != move && is_about_message(*marked) && marked->move.message == move.move.message;
         if (text_button("…", "more " + number, {height_, height_}, hides_marked)) ImGui::OpenPopup(popup.c_str());
+        name_item(text + ": " + std::string(style_.text("menu.more")));
         if (begin_menu_at_item(style_, popup.c_str())) {
             message_menu(move, in_flight);
             ImGui::EndPopup();

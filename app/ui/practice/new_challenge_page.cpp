@@ -47,8 +47,7 @@ void challenge_form(const PracticeContext& context, const ChallengeMaker& maker)
     if (begin_combo(style, "###goal", context.text(maker.goals()[draft.goal].text).c_str(),
                     ImGui::GetContentRegionAvail().x)) {
         for (std::size_t i = 0; i < maker.goals().size(); ++i) {
-            if (ImGui::Selectable((context.text(maker.goals()[i].text) + "###goal" + std::to_string(i)).c_str(),
-                                  i == draft.goal))
+            if (combo_item(context.text(maker.goals()[i].text) + "###goal" + std::to_string(i), i == draft.goal))
                 draft.goal = i;
         }
         end_combo();

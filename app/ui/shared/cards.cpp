@@ -55,6 +55,7 @@ void draw_grid_card(const Style& style, const Course& course, const Card& card, 
     if (ImGui::InvisibleButton((card.title + ". " + card.caption + "###" + card.id).c_str(), size,
                                ImGuiButtonFlags_EnableNav))
         actions.insert(actions.end(), card.actions.begin(), card.actions.end());
+    if (card.item != nullptr && course.is_done(*card.item)) accessible_tooltip(style.text("spoken.done"));
     if (!ImGui::IsItemVisible()) return;
     const bool is_hovered = ImGui::IsItemHovered();
     if (is_hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);

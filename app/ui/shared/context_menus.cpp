@@ -47,7 +47,9 @@ void bookmark_items(const Style& style, const PanelContext& context, sim::Time a
         text_colored(style.text("menu.bookmark_name"), style.theme.muted_text);
         ImGui::SetNextItemWidth(style.em * 14);
         if (ImGui::IsWindowAppearing()) ImGui::SetKeyboardFocusHere();
-        if (ImGui::InputText("###bookmark_name", &name, ImGuiInputTextFlags_EnterReturnsTrue)) {
+        const bool is_entered = ImGui::InputText("###bookmark_name", &name, ImGuiInputTextFlags_EnterReturnsTrue);
+        describe_field(name, style.text("menu.bookmark_name"));
+        if (is_entered) {
             actions.emplace_back(SetBookmark{at, name.empty() ? seconds_text(at) : name});
             ImGui::CloseCurrentPopup();
         }

@@ -66,6 +66,7 @@ bool begin_dialog(const Style& style, std::string_view title, const char* id, fl
     {
         const TextStyle text_style(style, kTitle, render::Weight::Bold);
         text_colored(title, style.theme.text);
+        mark_text_as(AccessibleNode::Role::Title);
     }
     const float side = ImGui::GetFrameHeight();
     ImGui::SameLine(ImGui::GetWindowWidth() - side - em);

@@ -102,6 +102,8 @@ void partition_chooser(const Style& style, const PanelContext& context, Actions&
             partition.group[node] = partition.group[node] == 0 ? 1 : 0;
             storage.SetInt(key_of(node), partition.group[node]);
         }
+        name_item(node_name(node, style.catalog));
+        mark_item_on(partition.group[node] != 0);
         draw_link_column(style, position, size, node_name(node, style.catalog), partition.group[node], leader == node,
                          ImGui::IsItemHovered() || (ImGui::GetIO().NavVisible && ImGui::IsItemFocused()));
     }

@@ -93,8 +93,10 @@ Submenu::~Submenu() {
 
 void menu_rows(const Style& style, const std::vector<MenuRow>& rows, Actions& actions) {
     const auto end = rows.size() > kMaxMenuRows ? rows.begin() + kMaxMenuRows - 1 : rows.end();
+    const bool has_check_marks = std::ranges::any_of(rows, &MenuRow::checked);
     for (const MenuRow& row : std::vector(rows.begin(), end)) {
         if (ImGui::MenuItem(row.label.c_str(), nullptr, row.checked, row.enabled)) actions.push_back(row.action);
+        if (has_check_marks) mark_item_on(row.checked);
         if (!row.tooltip.empty()) item_tooltip(style, row.tooltip);
     }
     if (end != rows.end()) {

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include "app/text/text_analysis.h"
 #include "app/ui/shared/rich_text.h"
@@ -33,6 +34,26 @@ void draw_pane(const std::string& id, const render::Rect& rect, ImVec2 padding, 
 render::Rect rest_of_window() {
     const float top = ImGui::GetCursorPosY();
     return {0, top, ImGui::GetWindowWidth(), ImGui::GetWindowHeight() - top};
+}
+
+// Returns the texts of the scene row by row, as one would read a table aloud.
+std::string text_in_rows(const render::Scene& scene) {
+    // The texts of one row have different sizes, so they are not at exactly the same height.
+    std::map<float, std::multimap<float, std::string_view>> rows;
+    for (const render::Shape& shape : scene.shapes) {
+        const auto* text = std::get_if<render::Text>(&shape);
+        if (text == nullptr) continue;
+        const auto near = rows.lower_bound(text->at.y - text->size / 2);
+        const bool has_row = near != rows.end() && near->first <= text->at.y + text->size / 2;
+        (has_row ? near->second : rows[text->at.y]).emplace(text->at.x, text->text);
+    }
+    std::string all;
+    for (const auto& [y, row] : rows) {
+        for (const auto& [x, text] : row)
+            all.append(all.empty() ? "" : " ").append(text);
+        all += '.';
+    }
+    return all;
 }
 
 } // namespace
@@ -113,7 +134,7 @@ void prose(const Style& style, std::string_view text, render::Color color, float
     const render::Paragraph paragraph =
         render::layout_sentence(text_runs(text), SymbolScope::node_count(), style.em * scale,
                                 ImGui::GetContentRegionAvail().x, CatalogScope::catalog());
-    draw_paragraph(style, paragraph, ImGui::GetCursorScreenPos(), color);
+    draw_paragraph(style, text, paragraph, ImGui::GetCursorScreenPos(), color);
     ImGui::Dummy({1, std::ceil(paragraph.height())});
 }
 
@@ -121,6 +142,7 @@ void title_text(const Style& style, std::string_view text) {
     const SymbolScope plain(style, 0);
     const TextStyle text_style(style, is_stacked(style) ? kTitle : render::kHugeText, render::Weight::Bold);
     text_wrapped(text, style.theme.text);
+    mark_text_as(AccessibleNode::Role::Title);
 }
 
 void page_heading(const Style& style, const std::string& key) {
@@ -136,6 +158,7 @@ void section_heading(const Style& style, std::string_view text, std::string_view
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
     const float right = ImGui::GetCursorPosX() + ImGui::GetContentRegionAvail().x;
     text_wrapped(text, style.theme.muted_text, ImGui::GetContentRegionAvail().x - text_width(remark));
+    mark_text_as(AccessibleNode::Role::Heading);
     if (remark.empty()) return;
     ImGui::SameLine();
     ImGui::SetCursorPosX(right - text_width(remark));
@@ -188,6 +211,8 @@ void check_mark(const Style& style, CheckMark mark) {
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     draw_check_mark(style, {corner.x + style.em / 2, corner.y + style.em * 0.72F}, mark);
     ImGui::Dummy({style.em, ImGui::GetTextLineHeight()});
+    if (mark != CheckMark::None)
+        accessible_text(style.text(mark == CheckMark::Done ? "spoken.done" : "spoken.open"), item_rect());
     ImGui::SameLine();
 }
 
@@ -204,6 +229,12 @@ bool list_row(const Style& style, const ListRow& row) {
     const ImVec2 max{min.x + width, min.y + height};
     const bool is_pressed =
         ImGui::InvisibleButton(("###" + row.id).c_str(), {width, height}, ImGuiButtonFlags_EnableNav);
+    if (AccessibleNode* node = accessible_item()) {
+        node->name = row.text;
+        node->description = row.remark == "▸" ? "" : row.remark;
+        if (row.mark == CheckMark::Done) node->description.append(" ").append(style.text("spoken.done"));
+        node->is_current = row.is_highlighted;
+    }
 
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     const float line = row.is_highlighted ? 2 : 1;
@@ -223,6 +254,8 @@ std::optional<std::string> text_field(const char* id, std::string_view hint, std
     ImGui::SetNextItemWidth(-FLT_MIN);
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
     const bool is_edited = ImGui::InputTextWithHint(id, std::string(hint).c_str(), &text);
+    describe_field(text);
+    accessible_tooltip(hint);
     ImGui::PopStyleVar();
     return is_edited ? std::optional(std::move(text)) : std::nullopt;
 }
@@ -232,8 +265,10 @@ std::optional<render::Target> scene_item(const Style& style, const render::Scene
                          std::floor(std::max(0.0F, ImGui::GetContentRegionAvail().x - scene.area.width) / 2));
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
-    if (!ImGui::InvisibleButton("###scene", {std::max(1.0F, scene.area.width), std::max(1.0F, scene.area.height)}))
-        return std::nullopt;
+    const bool is_pressed =
+        ImGui::InvisibleButton("###scene", {std::max(1.0F, scene.area.width), std::max(1.0F, scene.area.height)});
+    if (collects_accessibility()) describe_picture(text_in_rows(scene));
+    if (!is_pressed) return std::nullopt;
     const ImVec2 mouse = ImGui::GetIO().MousePos;
     return render::hit_test(scene, {mouse.x - corner.x, mouse.y - corner.y}, style.touch_size);
 }

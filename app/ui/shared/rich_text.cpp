@@ -147,7 +147,9 @@ float wrapped_height(std::string_view text, float width) {
 }
 
 void draw_wrapped(ImVec2 corner, float width, std::string_view text, render::Color color) {
-    draw_in_current_font(layout_in_current_font(text, width, SymbolScope::node_count()), corner, color);
+    const render::Paragraph paragraph = layout_in_current_font(text, width, SymbolScope::node_count());
+    draw_in_current_font(paragraph, corner, color);
+    accessible_text(text, {corner.x, corner.y, width, paragraph.height()});
 }
 
 void text_wrapped(std::string_view text, render::Color color) {
@@ -158,7 +160,8 @@ void text_wrapped(std::string_view text, render::Color color, float width) {
     if (const int nodes = SymbolScope::node_count(); nodes > 0) {
         const render::Paragraph paragraph = layout_in_current_font(text, width, nodes);
         draw_in_current_font(paragraph, ImGui::GetCursorScreenPos(), color);
-        return ImGui::Dummy({width, paragraph.height()});
+        ImGui::Dummy({width, paragraph.height()});
+        return accessible_text(text, item_rect());
     }
     const auto lines = wrapped_lines(text, width);
     // One ImGui item without spacing between its lines.
@@ -166,13 +169,19 @@ void text_wrapped(std::string_view text, render::Color color, float width) {
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {ImGui::GetStyle().ItemSpacing.x, 0});
     for (const std::string_view line : lines) {
         track_terms(ImGui::GetCursorScreenPos(), line);
-        text_colored(line, color);
+        text_line(line, color);
     }
     ImGui::PopStyleVar();
     ImGui::EndGroup();
+    accessible_text(text, item_rect());
 }
 
-void draw_paragraph(const Style& style, const render::Paragraph& paragraph, ImVec2 corner, render::Color color) {
+void draw_paragraph(const Style& style, std::string_view markup, const render::Paragraph& paragraph, ImVec2 corner,
+                    render::Color color) {
+    if (collects_accessibility()) {
+        accessible_text(lesson::strip_markup(markup),
+                        {corner.x, corner.y, ImGui::GetContentRegionAvail().x, paragraph.height()});
+    }
     render::Scene scene;
     render::write(scene, paragraph, {0, 0}, color);
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
@@ -193,6 +202,10 @@ void url_links(const Style& style, const render::Paragraph& paragraph, ImVec2 co
             const std::string id = "###address" + std::to_string(++count);
             if (ImGui::InvisibleButton(id.c_str(), {width, paragraph.pitch}, ImGuiButtonFlags_EnableNav)) {
                 actions.emplace_back(OpenUrl{std::string(url)});
+            }
+            if (AccessibleNode* node = accessible_item()) {
+                node->role = AccessibleNode::Role::Link;
+                node->name = url;
             }
             const bool hovered = ImGui::IsItemHovered();
             if (hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);

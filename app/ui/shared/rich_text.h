@@ -71,8 +71,9 @@ void text_wrapped(std::string_view text, render::Color color);
 // The same with another width.
 void text_wrapped(std::string_view text, render::Color color, float width);
 
-// Draws the result of render::layout_sentence(). Reserves no space in ImGui's layout.
-void draw_paragraph(const Style& style, const render::Paragraph& paragraph, ImVec2 corner, render::Color color);
+// Draws the result of render::layout_sentence() for `markup`. Reserves no space in ImGui's layout.
+void draw_paragraph(const Style& style, std::string_view markup, const render::Paragraph& paragraph, ImVec2 corner,
+                    render::Color color);
 
 // Makes the URLs in a drawn paragraph clickable and reachable with the keyboard. `corner` is the paragraph's top left
 // corner on the screen. `count` is the number of links in the window so far, which makes their ids unique.

@@ -8,6 +8,8 @@
 #include <imgui.h>
 #include <imgui_internal.h>
 
+#include "app/text/spoken_text.h"
+#include "app/text/target_facts.h"
 #include "app/ui/shared/sentence_symbols.h"
 #include "app/ui/shared/widgets.h"
 #include "raft/core/reflection.h"
@@ -93,6 +95,12 @@ Areas areas_in(const render::Scene& scene, Accepts accepts) {
     return areas;
 }
 
+// Puts the nodes first, then clients, messages and links.
+void sort_for_reading(Areas& areas) {
+    constexpr std::array<std::size_t, 6> kRank{0, 3, 2, 1, 4, 5}; // of node, link, message, client, entry, time
+    std::ranges::stable_sort(areas, {}, [&](const auto* area) { return kRank[area->target.index()]; });
+}
+
 template <class IsTabStop>
 KeyboardTargets add_items(const Style& style, const Areas& areas, render::Point corner, IsTabStop is_tab_stop) {
     KeyboardTargets result;
@@ -126,9 +134,7 @@ KeyboardTargets navigate_scene(const Style& style, const render::Scene& scene, r
     const bool disappeared =
         was_focused && std::ranges::none_of(areas, [&](const auto* area) { return area->target == *last; });
     if (disappeared) focus_next_item();
-    // Tab order: nodes first, then clients, messages and links.
-    constexpr std::array<std::size_t, 6> kTabRank{0, 3, 2, 1, 4, 5}; // of node, link, message, client, entry, time
-    std::ranges::stable_sort(areas, {}, [&](const auto* area) { return kTabRank[area->target.index()]; });
+    sort_for_reading(areas);
     const auto is_newest = [&](const render::EntryTarget& entry) {
         return std::ranges::none_of(areas, [&](const auto* area) {
             const auto* other = std::get_if<render::EntryTarget>(&area->target);
@@ -153,6 +159,27 @@ KeyboardTargets navigate_timeline(const Style& style, const render::Scene& scene
     std::rotate(areas.begin(), nearest, nearest + 1);
     const render::Target stop = areas.front()->target;
     return add_items(style, areas, corner, [&](const render::Target& target) { return target == stop; });
+}
+
+std::optional<render::Target> accessible_targets(const Style& style, const render::Scene& scene, render::Point corner,
+                                                 const sim::World& world, bool is_paused) {
+    if (!collects_accessibility()) return std::nullopt;
+    Areas areas = areas_in(scene, [&](const render::Target& target) {
+        if (std::holds_alternative<render::MessageTarget>(target)) return is_paused;
+        return !std::holds_alternative<render::TimeTarget>(target) &&
+               !std::holds_alternative<render::EntryTarget>(target);
+    });
+    sort_for_reading(areas);
+    std::optional<render::Target> pressed;
+    for (const render::HitArea* area : areas) {
+        const std::string id = target_id(area->target);
+        const std::string title = title_of(area->target, world, style.catalog);
+        std::string facts = spoken_text(area->target, world, style.catalog);
+        facts.erase(0, title.size() + std::size(": ") - 1); // they begin with the title
+        accessible_button(id, rect_of(style, *area, corner), title, std::move(facts));
+        if (is_accessible_button_pressed(id)) pressed = area->target;
+    }
+    return pressed;
 }
 
 } // namespace app

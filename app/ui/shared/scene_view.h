@@ -43,4 +43,9 @@ KeyboardTargets navigate_scene(const Style& style, const render::Scene& scene, r
 // The same for the marks on a timeline. The Tab key stops only at the mark nearest to `now`.
 KeyboardTargets navigate_timeline(const Style& style, const render::Scene& scene, render::Point corner, sim::Time now);
 
+// Offers the nodes, clients and links of a scene to screen readers as buttons, each with its facts. Messages are
+// offered only while they stand still. Returns the one that is pressed.
+std::optional<render::Target> accessible_targets(const Style& style, const render::Scene& scene, render::Point corner,
+                                                 const sim::World& world, bool is_paused);
+
 } // namespace app

@@ -64,9 +64,20 @@ ImVec4 to_vec4(render::Color color) {
 }
 
 void text_colored(std::string_view text, render::Color color) {
+    text_line(text, color);
+    accessible_text(text, item_rect());
+}
+
+void text_line(std::string_view line, render::Color color) {
     ImGui::PushStyleColor(ImGuiCol_Text, to_u32(color));
-    ImGui::TextUnformatted(text.data(), text.data() + text.size());
+    ImGui::TextUnformatted(line.data(), line.data() + line.size());
     ImGui::PopStyleColor();
+}
+
+render::Rect item_rect() {
+    const ImVec2 corner = ImGui::GetItemRectMin();
+    const ImVec2 size = ImGui::GetItemRectSize();
+    return {corner.x, corner.y, size.x, size.y};
 }
 
 float text_width(std::string_view text) {
@@ -84,7 +95,9 @@ std::string ellipsize(std::string_view text, float width) {
         characters.pop_back();
         const bool chinese = !characters.empty() && render::is_chinese(characters.back().code);
         std::string with_ellipsis = shorter + (chinese ? "⋯" : "…");
-        if (text_width(with_ellipsis) <= width) return with_ellipsis;
+        if (text_width(with_ellipsis) > width) continue;
+        note_shortened_text(with_ellipsis, text);
+        return with_ellipsis;
     }
     return shorter;
 }

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "app/text/languages.h"
+#include "app/ui/shared/accessibility.h"
 #include "render/catalog.h"
 #include "render/paint/paint.h"
 #include "render/text_layout.h"
@@ -51,7 +52,12 @@ ImU32 to_u32(render::Color color);
 ImVec4 to_vec4(render::Color color);
 
 void text_colored(std::string_view text, render::Color color);
+// The same for one line of a longer text, which the caller passes to accessible_text() as a whole.
+void text_line(std::string_view line, render::Color color);
 float text_width(std::string_view text);
+
+// Returns the rectangle of the last item on the screen.
+render::Rect item_rect();
 
 // Shortens the text to this width if necessary, ending it with an ellipsis.
 std::string ellipsize(std::string_view text, float width);

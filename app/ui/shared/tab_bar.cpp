@@ -37,6 +37,7 @@ bool tab_button(const Style& style, const std::string& label, ImVec2 size, bool 
     const std::string text = label.substr(0, label.find("###"));
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const bool is_pressed = ImGui::InvisibleButton(label.c_str(), size, ImGuiButtonFlags_EnableNav);
+    if (AccessibleNode* node = accessible_item()) node->is_current = is_current;
     const ImU32 color = to_u32(is_current || ImGui::IsItemHovered() ? style.theme.text : style.theme.muted_text);
     const float x = std::round(corner.x + (size.x - text_width(text)) / 2);
     const float bottom = corner.y + size.y - 1;

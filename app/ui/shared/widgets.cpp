@@ -137,6 +137,7 @@ bool segment_button(const Style& style, const std::string& label, bool selected,
     ImGui::PushStyleColor(ImGuiCol_Text, to_u32(selected ? style.theme.surface : ink));
     const bool pressed = ImGui::Button(label.c_str(), {button_width(style, label), 0});
     ImGui::PopStyleColor(3);
+    mark_item_on(selected);
     return pressed;
 }
 
@@ -145,6 +146,10 @@ bool checkbox(const Style& style, const char* label, bool* checked) {
     ImGui::PushStyleVar(ImGuiStyleVar_FrameRounding, style.em * 0.25F);
     ImGui::PushStyleColor(ImGuiCol_Border, to_u32(style.theme.muted_text));
     const bool pressed = ImGui::Checkbox(label, checked);
+    if (AccessibleNode* node = accessible_item()) {
+        node->role = AccessibleNode::Role::Checkbox;
+        node->is_on = *checked;
+    }
     ImGui::PopStyleColor();
     ImGui::PopStyleVar(2);
     return pressed;
@@ -155,6 +160,7 @@ bool icon_button(const Style& style, const char* id, Icon icon, ImVec2 size, boo
     const render::Color fill = primary ? style.theme.text : style.theme.sunken;
     push_button_colors(fill, primary ? style.theme.muted_text : style.theme.border, style.theme.text);
     const bool pressed = ImGui::Button(id, size);
+    if (icon == Icon::Close) name_item(style.text("spoken.close"));
     pop_button_colors();
     const ImVec2 min = ImGui::GetItemRectMin();
     const ImVec2 max = ImGui::GetItemRectMax();
@@ -194,6 +200,7 @@ bool begin_menu_button(const Style& style, const char* label, const char* popup)
 }
 
 bool begin_menu_at_item(const Style& style, const char* popup) {
+    mark_item_expanded(ImGui::IsPopupOpen(popup));
     const ImVec2 min = ImGui::GetItemRectMin();
     const ImVec2 max = ImGui::GetItemRectMax();
     // The menu extends towards the middle of the window, so that it stays inside.
@@ -213,7 +220,13 @@ bool begin_menu_at_item(const Style& style, const char* popup) {
 bool begin_combo(const Style& style, const char* id, const char* preview, float width) {
     ImGui::SetNextItemWidth(width);
     push_popup_style(style, Popup::Menu);
+    const ImGuiID item = ImGui::GetID(id);
     const bool opened = ImGui::BeginCombo(id, preview, ImGuiComboFlags_NoArrowButton);
+    if (AccessibleNode* node = accessible_item(item)) {
+        node->role = AccessibleNode::Role::Combo;
+        node->value = preview;
+        node->is_expanded = opened;
+    }
     const ImVec2 max = ImGui::GetItemRectMax();
     const ImVec2 min = ImGui::GetItemRectMin();
     if (!opened) {
@@ -222,6 +235,12 @@ bool begin_combo(const Style& style, const char* id, const char* preview, float 
                         ImGui::GetColorU32(ImGuiCol_TextDisabled));
     }
     return opened;
+}
+
+bool combo_item(const std::string& label, bool selected) {
+    const bool pressed = ImGui::Selectable(label.c_str(), selected);
+    mark_item_on(selected);
+    return pressed;
 }
 
 void end_combo() {
@@ -269,6 +288,7 @@ void setup_columns(std::initializer_list<float> weights) {
 }
 
 void item_tooltip(const Style& style, std::string_view text) {
+    accessible_tooltip(text);
     constexpr ImGuiHoveredFlags kFlags =
         ImGuiHoveredFlags_DelayNormal | ImGuiHoveredFlags_NoSharedDelay | ImGuiHoveredFlags_AllowWhenDisabled;
     if (!ImGui::IsItemHovered(kFlags) || pressed_since_hovered()) return;
@@ -318,6 +338,7 @@ void key_cap(const Style& style, std::string_view label) {
     draw.AddText({corner.x + em * 0.35F, corner.y + em * 0.05F}, to_u32(style.theme.text), label.data(),
                  label.data() + label.size());
     ImGui::Dummy(size);
+    accessible_text(label, item_rect());
 }
 
 } // namespace app

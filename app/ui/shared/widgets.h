@@ -41,6 +41,7 @@ float menu_button_width(const Style& style, std::string_view text);
 
 // A combo box. Returns true if it is open: the caller then adds the items and calls end_combo.
 bool begin_combo(const Style& style, const char* id, const char* preview, float width);
+bool combo_item(const std::string& label, bool selected);
 void end_combo();
 
 // Sets the padding and spacing of a popup. On a touch screen the rows of a menu are as tall as a touch target.

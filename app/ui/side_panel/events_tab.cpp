@@ -60,6 +60,19 @@ RowArrow arrow_of(const ListedEvent& event) {
     return {};
 }
 
+// The drawing of a row may be copied from an earlier frame, so its texts cannot name it.
+void describe_row(const ListedEvent& event, bool is_current) {
+    AccessibleNode* node = accessible_item();
+    if (node == nullptr) return;
+    node->role = AccessibleNode::Role::Button;
+    node->name = seconds_text(event.at) + ":";
+    node->is_current = is_current;
+    for (const Sentence& sentence : event.sentences) {
+        node->name += " " + sentence.title;
+        if (!sentence.detail.empty()) node->description += sentence.detail + " ";
+    }
+}
+
 } // namespace
 
 void EventRowPainter::begin_frame(const Style& style, float width, sim::Time latest, const LogClock& clock) {
@@ -203,6 +216,7 @@ void EventRowPainter::draw_buttons(const Style& style, const ListedEvent& event,
         if (ImGui::InvisibleButton("###row_why", {layout_.why_width, height}, ImGuiButtonFlags_EnableNav))
             actions.emplace_back(AskWhyNot{});
         const std::string_view why = style.text("why.title");
+        name_item(why);
         const ImVec2 at{std::round(x + layout_.em / 2),
                         std::round(corner.y + (height - ImGui::GetTextLineHeight()) / 2)};
         draw_list.AddText(at, to_u32(ImGui::IsItemHovered() ? style.theme.text : style.theme.accent), why.data(),
@@ -213,6 +227,8 @@ void EventRowPainter::draw_buttons(const Style& style, const ListedEvent& event,
     ImGui::SetCursorScreenPos({arrow_x, corner.y});
     if (ImGui::InvisibleButton(arrow.id, {layout_.arrow_width, height}, ImGuiButtonFlags_EnableNav))
         actions.push_back(arrow.key == 0 ? Action(ToggleMinorEvents{}) : ToggleEventExpanded{arrow.key});
+    name_item(style.text("menu.more"));
+    mark_item_expanded(expanded.contains(arrow.key));
     const bool is_hovered = ImGui::IsItemHovered();
     if (is_hovered && !arrow.tooltip_key.empty())
         item_tooltip(style, style.catalog.fill(arrow.tooltip_key, {{"count", std::to_string(arrow.count)}}));
@@ -375,6 +391,7 @@ float EventList::show_latest(const Style& style, const PanelContext& context, co
         const std::string id = "###latest_event" + std::to_string(past.size() - row);
         if (ImGui::InvisibleButton(id.c_str(), {painter_.width(), height_of(row)}))
             actions.push_back(is_current ? Action(ShowTab{Tab::Events}) : GoTo{past[row].at});
+        describe_row(past[row], is_current);
         const auto fill = ImGui::IsItemHovered() ? std::optional(style.theme.sunken) : std::nullopt;
         painter_.draw(style, past[row], RowTime::Past, {}, corner, height_of(row), fill);
     }
@@ -406,6 +423,7 @@ void EventList::draw_row(const Style& style, const PanelContext& context, std::s
     const bool has_time = event.fold_key != kLaterEventsKey;
     const bool is_pressed =
         ImGui::InvisibleButton("###event", {size.x - painter_.arrow_width(), size.y}, ImGuiButtonFlags_EnableNav);
+    describe_row(event, when == RowTime::Now);
     if (is_pressed) actions.push_back(has_time ? Action(GoTo{event.at}) : ToggleEventExpanded{event.fold_key});
     if (is_pressed && has_node) actions.emplace_back(Select{render::NodeTarget{node}});
     const bool right_clicked = ImGui::IsItemHovered() && ImGui::IsMouseClicked(ImGuiMouseButton_Right);

@@ -359,6 +359,7 @@ RowExtent rule_row(const Style& style, const PanelContext& context, raft::Rule r
     if (ImGui::InvisibleButton(id.c_str(), {width, height}, ImGuiButtonFlags_EnableNav)) {
         actions.emplace_back(ToggleRuleExpanded{rule});
     }
+    mark_item_expanded(expanded);
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     const ImVec2 end{corner.x + width, corner.y + height};
     if (highlighted) {

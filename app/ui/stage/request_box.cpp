@@ -155,7 +155,7 @@ RequestForm as_typed(RequestForm form) {
 void choose_op(const Style& style, raft::Op& op, float width) {
     if (!begin_combo(style, "###op", kOperations[static_cast<std::size_t>(op)].second.data(), width)) return;
     for (const auto& [value, name] : kOperations) {
-        if (ImGui::Selectable(name.data(), value == op)) op = value;
+        if (combo_item(std::string(name), value == op)) op = value;
     }
     end_combo();
 }
@@ -223,6 +223,7 @@ bool value_field(const Style& style, const PanelContext& context, RequestForm& f
     ImGui::PushStyleColor(ImGuiCol_Text, ink);
     std::string typed; // GET has no number. If the user types one, the operation becomes SET.
     ImGui::InputText("###number", form.op != raft::Op::Get ? &form.number : &typed, ImGuiInputTextFlags_AutoSelectAll);
+    describe_field(form.op != raft::Op::Get ? form.number : typed, op);
     ImGui::PopStyleColor(2);
     ImGui::PopStyleVar();
     if (!typed.empty()) {

@@ -272,9 +272,11 @@ render::Scene stage(const Style& style, const PanelContext& context, const Lesso
     memory.painter.paint(scene, draw_list, style.fonts, {corner.x, corner.y});
     draw_list.PopClipRect();
 
-    const KeyboardTargets keys = view_state.keyboard_focus
-                                     ? navigate_scene(style, scene, {corner.x, corner.y}, view_state.hovered)
-                                     : KeyboardTargets{};
+    KeyboardTargets keys = view_state.keyboard_focus
+                               ? navigate_scene(style, scene, {corner.x, corner.y}, view_state.hovered)
+                               : KeyboardTargets{};
+    if (const auto pressed = accessible_targets(style, scene, {corner.x, corner.y}, world, !context.session.playing()))
+        keys.pressed = pressed;
     const bool has_key_focus = keys.focused.has_value();
     if (under_mouse) zoom_with_wheel(scene, mouse, view_state, actions);
     if (under_mouse && view_state.line_tool != LineTool::None && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {

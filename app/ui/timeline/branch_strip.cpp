@@ -174,6 +174,10 @@ void BranchStrip::row(const Style& style, const PanelContext& context, history::
     }
     const bool right_clicked = ImGui::IsItemHovered() && ImGui::IsMouseClicked(ImGuiMouseButton_Right);
     const bool by_key = context.view_state.keyboard_focus && ImGui::IsItemFocused() && menu_key_pressed();
+    if (AccessibleNode* node = accessible_item()) {
+        node->name = branch_name(context.session.run(), branch, style.catalog);
+        node->is_current = branch == context.session.position().branch;
+    }
     item_tooltip(style, style.text("help.future"));
     if (right_clicked || by_key) open_menu(context, branch);
 }
@@ -230,8 +234,10 @@ void BranchStrip::menu(const Style& style, const PanelContext& context, Actions&
         ImGui::SameLine(0, style.em * 0.6F);
         ImGui::SetNextItemWidth(style.em * 14);
         const std::string default_name = name_by_user_action(run, branch, style.catalog);
-        if (ImGui::InputTextWithHint("###future_name", default_name.c_str(), &new_name_,
-                                     ImGuiInputTextFlags_EnterReturnsTrue)) {
+        const bool is_entered = ImGui::InputTextWithHint("###future_name", default_name.c_str(), &new_name_,
+                                                         ImGuiInputTextFlags_EnterReturnsTrue);
+        describe_field(new_name_, style.text("futures.new_name"));
+        if (is_entered) {
             apply_and_close(RenameBranch{branch, new_name_});
         }
     }

@@ -28,6 +28,9 @@ void speed_slider(const Style& style, double speed, float width, Actions& action
         const double new_speed = snapped_speed_at(std::clamp(position, 0.0, 1.0));
         if (new_speed != speed) actions.emplace_back(SetSpeed{new_speed});
     }
+    if (const int steps = describe_slider(style.text("film.speed"), speed_name(speed), slider_position(speed));
+        steps != 0)
+        actions.push_back(steps > 0 ? Action(Faster{}) : Action(Slower{}));
     if (hovered && ImGui::GetIO().MouseWheel != 0) {
         actions.push_back(ImGui::GetIO().MouseWheel > 0 ? Action(Faster{}) : Action(Slower{}));
     }
@@ -63,6 +66,8 @@ void step_buttons(const Style& style, const PanelContext& context, StepKind kind
         const Icon icon = forward ? Icon::Forward : Icon::Back;
         Outcome outcome = step_to(kind, command_state(context), forward);
         const bool pressed = icon_button(style, label.c_str(), icon, size, !outcome.why_not);
+        name_item(std::string(style.text("steps." + id)) + ": " +
+                  std::string(style.text(forward ? "spoken.next" : "spoken.previous")));
         explain_disabled(style, outcome.why_not, actions);
         if (pressed) {
             append(actions, std::move(outcome));

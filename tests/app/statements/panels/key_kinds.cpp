@@ -34,6 +34,9 @@ void add_labels(Registry& registry) {
                      "node.parts", "node.sessions", "node.votes", "node.written", "node.written_next"});
     registry.labels({"roles.why", "rules.any_node", "rules.at_node", "rules.failed", "rules.held", "rules.next",
                      "rules.play_with*", "rules.previous", "rules.watch", "rules.without", "setup.*"});
+    registry.labels({"spoken.close", "spoken.decrease", "spoken.done", "spoken.empty", "spoken.file", "spoken.increase",
+                     "spoken.messages", "spoken.next", "spoken.open", "spoken.plot", "spoken.previous", "spoken.setup",
+                     "spoken.sweep", "spoken.terms"});
     registry.labels({"stage.later_entries", "stage.more_clients", "stage.more_entries", "stage.heal", "stage.term",
                      "stage.value", "timeline.all_messages", "timeline.seconds"});
 }

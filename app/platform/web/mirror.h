@@ -1,0 +1,21 @@
+// Keeps the page's elements for screen readers (mirror.js) equal to the program's accessibility tree.
+#pragma once
+
+#include <vector>
+
+#include "app/ui/shared/accessibility_tree.h"
+
+namespace app {
+
+class Mirror {
+  public:
+    // Passes on the nodes that have changed since the last call.
+    void update(const AccessibilityTree& tree);
+
+  private:
+    std::vector<AccessibleNode> nodes_; // as the script knows them
+    int version_ = 0;
+    int visit_ = 0;
+};
+
+} // namespace app

@@ -1,0 +1,142 @@
+// The program's controls and texts as elements for screen readers. They are invisible, lie over what the canvas shows,
+// and let the mouse and fingers through. mirror.cpp says what has changed.
+/* global canvas, send_event */
+"use strict";
+
+self.mirror = (() => {
+  // Tag and role, in the order of AccessibleNode::Role in app/ui/shared/accessibility.h.
+  const kinds = [[], ["p"], ["h1"], ["h2"], ["pre"], ["div", "img"], ["button"], ["div", "link"], ["button", "checkbox"],
+    ["button", "radio"], ["button", "combobox"], ["input", "slider"], ["input"], ["textarea"]];
+  const kFirstControl = 6;
+  const root = document.getElementById("mirror"), areas = [...root.children], dialog = areas[2];
+  // In the order of AccessibleRequest::Kind.
+  const requests = ["press", "reveal", "fill", "submit", "leave", "increase", "decrease"];
+  const elements = new Map(); // by key
+  let order = [];
+  let wants_focus = null; // the first element of a new menu or dialog, or a field whose editing has begun
+  let key_before_dialog = null;
+
+  const request = (kind, element, text = "") => send_event("request", requests.indexOf(kind), element.key, text);
+  const has_focus = () => root.contains(document.activeElement);
+  const is_field = (element) => element.matches("textarea, input[type=text]");
+  const is_slider = (element) => element.type === "range";
+
+  // Screen readers may announce an attribute again even if it is set to the value that it has.
+  function set_attribute(element, name, value) {
+    if (!value) element.removeAttribute(name);
+    else if (element.getAttribute(name) !== value) element.setAttribute(name, value);
+  }
+
+  function create(key, kind) {
+    const [tag, role] = kinds[kind];
+    // Tab on the canvas moves the program's own focus, so no element is a stop of the browser's.
+    const element = Object.assign(document.createElement(tag), { key, is_control: kind >= kFirstControl, tabIndex: -1 });
+    if (tag === "input") element.type = role ? "range" : "text";
+    else set_attribute(element, "role", role);
+    elements.set(key, element);
+    return element;
+  }
+
+  function set(key, kind, area, [name, value, description], states, percent, rect) {
+    const [can_be_on, is_on, can_expand, is_expanded, is_current, is_disabled, is_edited, is_in_popup] =
+      Array.from({ length: 8 }, (_, bit) => Boolean(states >> bit & 1));
+    const element = elements.get(key) || create(key, kind), role = kinds[kind][1];
+    const has_label = element.matches("input, textarea, [role=img], [role=combobox]");
+    const text = !has_label ? name : role === "combobox" ? value : "";
+    if (!is_field(element) && element.textContent !== text) element.textContent = text;
+    const attributes = {
+      label: has_label && name,
+      description,
+      [role ? "checked" : "pressed"]: can_be_on && String(is_on),
+      expanded: can_expand && String(is_expanded),
+      current: is_current && "true",
+      disabled: is_disabled && "true",
+      valuetext: is_slider(element) && value,
+    };
+    for (const [attribute, state] of Object.entries(attributes)) set_attribute(element, "aria-" + attribute, state);
+    if (is_slider(element)) element.value = element.percent = percent;
+    // What the user is typing here may be ahead of the program.
+    if (is_field(element) && !(is_edited && element === document.activeElement) && element.value !== value) element.value = value;
+    const opens_popup = is_in_popup && !element.isConnected && !document.activeElement.is_in_popup;
+    if ((opens_popup && !wants_focus) || (is_edited && !element.is_edited)) wants_focus = element;
+    Object.assign(element, { area: areas[area], is_edited, is_in_popup });
+    const [left, top, width, height] = rect.map((length) => length / (devicePixelRatio || 1) + "px");
+    Object.assign(element.style, { left, top, width, height });
+  }
+
+  // Moves only the elements that are out of place, because a screen reader loses an element that is moved.
+  function place_in_order(area) {
+    let next = area.firstChild;
+    const own = order.filter((element) => element.area === area);
+    for (const element of own) {
+      if (element === next) next = next.nextSibling;
+      else area.insertBefore(element, next);
+    }
+    area.hidden = own.length === 0;
+  }
+
+  // Returns where the focus goes after an update. `earlier` are the elements that were before it, the nearest first.
+  function next_focus(focused, earlier, is_new_screen, had_dialog) {
+    const title = root.querySelector("h1") || order[0] || canvas;
+    if (wants_focus && wants_focus.is_edited) return wants_focus;
+    if (had_dialog === dialog.hidden) return (had_dialog && !is_new_screen && elements.get(key_before_dialog)) || title;
+    if (is_new_screen) return title;
+    return [wants_focus, focused, ...earlier].find((element) => element && element.isConnected) || title;
+  }
+
+  // Ends an update: `keys` are those of all nodes, in reading order.
+  function arrange(keys, is_new_screen) {
+    const focused = has_focus() && document.activeElement, had_dialog = !dialog.hidden;
+    const earlier = order.slice(0, Math.max(0, order.indexOf(focused))).reverse(), kept = new Set(keys);
+    for (const [key, element] of elements) {
+      if (kept.has(key)) continue;
+      elements.delete(key);
+      element.remove();
+    }
+    order = keys.map((key) => elements.get(key));
+    areas.forEach(place_in_order);
+    set_attribute(dialog, "aria-label", !dialog.hidden && dialog.firstChild.textContent);
+    if (focused && !had_dialog) key_before_dialog = focused.key;
+    if (focused) next_focus(focused, earlier, is_new_screen, had_dialog).focus({ preventScroll: true });
+    wants_focus = null;
+  }
+
+  // Tab goes through the controls, and from the last or first one back to the canvas.
+  function move_focus(from, is_backwards) {
+    const all = [...root.querySelectorAll("[tabindex]")];
+    if (is_backwards) all.reverse();
+    (all.slice(all.indexOf(from) + 1).find((element) => element.is_control) || canvas).focus({ preventScroll: true });
+  }
+
+  // Keeps from the program the keys that belong to the focused element. All others are its shortcuts, as on the canvas.
+  function on_key(event) {
+    const { target, key } = event;
+    const presses = target.is_control && !is_field(target) && (key === "Enter" || key === " ");
+    const submits = target.type === "text" && key === "Enter" && !event.isComposing;
+    const edits = is_field(target) ? key !== "Escape" : is_slider(target) && key.startsWith("Arrow");
+    if (key === "F6") canvas.focus(); // it moves the program's own focus
+    if (key === "F6" || !(key === "Tab" || presses || edits)) return;
+    event.stopPropagation();
+    if (key === "Tab" || presses || submits) event.preventDefault();
+    if (key === "Tab") move_focus(target, event.shiftKey);
+    if (presses) target.click();
+    if (submits) request("submit", target);
+  }
+
+  // A slider moves by one of the program's steps, wherever the browser has put it.
+  function on_input({ target }) {
+    if (is_field(target)) return request("fill", target, target.value);
+    request(target.valueAsNumber > target.percent ? "increase" : "decrease", target);
+    target.value = target.percent;
+  }
+
+  // These may happen during a frame of the program, when an update moves the focus.
+  const later = (kind, element) => queueMicrotask(() => request(kind, element));
+  root.addEventListener("focusin", ({ target }) => later("reveal", target));
+  root.addEventListener("focusout", ({ target }) => is_field(target) && later("leave", target));
+  root.addEventListener("click", ({ target }) => target.is_control && !target.matches("input, textarea") && request("press", target));
+  root.addEventListener("input", on_input);
+  root.addEventListener("keydown", on_key);
+  root.addEventListener("paste", (event) => is_field(event.target) && event.stopPropagation());
+  return { set, arrange, has_focus };
+})();

@@ -1,0 +1,154 @@
+"""The page as a screen reader gets it: through the browser's accessibility tree, without coordinates or keys."""
+
+import pathlib
+
+from selenium.webdriver.common.keys import Keys
+
+from promise import test
+
+AXE = pathlib.Path(__file__).resolve().parents[2] / ".cache" / "axe-core" / "axe.min.js"
+
+
+class Reader:
+    """Finds elements by the role and the name that Chromium computes for them."""
+
+    def __init__(self, page):
+        self.page = page
+
+    def nodes(self, role, words=""):
+        """Returns the enabled nodes of that role whose name contains the words."""
+        tree = self.page.browser.execute_cdp_cmd("Accessibility.getFullAXTree", {})["nodes"]
+        by_id = {node["nodeId"]: node for node in tree}
+
+        def walk(node):
+            name = node.get("name", {}).get("value", "")
+            states = {state["name"]: state["value"].get("value") for state in node.get("properties", [])}
+            if node.get("role", {}).get("value") == role and words in name and not node["ignored"] and not states.get("disabled"):
+                yield {"name": name, "element": node.get("backendDOMNodeId"), **states}
+            if node.get("role", {}).get("value") != "application":  # its live regions repeat the texts
+                for child in node.get("childIds", []):
+                    yield from walk(by_id[child]) if child in by_id else ()
+        return list(walk(tree[0]))
+
+    def find(self, role, words=""):
+        found = []
+        self.page.until(lambda: found.extend(self.nodes(role, words)) or found, f"there is a {role} “{words}”", looks=200)
+        return found[0]
+
+    def act(self, node, script):
+        """Moves the focus to the element first, as screen readers do."""
+        command = self.page.browser.execute_cdp_cmd
+        element = command("DOM.resolveNode", {"backendNodeId": node["element"]})["object"]["objectId"]
+        command("Runtime.callFunctionOn", {"objectId": element, "userGesture": True,
+                                           "functionDeclaration": f"function () {{ this.focus(); {script} }}"})
+        self.page.settles()
+        self.page.settles()
+
+    def press(self, words):
+        self.act(self.find("button", words), "this.click()")
+
+    def fill(self, words, text):
+        self.act(self.find("textbox", words), "this.select()")
+        self.page.browser.execute_cdp_cmd("Input.insertText", {"text": text})
+
+    def reads(self, words):
+        self.find("StaticText", words)
+
+
+def has_no_serious_violations(page):
+    page.ask(AXE.read_text(encoding="utf-8"))
+    violations = page.ask("return axe.run({ resultTypes: ['violations'] }).then((results) => results.violations)")
+    serious = [(violation["id"], violation["nodes"][0]["html"]) for violation in violations if violation["impact"] in ("serious", "critical")]
+    assert not serious, serious
+
+
+@test(link="#place=learn&lang=en")
+def a_screen_reader_does_a_lesson_a_challenge_and_a_question(page):
+    reader = Reader(page)
+    reader.press("Elections")
+    reader.find("heading", "Elections")
+    reader.press("Why timeouts are random")
+    reader.find("heading", "1 of")
+    answers = 0
+    for _ in range(100):
+        buttons = [button["name"] for button in reader.nodes("button")]
+        if "Next" in buttons:
+            break
+        if "Skip the question" in buttons:
+            answers += 1
+            reader.press(buttons[buttons.index("Read as text") + 1])
+        elif "Continue" in buttons:
+            reader.press("Continue")
+    assert answers > 0 and "Next" in buttons, buttons
+
+    reader.press("Practice")
+    reader.press("Elect a leader")
+    reader.reads("You are the network")
+    reader.press("times out")
+    reader.find("image", "A: Candidate")
+    reader.press("+ reply")
+    if reader.nodes("button", "Yes"):
+        reader.press("Yes")
+    reader.reads("Two of three nodes are a majority")
+    reader.find("button", "Next ")
+
+    reader.press("Practice")
+    reader.press("Can these logs occur")
+    reader.find("image", "A ")
+    assert not [button for button in reader.nodes("button") if button["name"] == "Next"], "it is disabled until there is an answer"
+    reader.press("Yes")
+    assert reader.find("button", "Yes")["pressed"] == "true"
+    reader.find("button", "Next")
+
+
+@test(link="#place=practice&lang=en")
+def a_screen_reader_fills_a_field_and_keeps_its_place_around_a_dialog(page):
+    reader = Reader(page)
+    reader.press("Logs from a question")
+    reader.fill("Logs from a question", "1 7\n1 7\n1")
+    reader.find("image", "B 1 7")
+    reader.press("Keys and symbols")
+    reader.find("dialog", "Help")
+    assert reader.find("heading", "Help").get("focused")
+    assert not reader.nodes("textbox"), "what is under a dialog is not offered"
+    reader.press("Close")
+    assert reader.find("button", "Keys and symbols").get("focused")
+    page.press(Keys.TAB, Keys.ENTER)
+    page.until(lambda: reader.find("button", "Menu: ")["expanded"], "Tab and Enter go on from the screen reader's place")
+    page.rests()
+
+
+@test(link="#place=learn&lang=en")
+def axe_finds_nothing_serious_on_any_kind_of_screen(page):
+    reader = Reader(page)
+    for link, role, words in [("place=learn", "heading", "Topics"), ("topic=safety", "button", "Challenge"),
+                              ("lesson=walkthrough", "button", "Continue"), ("challenge=code-1", "StaticText", "votedFor = m.from"),
+                              ("question=reply", "image", ""), ("lab=failover&trials=5", "heading", "outages"),
+                              ("scenario=story&at=600", "button", "Node A")]:
+        page.ask("location.hash = arguments[0]", link)
+        reader.find(role, words)
+        has_no_serious_violations(page)
+    reader.press("Keys and symbols")
+    reader.find("dialog", "Help")
+    has_no_serious_violations(page)
+
+
+@test(link="#lesson=vote-refused&beat=2&lang=zh")
+def a_lesson_opens_its_reading_page_in_its_language_and_axe_finds_nothing_serious_there(page):
+    Reader(page).press("阅读文字版")
+    page.until(lambda: len(page.browser.window_handles) == 2, "a tab opens")
+    page.browser.switch_to.window(page.browser.window_handles[1])
+    page.until(lambda: page.ask("return document.readyState === 'complete' && document.querySelector('figure:target') !== null"),
+               "it shows the step")
+    assert page.ask("return location.pathname") == "/reading/vote-refused.zh.html"
+    has_no_serious_violations(page)
+
+
+@test(link="file:")
+def the_single_file_saves_the_reading_page_of_a_lesson(page):
+    page.ask("services.save = (file, path) => file.text().then((text) => { window.saved = [path, text]; })")
+    page.ask("location.hash = 'lesson=vote-refused&lang=en'")
+    Reader(page).press("Read as text")
+    page.until(lambda: page.ask("return window.saved"), "the page saves a file")
+    name, text = page.ask("return saved")
+    assert name == "vote-refused.en.html" and "<figure" in text, name
