@@ -249,9 +249,11 @@ void Program::read_lesson() {
     if (is_on_page() || lesson() == nullptr) return;
     const Language& language = languages_.get(settings().language);
     const CourseItem* item = screen().item();
-    const std::string name = (item != nullptr ? item->id : "lesson") + "." + language.code + ".html";
-    if (has_reading_pages_ && item != nullptr && item->kind == ItemKind::Lesson)
-        return apply(OpenUrl{"reading/" + name + "#" + lesson()->content().id});
+    // The course also lists the user's own lessons, with their paths as ids.
+    const bool is_shipped = item != nullptr && item->kind == ItemKind::Lesson && lessons_.has(item->id);
+    const std::string stem = item != nullptr ? std::filesystem::path(item->id).stem().string() : "lesson";
+    const std::string name = stem + "." + language.code + ".html";
+    if (has_reading_pages_ && is_shipped) return apply(OpenUrl{"reading/" + name + "#" + lesson()->content().id});
     apply(OfferTextFile{name, lesson_page(lesson()->lesson(), language)});
 }
 

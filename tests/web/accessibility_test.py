@@ -1,12 +1,16 @@
 """The page as a screen reader gets it: through the browser's accessibility tree, without coordinates or keys."""
 
+import json
 import pathlib
 
 from selenium.webdriver.common.keys import Keys
 
+from film_test import move_to
+from practice_test import drop
 from promise import test
 
-AXE = pathlib.Path(__file__).resolve().parents[2] / ".cache" / "axe-core" / "axe.min.js"
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+AXE = ROOT / ".cache" / "axe-core" / "axe.min.js"
 
 
 class Reader:
@@ -90,7 +94,7 @@ def a_screen_reader_does_a_lesson_a_challenge_and_a_question(page):
     if reader.nodes("button", "Yes"):
         reader.press("Yes")
     reader.reads("Two of three nodes are a majority")
-    reader.find("button", "Next ")
+    reader.find("button", "Next, a ")
 
     reader.press("Practice")
     reader.press("Can these logs occur")
@@ -118,16 +122,40 @@ def a_screen_reader_fills_a_field_and_keeps_its_place_around_a_dialog(page):
     page.rests()
 
 
+@test(link="#lab=failover&nodes=3&trials=5&lang=en")
+def a_screen_reader_moves_a_slider_and_enters_a_value(page):
+    reader = Reader(page)
+    reader.act(reader.find("slider", "Nodes"), "this.stepUp(); this.dispatchEvent(new Event('input', { bubbles: true }))")
+    page.until(lambda: "nodes=4" in page.link(), "the slider moves by one step")
+    reader.fill("Nodes", "7")
+    page.press(Keys.ENTER)
+    page.until(lambda: "nodes=7" in page.link(), "Enter accepts the value")
+
+
+@test(link="#topic=log&lang=en", firefox=True)
+def tab_reaches_the_answers_of_a_question_that_enter_has_opened(page):
+    move_to(page, "What does the node reply", Keys.TAB)
+    page.press(Keys.ENTER)
+    page.tells("grant its vote?")
+    move_to(page, "Yes", Keys.TAB)
+    page.press(Keys.ENTER)
+    move_to(page, "Next, ", Keys.TAB)
+
+
 @test(link="#place=learn&lang=en")
 def axe_finds_nothing_serious_on_any_kind_of_screen(page):
     reader = Reader(page)
     for link, role, words in [("place=learn", "heading", "Topics"), ("topic=safety", "button", "Challenge"),
                               ("lesson=walkthrough", "button", "Continue"), ("challenge=code-1", "StaticText", "votedFor = m.from"),
-                              ("question=reply", "image", ""), ("lab=failover&trials=5", "heading", "outages"),
+                              ("question=reply", "image", ""), ("lab=failover&nodes=3", "heading", "Half of the outages"),
                               ("scenario=story&at=600", "button", "Node A")]:
         page.ask("location.hash = arguments[0]", link)
         reader.find(role, words)
         has_no_serious_violations(page)
+    page.ask("location.hash = 'challenge=code-1'")
+    reader.press("currentTerm, role = m.term, follower")
+    reader.find("heading", "Goal")
+    has_no_serious_violations(page)
     reader.press("Keys and symbols")
     reader.find("dialog", "Help")
     has_no_serious_violations(page)
@@ -144,11 +172,23 @@ def a_lesson_opens_its_reading_page_in_its_language_and_axe_finds_nothing_seriou
     has_no_serious_violations(page)
 
 
-@test(link="file:")
-def the_single_file_saves_the_reading_page_of_a_lesson(page):
-    page.ask("services.save = (file, path) => file.text().then((text) => { window.saved = [path, text]; })")
-    page.ask("location.hash = 'lesson=vote-refused&lang=en'")
+def saved_reading_page(page):
+    page.ask("window.save = (file, path) => file.text().then((text) => { window.saved = [path, text]; })")
     Reader(page).press("Read as text")
     page.until(lambda: page.ask("return window.saved"), "the page saves a file")
-    name, text = page.ask("return saved")
+    return page.ask("return saved")
+
+
+@test(link="file:")
+def the_single_file_saves_the_reading_page_of_a_lesson(page):
+    page.ask("location.hash = 'lesson=vote-refused&lang=en'")
+    name, text = saved_reading_page(page)
     assert name == "vote-refused.en.html" and "<figure" in text, name
+
+
+@test(link="#place=teach&lang=en")
+def the_served_page_saves_the_reading_page_of_an_own_lesson(page):
+    lesson = json.loads((ROOT / "assets" / "lessons" / "vote-refused.json").read_text(encoding="utf-8"))
+    drop(page, {"mine.json": json.dumps(lesson | {"title": {"en": "My own lesson"}}).encode()})
+    name, text = saved_reading_page(page)
+    assert name == "mine.en.html" and "<h1>My own lesson</h1>" in text, name

@@ -81,7 +81,8 @@ self.mirror = (() => {
     if (wants_focus && wants_focus.is_edited) return wants_focus;
     if (had_dialog === dialog.hidden) return (had_dialog && !is_new_screen && elements.get(key_before_dialog)) || title;
     if (is_new_screen) return title;
-    return [wants_focus, focused, ...earlier].find((element) => element && element.isConnected) || title;
+    // A paragraph would be read a second time after the live region.
+    return [wants_focus, focused, ...earlier.filter((element) => !element.matches("p"))].find((element) => element && element.isConnected) || title;
   }
 
   // Ends an update: `keys` are those of all nodes, in reading order.

@@ -100,8 +100,6 @@ std::optional<ExtraButton> extra_button(const Style& style, const PanelContext& 
         button = {"###lesson_explore", "lesson.explore", LeaveLesson{}};
     } else if (context.lesson->is_asking() && available_width >= kMinWidthForClass * style.em) {
         button = {"###show_of_hands", "hands.title", ShowDialog{Dialog::ShowOfHands}};
-    } else if (context.lesson->step() == 0 && !context.lesson->is_asking() && style.touch_size > 0) {
-        button = {"###lesson_read", "lesson.read", ReadLesson{}};
     } else if (context.lesson->is_asking() || context.lesson->step() == 0 ||
                !find_urls(context.lesson->content().text.in({})).empty()) {
         return std::nullopt; // an introduction and further reading have no event to explain

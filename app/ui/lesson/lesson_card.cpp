@@ -231,6 +231,19 @@ float reading_link(const Style& style, const render::Rect& row, Actions& actions
     return width + style.em;
 }
 
+// Returns the height that the button needs below the text, or 0 if the step has none.
+float reading_button_height(const Style& style, const LessonPlayer& lesson) {
+    return style.touch_size > 0 && lesson.step() == 0 ? ImGui::GetFrameHeightWithSpacing() : 0;
+}
+
+// The button is left out if the text needs the whole card. The menu of the lesson leads to the page too.
+void reading_button(const Style& style, const LessonPlayer& lesson, Actions& actions) {
+    const float height = reading_button_height(style, lesson);
+    if (height <= 0 || ImGui::GetContentRegionAvail().y < height) return;
+    ImGui::SetCursorPosY(std::floor(ImGui::GetWindowHeight() - height));
+    if (ImGui::Button(style.imgui_label("lesson.read", "lesson_read").c_str())) actions.emplace_back(ReadLesson{});
+}
+
 void chapter_row(const Style& style, const PanelContext& context, float width) {
     const LessonPlayer& lesson = *context.lesson;
     const std::string_view language = context.card_languages.first;
@@ -405,10 +418,11 @@ void LessonCard::measure(const Style& style, const PanelContext& context, const 
 }
 
 // Returns the largest text size at which this step fits in the space of the longest one.
-float LessonCard::fitting_text_size(const Style& style, const CardBody& body, float width) const {
+float LessonCard::fitting_text_size(const Style& style, const CardBody& body, float width,
+                                    float reserved_height) const {
     for (const TextSize& size : kTextSizes) {
         if (size.em <= measurement_.text_size) break;
-        if (body_height(style, body, size.em, width) <= measurement_.body_height) return size.em;
+        if (body_height(style, body, size.em, width) + reserved_height <= measurement_.body_height) return size.em;
     }
     return measurement_.text_size;
 }
@@ -422,7 +436,8 @@ LessonCardPlan LessonCard::plan(const Style& style, const PanelContext& context,
         layout_card(style, space.width,
                     space.column ? std::max(measurement_.body_height, available_height) : measurement_.body_height);
     const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
-    plan.text_size = text_size_of(style, body, fitting_text_size(style, body, plan.text.width));
+    plan.text_size = text_size_of(
+        style, body, fitting_text_size(style, body, plan.text.width, reading_button_height(style, *context.lesson)));
     return plan;
 }
 
@@ -450,6 +465,7 @@ void lesson_card(const Style& style, const PanelContext& context, const LessonCa
         const SymbolScope symbols = card_symbols(style, context);
         draw_body(style, body_of(lesson, style.catalog, context.card_languages), plan.text_size, plan.text.width, focus,
                   actions);
+        reading_button(style, lesson, actions);
     }
     ImGui::EndChild();
     ImGui::SetCursorPos({plan.row.x, plan.row.y});

@@ -47,7 +47,7 @@ class LessonCard {
         float text_size = 1;   // for the longest step
         float body_height = 0; // of the longest step, in pixels
     };
-    float fitting_text_size(const Style& style, const CardBody& body, float width) const;
+    float fitting_text_size(const Style& style, const CardBody& body, float width, float reserved_height) const;
     void measure(const Style& style, const PanelContext& context, const CardSpace& space);
 
     Measurement measurement_;

@@ -216,6 +216,14 @@ TEST(Accessibility, a_slider_can_be_moved) {
     EXPECT_NE(find_node(ui, Role::Slider, before.name).value().value, before.value);
 }
 
+TEST(ReadingPage, is_offered_in_the_first_step_on_a_phone) {
+    app_tests::Setup setup = phone();
+    setup.lesson = "walkthrough";
+    Interface ui(setup);
+    ui.click("lesson_read");
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+}
+
 TEST(ReadingPage, is_saved_in_the_language_of_the_lesson) {
     Interface ui({.settings = {.language = "zh"}, .lesson = "vote-refused"});
     const std::filesystem::path path = ui.folder() / "lesson.html";
