@@ -27,16 +27,17 @@ class Reader:
         def walk(node):
             name = node.get("name", {}).get("value", "")
             states = {state["name"]: state["value"].get("value") for state in node.get("properties", [])}
-            if node.get("role", {}).get("value") == role and words in name and not node["ignored"] and not states.get("disabled"):
+            own_role = node.get("role", {}).get("value")
+            if own_role == role and words in name and not node["ignored"] and not states.get("disabled"):
                 yield {"name": name, "element": node.get("backendDOMNodeId"), **states}
-            if node.get("role", {}).get("value") != "application":  # its live regions repeat the texts
+            if own_role != "application":  # its live regions repeat the texts
                 for child in node.get("childIds", []):
                     yield from walk(by_id[child]) if child in by_id else ()
         return list(walk(tree[0]))
 
     def find(self, role, words=""):
         found = []
-        self.page.until(lambda: found.extend(self.nodes(role, words)) or found, f"there is a {role} “{words}”", looks=200)
+        self.page.until(lambda: found.extend(self.nodes(role, words)) or found, f"{role} “{words}”", looks=200)
         return found[0]
 
     def act(self, node, script):
@@ -62,7 +63,8 @@ class Reader:
 def has_no_serious_violations(page):
     page.ask(AXE.read_text(encoding="utf-8"))
     violations = page.ask("return axe.run({ resultTypes: ['violations'] }).then((results) => results.violations)")
-    serious = [(violation["id"], violation["nodes"][0]["html"]) for violation in violations if violation["impact"] in ("serious", "critical")]
+    serious = [(violation["id"], violation["nodes"][0]["html"])
+               for violation in violations if violation["impact"] in ("serious", "critical")]
     assert not serious, serious
 
 
@@ -99,7 +101,7 @@ def a_screen_reader_does_a_lesson_a_challenge_and_a_question(page):
     reader.press("Practice")
     reader.press("Can these logs occur")
     reader.find("image", "A ")
-    assert not [button for button in reader.nodes("button") if button["name"] == "Next"], "it is disabled until there is an answer"
+    assert "Next" not in [button["name"] for button in reader.nodes("button")], "it is disabled without an answer"
     reader.press("Yes")
     assert reader.find("button", "Yes")["pressed"] == "true"
     reader.find("button", "Next")
@@ -118,14 +120,15 @@ def a_screen_reader_fills_a_field_and_keeps_its_place_around_a_dialog(page):
     reader.press("Close")
     assert reader.find("button", "Keys and symbols").get("focused")
     page.press(Keys.TAB, Keys.ENTER)
-    page.until(lambda: reader.find("button", "Menu: ")["expanded"], "Tab and Enter go on from the screen reader's place")
+    page.until(lambda: reader.find("button", "Menu: ")["expanded"], "Tab and Enter go on from there")
     page.rests()
 
 
 @test(link="#lab=failover&nodes=3&trials=5&lang=en")
 def a_screen_reader_moves_a_slider_and_enters_a_value(page):
     reader = Reader(page)
-    reader.act(reader.find("slider", "Nodes"), "this.stepUp(); this.dispatchEvent(new Event('input', { bubbles: true }))")
+    slider = reader.find("slider", "Nodes")
+    reader.act(slider, "this.stepUp(); this.dispatchEvent(new Event('input', { bubbles: true }))")
     page.until(lambda: "nodes=4" in page.link(), "the slider moves by one step")
     reader.fill("Nodes", "7")
     page.press(Keys.ENTER)
@@ -146,8 +149,10 @@ def tab_reaches_the_answers_of_a_question_that_enter_has_opened(page):
 def axe_finds_nothing_serious_on_any_kind_of_screen(page):
     reader = Reader(page)
     for link, role, words in [("place=learn", "heading", "Topics"), ("topic=safety", "button", "Challenge"),
-                              ("lesson=walkthrough", "button", "Continue"), ("challenge=code-1", "StaticText", "votedFor = m.from"),
-                              ("question=reply", "image", ""), ("lab=failover&nodes=3", "heading", "Half of the outages"),
+                              ("lesson=walkthrough", "button", "Continue"),
+                              ("challenge=code-1", "StaticText", "votedFor = m.from"),
+                              ("question=reply", "image", ""),
+                              ("lab=failover&nodes=3", "heading", "Half of the outages"),
                               ("scenario=story&at=600", "button", "Node A")]:
         page.ask("location.hash = arguments[0]", link)
         reader.find(role, words)
@@ -166,8 +171,8 @@ def a_lesson_opens_its_reading_page_in_its_language_and_axe_finds_nothing_seriou
     Reader(page).press("阅读文字版")
     page.until(lambda: len(page.browser.window_handles) == 2, "a tab opens")
     page.browser.switch_to.window(page.browser.window_handles[1])
-    page.until(lambda: page.ask("return document.readyState === 'complete' && document.querySelector('figure:target') !== null"),
-               "it shows the step")
+    page.until(lambda: page.ask("return document.readyState") == "complete", "the page has loaded")
+    page.until(lambda: page.ask("return document.querySelector('figure:target') !== null"), "it shows the step")
     assert page.ask("return location.pathname") == "/reading/vote-refused.zh.html"
     has_no_serious_violations(page)
 

@@ -1,15 +1,12 @@
 #include "app/ui/shared/item_observer.h"
 
 namespace app {
-namespace {
 
-ItemObserver* innermost_observer(const ImGuiContext& context) {
-    return static_cast<ItemObserver*>(context.TestEngine);
+ItemObserver* ItemObserver::innermost() {
+    return static_cast<ItemObserver*>(ImGui::GetCurrentContext()->TestEngine);
 }
 
-} // namespace
-
-ItemObserver::ItemObserver() : context_(*ImGui::GetCurrentContext()), outer_(innermost_observer(context_)) {
+ItemObserver::ItemObserver() : context_(*ImGui::GetCurrentContext()), outer_(innermost()) {
     context_.TestEngine = this;
     context_.TestEngineHookItems = true;
 }
@@ -21,14 +18,14 @@ ItemObserver::~ItemObserver() {
 
 } // namespace app
 
-void ImGuiTestEngineHook_ItemAdd(ImGuiContext* context, ImGuiID id, const ImRect& box, const ImGuiLastItemData* data) {
+void ImGuiTestEngineHook_ItemAdd(ImGuiContext*, ImGuiID id, const ImRect& box, const ImGuiLastItemData* data) {
     if (id == 0) return;
-    for (auto* observer = app::innermost_observer(*context); observer != nullptr; observer = observer->outer())
+    for (auto* observer = app::ItemObserver::innermost(); observer != nullptr; observer = observer->outer())
         observer->on_item(id, box, data);
 }
 
-void ImGuiTestEngineHook_ItemInfo(ImGuiContext* context, ImGuiID id, const char* label, ImGuiItemStatusFlags status) {
-    for (auto* observer = app::innermost_observer(*context); observer != nullptr; observer = observer->outer())
+void ImGuiTestEngineHook_ItemInfo(ImGuiContext*, ImGuiID id, const char* label, ImGuiItemStatusFlags status) {
+    for (auto* observer = app::ItemObserver::innermost(); observer != nullptr; observer = observer->outer())
         observer->on_label(id, label, status);
 }
 

@@ -20,6 +20,8 @@ class ItemObserver {
     // Most widgets report their label afterwards, unless they are clipped.
     virtual void on_label(ImGuiID /*id*/, std::string_view /*label*/, ImGuiItemStatusFlags /*status*/) {}
 
+    // Returns the observer that has started last, or null. Each one knows the one before it.
+    static ItemObserver* innermost();
     ItemObserver* outer() const { return outer_; }
 
   private:

@@ -9,8 +9,6 @@ namespace {
 
 using Role = AccessibleNode::Role;
 
-NodeCollector* current_collector = nullptr;
-
 // Removes the padding of a label, and an arrow that only decorates it.
 std::string_view trimmed(std::string_view text) {
     constexpr std::string_view kArrow = "▸";
@@ -77,18 +75,16 @@ void put_title_first(std::vector<NodeCollector::Entry>& entries) {
 
 NodeCollector::NodeCollector(const Style& style)
     : bold_font_(style.fonts.bold), normal_font_size_(ImGui::GetStyle().FontSizeBase) {
-    current_collector = this;
     // Widgets that are scrolled out of view would otherwise return before they report their labels.
     ImGui::GetCurrentContext()->ItemUnclipByLog = true;
 }
 
 NodeCollector::~NodeCollector() {
     ImGui::GetCurrentContext()->ItemUnclipByLog = false;
-    current_collector = nullptr;
 }
 
 NodeCollector* NodeCollector::current() {
-    return current_collector;
+    return dynamic_cast<NodeCollector*>(innermost());
 }
 
 NodeCollector::Entry& NodeCollector::add(ImGuiID id, const render::Rect& rect) {
