@@ -66,6 +66,8 @@ bool is_captured(ImGuiKey key, const CommandState& state) {
         return key == ImGuiKey_Z || key == ImGuiKey_Y || key == ImGuiKey_C || key == ImGuiKey_V;
     }
     if (typing || (view_state.menu_open && modifiers == 0)) return true;
+    // A slider that was clicked has the focus without showing it, and has claimed the arrow keys.
+    if (ImGui::GetFocusID() != 0 && ImGui::GetKeyOwner(key) == ImGui::GetFocusID()) return true;
     const bool has_focus = state.is_on_page ? ImGui::GetIO().NavVisible : view_state.keyboard_focus;
     return has_focus && (modifiers & (ImGuiMod_Ctrl | ImGuiMod_Alt)) == 0 && is_navigation_key(key);
 }

@@ -133,6 +133,7 @@ TEST(ExperimentScreen, a_setting_can_be_typed_and_stepped_with_keys) {
     ui.key(ImGuiKey_RightArrow);
     ui.key(ImGuiKey_RightArrow);
     EXPECT_EQ(value_of(ui, Setting::Nodes), "7");
+    EXPECT_EQ(lab_of(ui).experiment().id, "failover") << "the arrow keys do not also mean Next";
 }
 
 TEST(ExperimentScreen, one_click_corrects_a_refused_setting_that_has_no_slider) {
