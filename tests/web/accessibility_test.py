@@ -137,12 +137,12 @@ def a_screen_reader_moves_a_slider_and_enters_a_value(page):
 
 @test(link="#topic=log&lang=en", firefox=True)
 def tab_reaches_the_answers_of_a_question_that_enter_has_opened(page):
-    move_to(page, "What does the node reply", Keys.TAB)
+    move_to(page, "Can these logs occur", Keys.TAB)
     page.press(Keys.ENTER)
-    page.tells("grant its vote?")
+    page.tells("Can correct Raft")
     move_to(page, "Yes", Keys.TAB)
     page.press(Keys.ENTER)
-    move_to(page, "Next, ", Keys.TAB)
+    move_to(page, "Next", Keys.TAB)
 
 
 @test(link="#place=learn&lang=en")
@@ -157,6 +157,11 @@ def axe_finds_nothing_serious_on_any_kind_of_screen(page):
         page.ask("location.hash = arguments[0]", link)
         reader.find(role, words)
         has_no_serious_violations(page)
+    page.ask("location.hash = 'exam=practice'")
+    for button in ("Begin the exam", "Overview", "Finish the exam"):
+        reader.press(button)
+        has_no_serious_violations(page)
+    reader.find("heading", "0 of 20 right")
     page.ask("location.hash = 'challenge=code-1'")
     reader.press("currentTerm, role = m.term, follower")
     reader.find("heading", "Goal")

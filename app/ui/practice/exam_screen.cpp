@@ -9,6 +9,7 @@
 #include "app/practice/quiz_table.h"
 #include "app/text/quiz_text.h"
 #include "app/ui/practice/quiz_widgets.h"
+#include "app/ui/shared/accessibility.h"
 #include "app/ui/shared/page_widgets.h"
 #include "app/ui/shared/rich_text.h"
 #include "app/ui/shared/widgets.h"
@@ -166,6 +167,7 @@ void ExamScreen::draw_situation_panel(const Style& style, const ExamSituation& s
         const std::string text = localized_text(situation.question().choices[choice].text, style.language);
         const bool is_pressed = list_row(
             style, {.id = "choice_" + answer, .text = lesson::strip_markup(text), .is_highlighted = answer == given});
+        mark_item_on(answer == given);
         if (is_pressed || keys_.choice == position) actions.emplace_back(AnswerExamQuestion{{}, answer});
     }
 }

@@ -71,7 +71,8 @@ INSTANTIATE_TEST_SUITE_P(Language, AccessibilityIn, testing::Values("en", "zh"),
 TEST_P(AccessibilityIn, every_control_of_every_screen_and_its_menus_has_a_name) {
     std::vector<std::string> pages{"topic=elections",  "lesson=walkthrough", "challenge=elect-a-leader",
                                    "challenge=code-1", "question=electable", "question=reply",
-                                   "lab=failover",     "scenario=story",     "trace=etcd"};
+                                   "lab=failover",     "scenario=story",     "trace=etcd",
+                                   "topic=core",       "exam=practice"};
     for (const app::Place& place : app::places())
         pages.push_back("place=" + place.id);
     for (const bool is_phone : {false, true}) {
@@ -86,6 +87,18 @@ TEST_P(AccessibilityIn, every_control_of_every_screen_and_its_menus_has_a_name) 
             }
         }
     }
+}
+
+TEST_P(AccessibilityIn, every_control_of_the_exam_has_a_name) {
+    Interface ui(setup("exam=practice", false));
+    ui.click("paper.begin");
+    while (ui.exists("practice.next")) {
+        expect_named_controls(ui, ui.program().screen_reader_text());
+        ui.click("practice.next");
+    }
+    expect_named_controls(ui, "overview");
+    ui.click("paper.finish");
+    expect_named_controls(ui, "result");
 }
 
 TEST_P(AccessibilityIn, every_control_of_the_dialogs_panels_and_tools_has_a_name) {

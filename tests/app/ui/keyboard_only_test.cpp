@@ -1,6 +1,7 @@
 // Lessons, challenges and questions can be done with Tab and Enter, also when the focused control goes away.
 #include <gtest/gtest.h>
 
+#include "app/ui/practice/exam_screen.h"
 #include "tests/app/interface.h"
 #include "tests/app/practice/practice_helpers.h"
 
@@ -45,10 +46,14 @@ TEST(KeyboardOnly, tab_goes_on_from_a_control_that_has_become_disabled) {
     answer_question(ui);
 }
 
-TEST(KeyboardOnly, an_answered_question_leads_to_the_next_item) {
+TEST(KeyboardOnly, the_solved_questions_of_a_kind_lead_to_the_next_item) {
     Interface ui({.page = "question=safe"});
-    answer_question(ui);
     const app::CourseItem* question = ui.program().screen().item();
+    while (!ui.program().screen().is_finished()) {
+        if (quiz_of(ui).given() != nullptr) enter(ui, "practice.next");
+        enter(ui, "choice_" + quiz_of(ui).quiz().correct);
+        ASSERT_NE(quiz_of(ui).given(), nullptr);
+    }
     enter(ui, "next_item");
     EXPECT_NE(ui.program().screen().item(), question);
     if (!ui.program().is_on_page()) ui.key(ImGuiKey_F6);
@@ -80,6 +85,61 @@ TEST(KeyboardOnly, enter_on_the_buttons_of_a_lesson_leads_through_it_and_to_the_
         ui.key(ImGuiKey_Enter);
     EXPECT_NE(ui.program().screen().item(), lesson);
     EXPECT_TRUE(tab_to(ui, "main_menu"));
+}
+
+void enter_answer(Interface& ui, const std::string& answer, bool is_set_of_nodes) {
+    if (!is_set_of_nodes) return enter(ui, "choice_" + answer);
+    for (const char node : answer)
+        enter(ui, std::string("choice_") + node);
+}
+
+void answer_correctly(Interface& ui) {
+    const practice::Quiz quiz = quiz_of(ui).quiz();
+    const bool is_set = quiz.kind == practice::Quiz::Kind::Electable;
+    enter_answer(ui, quiz.correct, is_set);
+    if (is_set) enter(ui, "quiz.check");
+}
+
+void play_hinted_move(Interface& ui) {
+    if (ui.enabled("quiz.yes")) return enter(ui, "quiz.yes");
+    if (const auto move = challenge_of(ui).hinted_move()) return enter(ui, practice::write_move(*move));
+    enter(ui, "practice.hint");
+    wait_until_idle(ui);
+}
+
+// Does the next thing that the open lesson, challenge or question asks for. At its end, that is to press Next.
+void go_on(Interface& ui) {
+    if (!ui.program().is_on_page()) return ui.key(ImGuiKey_PageDown);
+    if (std::holds_alternative<app::QuizPlayer>(practice_of(ui).task().player))
+        return quiz_of(ui).given() == nullptr ? answer_correctly(ui) : enter(ui, "practice.next");
+    if (!challenge_of(ui).is_finished()) return play_hinted_move(ui);
+    enter(ui, "practice.next");
+}
+
+TEST(KeyboardOnly, next_leads_from_the_home_page_along_the_whole_core_path_and_through_the_exam) {
+    constexpr int kMaxKeysPerItem = 300;
+    Interface ui({.settings = {.reduced_motion = true}, .size = {1280, 720}, .page = "place=learn"});
+    const app::Course& course = ui.program().course();
+    ui.key(ImGuiKey_Enter);
+    for (const app::CourseItem* item : course.core_path().items()) {
+        ASSERT_EQ(ui.program().screen().item(), item) << item->key();
+        if (item == course.exam()) break;
+        for (int i = 0; i < kMaxKeysPerItem && ui.program().screen().item() == item && !HasFailure(); ++i)
+            go_on(ui);
+        EXPECT_TRUE(course.is_done(*item)) << item->key();
+    }
+
+    const auto& exam = dynamic_cast<const app::ExamScreen&>(ui.program().screen());
+    enter(ui, "paper.begin");
+    while (exam.shown_question() != nullptr && !HasFailure()) {
+        const auto* quiz = std::get_if<practice::Quiz>(&exam.shown_question()->what);
+        enter_answer(ui, exam.shown_question()->correct_answer(),
+                     quiz != nullptr && quiz->kind == practice::Quiz::Kind::Electable);
+        ui.key(ImGuiKey_PageDown);
+    }
+    enter(ui, "paper.finish");
+    EXPECT_EQ(ui.program().screen_reader_text(), "20 of 20 right");
+    EXPECT_EQ(course.position_on_path(), nullptr);
 }
 
 } // namespace
