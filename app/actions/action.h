@@ -6,7 +6,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,6 +24,7 @@
 #include "raft/file/scenario/scenario.h"
 #include "raft/history/highlights.h"
 #include "raft/history/run.h"
+#include "raft/lesson/compile.h"
 #include "raft/lesson/condition.h"
 #include "raft/sim/input.h"
 #include "raft/sim/situations.h"
@@ -34,12 +34,6 @@
 #include "render/catalog.h"
 #include "render/scene.h"
 #include "render/view.h"
-
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
-struct CompiledLesson;
-RAFTARIUM_ABI_END
-} // namespace lesson
 
 namespace app {
 
@@ -453,7 +447,7 @@ struct WatchRun { // Opens a run and plays this part of it, at a speed that suit
     sim::Range part;
 };
 struct WatchLesson { // Opens a lesson that has no file.
-    std::shared_ptr<const lesson::CompiledLesson> lesson;
+    lesson::CompiledLesson lesson;
 };
 struct ContinueLastRun {};
 struct ContinueEarlierRun { // Continues an autosaved run chosen from the menu.

@@ -181,13 +181,16 @@ void Course::add_derived_topics() {
 }
 
 void Course::add_core_path() {
+    // The link to the exam works even if the file does not list it.
+    add_item({ItemKind::Exam, std::string(kExamId)});
     Topic path{std::string(kCorePath), "learn"};
     for (const Topic& listed : topics_) {
         Topic::Section section{texts_of("topic." + listed.id), listed.items()};
-        std::erase_if(section.items, [&](auto* item) { return !item->is_core || topic_of(item) != &listed; });
+        std::erase_if(section.items,
+                      [&](auto* item) { return !item->is_core || item == exam() || topic_of(item) != &listed; });
         if (!section.items.empty()) path.sections.push_back(std::move(section));
     }
-    if (exam() != nullptr) path.sections.push_back({texts_of("kind.exam"), {exam()}});
+    if (!path.sections.empty()) path.sections.push_back({texts_of("kind.exam"), {exam()}});
     topics_.push_back(std::move(path));
 }
 
@@ -233,8 +236,10 @@ const CourseItem* Course::exam() const {
 }
 
 const CourseItem* Course::lesson_about(std::string_view idea) const {
-    for (const CourseItem* item : core_path().items()) {
-        if (std::ranges::count(item->teaches, idea) > 0) return item;
+    for (const Topic& listed : topics_) {
+        for (const CourseItem* item : listed.cards()) {
+            if (std::ranges::count(item->teaches, idea) > 0) return item;
+        }
     }
     return nullptr;
 }
@@ -244,24 +249,44 @@ const CourseItem* Course::after(const CourseItem* item, const Topic* list) const
         return successor_in(list->items(), item);
     if (core_path().section_of(item) != nullptr) return successor_in(core_path().items(), item);
     const Topic* own = topic_of(item);
-    if (own == nullptr) return nullptr;
+    if (own == nullptr || !own->is_subject()) return nullptr;
     // An item without a card leads on too, but nothing leads to it.
     std::vector<const CourseItem*> deeper = own->items();
-    std::erase_if(deeper, [&](auto* other) { return other != item && (other->is_core || !other->has_card); });
-    return successor_in(deeper, item);
+    std::erase_if(deeper, [&](auto* other) {
+        return other != item && (other->is_core || !other->has_card || topic_of(other) != own);
+    });
+    if (const CourseItem* next = successor_in(deeper, item)) return next;
+    for (const Topic& later : std::span(own + 1, &core_path())) {
+        const std::vector<const CourseItem*> cards = later.cards();
+        if (later.is_subject() && !cards.empty() && topic_of(cards.front()) == &later) return cards.front();
+    }
+    return nullptr;
 }
 
 const CourseItem* Course::position_on_path() const {
+    const LessonProgress& progress = lessons_.progress();
     std::vector<const CourseItem*> path = core_path().items();
-    // The search wraps around, so that it finds the items that the user has skipped.
-    std::rotate(path.begin(), std::ranges::find(path, find(lessons_.progress().last_item)), path.end());
+    // The search begins at the item that was opened last or, after a detour, at the furthest one that was begun. The
+    // exam does not count, because a student may look at it at any time.
+    auto start = path.begin();
+    for (auto stop = path.begin(); stop != path.end() && *stop != exam(); ++stop) {
+        const CourseItem& item = **stop;
+        const bool is_last_opened = item.key() == progress.last_item;
+        const bool is_begun = is_done(item) || (item.kind == ItemKind::Lesson && progress.find(item.id) != nullptr);
+        if (is_last_opened || is_begun) start = stop;
+        if (is_last_opened) break;
+    }
+    // It wraps around, so that it finds the items that the user has skipped.
+    std::rotate(path.begin(), start, path.end());
     const auto open = std::ranges::find_if_not(path, [&](const CourseItem* item) { return is_done(*item); });
     return open == path.end() ? nullptr : *open;
 }
 
-const CourseItem* Course::unfinished_detour() const {
+const CourseItem* Course::detour() const {
     const CourseItem* item = find(lessons_.progress().last_item);
-    return item != nullptr && core_path().section_of(item) == nullptr && !is_done(*item) ? item : nullptr;
+    while (item != nullptr && !item->is_core && is_done(*item))
+        item = after(item);
+    return item == nullptr || item->is_core || item == position_on_path() ? nullptr : item;
 }
 
 const practice::Exercise* Course::exercise(const CourseItem& item) const {
@@ -301,7 +326,7 @@ std::string Course::title(const CourseItem& item, const Language& language) cons
         case ItemKind::Trace: return std::string(catalog.get("trace." + item.id));
         case ItemKind::Experiment:
             return experiment(item).title.empty() ? item.id : localized_text(experiment(item).title, language.code);
-        case ItemKind::Exam: return std::string(catalog.get("paper.title"));
+        case ItemKind::Exam: return std::string(catalog.get("practice_exam.title"));
         case ItemKind::Scenario: break;
     }
     const auto scenario = std::ranges::find(scenarios_.scenarios(), item.id, &LibraryScenario::id);

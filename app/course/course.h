@@ -69,25 +69,26 @@ class Course {
     const std::optional<file::Problem>& problem() const { return problem_; }
     // Those of the file, and then "own", "scenarios" and the core path.
     const std::vector<Topic>& topics() const { return topics_; }
-    // The core path has a section with the core items of each topic, and ends with the exam.
+    // The core path has a section with the core items of each topic, and ends with the exam. It is empty if no item is
+    // core.
     const Topic& core_path() const { return topics_.back(); }
+    const CourseItem* exam() const; // is never null
     // These return nullptr if there is none. An item's own topic is the first one that lists it.
     const Topic* topic(std::string_view id) const;
     const Topic* topic_of(const CourseItem* item) const;
     const CourseItem* find(std::string_view key) const;
     const CourseItem* item_at(const std::string& path) const;
-    const CourseItem* exam() const;
-    // Returns the first item of the core path that teaches the idea.
+    // Returns the first item that teaches the idea.
     const CourseItem* lesson_about(std::string_view idea) const;
 
     // Returns the item that follows, or nullptr at the end. A `list` such as a lecture plan decides the order if it has
-    // the item. Otherwise a core item leads along the core path, and any other one through the rest of its topic.
+    // the item. Otherwise a core item leads along the core path, and any other one through the rest of its topic and
+    // then to the next topic.
     const CourseItem* after(const CourseItem* item, const Topic* list = nullptr) const;
-    // Returns the item of the core path that the user opened last or, if that is done, the next one that is not.
-    // Returns nullptr if all are done.
+    // Returns the item at which the user should continue the core path, or nullptr if all are done.
     const CourseItem* position_on_path() const;
-    // Returns the item that the user opened last, if it is unfinished and not on the core path.
-    const CourseItem* unfinished_detour() const;
+    // Returns the item at which the user can continue what they last did beside the core path, or nullptr.
+    const CourseItem* detour() const;
     bool is_done(const CourseItem& item) const;
     Rating rating(const CourseItem& item) const;
     std::string title(const CourseItem& item, const Language& language) const;

@@ -33,7 +33,7 @@ void Program::handle(const FileAction& action) {
                    [&](const SaveTextFile& file) { save_offered_file(file.path); },
                    [&](ReadLesson) { read_lesson(); },
                    [&](const WatchRun& run) { watch(run); },
-                   [&](const WatchLesson& shown) { open(*shown.lesson, "", 0); },
+                   [&](const WatchLesson& shown) { open(shown.lesson, "", 0); },
                    [&](const OpenLink& link) { open_link(link.text); },
                    [&](ShareRun) {
                        if (share_) share_(link());

@@ -34,10 +34,10 @@ std::string spoken_timer(const sim::Server& server, sim::Time now, const render:
     return ", " + catalog.fill(leads ? "stage.heartbeat_in" : "stage.election_in", {{"ms", ms}});
 }
 
-std::string spoken_text(const render::Target& target, const sim::World& world, const render::Catalog& catalog) {
+std::string spoken_facts(const render::Target& target, const sim::World& world, const render::Catalog& catalog) {
     const std::vector<FactLine> facts = facts_of(target, world, catalog);
     if (facts.empty()) return {};
-    std::string text = title_of(target, world, catalog) + ": ";
+    std::string text;
     for (const FactLine& fact : facts)
         text += (&fact == &facts.front() ? "" : ", ") + fact.name + " " + fact.value;
     const auto* node = std::get_if<render::NodeTarget>(&target);
@@ -46,6 +46,11 @@ std::string spoken_text(const render::Target& target, const sim::World& world, c
     if (sim::Capabilities(world).knows_timing()) text += spoken_timer(server, world.now, catalog);
     if (sim::Capabilities(world).knows_log(node->node)) text += log_text(server, catalog);
     return text;
+}
+
+std::string spoken_text(const render::Target& target, const sim::World& world, const render::Catalog& catalog) {
+    const std::string facts = spoken_facts(target, world, catalog);
+    return facts.empty() ? "" : title_of(target, world, catalog) + ": " + facts;
 }
 
 std::string spoken_text(const AnswerText& answer) {

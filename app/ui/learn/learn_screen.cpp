@@ -42,7 +42,7 @@ std::string main_button_text(const Style& style, const Workspace& workspace) {
 // Offers what the user has left unfinished beside the core path, and the run of the last session.
 std::vector<std::pair<std::string, Action>> ways_to_continue(const Style& style, const Workspace& workspace) {
     std::vector<std::pair<std::string, Action>> ways;
-    if (const CourseItem* item = workspace.course.unfinished_detour()) {
+    if (const CourseItem* item = workspace.course.detour()) {
         ways.emplace_back(continue_text(style, workspace, *item) + " ▸###continue_detour",
                           workspace.course.action_to_open(*item));
     }

@@ -12,6 +12,7 @@
 #include "app/ui/shared/accessibility.h"
 #include "app/ui/shared/page_widgets.h"
 #include "app/ui/shared/rich_text.h"
+#include "app/ui/shared/shortcuts.h"
 #include "app/ui/shared/widgets.h"
 
 namespace app {
@@ -40,13 +41,13 @@ float question_size(const Style& style) {
 }
 
 struct IdeaScore {
-    int right = 0;
-    int count = 0;
-
-    std::string text(const render::Catalog& catalog) const {
-        return catalog.fill("quiz.score", {{"right", std::to_string(right)}, {"count", std::to_string(count)}});
-    }
+    std::size_t right = 0;
+    std::size_t count = 0;
 };
+
+std::string score_text(std::size_t right, std::size_t count, const render::Catalog& catalog) {
+    return catalog.fill("quiz.score", {{"right", std::to_string(right)}, {"count", std::to_string(count)}});
+}
 
 } // namespace
 
@@ -61,17 +62,17 @@ std::size_t ExamScreen::answered_count() const {
         questions_, [&](const ExamQuestion& question) { return !current_try().answer_to(question.id).empty(); }));
 }
 
-std::string ExamScreen::score_text(const render::Catalog& catalog) const {
+std::string ExamScreen::total_text(const render::Catalog& catalog) const {
     const auto right = std::ranges::count_if(reviews_, &ExamReview::is_right);
-    return IdeaScore{static_cast<int>(right), static_cast<int>(reviews_.size())}.text(catalog);
+    return score_text(static_cast<std::size_t>(right), reviews_.size(), catalog);
 }
 
 std::string ExamScreen::spoken_text() const {
     const Language& language = workspace().language();
     if (const ExamQuestion* question = shown_question()) return question_as_text(*question, language);
-    if (is_finished()) return score_text(language.catalog);
-    if (questions_.empty()) return std::string(language.catalog.get("paper.title.about"));
-    return number_text(language.catalog, "paper.answered", answered_count(), questions_.size());
+    if (questions_.empty() || offers_new_try_) return std::string(language.catalog.get("practice_exam.title.about"));
+    if (is_finished()) return total_text(language.catalog);
+    return number_text(language.catalog, "practice_exam.answered", answered_count(), questions_.size());
 }
 
 ShareLink ExamScreen::link() const {
@@ -87,6 +88,7 @@ void ExamScreen::follow_try() {
         questions_ = exam_questions(source_, exam.number);
         reviews_.clear();
         shows_right_answers_ = false;
+        offers_new_try_ = false;
         const auto first_open = std::ranges::find_if(
             questions_, [&](const ExamQuestion& question) { return exam.answer_to(question.id).empty(); });
         page_ = static_cast<std::size_t>(first_open - questions_.begin());
@@ -121,8 +123,8 @@ bool ExamScreen::apply(const Action& action, Actions& consequences) {
         changed.is_finished = true;
         save(std::move(changed), consequences);
     } else if (const auto* watch = action.get_if<WatchExamAnswer>()) {
-        consequences.emplace_back(WatchLesson{std::make_shared<const lesson::CompiledLesson>(
-            answer_lesson(questions_[watch->question], reviews_[watch->question], workspace().languages))});
+        consequences.emplace_back(
+            WatchLesson{answer_lesson(questions_[watch->question], reviews_[watch->question], workspace().languages)});
     } else {
         return false;
     }
@@ -132,10 +134,12 @@ bool ExamScreen::apply(const Action& action, Actions& consequences) {
 // --- During a try ---
 
 void ExamScreen::draw_introduction(const Style& style, Actions& actions) {
-    page_heading(style, "paper.title");
-    prose(style, style.text("paper.rules"), style.theme.text);
-    if (page_button(style, keys_, {.key = "paper.begin", .is_primary = true, .begins_row = true}))
+    page_heading(style, "practice_exam.title");
+    prose(style, style.text("practice_exam.rules"), style.theme.text);
+    if (is_finished()) prose(style, style.text("practice_exam.replaces_result"), style.theme.text);
+    if (page_button(style, keys_, {.key = "practice_exam.begin", .is_primary = true, .begins_row = true}))
         actions.emplace_back(BeginTry{});
+    if (is_finished() && page_button(style, keys_, {"practice_exam.to_result"})) offers_new_try_ = false;
 }
 
 void ExamScreen::draw_quiz_panel(const Style& style, const practice::Quiz& quiz, Actions& actions) {
@@ -167,12 +171,17 @@ void ExamScreen::draw_situation_panel(const Style& style, const ExamSituation& s
         const std::string text = localized_text(situation.question().choices[choice].text, style.language);
         const bool is_pressed = list_row(
             style, {.id = "choice_" + answer, .text = lesson::strip_markup(text), .is_highlighted = answer == given});
-        mark_item_on(answer == given);
+        // For a screen reader the chosen answer is pressed, as the buttons of the other questions are.
+        if (AccessibleNode* node = accessible_item()) {
+            node->is_on = answer == given;
+            node->is_current = false;
+        }
         if (is_pressed || keys_.choice == position) actions.emplace_back(AnswerExamQuestion{{}, answer});
     }
 }
 
 void ExamScreen::draw_question(const Style& style, const ExamQuestion& question, Actions& actions) {
+    claim_remote_keys();
     const SymbolScope symbols(style, raft::kMaxNodes);
     const auto* quiz = std::get_if<practice::Quiz>(&question.what);
     const auto* situation = std::get_if<ExamSituation>(&question.what);
@@ -187,9 +196,10 @@ void ExamScreen::draw_question(const Style& style, const ExamQuestion& question,
         draw_situation_panel(style, *situation, actions);
     };
     const auto buttons = [&] {
-        if (page_button(style, keys_, {.key = "paper.previous", .is_enabled = page_ > 0, .begins_row = true}))
+        if (page_button(style, keys_, {.key = "practice_exam.previous", .is_enabled = page_ > 0, .begins_row = true}))
             actions.emplace_back(LessonBack{});
-        if (page_button(style, keys_, {"paper.overview"})) actions.emplace_back(TurnToPage{{}, questions_.size()});
+        if (page_button(style, keys_, {"practice_exam.overview"}))
+            actions.emplace_back(TurnToPage{{}, questions_.size()});
         // An unanswered question can be left for later, but Next is highlighted only after an answer.
         const bool is_answered = !current_try().answer_to(question.id).empty();
         if (page_button(style, keys_, {.key = "practice.next", .is_primary = is_answered}))
@@ -201,43 +211,44 @@ void ExamScreen::draw_question(const Style& style, const ExamQuestion& question,
 }
 
 void ExamScreen::draw_overview(const Style& style, Actions& actions) {
-    title_text(style, number_text(style.catalog, "paper.answered", answered_count(), questions_.size()));
-    prose(style, style.text("paper.overview.about"), style.theme.muted_text);
+    title_text(style, number_text(style.catalog, "practice_exam.answered", answered_count(), questions_.size()));
+    prose(style, style.text("practice_exam.overview.about"), style.theme.muted_text);
     // Enter presses a highlighted button, and must not finish the exam by accident while questions are open.
     const bool is_complete = answered_count() == questions_.size();
-    if (page_button(style, keys_, {.key = "paper.finish", .is_primary = is_complete, .begins_row = true}))
+    if (page_button(style, keys_, {.key = "practice_exam.finish", .is_primary = is_complete, .begins_row = true}))
         actions.emplace_back(FinishTry{});
     ImGui::Spacing();
     for (std::size_t index = 0; index < questions_.size(); ++index) {
         const bool is_answered = !current_try().answer_to(questions_[index].id).empty();
         if (list_row(style, {.id = "question_" + std::to_string(index + 1),
                              .text = number_text(style.catalog, "quiz.number", index + 1, questions_.size()),
-                             .remark = std::string(style.text(is_answered ? "practice.answered" : "paper.unanswered")),
-                             .is_highlighted = !is_answered}))
+                             .remark = is_answered ? "" : std::string(style.text("practice_exam.unanswered"))}))
             actions.emplace_back(TurnToPage{{}, index});
     }
 }
 
 // --- The result ---
 
-// The ideas are in the order in which the core path teaches them.
 void ExamScreen::draw_scores(const Style& style, Actions& actions) const {
     const Course& course = workspace().course;
+    std::vector<std::string> ideas = item()->needs; // the course gives their order
     std::map<std::string, IdeaScore> scores;
     for (std::size_t index = 0; index < questions_.size(); ++index) {
-        IdeaScore& score = scores[questions_[index].idea];
-        ++score.count;
-        if (reviews_[index].is_right) ++score.right;
+        const std::string& idea = questions_[index].idea;
+        if (std::ranges::count(ideas, idea) == 0) ideas.push_back(idea);
+        ++scores[idea].count;
+        if (reviews_[index].is_right) ++scores[idea].right;
     }
-    section_heading(style, style.text("paper.by_idea"), style.text("paper.row_opens_lesson"));
-    for (const std::string& idea : item()->needs) {
-        const auto score = scores.find(idea);
-        const CourseItem* lesson = course.lesson_about(idea);
-        if (score == scores.end() || lesson == nullptr) continue;
-        if (list_row(style, {.id = "idea_" + idea,
+    section_heading(style, style.text("practice_exam.by_idea"), style.text("practice_exam.row_opens_lesson"));
+    for (const std::string& idea : ideas) {
+        const IdeaScore score = scores[idea];
+        if (score.count == 0) continue;
+        const bool is_pressed =
+            list_row(style, {.id = "idea_" + idea,
                              .text = std::string(style.text("idea." + idea)),
-                             .remark = score->second.text(style.catalog),
-                             .mark = score->second.right == score->second.count ? CheckMark::Done : CheckMark::Open}))
+                             .remark = score_text(score.right, score.count, style.catalog),
+                             .mark = score.right == score.count ? CheckMark::Done : CheckMark::Open});
+        if (const CourseItem* lesson = is_pressed ? course.lesson_about(idea) : nullptr)
             actions.push_back(course.action_to_open(*lesson, 0));
     }
 }
@@ -266,21 +277,21 @@ void ExamScreen::draw_review(const Style& style, std::size_t index, Actions& act
         actions.emplace_back(WatchExamAnswer{{}, index});
     if (const CourseItem* lesson = course.lesson_about(question.idea)) {
         const std::string text =
-            style.catalog.fill("paper.lesson", {{"title", course.title(*lesson, workspace().language())}});
+            style.catalog.fill("practice_exam.lesson", {{"title", course.title(*lesson, workspace().language())}});
         if (list_row(style, {"lesson_" + number, text, "▸"})) actions.push_back(course.action_to_open(*lesson, 0));
     }
     ImGui::PopID();
 }
 
 void ExamScreen::draw_result(const Style& style, Actions& actions) {
-    title_text(style, score_text(style.catalog));
+    title_text(style, total_text(style.catalog));
     const bool is_perfect = std::ranges::all_of(reviews_, &ExamReview::is_right);
-    prose(style, style.text(is_perfect ? "paper.all_right" : "paper.wrong_below"), style.theme.muted_text);
-    // The button is not highlighted, so that the Enter that has finished this try does not discard it.
-    if (page_button(style, keys_, {.key = "paper.again", .begins_row = true})) actions.emplace_back(BeginTry{});
+    prose(style, style.text(is_perfect ? "practice_exam.all_right" : "practice_exam.wrong_below"),
+          style.theme.muted_text);
+    if (page_button(style, keys_, {.key = "practice_exam.again", .begins_row = true})) offers_new_try_ = true;
     draw_scores(style, actions);
     ImGui::Spacing();
-    checkbox(style, style.imgui_label("paper.show_right", "show_right").c_str(), &shows_right_answers_);
+    checkbox(style, style.imgui_label("practice_exam.show_right", "show_right").c_str(), &shows_right_answers_);
     for (std::size_t index = 0; index < questions_.size(); ++index) {
         if (shows_right_answers_ || !reviews_[index].is_right) draw_review(style, index, actions);
     }
@@ -290,11 +301,11 @@ ScreenLayout ExamScreen::draw(const Style& style, const PanelContext& /*context*
     push_task_spacing(style);
     if (const ExamQuestion* question = shown_question()) {
         draw_question(style, *question, actions);
+    } else if (questions_.empty() || offers_new_try_) {
+        draw_column(style, "###exam_introduction", kExamWidth, [&] { draw_introduction(style, actions); });
     } else if (is_finished()) {
         const std::string id = "###exam_result" + std::to_string(try_number_);
         draw_column(style, id.c_str(), kExamWidth, [&] { draw_result(style, actions); });
-    } else if (questions_.empty()) {
-        draw_column(style, "###exam_introduction", kExamWidth, [&] { draw_introduction(style, actions); });
     } else {
         draw_column(style, "###exam_overview", kExamWidth, [&] { draw_overview(style, actions); });
     }

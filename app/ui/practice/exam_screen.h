@@ -13,7 +13,9 @@ class ExamScreen final : public Screen {
     ExamScreen(const Workspace& workspace, ExamSource source) : Screen(workspace), source_(std::move(source)) {}
 
     std::string place() const override { return "practice"; }
-    std::string title() const override { return std::string(workspace().language().catalog.get("paper.title")); }
+    std::string title() const override {
+        return std::string(workspace().language().catalog.get("practice_exam.title"));
+    }
     std::string spoken_text() const override;
     ShareLink link() const override;
     const CourseItem* item() const override { return workspace().course.exam(); }
@@ -30,7 +32,7 @@ class ExamScreen final : public Screen {
   private:
     const ExamTry& current_try() const { return workspace().practice.exam_try(); }
     std::size_t answered_count() const;
-    std::string score_text(const render::Catalog& catalog) const;
+    std::string total_text(const render::Catalog& catalog) const;
     void save(ExamTry changed, Actions& consequences);
     void follow_try();
 
@@ -50,6 +52,7 @@ class ExamScreen final : public Screen {
     std::vector<ExamReview> reviews_; // one for each question, once the try is finished
     std::size_t page_ = 0;            // the index of a question; the overview follows the last one
     bool shows_right_answers_ = false;
+    bool offers_new_try_ = false; // the introduction is shown in place of the result
     PageKeys keys_;
     render::LayoutCache node_positions_;
 };

@@ -6,6 +6,7 @@
 
 #include "app/text/practice_text.h"
 #include "app/ui/shared/cards.h"
+#include "app/ui/shared/shortcuts.h"
 #include "app/ui/shared/widgets.h"
 
 namespace app {
@@ -169,6 +170,7 @@ ScreenLayout PracticeScreen::draw(const Style& style, const PanelContext& window
         case PracticePage::Logs: logs_page(context); break;
         case PracticePage::NewChallenge: new_challenge_page(context); break;
         case PracticePage::Task:
+            claim_remote_keys();
             std::visit(raft::Overloaded{[&](const ChallengePlayer& player) { challenge_page(context, player); },
                                         [&](const QuizPlayer& player) { quiz_page(context, player); }},
                        context.practice.task().player);

@@ -173,10 +173,8 @@ std::optional<render::Target> accessible_targets(const Style& style, const rende
     std::optional<render::Target> pressed;
     for (const render::HitArea* area : areas) {
         const std::string id = target_id(area->target);
-        const std::string title = title_of(area->target, world, style.catalog);
-        std::string facts = spoken_text(area->target, world, style.catalog);
-        facts.erase(0, title.size() + std::size(": ") - 1); // they begin with the title
-        accessible_button(id, rect_of(style, *area, corner), title, std::move(facts));
+        accessible_button(id, rect_of(style, *area, corner), title_of(area->target, world, style.catalog),
+                          spoken_facts(area->target, world, style.catalog));
         if (is_accessible_button_pressed(id)) pressed = area->target;
     }
     return pressed;

@@ -45,7 +45,9 @@ void property_header(const Style& style, Property property, check::Status status
     }
     const std::string_view icon = icon_of(status);
     const std::string_view name = style.text("safety." + std::string(check::id_of(property)));
-    name_item(std::string(name).append(" ").append(icon));
+    // In the order of check::Status.
+    constexpr std::array kStatusKeys{"spoken.holds", "spoken.violated", "spoken.unknown"};
+    name_item(std::string(name).append(": ").append(style.text(kStatusKeys[static_cast<std::size_t>(status)])));
     const ImU32 color = to_u32(color_of(style, status));
     const float y = corner.y + std::floor((size.y - line_height) / 2);
     draw.AddText({corner.x, y}, color, icon.data(), icon.data() + icon.size());

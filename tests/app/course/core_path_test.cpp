@@ -70,7 +70,8 @@ TEST(CorePath, a_topic_shows_its_core_items_first_and_next_leads_through_the_res
     EXPECT_TRUE(std::ranges::is_sorted(cards, {}, position_of));
     for (std::size_t i = 0; i < cards.size(); ++i) {
         if (cards[i]->is_core) continue;
-        EXPECT_EQ(course.after(cards[i]), i + 1 < cards.size() ? cards[i + 1] : nullptr) << cards[i]->key();
+        EXPECT_EQ(course.after(cards[i]), i + 1 < cards.size() ? cards[i + 1] : course.topic("safety")->cards().front())
+            << cards[i]->key();
     }
 }
 
@@ -84,8 +85,11 @@ TEST(CorePath, the_main_button_stays_on_the_path_and_another_one_continues_a_det
     EXPECT_EQ(ui.program().screen().item()->key(), "lesson=walkthrough");
 
     ui.choose({"place_learn", "topic.core", "lesson=log-repair"});
-    ui.choose({"place_learn", "continue_path"});
-    EXPECT_EQ(ui.program().screen().item()->key(), "lesson=log-repair");
+    for (const char* link : {"#place=play", "#scenario=figure-8", "#exam=practice"}) {
+        ui.apply(app::OpenLink{link});
+        ui.choose({"place_learn", "continue_path"});
+        EXPECT_EQ(ui.program().screen().item()->key(), "lesson=log-repair") << link;
+    }
 }
 
 } // namespace

@@ -46,6 +46,9 @@ TEST(Course, everything_shipped_is_in_a_topic_and_opens_from_its_card_or_from_th
                 ui.choose({item->key()});
             } else if (item->kind == app::ItemKind::Scenario) {
                 ui.choose({"topic.scenarios", item->key()});
+            } else if (item->kind == app::ItemKind::Lesson) {
+                const app::CourseItem* sibling = course.topic(topic)->section_of(item)->items.front();
+                ui.choose({sibling->key(), "title_menu", "related", item->key()});
             } else {
                 ui.choose({"course.counterexamples", "all_flaws", "break_" + item->id});
             }
@@ -117,7 +120,9 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
         ui.click("lesson_next");
         EXPECT_EQ(open_item(ui), "lesson=answered-then-cut-off");
 
-        ui.apply(app::OpenLink{"#question=safe"});
+        for (const char* link :
+             {"#challenge=figure-8", "#breaks=commit_scan_stops", "#question=possible", "#question=safe"})
+            ui.apply(app::OpenLink{link});
         for (std::size_t i = 0; i < practice::cases_of(lesson::QuestionKind::Safe).size(); ++i) {
             ui.apply(app::GiveAnswer{std::get<app::QuizPlayer>(ui.program().practice()->task().player).quiz().correct});
             ui.click("practice.next");
@@ -176,6 +181,23 @@ TEST(Course, lists_a_teachers_lesson_under_its_topic_from_then_on) {
         EXPECT_EQ(ui.program().screen().title(), "Mine") << page;
         EXPECT_THAT(ui.program().screen().address(), testing::Not(testing::HasSubstr("Week")));
     }
+}
+
+TEST(Course, a_file_without_core_items_leads_through_all_its_topics_and_still_has_the_exam) {
+    const TempFolder folder;
+    std::filesystem::copy(assets() / "lessons", folder.path() / "lessons");
+    std::ofstream(folder.path() / "course.json") << R"({"topics": [
+        {"id": "elections", "place": "learn", "sections": [{"id": "start", "items": [{"lesson": "walkthrough"}]}]},
+        {"id": "log", "place": "learn", "sections": [{"id": "repair", "items": [{"lesson": "log-repair"}]}]}]})";
+    app::LessonLibrary lessons(folder.path(), {});
+    const app::ScenarioLibrary scenarios(folder.path());
+    const app::Practice practice({}, {}, languages());
+    const app::Course course(folder.path(), languages(), lessons, scenarios, practice);
+    EXPECT_THAT(course.core_path().sections, testing::IsEmpty());
+    EXPECT_NE(course.find("exam=practice"), nullptr);
+    EXPECT_EQ(course.after(course.find("lesson=walkthrough")), course.find("lesson=log-repair"));
+    lessons.save_item("lesson=log-repair", false);
+    EXPECT_EQ(course.detour(), course.find("lesson=log-repair"));
 }
 
 TEST(Course, a_damaged_file_names_its_problem_and_loses_no_lesson) {

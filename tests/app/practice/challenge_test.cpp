@@ -134,7 +134,8 @@ bool wins_within(std::size_t moves, Attempt attempt, const std::function<Click(c
 TEST(Challenges, after_the_first_three_are_not_won_without_thought) {
     Interface ui({.page = "place=practice"});
     const app::Course& course = ui.program().course();
-    const std::vector<const app::CourseItem*> items = course.topic("challenges")->items();
+    std::vector<const app::CourseItem*> items = course.topic("challenges")->items();
+    std::erase_if(items, [](const app::CourseItem* item) { return item->kind != app::ItemKind::Challenge; });
     for (const practice::Exercise& exercise : challenges()) {
         if (std::ranges::count(std::span(items).first(3), exercise.id, &app::CourseItem::id) > 0) continue;
         SCOPED_TRACE(exercise.id);

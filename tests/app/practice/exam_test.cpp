@@ -2,51 +2,32 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <fstream>
-
 #include "app/lesson/lesson_library.h"
-#include "app/ui/practice/exam_screen.h"
-#include "tests/app/interface.h"
+#include "tests/app/practice/practice_helpers.h"
 
 namespace app_tests {
 namespace {
 
 using testing::HasSubstr;
-
-const app::ExamScreen& exam_of(Interface& ui) {
-    return dynamic_cast<const app::ExamScreen&>(ui.program().screen());
-}
+using namespace practice_helpers;
 
 app::ExamSource shipped_source() {
     return std::get<app::ExamSource>(app::load_exam_source(assets()));
 }
 
-// The first try of a student has a random number, so a test begins with a stored one.
-void store_try(const TempFolder& folder, int number) {
-    std::filesystem::create_directory(folder.path() / "state");
-    std::ofstream(folder.path() / "state" / "practice.json") << R"({"exam": {"number": )" << number << "}}";
-}
-
-void click_answer(Interface& ui, const std::string& answer, bool is_set) {
-    if (!is_set) return ui.choose({"choice_" + answer});
-    for (const char node : answer)
-        ui.choose({std::string("choice_") + node});
-}
-
 void answer_correctly(Interface& ui) {
-    const app::ExamQuestion& question = *exam_of(ui).shown_question();
-    const auto* quiz = std::get_if<practice::Quiz>(&question.what);
-    click_answer(ui, question.correct_answer(), quiz != nullptr && quiz->kind == practice::Quiz::Kind::Electable);
+    for (const std::string& id : right_buttons(*exam_of(ui).shown_question()))
+        ui.choose({id});
 }
 
 void answer_wrongly(Interface& ui) {
     const app::ExamQuestion& question = *exam_of(ui).shown_question();
     const auto* quiz = std::get_if<practice::Quiz>(&question.what);
     const std::vector<std::string> choices = quiz != nullptr ? quiz->choices : std::vector<std::string>{"0", "1"};
-    click_answer(ui, choices[choices[0] == question.correct_answer() ? 1 : 0], false);
+    ui.choose({"choice_" + choices[choices[0] == question.correct_answer() ? 1 : 0]});
 }
 
-TEST(Exam, asks_about_the_ideas_that_it_declares_and_each_try_is_new) {
+TEST(Exam, asks_about_the_ideas_that_it_declares_and_no_question_of_the_try_before) {
     Interface ui({.page = "place=learn"});
     const std::vector<std::string>& needs = ui.program().course().exam()->needs;
     const app::ExamSource source = shipped_source();
@@ -89,11 +70,11 @@ TEST(Exam, the_engine_confirms_every_situation_and_its_answer_has_no_favourite_p
     EXPECT_THAT(positions, testing::ElementsAre(0, 1, 2, 3));
 }
 
-TEST(Exam, shows_the_same_page_after_a_right_and_a_wrong_answer) {
+TEST(Exam, shows_the_same_texts_and_buttons_after_a_right_and_a_wrong_answer) {
     std::array<std::vector<std::string>, 2> pages;
     for (const bool is_right : {false, true}) {
         const TempFolder folder;
-        store_try(folder, 7);
+        store_exam_try(folder, 7);
         Interface ui({.folder = folder.path(), .page = "exam=practice"});
         while (exam_of(ui).shown_question() != nullptr) {
             if (is_right) {
@@ -101,9 +82,12 @@ TEST(Exam, shows_the_same_page_after_a_right_and_a_wrong_answer) {
             } else {
                 answer_wrongly(ui);
             }
-            std::string page = ui.program().screen_reader_text();
-            for (const Interface::Item& control : ui.items())
-                page += control.label + (control.enabled ? "\n" : " (disabled)\n");
+            ui.program().accessibility().refresh();
+            ui.run_frames(1);
+            std::string page;
+            for (const app::AccessibleNode& node : ui.program().accessibility().nodes())
+                page += node.name + ' ' + node.description + (node.is_disabled ? " (disabled)\n" : "\n");
+            EXPECT_THAT(page, HasSubstr("of 20"));
             pages[is_right ? 1 : 0].push_back(page);
             ui.click("practice.next");
         }
@@ -114,7 +98,7 @@ TEST(Exam, shows_the_same_page_after_a_right_and_a_wrong_answer) {
 
 TEST(Exam, keeps_its_answers_and_its_result_when_the_program_closes) {
     const TempFolder folder;
-    store_try(folder, 3);
+    store_exam_try(folder, 3);
     const app_tests::Setup setup{.folder = folder.path(), .page = "exam=practice"};
     {
         Interface ui(setup);
@@ -125,24 +109,25 @@ TEST(Exam, keeps_its_answers_and_its_result_when_the_program_closes) {
     {
         Interface ui(setup);
         EXPECT_EQ(exam_of(ui).shown_question(), &exam_of(ui).questions()[2]);
-        ui.click("paper.overview");
+        ui.click("practice_exam.overview");
         ui.press("Enter");
         ASSERT_FALSE(ui.program().screen().is_finished()) << "Enter does not finish while questions are open";
-        ui.click("paper.finish");
+        ui.click("practice_exam.finish");
     }
     Interface ui(setup);
     EXPECT_EQ(ui.program().screen_reader_text(), "1 of 20 right");
-    ui.click("paper.again");
-    ui.click("paper.overview");
+    ui.choose({"practice_exam.again", "practice_exam.to_result"});
+    EXPECT_EQ(ui.program().screen_reader_text(), "1 of 20 right");
+    ui.choose({"practice_exam.again", "practice_exam.begin", "practice_exam.overview"});
     EXPECT_EQ(ui.program().screen_reader_text(), "0 of 20 answered");
 }
 
 TEST(Exam, each_missed_question_leads_to_its_run_and_to_the_lesson_that_teaches_its_idea) {
     const TempFolder folder;
-    store_try(folder, 2);
+    store_exam_try(folder, 2);
     Interface ui({.folder = folder.path(), .page = "exam=practice"});
     answer_correctly(ui);
-    ui.choose({"paper.overview", "paper.finish"});
+    ui.choose({"practice_exam.overview", "practice_exam.finish"});
     EXPECT_FALSE(ui.exists("lesson_1"));
     const std::vector<app::ExamQuestion> questions = exam_of(ui).questions();
     for (std::size_t index = 1; index < questions.size(); ++index) {
@@ -164,11 +149,27 @@ TEST(Exam, each_missed_question_leads_to_its_run_and_to_the_lesson_that_teaches_
     }
 }
 
+TEST(Exam, page_down_and_enter_both_lead_to_the_next_question) {
+    const TempFolder folder;
+    store_exam_try(folder, 7);
+    Interface ui({.folder = folder.path(), .page = "exam=practice"});
+    for (const char* key : {"PgDn", "PgDn", "Enter"}) {
+        ui.type("1");
+        ui.press(key);
+    }
+    EXPECT_EQ(exam_of(ui).shown_question(), &exam_of(ui).questions()[3]);
+}
+
 TEST(Exam, practice_offers_it_and_the_exam_questions_before_the_challenges) {
-    Interface ui({.size = {393, 660}, .pointing_device = app::PointingDevice::Touch, .page = "place=practice"});
+    const TempFolder folder;
+    store_exam_try(folder, 1);
+    Interface ui({.size = {393, 660},
+                  .folder = folder.path(),
+                  .pointing_device = app::PointingDevice::Touch,
+                  .page = "place=practice"});
     for (const char* card : {"exam=practice", "question=electable"})
         EXPECT_LT(ui.rect_of(card).value().bottom(), 660) << card;
-    ui.choose({"exam=practice", "paper.begin"});
+    ui.choose({"exam=practice"});
     EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
 }
 

@@ -3,6 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include <fstream>
+
+#include "app/ui/practice/exam_screen.h"
 #include "tests/app/interface.h"
 
 namespace app_tests::practice_helpers {
@@ -17,6 +20,30 @@ inline const app::ChallengePlayer& challenge_of(Interface& ui) {
 
 inline const app::QuizPlayer& quiz_of(Interface& ui) {
     return std::get<app::QuizPlayer>(practice_of(ui).task().player);
+}
+
+inline const app::ExamScreen& exam_of(Interface& ui) {
+    return dynamic_cast<const app::ExamScreen&>(ui.program().screen());
+}
+
+// A student's first try at the exam has a random number, so a test begins with a stored one.
+inline void store_exam_try(const TempFolder& folder, int number) {
+    std::filesystem::create_directory(folder.path() / "state");
+    std::ofstream(folder.path() / "state" / "practice.json") << R"({"exam": {"number": )" << number << "}}";
+}
+
+// Returns the ids of the buttons that give the right answer. A set of nodes takes several.
+inline std::vector<std::string> right_buttons(const practice::Quiz& quiz) {
+    if (quiz.kind != practice::Quiz::Kind::Electable) return {"choice_" + quiz.correct};
+    std::vector<std::string> ids;
+    for (const char node : quiz.correct)
+        ids.push_back(std::string("choice_") + node);
+    return ids;
+}
+
+inline std::vector<std::string> right_buttons(const app::ExamQuestion& question) {
+    if (const auto* quiz = std::get_if<practice::Quiz>(&question.what)) return right_buttons(*quiz);
+    return {"choice_" + question.correct_answer()};
 }
 
 inline void wait_until_idle(Interface& ui) {

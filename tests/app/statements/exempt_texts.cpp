@@ -38,7 +38,7 @@ const Registration kExemptTexts([](Registry& registry) {
         "lesson.goes_on.finger", "lesson.outcome", "lesson.outcome_other", "lesson.outcome_right",
         "lesson.pace_automatic", "lesson.plays_until", "lesson.print_choices", "lesson.waits_for",
         "lesson.waits_for_answer", "lesson.you_said", "practice.line_found", "practice.line_is_right",
-        "practice.line_recorded", "practice.par_about", "practice.par_result", "paper.answered", "paper.lesson"});
+        "practice.line_recorded", "practice.par_about", "practice.par_result", "practice_exam.answered", "practice_exam.lesson"});
     // clang-format on
 });
 

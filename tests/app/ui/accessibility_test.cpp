@@ -90,14 +90,17 @@ TEST_P(AccessibilityIn, every_control_of_every_screen_and_its_menus_has_a_name) 
 }
 
 TEST_P(AccessibilityIn, every_control_of_the_exam_has_a_name) {
-    Interface ui(setup("exam=practice", false));
-    ui.click("paper.begin");
+    const app_tests::TempFolder folder;
+    store_exam_try(folder, 1);
+    app_tests::Setup exam = setup("exam=practice", false);
+    exam.folder = folder.path();
+    Interface ui(exam);
     while (ui.exists("practice.next")) {
         expect_named_controls(ui, ui.program().screen_reader_text());
         ui.click("practice.next");
     }
     expect_named_controls(ui, "overview");
-    ui.click("paper.finish");
+    ui.click("practice_exam.finish");
     expect_named_controls(ui, "result");
 }
 

@@ -1,7 +1,6 @@
 // Lessons, challenges and questions can be done with Tab and Enter, also when the focused control goes away.
 #include <gtest/gtest.h>
 
-#include "app/ui/practice/exam_screen.h"
 #include "tests/app/interface.h"
 #include "tests/app/practice/practice_helpers.h"
 
@@ -87,17 +86,10 @@ TEST(KeyboardOnly, enter_on_the_buttons_of_a_lesson_leads_through_it_and_to_the_
     EXPECT_TRUE(tab_to(ui, "main_menu"));
 }
 
-void enter_answer(Interface& ui, const std::string& answer, bool is_set_of_nodes) {
-    if (!is_set_of_nodes) return enter(ui, "choice_" + answer);
-    for (const char node : answer)
-        enter(ui, std::string("choice_") + node);
-}
-
 void answer_correctly(Interface& ui) {
-    const practice::Quiz quiz = quiz_of(ui).quiz();
-    const bool is_set = quiz.kind == practice::Quiz::Kind::Electable;
-    enter_answer(ui, quiz.correct, is_set);
-    if (is_set) enter(ui, "quiz.check");
+    for (const std::string& id : right_buttons(quiz_of(ui).quiz()))
+        enter(ui, id);
+    if (ui.exists("quiz.check")) enter(ui, "quiz.check");
 }
 
 void play_hinted_move(Interface& ui) {
@@ -118,7 +110,10 @@ void go_on(Interface& ui) {
 
 TEST(KeyboardOnly, next_leads_from_the_home_page_along_the_whole_core_path_and_through_the_exam) {
     constexpr int kMaxKeysPerItem = 300;
-    Interface ui({.settings = {.reduced_motion = true}, .size = {1280, 720}, .page = "place=learn"});
+    const app_tests::TempFolder folder;
+    store_exam_try(folder, 1);
+    Interface ui(
+        {.settings = {.reduced_motion = true}, .size = {1280, 720}, .folder = folder.path(), .page = "place=learn"});
     const app::Course& course = ui.program().course();
     ui.key(ImGuiKey_Enter);
     for (const app::CourseItem* item : course.core_path().items()) {
@@ -129,15 +124,12 @@ TEST(KeyboardOnly, next_leads_from_the_home_page_along_the_whole_core_path_and_t
         EXPECT_TRUE(course.is_done(*item)) << item->key();
     }
 
-    const auto& exam = dynamic_cast<const app::ExamScreen&>(ui.program().screen());
-    enter(ui, "paper.begin");
-    while (exam.shown_question() != nullptr && !HasFailure()) {
-        const auto* quiz = std::get_if<practice::Quiz>(&exam.shown_question()->what);
-        enter_answer(ui, exam.shown_question()->correct_answer(),
-                     quiz != nullptr && quiz->kind == practice::Quiz::Kind::Electable);
+    while (exam_of(ui).shown_question() != nullptr && !HasFailure()) {
+        for (const std::string& id : right_buttons(*exam_of(ui).shown_question()))
+            enter(ui, id);
         ui.key(ImGuiKey_PageDown);
     }
-    enter(ui, "paper.finish");
+    enter(ui, "practice_exam.finish");
     EXPECT_EQ(ui.program().screen_reader_text(), "20 of 20 right");
     EXPECT_EQ(course.position_on_path(), nullptr);
 }

@@ -9,7 +9,7 @@ void add_labels(Registry& registry) {
     registry.labels({"card.*", "cluster.*", "file.*", "film.*", "language.*", "menu.*", "steps.*", "until.*", "panel.*",
                      "picture.time"});
     registry.labels(
-        {"place.*", "topic.*", "section.*", "kind.*", "course.*", "teach.*", "palette.*", "paper.*", "idea.*"});
+        {"place.*", "topic.*", "section.*", "kind.*", "course.*", "teach.*", "palette.*", "practice_exam.*", "idea.*"});
     registry.labels({"app.bring_back", "app.client", "app.client_n", "app.no", "app.nobody", "app.own_future",
                      "app.product", "app.seed", "app.stop_here", "app.the_leader", "app.unnamed", "app.yes"});
     registry.labels({"chapter.between", "client.another", "client.answer", "client.before", "client.begin_load",
@@ -34,9 +34,9 @@ void add_labels(Registry& registry) {
                      "node.parts", "node.sessions", "node.votes", "node.written", "node.written_next"});
     registry.labels({"roles.why", "rules.any_node", "rules.at_node", "rules.failed", "rules.held", "rules.next",
                      "rules.play_with*", "rules.previous", "rules.watch", "rules.without", "setup.*"});
-    registry.labels({"spoken.close", "spoken.decrease", "spoken.done", "spoken.empty", "spoken.file", "spoken.increase",
-                     "spoken.messages", "spoken.next", "spoken.open", "spoken.plot", "spoken.previous", "spoken.setup",
-                     "spoken.sweep", "spoken.terms"});
+    registry.labels({"spoken.close", "spoken.decrease", "spoken.done", "spoken.empty", "spoken.file", "spoken.holds",
+                     "spoken.unknown", "spoken.violated", "spoken.increase", "spoken.messages", "spoken.next",
+                     "spoken.open", "spoken.plot", "spoken.previous", "spoken.setup", "spoken.sweep", "spoken.terms"});
     registry.labels({"stage.later_entries", "stage.more_clients", "stage.more_entries", "stage.heal", "stage.term",
                      "stage.value", "timeline.all_messages", "timeline.seconds"});
 }
