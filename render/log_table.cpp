@@ -240,18 +240,30 @@ class TablePainter {
     }
 
     // The bar shows the truth, which no single node may know yet. Its label follows it or, if there is no space for
-    // that, stands before it.
+    // that, interrupts it, so that both ends stay visible. Only a very short bar has the label before it.
     void draw_committed_bar(float y) {
         if (columns_.columns.empty() || *options_.committed < window().first) return;
         const LogColumn& last = *columns_.find(std::min(*options_.committed, window().last));
         const std::string label(canvas_.view.catalog->get("logs.committed"));
         const float right = entries_x_ + last.x + last.width;
-        const bool is_label_after = right + note_width(label) <= table_.scene.area.right();
         const Color color = canvas_.themes.normal.text;
-        draw_bar(table_.scene, is_label_after ? entries_x_ : table_.bounds.x + note_width(label), right, y,
-                 kCommittedThickness * em_, color);
-        write_centered(table_.scene, {is_label_after ? right + kTextGap * em_ : table_.bounds.x, y}, label,
-                       {canvas_.text_size, Weight::SemiBold, Align::Left, color});
+        const auto draw_piece = [&](float from, float to) {
+            draw_bar(table_.scene, from, to, y, kCommittedThickness * em_, color);
+        };
+        const float gap = kTextGap * em_;
+        const float label_width = note_width(label); // includes one gap
+        float label_x = right + gap;
+        if (right + label_width <= table_.scene.area.right()) {
+            draw_piece(entries_x_, right);
+        } else if (right - entries_x_ >= label_width + 3 * gap) {
+            label_x = (entries_x_ + right - label_width + gap) / 2;
+            draw_piece(entries_x_, label_x - gap);
+            draw_piece(label_x + label_width, right);
+        } else {
+            label_x = table_.bounds.x;
+            draw_piece(std::max(entries_x_, label_x + label_width), right);
+        }
+        write_centered(table_.scene, {label_x, y}, label, {canvas_.text_size, Weight::SemiBold, Align::Left, color});
     }
 
     void draw_markers(const LogRow& row, float top) {

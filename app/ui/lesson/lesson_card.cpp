@@ -259,7 +259,7 @@ void chapter_row(const Style& style, const PanelContext& context, float width) {
     const std::size_t chapter = lesson.compiled_step().chapter;
     std::string title = localized_text(chapters[chapter].title, language);
     if (chapters.size() > 1) title = std::to_string(chapter + 1) + "   " + title;
-    title += "  ·  " + step_number_text(style, lesson, lesson.step());
+    const std::string counter = "  ·  " + step_number_text(style, lesson, lesson.step());
 
     float available_width = width;
     const auto draw_right_aligned = [&](const std::string& remark) {
@@ -283,7 +283,10 @@ void chapter_row(const Style& style, const PanelContext& context, float width) {
                       std::clamp(static_cast<float>(context.session.now() - step.start) / duration, 0.0F, 1.0F));
     }
     ImGui::SetCursorScreenPos(corner);
-    text_colored(ellipsize(title, available_width - style.em), style.theme.muted_text);
+    // The title is shortened first, because the student needs the counter more.
+    const float title_width = std::max(3 * style.em, available_width - style.em - text_width(counter));
+    text_colored(ellipsize(ellipsize(title, title_width) + counter, available_width - style.em),
+                 style.theme.muted_text);
     mark_text_as(AccessibleNode::Role::Title);
 }
 

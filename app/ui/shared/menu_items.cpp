@@ -57,6 +57,8 @@ void explain_disabled(const Style& style, const std::optional<Notice>& reason, A
 namespace {
 
 bool fits_beside(float max_item_width) {
+    // The answer changes the width of the menu. In an upright window that would change the answer in every frame.
+    if (ImGui::GetIO().DisplaySize.x < ImGui::GetIO().DisplaySize.y) return false;
     const ImGuiStyle& imgui = ImGui::GetStyle();
     const float check = ImGui::GetFontSize() * 2; // a check mark and the space before it
     const float width = max_item_width + check + imgui.FramePadding.x * 2 + ImGui::GetFontSize() * 2;
