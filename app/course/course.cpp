@@ -41,9 +41,15 @@ CourseItem read_item(const file::Fields& fields) {
     if (fields["card"].present()) item.has_card = fields["card"].boolean();
     item.teaches = ideas_in(fields["teaches"]);
     item.needs = ideas_in(fields["needs"]);
+    if (fields["chapters"].present()) {
+        const file::Fields chapters(fields["chapters"]);
+        for (const std::string& idea : item.teaches) {
+            if (chapters[idea].present()) item.chapters[idea] = chapters[idea].name("the id of a chapter");
+        }
+    }
     for (std::size_t kind = 0; kind < kItemKinds.size(); ++kind) {
         if (!fields[kItemKinds[kind]].present()) continue;
-        fields.allow_only({kItemKinds[kind], "minutes", "picture", "core", "card", "teaches", "needs"});
+        fields.allow_only({kItemKinds[kind], "minutes", "picture", "core", "card", "teaches", "needs", "chapters"});
         item.kind = static_cast<ItemKind>(kind);
         item.id = fields[kItemKinds[kind]].text("an id");
     }
@@ -354,6 +360,15 @@ Action Course::action_to_open(const CourseItem& item, std::optional<std::size_t>
     if (item.kind != ItemKind::Question) return OpenLesson{item.path, chapter};
     const auto index = std::ranges::find(lesson::kQuestionKinds, item.id) - lesson::kQuestionKinds.begin();
     return OpenRandomQuestion{static_cast<lesson::QuestionKind>(index)};
+}
+
+Action Course::action_to_review(const CourseItem& lesson, std::string_view idea) const {
+    const auto id = lesson.chapters.find(idea);
+    const LibraryLesson* summary = id == lesson.chapters.end() ? nullptr : lessons_.find(lesson.id);
+    for (std::size_t chapter = 0; summary != nullptr && chapter < summary->chapters.size(); ++chapter) {
+        if (summary->chapters[chapter].id == id->second) return action_to_open(lesson, chapter);
+    }
+    return action_to_open(lesson, 0);
 }
 
 const sim::World* Course::picture(std::string_view key) const {

@@ -31,6 +31,8 @@ struct CourseItem {
     // The ids of ideas. The course's order must teach each idea before an item needs it.
     std::vector<std::string> teaches = {};
     std::vector<std::string> needs = {};
+    // Maps an idea to the id of the chapter that teaches it, unless that is the lesson's first one.
+    std::map<std::string, std::string, std::less<>> chapters = {};
 
     std::string key() const { return item_key(kind, id); }
 };
@@ -94,6 +96,8 @@ class Course {
     std::string title(const CourseItem& item, const Language& language) const;
     std::string about(const CourseItem& item, const Language& language) const;
     Action action_to_open(const CourseItem& item, std::optional<std::size_t> chapter = {}) const; // see OpenLesson
+    // Opens the lesson at the chapter that teaches the idea.
+    Action action_to_review(const CourseItem& lesson, std::string_view idea) const;
     const practice::Exercise* exercise(const CourseItem& item) const;
 
     // Adds a lesson, by its name in the library, unless the course has it.

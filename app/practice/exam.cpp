@@ -79,9 +79,10 @@ std::variant<ExamSource, file::Problem> load_exam_source(const std::filesystem::
             return in_file(generated_path, {exercise.id, "expected a question with cases"});
     }
     for (const lesson::Chapter& chapter : source.situations.chapters) {
-        if (!is_situation(chapter))
+        if (!is_situation(chapter)) {
             return in_file(situations_path,
                            {chapter.id, "expected a second step that asks, with texts as its choices"});
+        }
     }
     return source;
 }
@@ -97,9 +98,10 @@ std::vector<ExamQuestion> exam_questions(const ExamSource& source, std::uint32_t
         // The number of the try takes the place of a student's name.
         std::vector<practice::Quiz> quizzes =
             practice::quizzes_of(source.generated, exercise, std::to_string(try_number));
-        for (std::size_t i = 0; i < quizzes.size(); ++i)
+        for (std::size_t i = 0; i < quizzes.size(); ++i) {
             questions.push_back(
                 {exercise.id + '.' + std::to_string(i + 1), idea_in(exercise.id), std::move(quizzes[i])});
+        }
     }
     std::map<std::string, std::vector<const lesson::Chapter*>> chapters_by_idea;
     for (const lesson::Chapter& chapter : source.situations.chapters)

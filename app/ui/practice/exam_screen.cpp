@@ -249,7 +249,7 @@ void ExamScreen::draw_scores(const Style& style, Actions& actions) const {
                              .remark = score_text(score.right, score.count, style.catalog),
                              .mark = score.right == score.count ? CheckMark::Done : CheckMark::Open});
         if (const CourseItem* lesson = is_pressed ? course.lesson_about(idea) : nullptr)
-            actions.push_back(course.action_to_open(*lesson, 0));
+            actions.push_back(course.action_to_review(*lesson, idea));
     }
 }
 
@@ -278,7 +278,8 @@ void ExamScreen::draw_review(const Style& style, std::size_t index, Actions& act
     if (const CourseItem* lesson = course.lesson_about(question.idea)) {
         const std::string text =
             style.catalog.fill("practice_exam.lesson", {{"title", course.title(*lesson, workspace().language())}});
-        if (list_row(style, {"lesson_" + number, text, "▸"})) actions.push_back(course.action_to_open(*lesson, 0));
+        if (list_row(style, {"lesson_" + number, text, "▸"}))
+            actions.push_back(course.action_to_review(*lesson, question.idea));
     }
     ImGui::PopID();
 }

@@ -59,6 +59,7 @@ void draw_feedback(const PracticeContext& context, const QuizPlayer& player) {
     if (player.number() < player.count() || task.source == OpenExercise::Source::Random) return;
     section_heading(style, style.catalog.fill("quiz.score", {{"right", std::to_string(player.right_count())},
                                                              {"count", std::to_string(player.count())}}));
+    if (player.right_count() < player.count()) prose(style, style.text("quiz.needs_all"), style.theme.trouble_text);
     prose(style, context.text(task.exercise.task.why), style.theme.text);
     const std::string& section = task.exercise.task.section;
     if (!section.empty())

@@ -135,6 +135,7 @@ Card card_of(const Style& style, const Course& course, const CourseItem& item) {
 
 std::vector<Card> cards_of(const Style& style, const Course& course, const std::vector<const CourseItem*>& items) {
     std::vector<Card> cards;
+    cards.reserve(items.size());
     for (const CourseItem* item : items)
         cards.push_back(card_of(style, course, *item));
     return cards;

@@ -134,7 +134,9 @@ TEST(Exam, each_missed_question_leads_to_its_run_and_to_the_lesson_that_teaches_
         const app::ExamQuestion& question = questions[index];
         SCOPED_TRACE(question.id);
         ui.choose({"lesson_" + std::to_string(index + 1)});
-        EXPECT_THAT(ui.program().screen().item()->teaches, testing::Contains(question.idea));
+        const app::CourseItem& lesson = *ui.program().screen().item();
+        EXPECT_THAT(lesson.teaches, testing::Contains(question.idea));
+        EXPECT_EQ(ui.program().lesson()->step() > 0, lesson.chapters.contains(question.idea));
         ui.apply(app::GoBack{});
 
         const auto* quiz = std::get_if<practice::Quiz>(&question.what);
