@@ -13,9 +13,9 @@ namespace app {
 
 // What the questions are drawn from. The id of each task and each chapter is IDEA-N, such as "persistence-2".
 struct ExamSource {
-    // A try has all questions of this assignment, in a variant of its own.
+    // Every try asks all questions of this assignment, with other logs and numbers each time.
     practice::Assignment generated;
-    // A try has one chapter for each idea of this lesson. The chapter's first step describes a situation, and its
+    // A try asks one chapter of this lesson for each idea. The chapter's first step describes a situation, and its
     // second step asks what follows.
     lesson::Lesson situations;
 };

@@ -29,7 +29,7 @@ self.mirror = (() => {
 
   function create(key, kind) {
     const [tag, role] = kinds[kind];
-    // Tab on the canvas moves the program's own focus, so no element is a stop of the browser's.
+    // The elements stay out of the browser's tab order, because Tab on the canvas must move the program's own focus.
     const element = Object.assign(document.createElement(tag), { key, is_control: kind >= kFirstControl, tabIndex: -1 });
     if (tag === "input") element.type = role ? "range" : "text";
     else set_attribute(element, "role", role);
@@ -55,7 +55,7 @@ self.mirror = (() => {
     };
     for (const [attribute, state] of Object.entries(attributes)) set_attribute(element, "aria-" + attribute, state);
     if (is_slider(element)) element.value = element.percent = percent;
-    // What the user is typing here may be ahead of the program.
+    // A field in which the user is typing keeps its value, because the program may not have the latest letters yet.
     if (is_field(element) && !(is_edited && element === document.activeElement) && element.value !== value) element.value = value;
     const opens_popup = is_in_popup && !element.isConnected && !document.activeElement.is_in_popup;
     if ((opens_popup && !wants_focus) || (is_edited && !element.is_edited)) wants_focus = element;
@@ -75,17 +75,22 @@ self.mirror = (() => {
     area.hidden = own.length === 0;
   }
 
-  // Returns where the focus goes after an update. `earlier` are the elements that were before it, the nearest first.
+  // Returns the element that gets the focus after an update. `earlier` lists the elements that preceded the focused one,
+  // the nearest first.
   function next_focus(focused, earlier, is_new_screen, had_dialog) {
     const title = root.querySelector("h1") || order[0] || canvas;
     if (wants_focus && wants_focus.is_edited) return wants_focus;
-    if (had_dialog === dialog.hidden) return (had_dialog && !is_new_screen && elements.get(key_before_dialog)) || title;
     if (is_new_screen) return title;
-    // A paragraph would be read a second time after the live region.
-    return [wants_focus, focused, ...earlier.filter((element) => !element.matches("p"))].find((element) => element && element.isConnected) || title;
+    const has_dialog = !dialog.hidden;
+    if (has_dialog && !had_dialog) return title;
+    if (had_dialog && !has_dialog) return elements.get(key_before_dialog) || title;
+    // The focus skips paragraphs, because the live region has already read them aloud.
+    const candidates = [wants_focus, focused, ...earlier.filter((element) => !element.matches("p"))];
+    return candidates.find((element) => element && element.isConnected) || title;
   }
 
-  // Ends an update: `keys` are those of all nodes, in reading order.
+  // Is called after set() has been called for each changed node. `keys` identifies all nodes in reading order. This
+  // removes the elements that are no longer listed, sorts the others, and moves the focus if necessary.
   function arrange(keys, is_new_screen) {
     const focused = has_focus() && document.activeElement, had_dialog = !dialog.hidden;
     const earlier = order.slice(0, Math.max(0, order.indexOf(focused))).reverse(), kept = new Set(keys);
@@ -109,7 +114,8 @@ self.mirror = (() => {
     (all.slice(all.indexOf(from) + 1).find((element) => element.is_control) || canvas).focus({ preventScroll: true });
   }
 
-  // Keeps from the program the keys that belong to the focused element. All others are its shortcuts, as on the canvas.
+  // Handles the keys that operate the focused element, and stops them from reaching the program. Any other key passes
+  // through, so the program's shortcuts work as they do on the canvas.
   function on_key(event) {
     const { target, key } = event;
     const presses = target.is_control && !is_field(target) && (key === "Enter" || key === " ");
@@ -131,7 +137,7 @@ self.mirror = (() => {
     target.value = target.percent;
   }
 
-  // These may happen during a frame of the program, when an update moves the focus.
+  // An update can move the focus during a frame of the program, so requests caused by the focus wait until it has ended.
   const later = (kind, element) => queueMicrotask(() => request(kind, element));
   root.addEventListener("focusin", ({ target }) => later("reveal", target));
   root.addEventListener("focusout", ({ target }) => is_field(target) && later("leave", target));

@@ -14,13 +14,14 @@ constexpr float kPathPadding = 0.9F;
 constexpr float kPathLineHeight = 2;
 constexpr float kMaxStopRadius = 0.5F;
 
-// A lesson is a larger stop than the task that follows it.
-void draw_stop(const Style& style, const Course& course, const CourseItem& item, ImVec2 center, float max_radius) {
+// A lesson gets a larger circle than a task does.
+void draw_stop(const Style& style, const Course& course, const CourseItem& item, bool is_current, ImVec2 center,
+               float max_radius) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     const render::Theme& theme = style.theme;
     const float radius = item.kind == ItemKind::Lesson ? max_radius : max_radius * 0.7F;
     const float line = std::max(1.5F, style.em * 0.11F);
-    if (&item == course.position_on_path()) {
+    if (is_current) {
         draw.AddCircleFilled(center, max_radius + 2 * line, to_u32(theme.text));
         draw.AddCircleFilled(center, max_radius * 0.45F, to_u32(theme.surface));
     } else if (course.is_done(item)) {
@@ -66,8 +67,9 @@ void draw_stops(const Style& style, const Course& course, render::Rect area, boo
         left += width_of(section, pitch);
     }
     ImGui::GetWindowDrawList()->AddLine(stops.front().second, stops.back().second, to_u32(style.theme.link));
+    const CourseItem* position = course.position_on_path();
     for (const auto& [item, center] : stops)
-        draw_stop(style, course, *item, center, radius);
+        draw_stop(style, course, *item, item == position, center, radius);
 }
 
 } // namespace

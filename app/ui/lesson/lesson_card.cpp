@@ -285,8 +285,9 @@ void chapter_row(const Style& style, const PanelContext& context, float width) {
     ImGui::SetCursorScreenPos(corner);
     // The title is shortened first, because the student needs the counter more.
     const float title_width = std::max(3 * style.em, available_width - style.em - text_width(counter));
-    text_colored(ellipsize(ellipsize(title, title_width) + counter, available_width - style.em),
-                 style.theme.muted_text);
+    const std::string shortened = ellipsize(ellipsize(title, title_width) + counter, available_width - style.em);
+    note_shortened_text(shortened, title + counter);
+    text_colored(shortened, style.theme.muted_text);
     mark_text_as(AccessibleNode::Role::Title);
 }
 

@@ -3,7 +3,6 @@
 #include <imgui.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "app/lesson/lesson_focus.h"
 #include "app/practice/quiz_table.h"
@@ -32,10 +31,6 @@ struct WatchExamAnswer : ScreenAction {
     std::size_t question = 0;
 };
 
-std::string number_text(const render::Catalog& catalog, std::string_view key, std::size_t number, std::size_t count) {
-    return catalog.fill(key, {{"number", std::to_string(number)}, {"count", std::to_string(count)}});
-}
-
 float question_size(const Style& style) {
     return is_stacked(style) ? kNormal : kTitle;
 }
@@ -45,10 +40,6 @@ struct IdeaScore {
     std::size_t count = 0;
 };
 
-std::string score_text(std::size_t right, std::size_t count, const render::Catalog& catalog) {
-    return catalog.fill("quiz.score", {{"right", std::to_string(right)}, {"count", std::to_string(count)}});
-}
-
 } // namespace
 
 // --- The state ---
@@ -57,14 +48,23 @@ const ExamQuestion* ExamScreen::shown_question() const {
     return !is_finished() && page_ < questions_.size() ? &questions_[page_] : nullptr;
 }
 
+bool ExamScreen::is_answered(const ExamQuestion& question) const {
+    return !current_try().answer_to(question.id).empty();
+}
+
 std::size_t ExamScreen::answered_count() const {
-    return static_cast<std::size_t>(std::ranges::count_if(
-        questions_, [&](const ExamQuestion& question) { return !current_try().answer_to(question.id).empty(); }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(questions_, [&](const ExamQuestion& question) { return is_answered(question); }));
+}
+
+std::string ExamScreen::answered_text(const render::Catalog& catalog) const {
+    return catalog.fill("practice_exam.answered",
+                        {{"number", std::to_string(answered_count())}, {"count", std::to_string(questions_.size())}});
 }
 
 std::string ExamScreen::total_text(const render::Catalog& catalog) const {
     const auto right = std::ranges::count_if(reviews_, &ExamReview::is_right);
-    return score_text(static_cast<std::size_t>(right), reviews_.size(), catalog);
+    return right_answers_text(static_cast<std::size_t>(right), reviews_.size(), catalog);
 }
 
 std::string ExamScreen::spoken_text() const {
@@ -72,7 +72,7 @@ std::string ExamScreen::spoken_text() const {
     if (const ExamQuestion* question = shown_question()) return question_as_text(*question, language);
     if (questions_.empty() || offers_new_try_) return std::string(language.catalog.get("practice_exam.title.about"));
     if (is_finished()) return total_text(language.catalog);
-    return number_text(language.catalog, "practice_exam.answered", answered_count(), questions_.size());
+    return answered_text(language.catalog);
 }
 
 ShareLink ExamScreen::link() const {
@@ -81,7 +81,8 @@ ShareLink ExamScreen::link() const {
     return link;
 }
 
-// Another screen of the exam may have begun or finished a try while this one was lower in the stack.
+// Makes the questions and reviews match the stored try. That try may also have been begun or finished on another exam
+// screen, while this one was lower in the stack.
 void ExamScreen::follow_try() {
     const ExamTry& exam = current_try();
     if (std::exchange(try_number_, exam.number) != exam.number) {
@@ -89,8 +90,8 @@ void ExamScreen::follow_try() {
         reviews_.clear();
         shows_right_answers_ = false;
         offers_new_try_ = false;
-        const auto first_open = std::ranges::find_if(
-            questions_, [&](const ExamQuestion& question) { return exam.answer_to(question.id).empty(); });
+        const auto first_open =
+            std::ranges::find_if(questions_, [&](const ExamQuestion& question) { return !is_answered(question); });
         page_ = static_cast<std::size_t>(first_open - questions_.begin());
     }
     if (!exam.is_finished || !reviews_.empty()) return;
@@ -191,7 +192,7 @@ void ExamScreen::draw_question(const Style& style, const ExamQuestion& question,
         draw_situation_picture(style, *situation);
     };
     const auto panel = [&] {
-        section_heading(style, number_text(style.catalog, "quiz.number", page_ + 1, questions_.size()));
+        section_heading(style, question_number_text(page_ + 1, questions_.size(), style.catalog));
         if (quiz != nullptr) return draw_quiz_panel(style, *quiz, actions);
         draw_situation_panel(style, *situation, actions);
     };
@@ -201,8 +202,7 @@ void ExamScreen::draw_question(const Style& style, const ExamQuestion& question,
         if (page_button(style, keys_, {"practice_exam.overview"}))
             actions.emplace_back(TurnToPage{{}, questions_.size()});
         // An unanswered question can be left for later, but Next is highlighted only after an answer.
-        const bool is_answered = !current_try().answer_to(question.id).empty();
-        if (page_button(style, keys_, {.key = "practice.next", .is_primary = is_answered}))
+        if (page_button(style, keys_, {.key = "practice.next", .is_primary = is_answered(question)}))
             actions.emplace_back(TurnToPage{{}, page_ + 1});
     };
     const float picture_height =
@@ -211,7 +211,7 @@ void ExamScreen::draw_question(const Style& style, const ExamQuestion& question,
 }
 
 void ExamScreen::draw_overview(const Style& style, Actions& actions) {
-    title_text(style, number_text(style.catalog, "practice_exam.answered", answered_count(), questions_.size()));
+    title_text(style, answered_text(style.catalog));
     prose(style, style.text("practice_exam.overview.about"), style.theme.muted_text);
     // Enter presses a highlighted button, and must not finish the exam by accident while questions are open.
     const bool is_complete = answered_count() == questions_.size();
@@ -219,10 +219,10 @@ void ExamScreen::draw_overview(const Style& style, Actions& actions) {
         actions.emplace_back(FinishTry{});
     ImGui::Spacing();
     for (std::size_t index = 0; index < questions_.size(); ++index) {
-        const bool is_answered = !current_try().answer_to(questions_[index].id).empty();
+        const std::string remark(is_answered(questions_[index]) ? "" : style.text("practice_exam.unanswered"));
         if (list_row(style, {.id = "question_" + std::to_string(index + 1),
-                             .text = number_text(style.catalog, "quiz.number", index + 1, questions_.size()),
-                             .remark = is_answered ? "" : std::string(style.text("practice_exam.unanswered"))}))
+                             .text = question_number_text(index + 1, questions_.size(), style.catalog),
+                             .remark = remark}))
             actions.emplace_back(TurnToPage{{}, index});
     }
 }
@@ -231,7 +231,7 @@ void ExamScreen::draw_overview(const Style& style, Actions& actions) {
 
 void ExamScreen::draw_scores(const Style& style, Actions& actions) const {
     const Course& course = workspace().course;
-    std::vector<std::string> ideas = item()->needs; // the course gives their order
+    std::vector<std::string> ideas = item()->needs; // in the order in which the course lists them
     std::map<std::string, IdeaScore> scores;
     for (std::size_t index = 0; index < questions_.size(); ++index) {
         const std::string& idea = questions_[index].idea;
@@ -246,7 +246,7 @@ void ExamScreen::draw_scores(const Style& style, Actions& actions) const {
         const bool is_pressed =
             list_row(style, {.id = "idea_" + idea,
                              .text = std::string(style.text("idea." + idea)),
-                             .remark = score_text(score.right, score.count, style.catalog),
+                             .remark = right_answers_text(score.right, score.count, style.catalog),
                              .mark = score.right == score.count ? CheckMark::Done : CheckMark::Open});
         if (const CourseItem* lesson = is_pressed ? course.lesson_about(idea) : nullptr)
             actions.push_back(course.action_to_review(*lesson, idea));
@@ -259,7 +259,7 @@ void ExamScreen::draw_review(const Style& style, std::size_t index, Actions& act
     ImGui::PushID(question.id.c_str());
     ImGui::Dummy({0, style.em});
     ImGui::Separator();
-    section_heading(style, number_text(style.catalog, "quiz.number", index + 1, questions_.size()),
+    section_heading(style, question_number_text(index + 1, questions_.size(), style.catalog),
                     style.text("idea." + question.idea));
     {
         const SymbolScope symbols(style, raft::kMaxNodes);

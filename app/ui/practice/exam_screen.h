@@ -31,7 +31,9 @@ class ExamScreen final : public Screen {
 
   private:
     const ExamTry& current_try() const { return workspace().practice.exam_try(); }
+    bool is_answered(const ExamQuestion& question) const;
     std::size_t answered_count() const;
+    std::string answered_text(const render::Catalog& catalog) const;
     std::string total_text(const render::Catalog& catalog) const;
     void save(ExamTry changed, Actions& consequences);
     void follow_try();

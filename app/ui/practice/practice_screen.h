@@ -27,7 +27,8 @@ struct PracticeMemory {
     render::LayoutCache node_positions;
     std::string chosen_nodes;   // of a question whose answer is a set
     bool hides_answers = false; // about typed logs
-    // The kind of random questions was complete when its page opened, or the student has asked for more since.
+    // If set, Next gives another random question even though all cases are solved. That is so if they were solved
+    // before the page opened, or if the student has asked for one more.
     bool wants_more_questions = false;
     ChallengeMemory challenge;
     std::string typed_name; // before the student signs in

@@ -57,8 +57,7 @@ void draw_feedback(const PracticeContext& context, const QuizPlayer& player) {
     prose(style, reason, style.theme.text, is_tight ? kNormal : kTitle);
     prose(style, context.text(player.details()), style.theme.muted_text, is_stacked(style) ? kSmall : kNormal);
     if (player.number() < player.count() || task.source == OpenExercise::Source::Random) return;
-    section_heading(style, style.catalog.fill("quiz.score", {{"right", std::to_string(player.right_count())},
-                                                             {"count", std::to_string(player.count())}}));
+    section_heading(style, right_answers_text(player.right_count(), player.count(), style.catalog));
     if (player.right_count() < player.count()) prose(style, style.text("quiz.needs_all"), style.theme.trouble_text);
     prose(style, context.text(task.exercise.task.why), style.theme.text);
     const std::string& section = task.exercise.task.section;
@@ -68,15 +67,15 @@ void draw_feedback(const PracticeContext& context, const QuizPlayer& player) {
 
 void draw_quiz_progress(const PracticeContext& context, const QuizPlayer& player) {
     const OpenExercise& task = context.practice.task();
-    const auto fill = [&](std::string_view key, std::string_view name, std::size_t number, std::size_t count) {
-        return context.style.catalog.fill(key, {{name, std::to_string(number)}, {"count", std::to_string(count)}});
-    };
+    const render::Catalog& catalog = context.style.catalog;
     if (player.count() > 1)
-        section_heading(context.style, fill("quiz.number", "number", player.number(), player.count()));
+        section_heading(context.style, question_number_text(player.number(), player.count(), catalog));
     if (task.source != OpenExercise::Source::Random) return;
     const KindScore score = context.practice.random_score(std::get<lesson::QuestionKind>(task.exercise.task.what));
-    section_heading(context.style, fill("quiz.cases_solved", "number", score.solved_cases, score.case_count),
-                    score.asked == 0 ? "" : fill("quiz.score", "right", score.right, score.asked));
+    const std::string cases = catalog.fill("quiz.cases_solved", {{"number", std::to_string(score.solved_cases)},
+                                                                 {"count", std::to_string(score.case_count)}});
+    section_heading(context.style, cases,
+                    score.asked == 0 ? "" : right_answers_text(score.right, score.asked, catalog));
 }
 
 void draw_quiz_panel(const PracticeContext& context, const QuizPlayer& player) {

@@ -51,6 +51,14 @@ bool is_chosen_by_digit(const Quiz& quiz, const std::string& choice, std::option
 
 } // namespace
 
+std::string question_number_text(std::size_t number, std::size_t count, const render::Catalog& catalog) {
+    return catalog.fill("quiz.number", {{"number", std::to_string(number)}, {"count", std::to_string(count)}});
+}
+
+std::string right_answers_text(std::size_t right, std::size_t count, const render::Catalog& catalog) {
+    return catalog.fill("quiz.score", {{"right", std::to_string(right)}, {"count", std::to_string(count)}});
+}
+
 void draw_quiz_facts(const Style& style, const Quiz& quiz) {
     const std::vector<std::string> facts = quiz_facts(quiz, style.catalog);
     if (facts.empty()) return;

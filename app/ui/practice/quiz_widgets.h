@@ -7,12 +7,17 @@
 
 namespace app {
 
+// "Question 3 of 20" and "2 of 3 right".
+std::string question_number_text(std::size_t number, std::size_t count, const render::Catalog& catalog);
+std::string right_answers_text(std::size_t right, std::size_t count, const render::Catalog& catalog);
+
 // Fills the picture of draw_panes(). If the panes are stacked, it has only the logs, and the panel must show the facts
 // and the legend, because their height varies.
 void draw_quiz_picture(const Style& style, const practice::Quiz& quiz, const render::TermTable& table);
 // Returns Panes::picture_height.
 float quiz_picture_height(const Style& style, const practice::Quiz& quiz, const render::TermTable& table);
-// Draws the state of the node and the message, if the question is about one.
+// For a question about a message, draws the state of the receiver and the fields of the message. Other questions have
+// no such facts.
 void draw_quiz_facts(const Style& style, const practice::Quiz& quiz);
 
 struct QuizChoices {

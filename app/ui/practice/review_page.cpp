@@ -31,11 +31,8 @@ void draw_review(const PracticeContext& context, const TaskReview& review) {
     for (const std::string& finding : review.findings)
         prose(style, finding, style.theme.text);
     for (std::size_t i = 0; i < review.questions.size(); ++i) {
-        if (review.questions.size() > 1) {
-            section_heading(style,
-                            style.catalog.fill("quiz.number", {{"number", std::to_string(i + 1)},
-                                                               {"count", std::to_string(review.questions.size())}}));
-        }
+        if (review.questions.size() > 1)
+            section_heading(style, question_number_text(i + 1, review.questions.size(), style.catalog));
         ImGui::PushID(static_cast<int>(i));
         draw_asked_quiz(style, review.questions[i].quiz);
         draw_answer_review(style, review.questions[i]);

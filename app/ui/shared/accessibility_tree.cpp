@@ -79,7 +79,8 @@ bool AccessibilityTree::handle(const AccessibleRequest& request) {
             break;
         }
         case Kind::Press: {
-            // As a click would, this closes the menus that the control is not in. That is all that their button does.
+            // Like a click, a press closes the menus that do not contain the control. If the control is the button of
+            // such a menu, it is not activated, because that would open the menu again.
             const int popup_count = ImGui::GetCurrentContext()->OpenPopupStack.Size;
             ImGui::ClosePopupsOverWindow(source.window, false);
             const bool has_closed = ImGui::GetCurrentContext()->OpenPopupStack.Size < popup_count;
@@ -102,7 +103,7 @@ bool AccessibilityTree::handle(const AccessibleRequest& request) {
     return true;
 }
 
-// Types like a user, so that the field's filters and flags apply.
+// Sends the text to the field as typed characters, so that the field filters it as it does a user's input.
 bool AccessibilityTree::edit_field(const AccessibleRequest& request, const Source& field) {
     ImGuiIO& io = ImGui::GetIO();
     ImGuiInputTextState* state = ImGui::GetInputTextState(field.id);

@@ -57,7 +57,8 @@ void explain_disabled(const Style& style, const std::optional<Notice>& reason, A
 namespace {
 
 bool fits_beside(float max_item_width) {
-    // The answer changes the width of the menu. In an upright window that would change the answer in every frame.
+    // A submenu that opens inline changes the width of its menu, on which the test below depends. In a portrait window
+    // the result would flip from frame to frame, so submenus always open inline there.
     if (ImGui::GetIO().DisplaySize.x < ImGui::GetIO().DisplaySize.y) return false;
     const ImGuiStyle& imgui = ImGui::GetStyle();
     const float check = ImGui::GetFontSize() * 2; // a check mark and the space before it

@@ -56,8 +56,8 @@ void complete_name(NodeCollector::Entry& entry, const NodeCollector::Entry* befo
     if (!tooltip.empty()) append_words(node.description, tooltip);
 }
 
-// A screen reader begins at the title. Without one, a heading above all text takes its place. A task draws its picture
-// first, but the title must come before it.
+// A screen reader begins at the title. If a screen has none, a heading that precedes all text becomes the title. If a
+// picture was drawn before the title, as in a task, the title moves to the front.
 void put_title_first(std::vector<NodeCollector::Entry>& entries) {
     const auto first_with = [&](Role role) {
         return std::ranges::find(entries, role, [](const NodeCollector::Entry& entry) { return entry.node.role; });
@@ -121,7 +121,7 @@ void NodeCollector::on_label(ImGuiID id, std::string_view label, ImGuiItemStatus
     if ((status & ImGuiItemStatusFlags_Openable) != 0) node.is_expanded = (status & ImGuiItemStatusFlags_Opened) != 0;
 }
 
-// Large bold text is a heading to the eye, so it is one to a screen reader too.
+// Large bold text looks like a heading, so screen readers get it as one.
 bool NodeCollector::is_in_heading_font() const {
     return ImGui::GetFont() == bold_font_ && ImGui::GetFontSize() > 1.1F * normal_font_size_;
 }

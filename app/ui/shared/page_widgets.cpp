@@ -38,7 +38,8 @@ render::Rect rest_of_window() {
 
 // Returns the texts of the scene row by row, as one would read a table aloud.
 std::string text_in_rows(const render::Scene& scene) {
-    // The texts of one row have different sizes, so they are not at exactly the same height.
+    // Texts count as one row if their y differs by less than half their size, since texts of different sizes are not
+    // aligned exactly.
     std::map<float, std::multimap<float, std::string_view>> rows;
     for (const render::Shape& shape : scene.shapes) {
         const auto* text = std::get_if<render::Text>(&shape);

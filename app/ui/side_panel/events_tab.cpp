@@ -60,7 +60,8 @@ RowArrow arrow_of(const ListedEvent& event) {
     return {};
 }
 
-// The drawing of a row may be copied from an earlier frame, so its texts cannot name it.
+// Names the row for screen readers. Usually the texts drawn on a control do that, but a row's drawing may be copied
+// from an earlier frame without drawing any text.
 void describe_row(const ListedEvent& event, bool is_current) {
     AccessibleNode* node = accessible_item();
     if (node == nullptr) return;
