@@ -1,17 +1,19 @@
 # Three libraries that know no window, so that tests can press the program's buttons, and app/platform/, which owns it:
-#   app_model     what the program knows and does: folders from os/ to course/; no Dear ImGui
+#   app_model     what the program knows and does, without Dear ImGui: all that no other library takes
 #   app_cli       the command line; it links no panel
-#   app_ui        the panels, and the program that owns all parts
-file(GLOB_RECURSE model CONFIGURE_DEPENDS actions/*.cpp io/*.cpp text/*.cpp session/*.cpp panel_data/*.cpp
-  lesson/*.cpp practice/*.cpp lab/*.cpp commands/*.cpp files/*.cpp course/*.cpp)
-file(GLOB_RECURSE ui CONFIGURE_DEPENDS ui/*.cpp program/*.cpp)
+#   app_ui        each folder ui/, pages/, and the program that owns all parts
+file(GLOB_RECURSE model CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp)
+set(ui ${model})
+set(ui_folders "/ui/|^pages/|^program/")
+list(FILTER ui INCLUDE REGEX ${ui_folders})
+list(FILTER model EXCLUDE REGEX "${ui_folders}|^system/os/|^platform/|^cli/|^main\\.cpp$")
 file(GLOB platform CONFIGURE_DEPENDS platform/*.cpp)
-# The sources in os/ begin with the name of their system.
+# The sources in the folders os/ begin with the name of their system.
 if(WIN32)
-  file(GLOB os CONFIGURE_DEPENDS os/windows*.cpp)
+  file(GLOB os CONFIGURE_DEPENDS system/os/windows*.cpp)
   set(desktop_os windows_desktop)
 else()
-  file(GLOB os CONFIGURE_DEPENDS os/posix*.cpp)
+  file(GLOB os CONFIGURE_DEPENDS system/os/posix*.cpp)
   if(APPLE)
     set(desktop_os posix_process macos_graphics no_file_dialog)
   elseif(SD_BUS_INCLUDE)
@@ -20,24 +22,26 @@ else()
     set(desktop_os posix_process linux_graphics no_file_dialog)
   endif()
 endif()
-list(TRANSFORM desktop_os REPLACE ".+" "os/desktop/\\0.cpp")
+list(TRANSFORM desktop_os REPLACE ".+" "platform/desktop/os/\\0.cpp")
 if(EMSCRIPTEN)
-  list(FILTER model EXCLUDE REGEX "/io/base64_zlib\\.cpp$") # the browser's own: platform/web/packed.cpp
+  list(FILTER model EXCLUDE REGEX "^system/base64_zlib\\.cpp$") # the browser's own: platform/web/packed.cpp
   list(FILTER os EXCLUDE REGEX "/posix_code_pages\\.cpp$") # the browser's own: platform/web/script.cpp
 endif()
+list(TRANSFORM model PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
+list(TRANSFORM ui PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 
 # These are not compiled in groups, because the macros of a system's headers would reach the other sources.
-add_library(app_os STATIC os/atomic_file.cpp ${os})
+add_library(app_os STATIC system/os/atomic_file.cpp ${os})
 target_link_libraries(app_os PUBLIC raftarium_options ${RAFTARIUM_FMT_TARGET})
 if(WIN32)
   target_link_libraries(app_os PRIVATE raft_core)
-  target_link_options(app_os INTERFACE -Wl,--wrap=mbrtowc,--undefined=__wrap_mbrtowc) # os/windows_paths.cpp
+  target_link_options(app_os INTERFACE -Wl,--wrap=mbrtowc,--undefined=__wrap_mbrtowc) # system/os/windows_paths.cpp
 elseif(APPLE)
   target_link_libraries(app_os PRIVATE iconv)
 endif()
 raftarium_library(app_model SOURCES ${model}
   LINKS app_os render_scene raft_practice raft_lab raft_raftarium minizip nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET}
-  FAST text/languages.cpp) # every start reads all texts
+  FAST framework/text/languages.cpp) # every start reads all texts
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint)
 raftarium_keep_small(app_model app_ui)
 target_compile_definitions(app_model PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")
@@ -50,7 +54,7 @@ endif()
 target_link_libraries(app_model PUBLIC ZLIB::ZLIB)
 # Where the data lie: beside the source when run from a build folder, in share/ once installed.
 if(NOT WIN32)
-  set_source_files_properties(io/assets.cpp PROPERTIES
+  set_source_files_properties(system/assets.cpp PROPERTIES
     COMPILE_DEFINITIONS RAFTARIUM_ASSETS_DIR="${PROJECT_SOURCE_DIR}/assets")
 endif()
 

@@ -4,10 +4,10 @@
 #include <variant>
 
 #include "app/cli/command_line.h"
-#include "app/os/system.h"
-#include "app/platform/desktop/film.h"
+#include "app/platform/desktop/desktop_film_writer.h"
 #include "app/platform/desktop/offscreen.h"
 #include "app/platform/desktop/run_window.h"
+#include "app/system/os/system.h"
 
 int main(int argc, char** argv) {
     const std::vector<std::string> arguments = app::os::start_program(argc, argv);

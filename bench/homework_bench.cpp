@@ -2,10 +2,10 @@
 #include <benchmark/benchmark.h>
 #include <unistd.h>
 
-#include "app/io/assets.h"
-#include "app/practice/homework/feedback.h"
+#include "app/homework/feedback.h"
+#include "app/system/assets.h"
 #include "bench/verify.h"
-#include "tests/app/practice/sample_class.h"
+#include "tests/app/homework/sample_class.h"
 
 namespace {
 

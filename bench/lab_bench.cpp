@@ -1,8 +1,8 @@
 // Measures the laboratory on one core: curves of Figure 16, with 1,000 trials each.
 #include <benchmark/benchmark.h>
 
-#include "app/io/assets.h"
 #include "app/lab/experiment_files.h"
+#include "app/system/assets.h"
 #include "bench/verify.h"
 #include "raft/lab/trial.h"
 

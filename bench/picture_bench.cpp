@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <variant>
 
-#include "app/text/languages.h"
-#include "app/ui/shared/style.h"
+#include "app/framework/text/languages.h"
+#include "app/framework/ui/style.h"
 #include "bench/screen.h"
 #include "bench/verify.h"
 #include "raft/history/run.h"

@@ -3,7 +3,7 @@
 
 #include <imgui.h>
 
-#include "app/ui/shared/style.h"
+#include "app/framework/ui/style.h"
 
 namespace bench {
 

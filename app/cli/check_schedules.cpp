@@ -5,7 +5,7 @@
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
-#include "app/os/atomic_file.h"
+#include "app/system/os/atomic_file.h"
 #include "raft/check/shrink.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/numbers.h"

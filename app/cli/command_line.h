@@ -3,8 +3,8 @@
 
 #include <variant>
 
-#include "app/actions/startup_request.h"
-#include "app/io/media_writer.h"
+#include "app/framework/startup_request.h"
+#include "app/system/media_writer.h"
 
 namespace app {
 

@@ -5,13 +5,13 @@
 #include <array>
 
 #include "app/cli/report.h"
-#include "app/files/open_document.h"
-#include "app/files/user_files.h"
-#include "app/io/assets.h"
-#include "app/io/exit_code.h"
-#include "app/lesson/counterexample.h"
-#include "app/text/flaw_text.h"
-#include "app/text/input_group_text.h"
+#include "app/framework/user_files.h"
+#include "app/play/files/open_document.h"
+#include "app/play/lesson/counterexample.h"
+#include "app/play/text/flaw_text.h"
+#include "app/play/text/input_group_text.h"
+#include "app/system/assets.h"
+#include "app/system/exit_code.h"
 
 namespace app {
 namespace {

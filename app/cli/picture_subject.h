@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "app/cli/subcommand.h"
-#include "app/lesson/lesson_focus.h"
-#include "app/panel_data/violation_cache.h"
-#include "app/session/playback_speed.h"
-#include "app/text/caption_text.h"
+#include "app/play/lesson/lesson_focus.h"
+#include "app/play/panel_data/violation_cache.h"
+#include "app/play/session/playback_speed.h"
+#include "app/play/text/caption_text.h"
 #include "raft/file/text/problem.h"
 #include "raft/history/run.h"
 #include "raft/lesson/compile.h"

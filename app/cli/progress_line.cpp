@@ -12,7 +12,7 @@
 #include <system_error>
 #include <thread>
 
-#include "app/os/system.h"
+#include "app/system/os/system.h"
 
 namespace app {
 namespace {

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "app/cli/progress_line.h"
-#include "app/io/assets.h"
-#include "app/io/file_system.h"
-#include "app/os/system.h"
+#include "app/system/assets.h"
+#include "app/system/file_system.h"
+#include "app/system/os/system.h"
 #include "raft/sim/capabilities.h"
 #include "render/text_layout.h"
 #include "third_party/fonts/font_metrics.h"

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <variant>
 
-#include "app/io/exit_code.h"
-#include "app/text/languages.h"
+#include "app/framework/text/languages.h"
+#include "app/system/exit_code.h"
 #include "raft/file/text/problem.h"
 #include "raft/lesson/compile.h"
 #include "raft/sim/config.h"

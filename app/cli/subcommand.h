@@ -13,7 +13,7 @@
 #include <system_error>
 #include <utility>
 
-#include "app/io/media_writer.h"
+#include "app/system/media_writer.h"
 #include "raft/sim/time.h"
 
 namespace app {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/text/safety_text.h"
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/text/safety_text.h"
 
 namespace app {
 namespace {

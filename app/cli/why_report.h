@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "app/panel_data/why_data.h"
-#include "app/session/session.h"
-#include "app/text/languages.h"
-#include "app/text/trace_text.h"
+#include "app/framework/text/languages.h"
+#include "app/play/panel_data/why_data.h"
+#include "app/play/session/session.h"
+#include "app/play/text/trace_text.h"
 
 namespace app {
 

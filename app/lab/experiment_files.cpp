@@ -1,6 +1,6 @@
 #include "app/lab/experiment_files.h"
 
-#include "app/io/file_system.h"
+#include "app/system/file_system.h"
 
 namespace app {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/framework/text/text_analysis.h"
 #include "app/lab/lab_text.h"
-#include "app/text/text_analysis.h"
 #include "raft/lab/trials_csv.h"
 #include "raft/sim/random.h"
 

@@ -1,7 +1,7 @@
 // Turns the results of an experiment into a plot: their distributions, or a sweep of one setting.
 #pragma once
 
-#include "app/text/languages.h"
+#include "app/framework/text/languages.h"
 #include "raft/lab/experiment.h"
 #include "render/plot.h"
 

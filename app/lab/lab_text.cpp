@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/text/unusual_settings_text.h"
+#include "app/play/text/unusual_settings_text.h"
 #include "raft/file/text/numbers.h"
 
 namespace app {

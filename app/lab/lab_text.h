@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "app/text/languages.h"
+#include "app/framework/text/languages.h"
 #include "raft/lab/trial.h"
 
 namespace app {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "app/framework/ui/style.h"
 #include "app/platform/opengl.h"
-#include "app/ui/shared/style.h"
 
 namespace app {
 namespace {

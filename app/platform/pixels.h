@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "app/io/media_writer.h"
+#include "app/system/media_writer.h"
 #include "render/paint/png.h"
 #include "render/scene.h"
 

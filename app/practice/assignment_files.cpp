@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "app/lesson/lesson_library.h"
+#include "app/framework/lesson_library.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/format.h"
 #include "raft/file/text/json_writer.h"

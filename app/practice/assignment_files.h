@@ -6,8 +6,8 @@
 #include <variant>
 #include <vector>
 
-#include "app/actions/practice_action.h"
-#include "app/text/languages.h"
+#include "app/framework/text/languages.h"
+#include "app/practice/practice_action.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/practice/hand_in.h"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/text/challenge_text.h"
-#include "app/text/flaw_text.h"
+#include "app/play/text/flaw_text.h"
+#include "app/practice/challenge_text.h"
 #include "raft/explore/story.h"
 #include "render/format.h"
 

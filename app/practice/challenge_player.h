@@ -5,11 +5,11 @@
 #include <set>
 #include <vector>
 
+#include "app/framework/text/languages.h"
+#include "app/play/session/live_search.h"
+#include "app/play/text/caption_text.h"
 #include "app/practice/move_menu.h"
 #include "app/practice/practice_progress.h"
-#include "app/session/live_search.h"
-#include "app/text/caption_text.h"
-#include "app/text/languages.h"
 #include "raft/history/run.h"
 #include "raft/practice/dead_end.h"
 

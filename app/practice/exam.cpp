@@ -4,8 +4,8 @@
 #include <numeric>
 #include <random>
 
-#include "app/lesson/counterexample.h"
-#include "app/lesson/lesson_library.h"
+#include "app/framework/lesson_library.h"
+#include "app/play/lesson/counterexample.h"
 #include "app/practice/quiz_table.h"
 
 namespace app {

@@ -5,7 +5,7 @@
 #include <map>
 #include <variant>
 
-#include "app/practice/homework/review.h"
+#include "app/homework/review.h"
 #include "app/practice/practice_progress.h"
 #include "raft/lesson/compile.h"
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/practice/practice_text.h"
 #include "app/practice/quiz_table.h"
-#include "app/text/practice_text.h"
 #include "raft/sim/disk_check.h"
 
 namespace app {

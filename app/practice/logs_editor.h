@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "app/actions/practice_action.h"
+#include "app/practice/practice_action.h"
 #include "raft/practice/possibility.h"
 #include "render/catalog.h"
 #include "render/term_table.h"

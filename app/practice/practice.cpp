@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <random>
 
+#include "app/practice/practice_text.h"
 #include "app/practice/quiz_table.h"
-#include "app/text/practice_text.h"
-#include "app/text/quiz_text.h"
+#include "app/practice/quiz_text.h"
 #include "raft/practice/question_cases.h"
 
 namespace app {

@@ -7,9 +7,9 @@
 #include <variant>
 #include <vector>
 
-#include "app/practice/challenge_maker.h"
+#include "app/homework/challenge_maker.h"
+#include "app/homework/teaching.h"
 #include "app/practice/challenge_player.h"
-#include "app/practice/homework/teaching.h"
 #include "app/practice/logs_editor.h"
 #include "app/practice/practice_progress.h"
 #include "app/practice/quiz_player.h"

@@ -7,8 +7,8 @@
 #include <set>
 #include <string>
 
-#include "app/io/file_system.h"
 #include "app/practice/case_scores.h"
+#include "app/system/file_system.h"
 #include "raft/practice/assignment.h"
 
 namespace app {

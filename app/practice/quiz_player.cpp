@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "app/practice/quiz_table.h"
-#include "app/text/quiz_text.h"
+#include "app/practice/quiz_text.h"
 
 namespace app {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "app/text/languages.h"
+#include "app/framework/text/languages.h"
 #include "raft/practice/assignment.h"
 #include "render/term_table.h"
 

@@ -1,7 +1,7 @@
 #include "app/practice/quiz_table.h"
 
 #include <algorithm>
-#include "app/text/quiz_text.h"
+#include "app/practice/quiz_text.h"
 
 namespace app {
 namespace {

@@ -3,11 +3,11 @@
 #include <chrono>
 #include <utility>
 
-#include "app/io/file_system.h"
-#include "app/lesson/lesson_focus.h"
-#include "app/text/text_analysis.h"
-#include "app/text/violation_marks.h"
-#include "app/ui/shared/scene_view.h"
+#include "app/framework/text/text_analysis.h"
+#include "app/play/lesson/lesson_focus.h"
+#include "app/play/text/violation_labels.h"
+#include "app/play/ui/shared/scene_view.h"
+#include "app/system/file_system.h"
 #include "raft/history/replay.h"
 #include "render/picture.h"
 #include "render/svg.h"

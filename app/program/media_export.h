@@ -6,14 +6,14 @@
 #include <string>
 #include <vector>
 
-#include "app/io/media_writer.h"
-#include "app/lesson/lesson_player.h"
-#include "app/panel_data/caption_track.h"
-#include "app/panel_data/violation_cache.h"
-#include "app/session/film.h"
-#include "app/session/view_state.h"
-#include "app/ui/shared/panel_context.h"
-#include "app/ui/shared/style.h"
+#include "app/framework/ui/style.h"
+#include "app/play/lesson/lesson_player.h"
+#include "app/play/panel_data/caption_track.h"
+#include "app/play/panel_data/violation_cache.h"
+#include "app/play/session/film_plan.h"
+#include "app/play/session/view_state.h"
+#include "app/play/ui/shared/run_context.h"
+#include "app/system/media_writer.h"
 #include "raft/history/run.h"
 #include "render/scene.h"
 

@@ -4,11 +4,11 @@
 #include <cmath>
 #include <limits>
 
-#include "app/os/system.h"
-#include "app/text/languages.h"
-#include "app/ui/lab/experiment_screen.h"
-#include "app/ui/shared/focus_watch.h"
-#include "app/ui/shared/shortcuts.h"
+#include "app/framework/text/languages.h"
+#include "app/framework/ui/focus_watch.h"
+#include "app/lab/ui/experiment_screen.h"
+#include "app/play/ui/shared/shortcuts.h"
+#include "app/system/os/system.h"
 
 namespace app {
 

@@ -8,23 +8,23 @@
 #include <string_view>
 #include <vector>
 
-#include "app/files/autosave.h"
-#include "app/files/open_document.h"
-#include "app/files/scenario_library.h"
-#include "app/files/settings.h"
-#include "app/files/user_files.h"
-#include "app/lesson/lesson_library.h"
+#include "app/framework/lesson_library.h"
+#include "app/framework/text/languages.h"
+#include "app/framework/ui/accessibility_tree.h"
+#include "app/framework/ui/rich_text.h"
+#include "app/framework/user_files.h"
+#include "app/framework/user_settings.h"
+#include "app/play/files/autosave.h"
+#include "app/play/files/open_document.h"
+#include "app/play/files/scenario_library.h"
+#include "app/play/session/live_search.h"
+#include "app/play/session/view_state.h"
+#include "app/play/ui/run_screen.h"
 #include "app/practice/practice.h"
+#include "app/program/input_queue.h"
+#include "app/program/main_window.h"
 #include "app/program/media_export.h"
 #include "app/program/startup.h"
-#include "app/session/live_search.h"
-#include "app/session/view_state.h"
-#include "app/text/languages.h"
-#include "app/ui/input_queue.h"
-#include "app/ui/main_window.h"
-#include "app/ui/play/run_screen.h"
-#include "app/ui/shared/accessibility_tree.h"
-#include "app/ui/shared/rich_text.h"
 
 namespace app {
 

@@ -1,8 +1,8 @@
 // The actions of Program that break a cluster on purpose: counterexamples, and replays with other rules.
-#include "app/files/open_document.h"
-#include "app/lesson/counterexample.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/files/open_document.h"
+#include "app/play/lesson/counterexample.h"
 #include "app/program/program.h"
-#include "app/text/short_text.h"
 #include "raft/why/what_if/rule_effect.h"
 #include "raft/why/what_if/trial.h"
 

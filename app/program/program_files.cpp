@@ -2,15 +2,15 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/files/share_link.h"
-#include "app/io/file_system.h"
-#include "app/lesson/counterexample.h"
-#include "app/lesson/lesson_page.h"
+#include "app/framework/share_link.h"
+#include "app/framework/text/short_text.h"
+#include "app/lab/ui/experiment_screen.h"
+#include "app/play/lesson/counterexample.h"
+#include "app/play/lesson/lesson_page.h"
+#include "app/program/file_dialog.h"
 #include "app/program/media_export.h"
 #include "app/program/program.h"
-#include "app/text/short_text.h"
-#include "app/ui/dialogs/file_dialog.h"
-#include "app/ui/lab/experiment_screen.h"
+#include "app/system/file_system.h"
 #include "raft/core/reflection.h"
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/scenario/scenario.h"

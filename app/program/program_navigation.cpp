@@ -1,10 +1,10 @@
 // The stack of screens: going to a place, a topic or the next item, and going back.
 #include <algorithm>
 
+#include "app/pages/topic_screen.h"
+#include "app/practice/ui/exam_screen.h"
+#include "app/program/features.h"
 #include "app/program/program.h"
-#include "app/ui/learn/topic_screen.h"
-#include "app/ui/places.h"
-#include "app/ui/practice/exam_screen.h"
 
 namespace app {
 

@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "app/lesson/counterexample.h"
-#include "app/os/atomic_file.h"
+#include "app/play/lesson/counterexample.h"
+#include "app/practice/practice_text.h"
+#include "app/practice/ui/practice_screen.h"
 #include "app/program/program.h"
-#include "app/text/practice_text.h"
-#include "app/ui/practice/practice_screen.h"
+#include "app/system/os/atomic_file.h"
 #include "raft/lesson/lesson_json.h"
 
 namespace app {

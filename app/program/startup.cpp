@@ -2,13 +2,13 @@
 
 #include <utility>
 
-#include "app/files/open_document.h"
-#include "app/files/share_link.h"
-#include "app/io/assets.h"
-#include "app/io/file_system.h"
-#include "app/lesson/lesson_library.h"
-#include "app/os/system.h"
-#include "app/practice/homework/download_reader.h"
+#include "app/framework/lesson_library.h"
+#include "app/framework/share_link.h"
+#include "app/homework/download_reader.h"
+#include "app/play/files/open_document.h"
+#include "app/system/assets.h"
+#include "app/system/file_system.h"
+#include "app/system/os/system.h"
 
 namespace app {
 namespace {

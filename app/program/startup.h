@@ -7,14 +7,14 @@
 #include <string>
 #include <variant>
 
-#include "app/actions/action.h"
-#include "app/actions/startup_request.h"
-#include "app/files/settings.h"
-#include "app/files/share_link.h"
-#include "app/files/user_files.h"
-#include "app/io/file_system.h"
-#include "app/io/media_writer.h"
-#include "app/text/languages.h"
+#include "app/framework/action.h"
+#include "app/framework/share_link.h"
+#include "app/framework/startup_request.h"
+#include "app/framework/text/languages.h"
+#include "app/framework/user_files.h"
+#include "app/framework/user_settings.h"
+#include "app/system/file_system.h"
+#include "app/system/media_writer.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/lesson/compile.h"
 

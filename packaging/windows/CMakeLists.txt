@@ -7,7 +7,7 @@ target_link_libraries(app_os PRIVATE shell32)
 target_link_libraries(app_desktop_os PRIVATE comdlg32 imm32 ole32 shell32)
 set_target_properties(raftarium PROPERTIES WIN32_EXECUTABLE ON)
 
-add_executable(launcher ${PROJECT_SOURCE_DIR}/app/os/launcher/windows_launcher.cpp)
+add_executable(launcher ${PROJECT_SOURCE_DIR}/app/system/os/launcher/windows_launcher.cpp)
 target_link_libraries(launcher PRIVATE raftarium_options)
 set_target_properties(launcher PROPERTIES OUTPUT_NAME raftarium SUFFIX .com)
 

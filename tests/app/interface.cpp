@@ -11,8 +11,8 @@
 #include <stdexcept>
 #include <utility>
 
-#include "app/files/open_document.h"
-#include "app/ui/shared/item_observer.h"
+#include "app/framework/ui/item_observer.h"
+#include "app/play/files/open_document.h"
 #include "tests/source_folder.h"
 
 namespace app_tests {

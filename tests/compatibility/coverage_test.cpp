@@ -1,9 +1,9 @@
 // Whatever a file may say stands in a file of some folder, so that no part of the formats is without its pin.
 #include <gtest/gtest.h>
 
-#include "app/actions/action.h"
-#include "app/files/open_document.h"
-#include "app/lesson/lesson_focus.h"
+#include "app/framework/action.h"
+#include "app/play/files/open_document.h"
+#include "app/play/lesson/lesson_focus.h"
 #include "raft/core/message.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/input_json.h"

@@ -3,11 +3,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "app/files/autosave.h"
-#include "app/files/open_document.h"
-#include "app/files/settings.h"
-#include "app/files/user_files.h"
-#include "app/lesson/lesson_library.h"
+#include "app/framework/lesson_library.h"
+#include "app/framework/user_files.h"
+#include "app/framework/user_settings.h"
+#include "app/play/files/autosave.h"
+#include "app/play/files/open_document.h"
 #include "tests/compatibility/stored.h"
 
 namespace {

@@ -4,7 +4,7 @@
 
 #include <cstdlib>
 
-#include "app/lesson/lesson_library.h"
+#include "app/framework/lesson_library.h"
 #include "app/practice/assignment_files.h"
 #include "raft/practice/question_cases.h"
 #include "tests/compatibility/stored.h"

@@ -6,8 +6,8 @@
 #include <cstdlib>
 #include <fstream>
 
-#include "app/files/open_document.h"
-#include "app/files/share_link.h"
+#include "app/framework/share_link.h"
+#include "app/play/files/open_document.h"
 #include "raft/file/scenario/fingerprint.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/cursor.h"

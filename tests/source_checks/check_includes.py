@@ -28,33 +28,96 @@ MAY_INCLUDE = {
     "render": ["raft/core", "raft/sim", "raft/history", "third_party/fonts"],
     "render/paint": ["raft/core", "raft/sim", "raft/history", "render", "third_party/fonts", "third_party/imgui"],
 }
-# The folders of app/ from the lowest to the highest. Each may include those before it, raft/ and render/.
-MODEL = ["app/os", "app/actions", "app/io", "app/text", "app/session", "app/panel_data", "app/lesson",
-         "app/practice", "app/lab", "app/commands", "app/files", "app/course"]
-PANELS = ["app/ui/shared", "app/ui/side_panel", "app/ui/stage", "app/ui/timeline", "app/ui/dialogs",
-          "app/ui/lesson", "app/ui"]
-for order in (MODEL + PANELS + ["app/program", "app/os/desktop", "app/platform"], MODEL + ["app/cli"]):
-    for position, folder_of_app in enumerate(order):
-        MAY_INCLUDE[folder_of_app] = ["raft", "render", "third_party/fonts", "third_party/imgui", *order[:position]]
+# The folders of app/ as in the table of docs/architecture.md, and the others of them that each may include.
+BASE = ["app/system", "app/framework", "app/play"]
+APP = {
+    **{folder: BASE[:position] for position, folder in enumerate(BASE)},
+    "app/lab": BASE,
+    "app/practice": BASE,
+    "app/homework": [*BASE, "app/practice"],
+    "app/pages": BASE,
+    "app/program": BASE,
+    "app/platform": [*BASE, "app/program"],
+    "app/cli": [*BASE, "app/lab", "app/practice", "app/homework"],
+}
+# The subfolders of app/play, from the lowest to the highest. Each may include those before it.
+PLAY = ["text", "session", "panel_data", "lesson", "commands", "files",
+        "ui/shared", "ui/side_panel", "ui/stage", "ui/timeline", "ui/dialogs", "ui/lesson", "ui"]
+for position, subfolder in enumerate(PLAY):
+    APP[f"app/play/{subfolder}"] = APP["app/play"] + [f"app/play/{lower}" for lower in PLAY[:position]]
+for folder_of_app, lower_folders in APP.items():
+    MAY_INCLUDE[folder_of_app] = ["raft", "render", "third_party/fonts", "third_party/imgui", *lower_folders]
+# The list of features is the only file of the window that may include all of them.
+FEATURE_LIST = "app/program/features.cpp"
+# The folders that draw with Dear ImGui. No other folder may include them.
+SCREENS = [f"{folder}/ui" for folder in APP] + ["app/pages"]
+UI = [*SCREENS, "app/program", "app/platform"]
+SYSTEM = ["app/system/os", "app/platform/desktop/os"]
 # A scenario may embed a trace, and a trace is opened as a scenario.
 UPWARD_INCLUDES = {("raft/file/scenario/scenario.cpp", "raft/file/import/trace_json.h")}
+# These hubs still know the features above them.
+UPWARD_INCLUDES |= {
+    ("app/framework/action.h", "app/play/session/request_form.h"),
+    ("app/framework/action.h", "app/practice/practice_action.h"),
+    ("app/framework/course.cpp", "app/lab/experiment_files.h"),
+    ("app/framework/course.cpp", "app/play/files/open_document.h"),
+    ("app/framework/course.cpp", "app/play/lesson/counterexample.h"),
+    ("app/framework/course.cpp", "app/play/text/flaw_text.h"),
+    ("app/framework/course.cpp", "app/practice/practice_text.h"),
+    ("app/framework/course.h", "app/play/files/scenario_library.h"),
+    ("app/framework/course.h", "app/practice/practice.h"),
+    ("app/framework/lesson_library.cpp", "app/play/lesson/lesson_focus.h"),
+    ("app/framework/share_link.cpp", "app/lab/lab_view.h"),
+    ("app/framework/share_link.cpp", "app/play/lesson/counterexample.h"),
+    ("app/framework/share_link.cpp", "app/practice/assignment_files.h"),
+    ("app/framework/share_link.h", "app/play/files/open_document.h"),
+    ("app/framework/ui/menu_items.h", "app/play/commands/command_table.h"),
+    ("app/framework/ui/menu_items.h", "app/play/ui/shared/run_context.h"),
+    ("app/framework/ui/page_screen.h", "app/play/session/view_state.h"),
+    ("app/framework/ui/rich_text.cpp", "app/play/session/view_state.h"),
+    ("app/framework/ui/rich_text.cpp", "app/play/ui/shared/fact_table.h"),
+    ("app/framework/ui/screen.h", "app/play/ui/shared/run_context.h"),
+    ("app/play/commands/command_table.cpp", "app/lab/experiment_files.h"),
+    ("app/play/commands/command_table.cpp", "app/lab/lab_view.h"),
+    ("app/play/lesson/counterexample.cpp", "app/practice/practice_text.h"),
+    ("app/play/lesson/counterexample.cpp", "app/practice/quiz_text.h"),
+    ("app/play/text/trace_text.cpp", "app/practice/practice_text.h"),
+    ("app/practice/exam.h", "app/homework/review.h"),
+    ("app/practice/practice.h", "app/homework/challenge_maker.h"),
+    ("app/practice/practice.h", "app/homework/teaching.h"),
+    ("app/practice/ui/quiz_widgets.h", "app/homework/review.h"),
+    ("app/program/features.cpp", "app/lab/ui/lab_screen.h"),
+    ("app/program/features.cpp", "app/pages/learn_screen.h"),
+    ("app/program/features.cpp", "app/pages/teach_screen.h"),
+    ("app/program/features.cpp", "app/pages/your_raft_screen.h"),
+    ("app/program/features.cpp", "app/practice/ui/practice_screen.h"),
+    ("app/program/palette.cpp", "app/pages/teach_screen.h"),
+    ("app/program/program.cpp", "app/lab/ui/experiment_screen.h"),
+    ("app/program/program.h", "app/practice/practice.h"),
+    ("app/program/program_files.cpp", "app/lab/ui/experiment_screen.h"),
+    ("app/program/program_navigation.cpp", "app/pages/topic_screen.h"),
+    ("app/program/program_navigation.cpp", "app/practice/ui/exam_screen.h"),
+    ("app/program/program_practice.cpp", "app/practice/practice_text.h"),
+    ("app/program/program_practice.cpp", "app/practice/ui/practice_screen.h"),
+    ("app/program/startup.cpp", "app/homework/download_reader.h"),
+}
 
 # Standard headers that only app/ may include.
 ONLY_IN_APP = {"chrono", "thread", "random", "fstream", "iostream", "filesystem", "unordered_map", "unordered_set",
                "cstdio", "ctime", "mutex", "atomic", "future"}
 # Headers of libraries (a file or its first folder), and the folders that may include them.
 LIBRARIES = {
-    "imgui.h": ["render/paint", "app/ui", "app/program", "app/platform"],
-    "imgui_internal.h": ["render/paint", "app/ui", "app/platform"],
-    "imgui_stdlib.h": ["app/ui"],
+    "imgui.h": ["render/paint", *UI],
+    "imgui_internal.h": ["render/paint", *UI],
+    "imgui_stdlib.h": UI,
     "imgui_impl_opengl3.h": ["render/paint", "app/platform"],
     "imgui_impl_glfw.h": ["app/platform"],
     "GLFW": ["app/platform"],
-    "glad": ["app/platform", "app/os"],
+    "glad": ["app/platform"],
     "png.h": ["render/paint"],
     "stb": ["render/paint"],
-    "minizip": ["app/io"],
-    "zlib.h": ["app/io"],
+    "minizip": ["app/system"],
+    "zlib.h": ["app/system"],
     "emscripten.h": ["app/platform/web"],
     "emscripten": ["app/platform/web"],
     "GLES3": ["app/platform"],
@@ -98,15 +161,19 @@ def problem_of_include(path, bracket, header):
     if users and not is_in(path, users):
         return f"only {', '.join(users)} may include this library"
     # The headers of the C++ library have no extension, so any other one that no library above owns is a system's.
-    is_of_system = (bracket == "<" and not users and "." in header) or header == "app/os/windows.h"
-    if is_of_system and not is_in(path, ["app/os"]):
-        return "only app/os may include a header of the operating system"
-    if header == "raft/history/replay.h" and is_in(path, ["render", "app/ui"]):
+    is_of_system = (bracket == "<" and not users and "." in header) or header == "app/system/os/windows.h"
+    if is_of_system and not is_in(path, SYSTEM):
+        return f"only {' and '.join(SYSTEM)} may include a header of the operating system"
+    if header == "raft/history/replay.h" and is_in(path, ["render", *SCREENS]):
         return "drawing a frame may not replay the run"
     if bracket == "<" or users or (path, header) in UPWARD_INCLUDES:
         return None
     if "/" not in header:
         return "write the path from the root of the repository"
+    if is_in(header, UI) and not is_in(path, UI):
+        return "only the code that draws with Dear ImGui may include such code"
+    if path == FEATURE_LIST and header.endswith(("_feature.h", "_features.h")):
+        return None
     allowed = [folder, *MAY_INCLUDE[folder]]
     if not is_in(header, allowed):
         return f"{folder} may include only {', '.join(allowed)}"
@@ -114,6 +181,17 @@ def problem_of_include(path, bracket, header):
     if folder in MAY_INCLUDE.get(folder_of(header), []):
         return f"{folder_of(header)} is above {folder}"
     return None
+
+
+def problems_of_names(root):
+    """A line for each file of app/ whose name another file has too. An editor's tabs could not tell the two apart."""
+    files = [file for folder in ("raft", "render", "app") for file in sorted((root / folder).rglob("*"))
+             if file.suffix in (".h", ".cpp")]
+    first_of_name = {}
+    for file in files:
+        first = first_of_name.setdefault(file.name, file)
+        if first != file and file.is_relative_to(root / "app"):
+            yield f"{file.relative_to(root)}: choose another name, because there is {first.relative_to(root)}"
 
 
 def main(root):
@@ -144,6 +222,9 @@ def main(root):
                 if problem:
                     problems += 1
                     print(f"{path}:{number}: {line.strip()}: {problem}")
+    for problem in problems_of_names(root):
+        problems += 1
+        print(problem)
     print(f"includes: {problems} problems in {files} files")
     return 1 if problems or not files else 0
 

@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "app/os/desktop/desktop.h"
+#include "app/platform/desktop/os/desktop.h"
 
 namespace app {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <variant>
 
-#include "app/io/media_writer.h"
-#include "app/os/desktop/desktop.h"
+#include "app/platform/desktop/os/desktop.h"
 #include "app/platform/desktop/window.h"
+#include "app/system/media_writer.h"
 #include "render/scene.h"
 
 namespace app {

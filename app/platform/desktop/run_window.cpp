@@ -6,15 +6,15 @@
 #include <optional>
 #include <string>
 
-#include "app/io/exit_code.h"
-#include "app/io/file_system.h"
-#include "app/os/desktop/desktop.h"
-#include "app/os/desktop/file_dialog.h"
-#include "app/platform/desktop/film.h"
+#include "app/platform/desktop/desktop_film_writer.h"
 #include "app/platform/desktop/offscreen.h"
+#include "app/platform/desktop/os/desktop.h"
+#include "app/platform/desktop/os/native_file_dialog.h"
 #include "app/platform/desktop/window.h"
 #include "app/platform/pixels.h"
 #include "app/program/program.h"
+#include "app/system/exit_code.h"
+#include "app/system/file_system.h"
 #include "raft/core/reflection.h"
 
 namespace app {

@@ -1,7 +1,7 @@
 // Runs the program in a desktop window until the window closes.
 #pragma once
 
-#include "app/actions/startup_request.h"
+#include "app/framework/startup_request.h"
 
 namespace app {
 

@@ -11,8 +11,8 @@
 #include <imgui_impl_glfw.h>
 #include <imgui_impl_opengl3.h>
 
-#include "app/os/desktop/desktop.h"
-#include "app/ui/shared/style.h"
+#include "app/framework/ui/style.h"
+#include "app/platform/desktop/os/desktop.h"
 
 namespace app {
 namespace {

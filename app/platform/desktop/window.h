@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "app/actions/action.h"
+#include "app/framework/action.h"
 #include "render/paint/paint.h"
 #include "render/paint/png.h"
 #include "render/scene.h"

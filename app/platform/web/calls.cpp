@@ -10,10 +10,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "app/io/file_system.h"
-#include "app/platform/web/input.h"
+#include "app/platform/web/browser_input.h"
 #include "app/platform/web/page.h"
 #include "app/platform/web/script.h"
+#include "app/system/file_system.h"
 #include "raft/sim/logs.h"
 #include "third_party/fonts/fonts.h"
 

@@ -1,8 +1,8 @@
 // The lessons as pages that need no script. write_pages.js calls this while the page is built.
 #include <emscripten.h>
 
-#include "app/files/open_document.h"
-#include "app/lesson/lesson_page.h"
+#include "app/play/files/open_document.h"
+#include "app/play/lesson/lesson_page.h"
 
 extern "C" {
 

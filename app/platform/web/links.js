@@ -21,7 +21,7 @@ const through = (bytes, stream) => gather(new Blob([bytes]).stream().pipeThrough
   if (size > kLargestRun) throw new Error("too large");
 });
 
-// The packed run of a link, found as the program finds it (app/files/share_link.cpp).
+// The packed run of a link, found as the program finds it (app/framework/share_link.cpp).
 function packed_run(link) {
   const parameters = link.split("#").pop().replace(/%([0-9a-f]{2})/gi, (_, code) => String.fromCharCode(parseInt(code, 16)));
   return new URLSearchParams(parameters.replaceAll("&amp;", "&")).get("run")?.replace(/[^\w-]+$/, "");

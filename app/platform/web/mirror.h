@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "app/ui/shared/accessibility_tree.h"
+#include "app/framework/ui/accessibility_tree.h"
 
 namespace app {
 

@@ -4,7 +4,7 @@
 "use strict";
 
 self.mirror = (() => {
-  // Tag and role, in the order of AccessibleNode::Role in app/ui/shared/accessibility.h.
+  // Tag and role, in the order of AccessibleNode::Role in app/framework/ui/accessibility.h.
   const kinds = [[], ["p"], ["h1"], ["h2"], ["pre"], ["div", "img"], ["button"], ["div", "link"], ["button", "checkbox"],
     ["button", "radio"], ["button", "combobox"], ["input", "slider"], ["input"], ["textarea"]];
   const kFirstControl = 6;

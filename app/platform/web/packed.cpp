@@ -1,6 +1,6 @@
 // Unpacks the run in a share link. In the browser, the page's script has already done this before it passes on the
 // link.
-#include "app/io/base64_zlib.h"
+#include "app/system/base64_zlib.h"
 
 #include "app/platform/web/script.h"
 

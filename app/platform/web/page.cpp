@@ -9,8 +9,8 @@
 
 #include "app/platform/opengl.h"
 #include "app/platform/pixels.h"
+#include "app/platform/web/browser_film_writer.h"
 #include "app/platform/web/browser_glyphs.h"
-#include "app/platform/web/film.h"
 #include "app/platform/web/script.h"
 #include "raft/core/reflection.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <variant>
 
-#include "app/actions/startup_request.h"
+#include "app/framework/startup_request.h"
 #include "app/platform/web/mirror.h"
 #include "app/program/program.h"
 

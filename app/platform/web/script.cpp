@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <memory>
 #include <utility>
-#include "app/os/system.h"
+#include "app/system/os/system.h"
 
 #pragma clang diagnostic ignored "-Wextra-semi" // the macro EM_JS ends with a semicolon of its own
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "app/files/share_link.h"
-#include "app/files/user_files.h"
+#include "app/framework/share_link.h"
+#include "app/framework/user_files.h"
 
 namespace app::script {
 

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "app/files/open_document.h"
 #include "app/platform/web/script.h"
+#include "app/play/files/open_document.h"
 #include "raft/file/scenario/fingerprint.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/cursor.h"

@@ -6,9 +6,9 @@
 #include <sstream>
 
 #include "app/cli/why_report.h"
-#include "app/files/open_document.h"
-#include "app/text/short_text.h"
-#include "app/text/spoken_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/files/open_document.h"
+#include "app/play/text/spoken_text.h"
 #include "raft/why/answers/present_reasons.h"
 #include "tests/app/interface.h"
 #include "tests/golden.h"

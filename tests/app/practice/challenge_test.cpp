@@ -6,9 +6,9 @@
 #include <fstream>
 #include <sstream>
 
-#include "app/files/open_document.h"
-#include "app/text/challenge_text.h"
-#include "app/text/flaw_text.h"
+#include "app/play/files/open_document.h"
+#include "app/play/text/flaw_text.h"
+#include "app/practice/challenge_text.h"
 #include "raft/sim/random.h"
 #include "tests/app/interface.h"
 #include "tests/source_folder.h"

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "app/lesson/lesson_library.h"
+#include "app/framework/lesson_library.h"
 #include "tests/app/practice/practice_helpers.h"
 
 namespace app_tests {

@@ -5,7 +5,7 @@
 
 #include <fstream>
 
-#include "app/ui/practice/exam_screen.h"
+#include "app/practice/ui/exam_screen.h"
 #include "tests/app/interface.h"
 
 namespace app_tests::practice_helpers {

@@ -5,11 +5,11 @@
 
 #include <algorithm>
 
-#include "app/text/practice_text.h"
-#include "app/text/quiz_text.h"
+#include "app/practice/practice_text.h"
+#include "app/practice/quiz_text.h"
 #include "raft/lesson/compile.h"
+#include "tests/app/homework/sample_class.h"
 #include "tests/app/practice/practice_helpers.h"
-#include "tests/app/practice/sample_class.h"
 
 namespace app_tests {
 namespace {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <set>
 
-#include "app/lesson/counterexample.h"
+#include "app/play/lesson/counterexample.h"
 #include "app/practice/quiz_table.h"
-#include "app/text/quiz_text.h"
+#include "app/practice/quiz_text.h"
 #include "raft/practice/question_cases.h"
 #include "tests/app/interface.h"
 

@@ -1,5 +1,5 @@
 // No input is lost: every branch of a run can be shown again, including what the user tried in a lesson.
-#include "app/panel_data/branch_data.h"
+#include "app/play/panel_data/branch_data.h"
 
 #include <gtest/gtest.h>
 

@@ -3,12 +3,12 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "app/files/autosave.h"
-#include "app/files/open_document.h"
-#include "app/text/event_list_text.h"
-#include "app/text/target_facts.h"
-#include "app/text/trace_text.h"
-#include "app/ui/shared/safety_summary.h"
+#include "app/play/files/autosave.h"
+#include "app/play/files/open_document.h"
+#include "app/play/text/event_list_text.h"
+#include "app/play/text/target_facts.h"
+#include "app/play/text/trace_text.h"
+#include "app/play/ui/shared/safety_summary.h"
 #include "raft/raftarium/checked_run.h"
 #include "raft/sim/imported_trace.h"
 #include "render/stage_scene.h"

@@ -2,10 +2,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "app/commands/cluster_commands.h"
-#include "app/ui/learn/learn_screen.h"
-#include "app/ui/places.h"
-#include "app/ui/stage/stage_gesture.h"
+#include "app/pages/learn_screen.h"
+#include "app/play/commands/cluster_commands.h"
+#include "app/play/ui/stage/stage_gesture.h"
+#include "app/program/features.h"
 #include "tests/app/interface.h"
 
 namespace app_tests {

@@ -1,7 +1,7 @@
 // Tests of what is kept and what is reset when a run is opened, left or saved.
 #include <gtest/gtest.h>
 
-#include "app/io/file_system.h"
+#include "app/system/file_system.h"
 #include "tests/app/interface.h"
 
 namespace {

@@ -7,8 +7,8 @@
 #include <map>
 #include <set>
 
-#include "app/text/short_text.h"
-#include "app/text/why_not_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/text/why_not_text.h"
 #include "raft/sim/logs.h"
 #include "raft/why/answers/present_reasons.h"
 #include "tests/why/answers/all_claims.h"

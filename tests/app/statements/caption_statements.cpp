@@ -1,7 +1,7 @@
 // The caption of a split vote counts the votes rightly. Other captions repeat the sentences of events.
 #include <algorithm>
 
-#include "app/text/caption_text.h"
+#include "app/play/text/caption_text.h"
 #include "tests/app/statements/statement.h"
 
 namespace app_tests::statements {

@@ -1,8 +1,8 @@
 // What the program says about the moves of a challenge, and about its dead ends.
 #include <algorithm>
 
-#include "app/text/challenge_text.h"
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/practice/challenge_text.h"
 #include "raft/practice/logs.h"
 #include "raft/sim/logs.h"
 #include "tests/app/statements/statement.h"

@@ -5,9 +5,9 @@
 #include <set>
 #include <span>
 
-#include "app/panel_data/event_list_data.h"
-#include "app/text/event_list_text.h"
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/panel_data/event_list_data.h"
+#include "app/play/text/event_list_text.h"
 #include "raft/history/event_rows.h"
 #include "raft/sim/logs.h"
 #include "tests/app/statements/step_claim.h"

@@ -4,8 +4,8 @@
 #include <array>
 #include <string>
 
-#include "app/text/event_text.h"
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/text/event_text.h"
 #include "raft/history/record.h"
 #include "tests/app/statements/step_claim.h"
 

@@ -1,7 +1,7 @@
 // What the stage says about a value that waits at a node until that node's side of a partition has a leader.
 #include <algorithm>
 
-#include "app/ui/stage/request_box.h"
+#include "app/play/ui/stage/request_box.h"
 #include "tests/app/statements/statement.h"
 
 namespace app_tests::statements {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "app/text/input_group_text.h"
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/text/input_group_text.h"
 #include "raft/sim/cuts.h"
 #include "raft/sim/situations.h"
 #include "render/format.h"

@@ -1,6 +1,6 @@
 // What a lesson's card says about the lesson's run, besides the author's own texts.
-#include "app/lesson/lesson_text.h"
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/lesson/lesson_text.h"
 #include "raft/sim/logs.h"
 #include "tests/app/interface.h"
 #include "tests/app/statements/statement.h"

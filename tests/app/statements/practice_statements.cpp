@@ -2,9 +2,9 @@
 // happen is checked on the run that the program offers for it.
 #include <algorithm>
 
-#include "app/text/practice_text.h"
-#include "app/text/quiz_text.h"
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/practice/practice_text.h"
+#include "app/practice/quiz_text.h"
 #include "tests/app/statements/statement.h"
 
 namespace app_tests::statements {

@@ -1,7 +1,7 @@
 // What the program says about the cases of generated questions. Each claim about a node is checked on its real step.
 #include <algorithm>
 
-#include "app/text/quiz_text.h"
+#include "app/practice/quiz_text.h"
 #include "raft/core/membership.h"
 #include "raft/practice/question_cases.h"
 #include "tests/app/statements/statement.h"

@@ -5,7 +5,7 @@
 #include <array>
 #include <utility>
 
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
 #include "raft/sim/logs.h"
 #include "tests/app/statements/answer_statements.h"
 #include "tests/app/statements/step_claim.h"

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/text/short_text.h"
-#include "app/text/unusual_settings_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/text/unusual_settings_text.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "tests/app/statements/reason.h"

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "app/panel_data/rules_data.h"
-#include "app/text/safety_text.h"
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/panel_data/rules_data.h"
+#include "app/play/text/safety_text.h"
 #include "raft/check/linearizability.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"

@@ -25,7 +25,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/session/session.h"
+#include "app/play/session/session.h"
 #include "tests/app/statements/phrase.h"
 #include "tests/app/statements/recording.h"
 #include "tests/sim/varied_run.h"

@@ -5,8 +5,8 @@
 #include <cstdlib>
 #include <iostream>
 
-#include "app/files/open_document.h"
-#include "app/lesson/counterexample.h"
+#include "app/play/files/open_document.h"
+#include "app/play/lesson/counterexample.h"
 #include "tests/app/statements/statement.h"
 #include "tests/source_folder.h"
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
 
 namespace app_tests::statements {
 namespace {

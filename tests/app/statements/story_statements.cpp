@@ -1,9 +1,9 @@
 // The stories of counterexamples say what happens in their runs, and the explorer's verdicts what it has searched.
 #include <algorithm>
 
-#include "app/files/open_document.h"
-#include "app/lesson/counterexample.h"
-#include "app/text/flaw_text.h"
+#include "app/play/files/open_document.h"
+#include "app/play/lesson/counterexample.h"
+#include "app/play/text/flaw_text.h"
 #include "raft/check/trial.h"
 #include "tests/app/statements/statement.h"
 #include "tests/source_folder.h"

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <fstream>
 
-#include "app/files/open_document.h"
-#include "app/text/trace_text.h"
+#include "app/play/files/open_document.h"
+#include "app/play/text/trace_text.h"
 #include "raft/file/import/trace_files.h"
 #include "tests/app/interface.h"
 #include "tests/app/statements/statement.h"

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "app/text/event_text.h"
-#include "app/text/short_text.h"
-#include "app/text/why_not_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/text/event_text.h"
+#include "app/play/text/why_not_text.h"
 #include "raft/file/import/trace_json.h"
 #include "raft/history/record.h"
 #include "raft/why/answers/present_reasons.h"

@@ -1,8 +1,8 @@
 // How the answers to "why not?" describe a run that they have tried. Its outcome is checked in answer_statements.cpp.
 #include <algorithm>
 
-#include "app/text/input_group_text.h"
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/text/input_group_text.h"
 #include "tests/app/statements/answer_statements.h"
 
 namespace app_tests::statements {

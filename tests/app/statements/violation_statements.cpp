@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <string>
 
-#include "app/text/short_text.h"
+#include "app/framework/text/short_text.h"
 #include "raft/check/property.h"
 #include "raft/sim/logs.h"
 #include "tests/app/statements/step_claim.h"

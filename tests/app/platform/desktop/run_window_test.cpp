@@ -13,7 +13,7 @@
 #include <optional>
 #include <thread>
 
-#include "app/files/autosave.h"
+#include "app/play/files/autosave.h"
 #include "raft/file/scenario/scenario.h"
 #include "tests/app/interface.h"
 #include "tests/source_folder.h"

@@ -1,5 +1,5 @@
 // Statements about clients and their requests: the stage, tooltips, the Clients tab and the timeline's cards.
-#include "app/text/client_text.h"
+#include "app/play/text/client_text.h"
 #include "raft/sim/logs.h"
 #include "tests/app/statements/panels/seen.h"
 

@@ -1,11 +1,11 @@
 // Statements about a whole cluster: its unusual settings, why a command is unavailable, and the headings of periods.
 #include <set>
 
-#include "app/commands/cluster_commands.h"
-#include "app/commands/command.h"
-#include "app/text/cluster_text.h"
-#include "app/text/event_list_text.h"
-#include "app/text/unusual_settings_text.h"
+#include "app/play/commands/cluster_commands.h"
+#include "app/play/commands/command_table.h"
+#include "app/play/text/cluster_text.h"
+#include "app/play/text/event_list_text.h"
+#include "app/play/text/unusual_settings_text.h"
 #include "tests/app/statements/panels/seen.h"
 
 namespace app_tests::statements::panels {

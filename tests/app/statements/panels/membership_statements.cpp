@@ -1,5 +1,5 @@
 // Statements of the members bar: who the members are, and what a change waits for.
-#include "app/text/membership_text.h"
+#include "app/play/text/membership_text.h"
 #include "tests/app/statements/panels/seen.h"
 
 namespace app_tests::statements::panels {

@@ -1,9 +1,9 @@
 // Statements about messages in flight, and about the events that may happen next in manual mode.
 #include <set>
 
-#include "app/commands/cluster_commands.h"
-#include "app/text/cluster_text.h"
-#include "app/text/event_text.h"
+#include "app/play/commands/cluster_commands.h"
+#include "app/play/text/cluster_text.h"
+#include "app/play/text/event_text.h"
 #include "raft/sim/choices.h"
 #include "render/stage/message_text.h"
 #include "tests/app/statements/panels/seen.h"

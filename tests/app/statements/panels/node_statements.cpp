@@ -5,10 +5,10 @@
 #include <limits>
 #include <optional>
 
-#include "app/panel_data/rules_data.h"
-#include "app/text/node_text.h"
-#include "app/text/spoken_text.h"
-#include "app/text/violation_marks.h"
+#include "app/play/panel_data/rules_data.h"
+#include "app/play/text/node_text.h"
+#include "app/play/text/spoken_text.h"
+#include "app/play/text/violation_labels.h"
 #include "render/role_diagram.h"
 #include "render/stage_scene.h"
 #include "tests/app/statements/panels/seen.h"

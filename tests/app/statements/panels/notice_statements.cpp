@@ -3,10 +3,10 @@
 #include <tuple>
 #include <utility>
 
-#include "app/commands/command.h"
-#include "app/text/short_text.h"
-#include "app/text/target_facts.h"
-#include "app/text/unusual_settings_text.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/commands/command_table.h"
+#include "app/play/text/target_facts.h"
+#include "app/play/text/unusual_settings_text.h"
 #include "raft/file/import/trace_json.h"
 #include "raft/sim/capabilities.h"
 #include "raft/why/what_if/rule_effect.h"

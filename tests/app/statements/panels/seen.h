@@ -11,8 +11,8 @@
 #include <variant>
 #include <vector>
 
-#include "app/text/short_text.h"
-#include "app/text/target_facts.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/text/target_facts.h"
 #include "raft/sim/logs.h"
 #include "render/format.h"
 #include "render/scene.h"

@@ -1,9 +1,9 @@
 // Statements about the whole history of a run: searches in it, the uses of rules, and the comparison of two branches.
 #include <optional>
 
-#include "app/panel_data/branch_data.h"
-#include "app/panel_data/rules_data.h"
-#include "app/text/comparison_text.h"
+#include "app/play/panel_data/branch_data.h"
+#include "app/play/panel_data/rules_data.h"
+#include "app/play/text/comparison_text.h"
 #include "tests/app/statements/panels/seen.h"
 
 namespace app_tests::statements::panels {

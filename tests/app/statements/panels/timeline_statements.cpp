@@ -1,8 +1,8 @@
 // The labels of the timeline. Those of inputs are checked against what the inputs change in the world.
 #include <span>
 
-#include "app/commands/cluster_commands.h"
-#include "app/panel_data/timeline_card_data.h"
+#include "app/play/commands/cluster_commands.h"
+#include "app/play/panel_data/timeline_card_data.h"
 #include "raft/sim/cuts.h"
 #include "raft/sim/input_group.h"
 #include "raft/sim/situations.h"

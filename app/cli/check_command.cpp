@@ -1,0 +1,83 @@
+// `raftarium check`: plays the given scenarios, or random fault schedules, and checks the properties of Raft.
+#include <fmt/format.h>
+
+#include <string>
+#include <utility>
+
+#include "app/cli/check_schedules.h"
+#include "app/cli/event_limit.h"
+#include "app/cli/progress_line.h"
+#include "app/cli/report.h"
+#include "app/cli/subcommand.h"
+#include "app/play/files/open_document.h"
+#include "raft/raftarium/checked_run.h"
+
+namespace app {
+namespace {
+
+struct CheckOptions {
+    std::vector<std::string> files;
+    std::uint64_t max_events = kMaxCheckedEvents; // for each file
+    ScheduleOptions random;                       // applies if there are no files
+};
+
+int check_files(const CheckOptions& options) {
+    // Read all files first, so that a bad one is reported before any run is played.
+    std::vector<file::Scenario> scenarios;
+    for (const std::string& path : options.files) {
+        show_reading(path);
+        auto loaded = load_scenario(path);
+        if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
+        report_notes(path, std::get<file::Scenario>(loaded).config);
+        scenarios.push_back(std::move(std::get<file::Scenario>(loaded)));
+    }
+
+    std::string text;
+    int code = kExitSuccess;
+    for (std::size_t i = 0; i < scenarios.size(); ++i) {
+        sim::StepChecks steps;
+        const sim::Time until = raftarium::detail::end_of(scenarios[i]);
+        EventLimit limit(options.files[i] + ": until", options.max_events);
+        const auto watch = [&](const sim::Cursor& cursor, const sim::InputSequence& inputs) {
+            limit.check(cursor, inputs, until);
+            show_playing(cursor.now(), until);
+            return true;
+        };
+        const auto run = raftarium::detail::run_checked(scenarios[i], until, sim::Listener().with(&steps), watch);
+        text += fmt::format("{}: {}\n", file::printable(options.files[i], 200), describe(run));
+        if (failure_of(run)) code = kExitCheckFailed;
+    }
+    return print(text, code);
+}
+
+} // namespace
+
+void add_check(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("check", "Check Raft's safety properties");
+    auto& options = command.make_options<CheckOptions>();
+    command.parser().add_option("FILE", options.files, "Scenarios to check (default: random fault schedules)");
+    command.option("--schedules", "N", "Number of random schedules (default: 1000)", options.random.schedules,
+                   as_unsigned);
+    command.option("--seed", "S", "Seed of the first schedule (default: 1)", options.random.seed, as_unsigned);
+    command.parser()
+        .add_option("--off", options.random.disabled_rules, "Disable this rule, to see what breaks without it")
+        ->type_name("RULE")
+        ->expected(1)
+        ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+    command.option("--out", "OUT",
+                   "Write the first failing schedule as a minimized scenario; "
+                   "- is standard output (default: standard output)",
+                   options.random.out);
+    add_max_events_option(command, options.max_events);
+    command.set_handler([&](const MediaBackend&) {
+        if (options.files.empty() && command.has("--max-events"))
+            throw OptionError{"--max-events", "is given without FILE, expected a scenario"};
+        if (options.files.empty()) return check_schedules(options.random);
+        for (const char* option : {"--seed", "--schedules", "--off", "--out"}) {
+            if (command.has(option)) throw OptionError{option, "cannot be combined with FILE, expected one of the two"};
+        }
+        return check_files(options);
+    });
+}
+
+} // namespace app

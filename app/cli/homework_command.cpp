@@ -1,0 +1,245 @@
+// `raftarium mark` and `raftarium worksheet`: marks the hand-ins for an assignment, and prints its questions.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "app/cli/progress_line.h"
+#include "app/cli/report.h"
+#include "app/cli/subcommand.h"
+#include "app/framework/lesson_library.h"
+#include "app/homework/feedback.h"
+#include "app/homework/marks_files.h"
+#include "app/homework/worksheet.h"
+#include "app/practice/assignment_files.h"
+#include "app/system/assets.h"
+#include "app/system/exit_code.h"
+#include "app/system/file_system.h"
+#include "app/system/os/atomic_file.h"
+
+namespace app {
+namespace {
+
+struct HomeworkOptions {
+    std::string assignment;
+    std::vector<std::string> files;
+    std::string out = "-";
+    std::string key;
+    std::string feedback;
+    std::string gradebook;
+    std::string filled;
+    std::string column;
+    std::string gradescope;
+    bool has_decimal_comma = false;
+    int variants = 1;
+    bool json = false;
+    std::string language = "en";
+};
+
+using HomeworkHandler = int (*)(const HomeworkOptions&, const practice::Assignment&, const Language&);
+
+int with_assignment(const HomeworkOptions& options, HomeworkHandler handler) {
+    const auto languages = load_languages_requiring(options.language);
+    if (const int* code = std::get_if<int>(&languages)) return *code;
+    for (const std::string& output : {options.out, options.key, options.filled, options.gradescope}) {
+        if (os::same_file(output, options.assignment))
+            return report_bad_input(output, "writing", "is the assignment, expected another file");
+    }
+    const auto loaded = load_lesson(options.assignment);
+    if (const auto* problem = std::get_if<file::Problem>(&loaded))
+        return report_bad_input(options.assignment, *problem);
+    const auto assets = find_assets();
+    const LoadedAssignment assignment = assignment_of(std::get<LoadedLesson>(loaded).lesson, assets.value_or(""));
+    if (const auto* problem = std::get_if<file::Problem>(&assignment))
+        return report_bad_input(options.assignment, *problem);
+    if (std::get<practice::Assignment>(assignment).settings.is_for_students)
+        return report_bad_input(options.assignment, "reading", "is the students' copy, expected the teacher's copy");
+    return handler(options, std::get<practice::Assignment>(assignment),
+                   std::get<Languages>(languages).get(options.language));
+}
+
+// Refuses what would overwrite a student's answers, the gradebook or another output.
+int check_outputs(const HomeworkOptions& options) {
+    std::vector<std::string> taken{options.gradebook};
+    for (const std::string& output : {options.out, options.filled, options.gradescope}) {
+        if (output.empty()) continue;
+        if (std::ranges::any_of(
+                taken, [&](const std::string& other) { return !other.empty() && os::same_file(output, other); }))
+            return report_bad_input(output, "writing", "is given to two options, expected another file");
+        taken.push_back(output);
+        const Download earlier = peek({&output, 1});
+        // The filled worksheet of an earlier call repeats the online texts.
+        if (earlier.gradebook ? output != options.filled : !earlier.rows.empty()) {
+            return report_bad_input(output, "writing",
+                                    "holds a student's answers or a gradebook, expected another file");
+        }
+    }
+    return kExitSuccess;
+}
+
+int add_gradebook(const HomeworkOptions& options, Marking& marking) {
+    DownloadReader reader({&options.gradebook, 1});
+    reader.read_next();
+    const std::optional<Gradebook>& book = reader.download().gradebook;
+    if (!book) {
+        return report_bad_input(options.gradebook, "line 1",
+                                "is not recognized, expected the .csv file of Moodle's grading worksheet (in English, "
+                                "Chinese, French, German or Spanish) or of Canvas's gradebook export");
+    }
+    if (book->problem()) return report_bad_input(options.gradebook, *book->problem());
+    const std::string column = book->find_assignment(options.column);
+    if (column.empty() && !options.column.empty()) {
+        return report_bad_input(options.gradebook, "line 1",
+                                "has no single assignment of that name, expected the one that --column names");
+    }
+    marking.add(std::move(reader.download()));
+    if (!column.empty()) marking.choose_column(column);
+    return kExitSuccess;
+}
+
+void finish_marking(Marking& marking) {
+    while (marking.is_busy()) {
+        marking.step();
+        show_progress("marking", marking.marked_count(), marking.received().size());
+    }
+}
+
+bool is_one_submission(const Marking& marking) {
+    std::set<std::string> students;
+    for (const MarkRow& row : marking.rows()) {
+        if (!row.tasks.empty()) students.insert(row.is_group ? "" : row.identity());
+    }
+    return students.size() <= 1;
+}
+
+int write_feedback(const std::string& folder, const Marking& marking, const Language& language) {
+    const bool is_zip = has_extension(folder, ".zip");
+    std::error_code error;
+    if (!is_zip) std::filesystem::create_directories(folder, error);
+    if (error) return report_bad_input(folder, "writing", error.message() + ", expected a folder that can be created");
+    ZipWriter archive;
+    for (std::size_t student = 0; student < marking.results().students.size(); ++student) {
+        show_progress("writing feedback", student, marking.results().students.size());
+        const ExportedText page = feedback_page(marking, student, language);
+        const std::string path = folder + '/' + page.file_name;
+        if (is_zip) {
+            archive.add(page.file_name, page.text);
+        } else if (const auto problem = write_whole_file(path, page.text)) {
+            return report_bad_input(path, "writing", problem->message);
+        }
+    }
+    return is_zip ? write_output(folder, archive.finish(), kExitSuccess) : kExitSuccess;
+}
+
+// The platform's file has no place for flags, so the teacher is told to look at the table.
+int write_gradebook(const std::string& path, const Marking& marking, const Language& language) {
+    const int code = write_output(path, marking.filled_gradebook(language.code), kExitSuccess);
+    std::vector<std::string> notes{fmt::format(
+        "{} of {} students have a total; rows of the table that need attention: {}", marking.results().grades.size(),
+        marking.gradebook()->students().size(), marking.results().attention_count)};
+    if (!marking.gradebook()->is_moodle() && marking.column().empty())
+        notes.emplace_back("no assignment has this title, so the grades are in a new column; --column chooses another");
+    if (code == kExitSuccess) report_notes(path, notes);
+    return code;
+}
+
+int write_marks(const HomeworkOptions& options, const Marking& marking, const Language& language) {
+    int code = options.feedback.empty() ? kExitSuccess : write_feedback(options.feedback, marking, language);
+    if (code == kExitSuccess && !options.gradescope.empty())
+        code = write_output(options.gradescope, gradescope_results(marking, language), code);
+    if (code == kExitSuccess && !options.filled.empty()) code = write_gradebook(options.filled, marking, language);
+    if (code != kExitSuccess) return code;
+    return write_output(
+        options.out,
+        options.json ? marks_json(marking) : marks_csv(marking, language.catalog, options.has_decimal_comma), code);
+}
+
+int mark(const HomeworkOptions& options, const practice::Assignment& assignment, const Language& language) {
+    if (options.gradebook.empty() && !(options.filled + options.column).empty()) {
+        throw OptionError{options.filled.empty() ? "--column" : "--filled",
+                          "is given alone, expected it with --gradebook"};
+    }
+    std::vector<std::string> inputs = options.files;
+    if (!options.gradebook.empty()) inputs.push_back(options.gradebook);
+    for (const std::string& path : inputs) {
+        if (path != "-" && !os::status_of(path) && errno != EACCES)
+            return report_bad_input(path, "reading", "does not exist, expected a file or a folder");
+        show_reading(path);
+    }
+    if (const int code = check_outputs(options); code != kExitSuccess) return code;
+    if (!options.feedback.empty() && !peek({&options.feedback, 1}).rows.empty()) {
+        return report_bad_input(options.feedback, "writing",
+                                "holds a student's answers, expected a folder or zip file of its own");
+    }
+
+    Marking marking;
+    // The outputs of an earlier call may be in the same folder.
+    const std::vector own_files{options.assignment, options.gradebook,  options.out,
+                                options.filled,     options.gradescope, options.feedback};
+    marking.add(DownloadReader(options.files, own_files));
+    finish_marking(marking);
+    if (const int code = options.gradebook.empty() ? kExitSuccess : add_gradebook(options, marking);
+        code != kExitSuccess)
+        return code;
+    marking.set_assignment(assignment);
+    finish_marking(marking);
+    if (!options.gradescope.empty() && !is_one_submission(marking))
+        throw OptionError{"--gradescope", "is given the work of several students, expected one submission"};
+    return write_marks(options, marking, language);
+}
+
+int print_worksheets(const HomeworkOptions& options, const practice::Assignment& assignment, const Language& language) {
+    if (!has_paper_questions(assignment)) {
+        return report_bad_input(options.assignment, "chapters",
+                                "have only challenges, expected a question that can be answered on paper");
+    }
+    if (!options.key.empty() && os::same_file(options.out, options.key))
+        throw OptionError{"--key", "is the same as --out, expected another file"};
+    const int code =
+        write_output(options.out, worksheets_html(assignment, options.variants, false, language), kExitSuccess);
+    if (code != kExitSuccess || options.key.empty()) return code;
+    return write_output(options.key, worksheets_html(assignment, options.variants, true, language), kExitSuccess);
+}
+
+HomeworkOptions& add_homework_options(Subcommand& command, HomeworkHandler handler) {
+    auto& options = command.make_options<HomeworkOptions>();
+    command.parser().add_option("ASSIGNMENT", options.assignment, "A lesson file whose steps are tasks")->required();
+    command.option("--out", "OUT", "The file to write (default: standard output)", options.out);
+    command.option("--lang", "LANG", "en, zh … (default: en)", options.language);
+    command.set_handler([&options, handler](const MediaBackend&) { return with_assignment(options, handler); });
+    return options;
+}
+
+} // namespace
+
+void add_mark(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("mark", "Mark what students have handed in, as a CSV table");
+    HomeworkOptions& options = add_homework_options(command, mark);
+    command.parser()
+        .add_option("FILE", options.files, "Files with answers, folders, zip files, or the table of a form")
+        ->required();
+    command.parser().add_flag("--json", options.json, "Write JSON instead of CSV");
+    command.parser().add_flag("--decimal-comma", options.has_decimal_comma,
+                              "Write the CSV with decimal commas and semicolons");
+    command.option("--feedback", "DIR", "Write a page for each student into this folder or .zip file",
+                   options.feedback);
+    command.option("--gradebook", "FILE", "Moodle's grading worksheet or Canvas's gradebook export", options.gradebook);
+    command.option("--filled", "OUT", "Write that file with the grades filled in", options.filled);
+    command.option("--column", "NAME", "The assignment in Canvas (default: the one with the same title)",
+                   options.column);
+    command.option("--gradescope", "OUT", "Write results.json for one submission to Gradescope", options.gradescope);
+}
+
+void add_worksheet(Subcommand& program) {
+    Subcommand& command =
+        program.add_subcommand("worksheet", "Write the questions of an assignment as a page for printing");
+    HomeworkOptions& options = add_homework_options(command, print_worksheets);
+    command.option("--variants", "N", "The number of different sheets (default: 1)", options.variants,
+                   as_number<int, 1, kMaxWorksheets>);
+    command.option("--key", "OUT", "Also write the answers to this file", options.key);
+}
+
+} // namespace app

@@ -1,0 +1,155 @@
+// `raftarium lesson`: checks, creates and prints lessons.
+#include <fmt/format.h>
+
+#include <filesystem>
+
+#include "app/cli/progress_line.h"
+#include "app/cli/report.h"
+#include "app/cli/subcommand.h"
+#include "app/framework/lesson_library.h"
+#include "app/framework/text/languages.h"
+#include "app/play/lesson/lesson_page.h"
+#include "app/practice/assignment_files.h"
+#include "app/system/assets.h"
+#include "app/system/file_system.h"
+#include "app/system/os/atomic_file.h"
+#include "raft/lesson/compile.h"
+#include "raft/lesson/print.h"
+
+namespace app {
+namespace {
+
+struct LessonPrintOptions {
+    std::string lesson;                  // a file, or the name of a lesson that comes with the program
+    std::optional<std::string> language; // default: the lesson's first language
+    bool html = false;                   // as a page with pictures
+    std::string out = "-";
+};
+
+std::string verdict_line(const std::string& name, const lesson::CompiledLesson& compiled) {
+    std::string languages;
+    for (const std::string& language : compiled.lesson.languages)
+        languages += (languages.empty() ? "" : ", ") + language;
+    return fmt::format("{}: valid, chapters: {}, steps: {}, languages: {}\n", name, compiled.lesson.chapters.size(),
+                       compiled.steps.size(), languages);
+}
+
+// The program's texts in this language, or in English if there is no translation.
+std::optional<Language> load_ui_language(std::string_view code) {
+    const auto assets = find_assets();
+    if (!assets) return std::nullopt;
+    const auto languages = Languages::load(*assets);
+    const auto* loaded = std::get_if<Languages>(&languages);
+    return loaded == nullptr ? std::nullopt : std::optional(loaded->get(code));
+}
+
+// The lesson with all its translations, or the exit code if something is wrong with a file.
+std::variant<lesson::Lesson, int> load_complete_lesson(const std::string& path) {
+    auto loaded = load_lesson(path);
+    if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
+    auto& found = std::get<LoadedLesson>(loaded);
+    if (!found.skipped.empty()) return report_bad_input(path, found.skipped.front());
+    return std::move(found.lesson);
+}
+
+void check_tasks(lesson::CompiledLesson& checked) {
+    if (!practice::has_tasks(checked.lesson)) return;
+    const auto assets = find_assets();
+    const LoadedAssignment assignment = assignment_of(checked.lesson, assets.value_or(""));
+    if (const auto* problem = std::get_if<file::Problem>(&assignment))
+        return checked.defects.push_back({0, problem->location, problem->message});
+    std::ranges::move(practice::defects_of(std::get<practice::Assignment>(assignment)),
+                      std::back_inserter(checked.defects));
+}
+
+// Writes a line for each valid lesson to standard output, and one for each problem to standard error. Returns
+// kExitBadInput if a file is not a lesson, kExitCheckFailed if a lesson has errors.
+int check_lessons(const std::vector<std::string>& files) {
+    // Read all files first, so that a bad one is reported before any lesson is played.
+    std::vector<lesson::Lesson> lessons;
+    for (const std::string& path : files) {
+        auto loaded = load_complete_lesson(path);
+        if (const int* code = std::get_if<int>(&loaded)) return *code;
+        lessons.push_back(std::get<lesson::Lesson>(std::move(loaded)));
+    }
+
+    std::string text;
+    int code = kExitSuccess;
+    for (std::size_t i = 0; i < lessons.size(); ++i) {
+        show_progress("checking", i, lessons.size());
+        lesson::CompiledLesson checked = lesson::check(std::move(lessons[i]));
+        check_tasks(checked);
+        check_glyphs(files[i], checked);
+        if (report_lesson_errors(files[i], checked) == kExitCheckFailed) code = kExitCheckFailed;
+        if (checked.defects.empty()) text += verdict_line(file::printable(files[i], 200), checked);
+    }
+    return print(text, code);
+}
+
+// Writes a small lesson as a starting point. The file must not exist yet.
+int new_lesson(const std::string& path) {
+    const auto assets = find_assets();
+    if (!assets) {
+        return report_bad_input("assets", "reading",
+                                "not found next to the program, expected their folder in $RAFTARIUM_ASSETS");
+    }
+    const std::string template_path = (*assets / "templates" / "lesson.json").string();
+    const auto text = read_whole_file(template_path);
+    if (const auto* problem = std::get_if<FileProblem>(&text))
+        return report_bad_input(template_path, "reading", problem->message);
+    std::error_code error;
+    if (!os::is_standard_output(path) && std::filesystem::exists(path, error)) {
+        return report_bad_input(path, "writing", "already exists, expected the name of a new file");
+    }
+    return write_output(path, std::get<std::string>(text), kExitSuccess);
+}
+
+// Prints all steps as text, even if the lesson has errors.
+int print_lesson(const LessonPrintOptions& options) {
+    if (options.out != "-" && options.lesson != "-" && os::status_of(options.lesson) &&
+        os::same_file(options.out, options.lesson))
+        return report_bad_usage("--out", "is the lesson itself, expected another file");
+    auto loaded = load_complete_lesson(options.lesson);
+    if (const int* code = std::get_if<int>(&loaded)) return *code;
+    const lesson::CompiledLesson compiled = lesson::compile(std::get<lesson::Lesson>(std::move(loaded)));
+    const int code = report_lesson_errors(options.lesson, compiled);
+    const std::vector<std::string>& languages = compiled.lesson.languages;
+    const std::string language = options.language.value_or(languages.front());
+    for (const std::string& available : languages) {
+        if (available != language) continue;
+        const std::optional<Language> ui_language = load_ui_language(language);
+        if (options.html && ui_language) return write_output(options.out, lesson_page(compiled, *ui_language), code);
+        return write_output(
+            options.out,
+            lesson::print(compiled, language, ui_language ? print_labels(*ui_language) : lesson::PrintLabels()), code);
+    }
+    return report_bad_usage("--lang",
+                            "\"" + language + "\" is not a language of this lesson, expected one of its languages");
+}
+
+} // namespace
+
+void add_lesson(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("lesson", "Check, print or create lessons");
+    command.parser().require_subcommand(1);
+
+    Subcommand& check = command.add_subcommand("check", "Report errors in lessons");
+    auto& files = check.make_options<std::vector<std::string>>();
+    check.parser().add_option("FILE", files, "Lesson files, or names of built-in lessons")->required();
+    check.set_handler([&](const MediaBackend&) { return check_lessons(files); });
+
+    Subcommand& create = command.add_subcommand("new", "Create a small lesson to start from");
+    auto& path = create.make_options<std::string>();
+    create.parser().add_option("FILE", path, "The file to create; - is standard output")->required();
+    create.set_handler([&](const MediaBackend&) { return new_lesson(path); });
+
+    Subcommand& print = command.add_subcommand("print", "Print a lesson's steps as text");
+    auto& options = print.make_options<LessonPrintOptions>();
+    print.parser().add_option("LESSON", options.lesson, "A lesson file, or the name of a built-in lesson")->required();
+    print.parser().add_flag("--html", options.html, "Print a web page with a picture for each step");
+    print.parser().add_option("--lang", options.language, "en, zh … (default: the lesson's first)")->type_name("LANG");
+    print.option("--out", "OUT", "The file to write (default: standard output)", options.out);
+    print.set_handler([&](const MediaBackend&) { return print_lesson(options); });
+}
+
+} // namespace app

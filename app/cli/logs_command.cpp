@@ -1,0 +1,143 @@
+// `raftarium logs`: answers the questions that exams ask about logs.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "app/cli/report.h"
+#include "app/cli/subcommand.h"
+#include "app/practice/practice_text.h"
+#include "app/system/exit_code.h"
+#include "raft/file/text/json_writer.h"
+#include "raft/file/text/typed_text.h"
+#include "render/format.h"
+
+namespace app {
+namespace {
+
+struct LogsOptions {
+    std::vector<std::string> logs;
+    bool json = false;
+    std::string out;
+    std::string language = "en";
+};
+
+// Each argument is a log, unless the shell has split a text without quotes, such as 1 1 2 / 1 1 3, into its words.
+std::string typed_text(const std::vector<std::string>& arguments) {
+    const auto any_has = [&](const auto& matches) {
+        return std::ranges::any_of(arguments, matches, file::normalize_text);
+    };
+    const bool was_quoted =
+        any_has([](const std::string& argument) { return argument.find_first_of(" \t\n") != std::string::npos; });
+    const bool was_split = !was_quoted && any_has([](const std::string& argument) {
+        return argument == "/" || argument.starts_with('@') || argument.ends_with(':') ||
+               (argument.starts_with('[') && argument.ends_with(','));
+    });
+    std::string text;
+    for (const std::string& argument : arguments)
+        text += (file::normalize_text(argument).empty() ? "-" : argument) + (was_split ? ' ' : '\n');
+    return text;
+}
+
+// What was read, with a column for each index.
+std::string table_text(const practice::TypedLogs& typed, const render::Catalog& catalog) {
+    const std::string_view heading = catalog.get("logs.index");
+    std::size_t width = heading.size();
+    for (const std::string& label : typed.labels)
+        width = std::max(width, label.size());
+    practice::Terms indexes;
+    std::string rows;
+    for (raft::NodeId node = 0; node < typed.logs.size(); ++node) {
+        const practice::LogRow& row = typed.logs[node];
+        while (indexes.size() < row.terms.size())
+            indexes.push_back(indexes.size() + 1);
+        rows += fmt::format("{:{}}{:3}{}{}\n", practice::label_of(node, typed.labels), width, fmt::join(row.terms, ""),
+                            row.terms.empty() ? "  -" : "",
+                            row.current_term ? fmt::format("  @{}", *row.current_term) : "");
+    }
+    const std::string ignored = ignored_text(typed, catalog);
+    return fmt::format("{:{}}{:3}\n{}{}{}", heading, width, fmt::join(indexes, ""), rows, ignored,
+                       ignored.empty() ? "" : "\n");
+}
+
+std::string json_of(const practice::TypedLogs& typed, const practice::Possibility& possibility) {
+    const practice::Logs& logs = typed.logs;
+    file::Json terms = file::Json::array();
+    file::Json labels = file::Json::array();
+    file::Json electable = file::Json::object();
+    for (raft::NodeId node = 0; node < logs.size(); ++node) {
+        terms.push_back(logs[node].terms);
+        labels.push_back(practice::label_of(node, typed.labels));
+        const raft::NodeSet voters = practice::voters_of(logs, node);
+        if (!practice::is_majority(logs, voters)) continue;
+        for (const char name : raft::names_of(voters))
+            electable[render::node_name(node)].push_back(std::string(1, name));
+    }
+    const std::optional<bool> is_possible = possibility.is_possible();
+    return file::one_line({{"possible", is_possible ? file::Json(*is_possible) : file::Json()},
+                           {"electable", electable},
+                           {"safe", possibility.obstacle ? file::Json() : file::Json(practice::safe_entry_count(logs))},
+                           {"logs", terms},
+                           {"labels", labels}}) +
+           '\n';
+}
+
+std::string report_of(const practice::TypedLogs& typed, const practice::Possibility& possibility,
+                      const render::Catalog& catalog) {
+    const practice::Logs& logs = typed.logs;
+    const practice::Caveats caveats = practice::caveats_of(logs, possibility);
+    std::string report = assumptions_text(logs, catalog) + '\n';
+    const auto add = [&](std::string_view question_key, const std::string& answer) {
+        report += '\n' + std::string(catalog.get(question_key)) + '\n' + answer + '\n';
+    };
+    add("quiz.kind_possible", catalog.fill("story.sentence", {{"what", possibility_verdict(possibility, catalog)}}) +
+                                  std::string(catalog.get("safety.then")) +
+                                  possibility_reason(possibility, caveats, logs, catalog, typed.labels));
+    add("quiz.kind_electable", electable_text(logs, catalog, typed.labels));
+    // A loss continues the run above, whose terms may be higher than those in the logs.
+    if (!possibility.obstacle) {
+        add("quiz.kind_safe",
+            safe_text(possibility.run ? possibility.run->logs : logs, caveats, catalog, typed.labels));
+    }
+    return table_text(typed, catalog) + '\n' + lesson::strip_markup(report);
+}
+
+int answer(const LogsOptions& options) {
+    const auto languages = load_languages_requiring(options.language);
+    if (const int* code = std::get_if<int>(&languages)) return *code;
+    const render::Catalog& catalog = std::get<Languages>(languages).get(options.language).catalog;
+    const auto parsed = practice::read_typed_logs(typed_text(options.logs));
+    if (const auto* problem = std::get_if<practice::LogsProblem>(&parsed))
+        return report_bad_input("LOG", "reading", logs_problem_text(*problem, catalog));
+
+    const auto& typed = std::get<practice::TypedLogs>(parsed);
+    const practice::Possibility possibility = practice::possibility_of(typed.logs);
+    if (possibility.run && !options.out.empty()) {
+        const int code = write_output(options.out, file::write_scenario(possibility.run->scenario), kExitSuccess);
+        if (code != kExitSuccess || options.out == "-") return code;
+    }
+    if (options.json && !typed.ignored.empty()) report_notes("LOG", std::array{ignored_text(typed, catalog)});
+    return print(options.json ? json_of(typed, possibility) : report_of(typed, possibility, catalog), kExitSuccess);
+}
+
+} // namespace
+
+void add_logs(Subcommand& program) {
+    Subcommand& command =
+        program.add_subcommand("logs", "Say whether logs can occur, who can be elected, and what is safe");
+    auto& options = command.make_options<LogsOptions>();
+    command.parser()
+        .add_option(
+            "LOG", options.logs,
+            R"(The terms of each node's entries, such as "1 1 4"; "1 1 4 @5" adds its current term. Or a whole pasted table)")
+        ->required();
+    command.parser().add_flag("--json", options.json, "Print the answers as JSON");
+    command.option("--out", "OUT", "If the logs can occur, write a run that produces them as a scenario", options.out);
+    command.option("--lang", "LANG", "en, zh … (default: en)", options.language);
+    command.set_handler([&](const MediaBackend&) { return answer(options); });
+}
+
+} // namespace app

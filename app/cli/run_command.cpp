@@ -1,0 +1,219 @@
+// `raftarium run`: plays a scenario without a window and writes the results.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "app/cli/event_limit.h"
+#include "app/cli/progress_line.h"
+#include "app/cli/report.h"
+#include "app/cli/subcommand.h"
+#include "app/play/files/open_document.h"
+#include "app/play/text/trace_text.h"
+#include "app/system/os/atomic_file.h"
+#include "raft/file/export/events_json.h"
+#include "raft/file/export/shiviz.h"
+#include "raft/file/export/state_json.h"
+#include "raft/file/text/numbers.h"
+#include "raft/raftarium/checked_run.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/membership.h"
+
+namespace app {
+namespace {
+
+using raftarium::detail::CheckedRun;
+
+struct RunOptions {
+    std::string file;
+    std::optional<sim::Time> until;
+    std::optional<std::uint64_t> seed;
+    std::optional<std::string> state;
+    std::optional<std::string> events;
+    std::optional<std::string> shiviz;
+    std::uint64_t max_events = kMaxCheckedEvents;
+};
+
+struct Output {
+    std::string path;
+    os::AtomicFile file;
+};
+
+// An option that names an output file.
+struct OutputOption {
+    const char* name;
+    const std::optional<std::string>& path;
+};
+
+std::array<OutputOption, 3> output_options(const RunOptions& options) {
+    return {{{"--state", options.state}, {"--events", options.events}, {"--shiviz", options.shiviz}}};
+}
+
+std::optional<int> reject_same_files(const RunOptions& options) {
+    const std::array<OutputOption, 3> all = output_options(options);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const OutputOption& option = all.at(i);
+        for (std::size_t earlier = 0; option.path && earlier < i; ++earlier) {
+            const OutputOption& other = all.at(earlier);
+            if (!other.path || !os::same_file(*option.path, *other.path)) continue;
+            return report_bad_usage(option.name,
+                                    fmt::format("is the same file as {}, expected another one", other.name));
+        }
+    }
+    for (const OutputOption& option : all) {
+        const bool is_file = option.path && *option.path != "-" && options.file != "-";
+        if (!is_file || !os::same_file(*option.path, options.file)) continue;
+        return report_bad_usage(option.name, "is the scenario itself, expected another file");
+    }
+    return std::nullopt;
+}
+
+// Opens an output before the run, which may be long, so that an error is reported at once.
+std::variant<std::optional<Output>, int> open_output(const std::optional<std::string>& path) {
+    if (!path) return std::nullopt;
+    auto opened = os::AtomicFile::open(*path);
+    if (const auto* error = std::get_if<std::string>(&opened)) return report_bad_input(*path, "writing", *error);
+    return Output{*path, std::move(std::get<os::AtomicFile>(opened))};
+}
+
+std::string state_json_of(const CheckedRun& checked_run) {
+    std::vector<file::ReportedViolation> violations;
+    for (const check::Violation& violation : checked_run.verdict.violations) {
+        violations.push_back({.property = std::string(check::id_of(violation)),
+                              .at = violation.at,
+                              .event = violation.event,
+                              .node = violation.node,
+                              .other = violation.other,
+                              .term = violation.term,
+                              .index = violation.index});
+    }
+    return file::write_state(checked_run.world, violations);
+}
+
+std::string state_text(const sim::Server& server, const sim::World& world) {
+    const sim::Capabilities known(world);
+    const raft::Node& node = server.node;
+    const std::string term =
+        known.knows_term(node.id) ? std::to_string(server.up ? node.current_term : server.disk.current_term) : "?";
+    if (!server.up) return fmt::format("{:<9}  term {}", server.silent ? "silent" : "stopped", term);
+    const bool is_learner = !known.can_simulate() && sim::membership_of(world, node.id) == sim::Membership::Learner;
+    if (!known.knows_state(node.id)) return is_learner ? "no data  learner" : "no data";
+    return fmt::format("{:<9}  term {}{}{}{}{}", file::name_of(node.role), term,
+                       known.knows(sim::Detail::Commit, node.id) ? fmt::format("  commit {}", node.commit_index) : "",
+                       known.knows(sim::Detail::Value, node.id) ? fmt::format("  value {}", node.machine.value) : "",
+                       server.paused ? "  paused" : "", is_learner ? "  learner" : "");
+}
+
+std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scenario) {
+    const std::string name = file::printable(scenario.name, 200);
+    const sim::Capabilities capabilities(checked_run.world);
+    const std::string seed = capabilities.knows_timing() ? fmt::format(", seed {}", scenario.config.seed) : "";
+    std::string text = fmt::format("{}{}{} ms{}, {} events\n", name, name.empty() ? "" : ": ",
+                                   file::write_milliseconds(checked_run.world.now), seed, checked_run.world.events);
+    for (const sim::Server& server : checked_run.world.servers) {
+        const std::string original = name_in_trace(checked_run.world, server.node.id);
+        text += fmt::format("{}  {}{}{}\n", raft::name_of(server.node.id), state_text(server, checked_run.world),
+                            original.empty() ? "" : "  = ", original);
+    }
+    if (checked_run.differs_at) text += raftarium::detail::describe_difference(*checked_run.differs_at) + '\n';
+    return text + raftarium::detail::describe(checked_run.verdict) + '\n';
+}
+
+// Flushes all files to disk before any of them is moved to its final name.
+std::optional<int> commit_outputs(const std::vector<Output*>& outputs) {
+    for (Output* output : outputs) {
+        if (const auto error = output->file.sync()) return report_bad_input(output->path, "writing", *error);
+    }
+    for (Output* output : outputs) {
+        if (const auto error = output->file.commit()) return report_bad_input(output->path, "writing", *error);
+    }
+    return std::nullopt;
+}
+
+int play(const RunOptions& options, const file::Scenario& scenario, sim::Time until) {
+    std::array<std::optional<Output>, 3> files;
+    for (std::size_t i = 0; i < files.size(); ++i) {
+        auto opened = open_output(output_options(options).at(i).path);
+        if (const int* code = std::get_if<int>(&opened)) return *code;
+        files.at(i) = std::move(std::get<0>(opened));
+    }
+    std::optional<Output>& state = files[0];
+    std::optional<Output>& events = files[1];
+    std::optional<Output>& shiviz = files[2];
+    std::vector<Output*> outputs;
+    for (std::optional<Output>& file : files) {
+        if (file) outputs.push_back(&*file);
+    }
+
+    // A progress line would be mixed into events that are written to the terminal.
+    const auto on_terminal = [](const std::optional<Output>& output) {
+        return output && os::is_standard_output(output->path) && os::is_terminal(os::Stream::Output);
+    };
+    const bool shows_progress = !on_terminal(events) && !on_terminal(shiviz);
+    if (!shows_progress) end_progress();
+
+    if (events) events->file.write(file::write_events_header(scenario, until));
+    if (shiviz) shiviz->file.write(file::ShivizLog::header());
+    file::ShivizLog log;
+    const auto write = [&](const sim::World& world, const sim::TraceEvent& event) {
+        if (events) events->file.write(file::write_event(world, event));
+        if (shiviz) shiviz->file.write(log.write(event));
+    };
+    EventLimit limit(options.until ? "--until" : options.file + ": until", options.max_events);
+    const auto should_continue = [&](const sim::Cursor& cursor, const sim::InputSequence& inputs) {
+        limit.check(cursor, inputs, until);
+        if (shows_progress) show_playing(cursor.now(), until);
+        return std::ranges::none_of(outputs, [](const Output* output) { return output->file.failed(); });
+    };
+    const bool needs_events = events || shiviz;
+    const CheckedRun checked_run = raftarium::detail::run_checked(
+        scenario, until, needs_events ? sim::Listener(write) : sim::Listener(), should_continue);
+
+    if (shows_progress) show_progress("writing");
+    const std::string final_state = state ? state_json_of(checked_run) : "";
+    if (on_terminal(state)) end_progress();
+    if (state) state->file.write(final_state);
+    if (const auto code = commit_outputs(outputs)) return *code;
+
+    // Scripts rely on this exit code being about the properties alone; `check` also fails for a wrong answer.
+    const int code =
+        checked_run.verdict.violations.empty() && !checked_run.differs_at ? kExitSuccess : kExitCheckFailed;
+    const bool writes_to_stdout =
+        std::ranges::any_of(outputs, [](const Output* output) { return os::is_standard_output(output->path); });
+    return writes_to_stdout ? code : print(summary_of(checked_run, scenario), code);
+}
+
+int run(const RunOptions& options) {
+    show_reading(options.file);
+    auto loaded = load_scenario(options.file);
+    if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
+    report_notes(options.file, std::get<file::Scenario>(loaded).config);
+    auto& scenario = std::get<file::Scenario>(loaded);
+    if (options.seed) {
+        scenario.config.seed = *options.seed;
+        scenario.checkpoints.clear(); // checkpoints are valid only for the original seed
+    }
+    const std::optional<sim::Time> until = options.until ? options.until : scenario.until;
+    if (!until) return report_bad_input(options.file, "until", "is missing, expected it in the file or as --until MS");
+    if (const auto code = reject_same_files(options)) return *code;
+    return play(options, scenario, *until);
+}
+
+} // namespace
+
+void add_run(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("run", "Play a scenario without a window and save the results");
+    auto& options = command.make_options<RunOptions>();
+    command.parser().add_option("FILE", options.file, "A scenario or a trace; - is standard input")->required();
+    command.option("--until", "MS", "When the run ends, in simulated ms (default: the scenario's)", options.until,
+                   as_time);
+    command.option("--seed", "N", "Override the scenario's seed", options.seed, as_unsigned);
+    command.option("--state", "OUT", "Write the final state as JSON; - is standard output", options.state);
+    command.option("--events", "OUT", "Write every event as a line of JSON; - is standard output", options.events);
+    command.option("--shiviz", "OUT", "Write a log with vector clocks for ShiViz; - is standard output",
+                   options.shiviz);
+    add_max_events_option(command, options.max_events);
+    command.set_handler([&](const MediaBackend&) { return run(options); });
+}
+
+} // namespace app

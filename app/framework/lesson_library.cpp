@@ -1,0 +1,228 @@
+#include "app/framework/lesson_library.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+#include "app/play/lesson/lesson_focus.h"
+#include "app/system/assets.h"
+#include "app/system/file_system.h"
+#include "raft/lesson/lesson_json.h"
+
+namespace app {
+namespace {
+
+// A translation is stored next to its lesson: "walkthrough.de.json" belongs to "walkthrough.json".
+bool is_translation(const std::filesystem::path& path) {
+    return path.extension() == ".json" && !path.stem().extension().empty();
+}
+
+std::vector<std::filesystem::path> translations_of(const std::filesystem::path& lesson) {
+    const auto folder = lesson.has_parent_path() ? lesson.parent_path() : std::filesystem::path(".");
+    std::vector<std::filesystem::path> files = json_files(folder);
+    std::erase_if(files, [&](const std::filesystem::path& file) {
+        return !is_translation(file) || file.stem().stem() != lesson.stem();
+    });
+    return files;
+}
+
+std::optional<file::Problem> translate(lesson::Lesson& lesson, const std::filesystem::path& path) {
+    const auto in_file = [&](const file::Problem& problem) {
+        return file::Problem{path.filename().string(), problem.location + ": " + problem.message};
+    };
+    const auto text = read_text_file(path.string());
+    if (const auto* problem = std::get_if<file::Problem>(&text)) return in_file(*problem);
+    const auto problem = lesson::add_translation(lesson, std::get<std::string>(text));
+    return problem ? std::optional(in_file(*problem)) : std::nullopt;
+}
+
+constexpr std::size_t kMaxStoredSteps = 100'000; // a higher count means that the file is damaged
+
+LessonPosition parse_position(const nlohmann::json& json) {
+    LessonPosition position;
+    if (!json.is_object()) return position;
+    if (const auto step = json.find("beat"); step != json.end() && step->is_string()) position.step = *step;
+    const auto seen = json.find("seen");
+    if (seen == json.end() || !seen->is_object()) return position;
+    for (const auto& [chapter, count] : seen->items()) {
+        if (count.is_number_unsigned()) position.seen[chapter] = std::min(count.get<std::size_t>(), kMaxStoredSteps);
+    }
+    return position;
+}
+
+constexpr std::size_t kMaxProgressFileBytes = std::size_t{1} << 20U;
+
+std::filesystem::path file_of_lesson(const std::filesystem::path& assets, std::string_view name) {
+    return assets / "lessons" / (std::string(name) + ".json");
+}
+
+LibraryLesson summarize_lesson(const std::filesystem::path& path, const lesson::Lesson& lesson) {
+    LibraryLesson summary{path.string(), lesson.title, lesson.about, lesson.topic, lesson.order, {}, {}};
+    for (const lesson::Chapter& chapter : lesson.chapters) {
+        summary.chapters.push_back({chapter.id, chapter.steps.size()});
+        std::ranges::transform(chapter.steps, std::back_inserter(summary.step_ids), &lesson::Step::id);
+    }
+    return summary;
+}
+
+} // namespace
+
+std::string lesson_path(const std::string& path_or_name) {
+    std::error_code error;
+    const bool is_name = path_or_name.find_first_of("/.") == std::string::npos && path_or_name != "-";
+    if (!is_name || std::filesystem::is_regular_file(path_or_name, error)) return path_or_name;
+    const auto assets = find_assets();
+    if (!assets) return path_or_name;
+    const std::filesystem::path bundled = *assets / "lessons" / (path_or_name + ".json");
+    return std::filesystem::is_regular_file(bundled, error) ? bundled.string() : path_or_name;
+}
+
+std::variant<LoadedLesson, file::Problem> read_lesson(std::string_view text, const std::string& path) {
+    auto parsed = lesson::read_lesson(text, lesson_parts());
+    if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
+    LoadedLesson loaded{std::get<lesson::Lesson>(std::move(parsed)), {}};
+    if (path == "-") return loaded;
+    for (const auto& translation : translations_of(path)) {
+        if (auto problem = translate(loaded.lesson, translation)) loaded.skipped.push_back(*std::move(problem));
+    }
+    return loaded;
+}
+
+std::variant<LoadedLesson, file::Problem> load_lesson(const std::string& path_or_name) {
+    const std::string path = lesson_path(path_or_name);
+    const auto text = read_text_file(path);
+    if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
+    return read_lesson(std::get<std::string>(text), path);
+}
+
+const LessonPosition* LessonProgress::find(std::string_view lesson) const {
+    const auto position = positions_.find(lesson);
+    return position == positions_.end() ? nullptr : &position->second;
+}
+
+std::size_t LessonProgress::seen(std::string_view lesson, std::string_view chapter) const {
+    const LessonPosition* position = find(lesson);
+    if (position == nullptr) return 0;
+    const auto count = position->seen.find(chapter);
+    return count == position->seen.end() ? 0 : count->second;
+}
+
+bool LessonProgress::record_step(std::string_view lesson, const lesson::CompiledLesson& compiled, std::size_t step) {
+    LessonPosition& position = positions_[std::string(lesson)];
+    const LessonPosition before = position;
+    position.step = compiled.step(step).id;
+    std::size_t& seen = position.seen[compiled.chapter_of(step).id];
+    seen = std::max(seen, compiled.steps[step].index_in_chapter + 1);
+    return position != before;
+}
+
+LessonProgress LessonProgress::read(std::string_view json) {
+    LessonProgress progress;
+    const auto root = nlohmann::json::parse(json, nullptr, false);
+    if (!root.is_object()) return progress;
+    if (root.contains("last") && root["last"].is_string()) progress.last_item = root["last"];
+    for (const nlohmann::json& key : root.value("done", nlohmann::json())) {
+        if (key.is_string()) progress.done_items.insert(key.get<std::string>());
+    }
+    const auto lessons = root.find("lessons");
+    if (lessons == root.end() || !lessons->is_object()) return progress;
+    for (const auto& [lesson, position] : lessons->items())
+        progress.positions_[lesson] = parse_position(position);
+    return progress;
+}
+
+std::string LessonProgress::write() const {
+    nlohmann::ordered_json lessons = nlohmann::ordered_json::object();
+    for (const auto& [lesson, position] : positions_) {
+        nlohmann::ordered_json seen = nlohmann::ordered_json::object();
+        for (const auto& [chapter, count] : position.seen)
+            seen[chapter] = count;
+        lessons[lesson] = {{"beat", position.step}, {"seen", seen}};
+    }
+    const nlohmann::ordered_json root{{"lessons", lessons}, {"last", last_item}, {"done", done_items}};
+    // The name of a lesson from a file may not be UTF-8; without `replace`, dump() would throw.
+    return root.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+}
+
+LessonLibrary::LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file)
+    : assets_(assets), file_(std::move(progress_file)) {
+    if (file_.empty()) return;
+    const auto text = read_whole_file(file_.string(), kMaxProgressFileBytes);
+    if (const auto* bytes = std::get_if<std::string>(&text)) progress_ = LessonProgress::read(*bytes);
+}
+
+std::vector<std::string> LessonLibrary::names() const {
+    std::set<std::string> all;
+    for (const std::filesystem::path& file : json_files(assets_ / "lessons")) {
+        if (!is_translation(file)) all.insert(file.stem().string());
+    }
+    for (const auto& [name, position] : progress_.positions())
+        all.insert(name);
+    return {all.begin(), all.end()};
+}
+
+std::string LessonLibrary::path_of(std::string_view name) const {
+    return has(name) ? file_of_lesson(assets_, name).string() : std::string(name);
+}
+
+const LibraryLesson* LessonLibrary::find(std::string_view name) const {
+    const auto [entry, is_new] = lessons_.try_emplace(std::string(name));
+    // The progress may name standard input or a pipe, which cannot be read again.
+    if (std::error_code error; is_new && std::filesystem::is_regular_file(path_of(name), error)) {
+        const auto loaded = load_lesson(path_of(name));
+        if (const auto* found = std::get_if<LoadedLesson>(&loaded))
+            entry->second = summarize_lesson(path_of(name), found->lesson);
+    }
+    return entry->second ? &*entry->second : nullptr;
+}
+
+bool LessonLibrary::has(std::string_view name) const {
+    std::error_code error;
+    return std::filesystem::is_regular_file(file_of_lesson(assets_, name), error);
+}
+
+std::string LessonLibrary::name_of(const std::string& path) const {
+    const std::string name = std::filesystem::path(path).stem().string();
+    std::error_code error;
+    return std::filesystem::equivalent(file_of_lesson(assets_, name), path, error) ? name : path;
+}
+
+bool LessonLibrary::is_finished(std::string_view name) const {
+    const auto is_seen = [&](const auto& chapter) { return progress_.seen(name, chapter.id) >= chapter.steps; };
+    return progress_.find(name) != nullptr && find(name) != nullptr &&
+           std::ranges::all_of(find(name)->chapters, is_seen);
+}
+
+std::size_t LessonLibrary::resume_step(std::string_view name) const {
+    if (progress_.find(name) == nullptr || find(name) == nullptr) return 0;
+    const std::vector<std::string>& ids = find(name)->step_ids;
+    const auto step = static_cast<std::size_t>(std::ranges::find(ids, progress_.find(name)->step) - ids.begin());
+    return step + 1 < ids.size() ? step : 0;
+}
+
+std::size_t LessonLibrary::resume_step(std::string_view name, const lesson::CompiledLesson& lesson) const {
+    const LessonPosition* entry = progress_.find(name);
+    return entry == nullptr ? 0 : lesson.find_step(entry->step).value_or(0);
+}
+
+std::optional<FileProblem> LessonLibrary::save_progress(std::string_view name, const lesson::CompiledLesson& lesson,
+                                                        std::size_t step) {
+    return progress_.record_step(name, lesson, step) ? write_progress() : std::nullopt;
+}
+
+std::optional<FileProblem> LessonLibrary::save_item(const std::string& key, bool is_done) {
+    const bool is_newly_done = is_done && progress_.done_items.insert(key).second;
+    return std::exchange(progress_.last_item, key) != key || is_newly_done ? write_progress() : std::nullopt;
+}
+
+std::optional<FileProblem> LessonLibrary::write_progress() {
+    if (file_.empty()) return std::nullopt;
+    auto problem = write_user_file(file_, progress_.write());
+    // Report the problem only once.
+    if (problem && std::exchange(problem_reported_, true)) return std::nullopt;
+    return problem;
+}
+
+} // namespace app

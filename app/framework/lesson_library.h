@@ -1,0 +1,139 @@
+// Loading lessons, the library of bundled lessons, and the user's progress in them.
+#pragma once
+
+#include <cstddef>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "app/system/file_system.h"
+#include "raft/file/text/problem.h"
+#include "raft/lesson/compile.h"
+#include "raft/lesson/lesson.h"
+
+namespace app {
+
+// --- Loading ---
+
+// Returns the path of the bundled lesson with this name ("walkthrough"), or the argument itself if there is none.
+std::string lesson_path(const std::string& path_or_name);
+
+// A lesson with its translations. A translation with an error is skipped and reported in `skipped`; the lesson still
+// opens.
+struct LoadedLesson {
+    lesson::Lesson lesson;
+    std::vector<file::Problem> skipped;
+};
+
+// Parses the text of the lesson file at `path`, and reads the translations next to it. "-" has no translations.
+std::variant<LoadedLesson, file::Problem> read_lesson(std::string_view text, const std::string& path);
+
+// Reads a lesson from a path, from "-" (standard input), or by the name of a bundled lesson. If the file cannot be
+// read, the problem's `location` is "reading".
+std::variant<LoadedLesson, file::Problem> load_lesson(const std::string& path_or_name);
+
+// --- Progress ---
+
+struct LessonPosition {
+    std::string step; // id of the step where the lesson resumes
+    // The number of steps seen in each chapter, counted from the first and keyed by chapter id.
+    std::map<std::string, std::size_t, std::less<>> seen;
+
+    friend bool operator==(const LessonPosition&, const LessonPosition&) = default;
+};
+
+// The user's progress in each lesson, persisted across launches.
+class LessonProgress {
+  public:
+    // nullptr if the lesson was never opened.
+    const LessonPosition* find(std::string_view lesson) const;
+
+    // Returns the number of steps of a chapter that the user has seen.
+    std::size_t seen(std::string_view lesson, std::string_view chapter) const;
+
+    // Records that the user is at this step. Returns whether anything changed.
+    bool record_step(std::string_view lesson, const lesson::CompiledLesson& compiled, std::size_t step);
+
+    // Skips invalid parts, because a damaged file must not prevent the program from starting.
+    static LessonProgress read(std::string_view json);
+    std::string write() const;
+
+    friend bool operator==(const LessonProgress&, const LessonProgress&) = default;
+    const auto& positions() const { return positions_; }
+
+    // By their keys in the course: the item that was opened last, and those that were seen to their end.
+    std::string last_item;
+    std::set<std::string> done_items;
+
+  private:
+    std::map<std::string, LessonPosition, std::less<>> positions_;
+};
+
+// --- The library ---
+
+struct LibraryLesson {
+    struct Chapter {
+        std::string id;
+        std::size_t steps = 0;
+    };
+    std::string path;
+    lesson::Texts title;
+    lesson::Texts about;
+    std::string topic; // one of lesson::kTopics, or empty
+    std::int64_t order = 0;
+    std::vector<Chapter> chapters;
+    std::vector<std::string> step_ids;
+};
+
+// The lesson with which the course begins.
+inline constexpr std::string_view kFirstLesson = "walkthrough";
+
+// The lessons that come with the program, and the user's progress in each.
+class LessonLibrary {
+  public:
+    // With an empty `progress_file`, progress is not persisted.
+    LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file);
+
+    // Returns the names of the bundled lessons, and of the others that the user has opened. See name_of().
+    std::vector<std::string> names() const;
+    std::string path_of(std::string_view name) const;
+    // Reads the lesson on the first call, which keeps startup fast. Returns nullptr if it cannot be read.
+    const LibraryLesson* find(std::string_view name) const;
+    const LessonProgress& progress() const { return progress_; }
+
+    // Returns whether a lesson of this name comes with the program.
+    bool has(std::string_view name) const;
+
+    // The key of a lesson in the progress: its name if it comes with the program, else its path.
+    std::string name_of(const std::string& path) const;
+
+    // Returns whether the user has reached the end of every chapter.
+    bool is_finished(std::string_view name) const;
+
+    // Returns the step where the user left the lesson, or 0 for a new lesson.
+    std::size_t resume_step(std::string_view name, const lesson::CompiledLesson& lesson) const;
+    std::size_t resume_step(std::string_view name) const; // of a lesson that is not open; 0 at its last step
+
+    // Records that the user has reached this step. Reports only the first problem.
+    std::optional<FileProblem> save_progress(std::string_view name, const lesson::CompiledLesson& lesson,
+                                             std::size_t step);
+    // Records that the user is at this item of the course.
+    std::optional<FileProblem> save_item(const std::string& key, bool is_done);
+
+  private:
+    std::optional<FileProblem> write_progress();
+
+    std::filesystem::path assets_;
+    mutable std::map<std::string, std::optional<LibraryLesson>> lessons_;
+    std::filesystem::path file_;
+    LessonProgress progress_;
+    bool problem_reported_ = false;
+};
+
+} // namespace app

@@ -1,0 +1,85 @@
+// Share links. The run is packed into the link itself, after the '#', so no server is needed.
+//
+//   …#run=eJyr…&at=1450&lang=zh&tab=why&why=committed.C.3   a run with all its branches, and a question about it
+//   …#lesson=walkthrough&beat=42&lang=en       a lesson that comes with the program
+//   …#lesson=walkthrough&beat=stop-leader      a step by its id
+//   …#scenario=story&at=600                    a scenario that comes with the program
+//   …#breaks=vote_once_per_term                a counterexample that comes with the program
+//   …#challenge=split-the-vote                 a challenge that comes with the program, or "all" for their list
+//   …#place=teach, …#topic=safety              a page; likewise question=safe and trace=etcd
+//   …#lab=failover&election=150-155            an experiment that comes with the program, and its settings
+//
+// People shorten links, retype them and paste them into sentences and emails, so parsing is lenient: a link opens with
+// the parts that are understood.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "app/framework/action.h"
+#include "app/framework/text/languages.h"
+#include "app/framework/user_settings.h"
+#include "app/play/files/open_document.h"
+#include "raft/file/text/problem.h"
+#include "raft/sim/time.h"
+#include "raft/why/answers/claim.h"
+
+namespace app {
+
+inline constexpr std::string_view kAllChallenges = "all";
+
+struct ShareLink {
+    std::string run;    // the unpacked text of a scenario or lesson file
+    std::string lesson; // without a run, this or `scenario` names a bundled file; if all are empty, the walkthrough
+    std::string scenario;
+    std::string counterexample;        // or this, by the id of its flaw
+    std::string challenge;             // or this, by its id
+    std::string page;                  // or a whole parameter that the program resolves, such as "topic=safety"
+    std::optional<std::uint64_t> step; // of the lesson, counted from 1
+    std::string step_id;               // the step by its id; only in hand-written links
+    std::optional<sim::Time> at;       // where the run is paused
+    std::string language;              // language code; empty: not given
+    std::optional<Tab> tab;
+    std::optional<why::Claim> question; // the question in the Why tab
+    std::optional<bool> dark;
+    bool no_panels = false;           // hide the panels, for an <iframe> in another page
+    std::string lab_parameters;       // the view of an experiment (lab_view.h)
+    std::vector<std::string> ignored; // parameters that were not understood, for a notice
+};
+
+// Returns whether the text contains '#' followed by a share link parameter.
+bool is_link(std::string_view text);
+
+// Reads a link from an untrusted source: every value is checked, and the size of the unpacked run is limited. Fails
+// only if the run, or the name of a lesson or scenario, is broken.
+std::variant<ShareLink, file::Problem> read_link(std::string_view text);
+
+// The path of the lesson or scenario that the link names; empty if the run is in the link.
+std::string file_of(const ShareLink& link, const std::filesystem::path& assets);
+
+// The parameters of a link without the run, which the caller packs and adds.
+std::string link_parameters(const ShareLink& link);
+
+struct OpenedShareLink {
+    ShareLink link;
+    std::string path; // the bundled file; empty if the link contains the run
+    OpenedFile opened;
+};
+
+// Opens a share link: reads the run, lesson or scenario that it names. Options that cannot be honored, such as an
+// unknown language, are skipped and listed in ShareLink::ignored.
+std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, const std::filesystem::path& assets,
+                                                       const Languages& languages);
+
+// Returns a notice that lists the ignored parts of the link, if any.
+std::optional<Notice> notice_about(const ShareLink& link);
+
+// Applies the link's language, theme, tab and panels to the settings, where the link specifies them.
+void apply_link(const ShareLink& link, Settings& settings);
+
+} // namespace app

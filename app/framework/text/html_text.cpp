@@ -1,0 +1,48 @@
+#include "app/framework/text/html_text.h"
+
+#include "app/framework/text/text_analysis.h"
+#include "render/sentence.h"
+#include "render/svg.h"
+#include "render/theme.h"
+
+namespace app {
+namespace {
+
+std::string run_html(const render::TextRun& run) {
+    using MentionKind = render::Mention::Kind;
+    std::string text = render::escape_xml(run.text);
+    if (run.symbol == MentionKind::None) return text;
+    std::string classes = run.symbol == MentionKind::Node ? "node" : "plate";
+    if (run.symbol == MentionKind::Term) classes += " " + term_class(render::Mention{run.symbol, text}.number());
+    return "<span class=\"" + classes + "\">" + text + "</span>";
+}
+
+} // namespace
+
+std::string html_of(std::string_view text, int nodes) {
+    std::string html;
+    for (const render::TextRun& run : render::with_symbols(text_runs(text), nodes))
+        html += run.strong ? "<strong>" + run_html(run) + "</strong>" : run_html(run);
+    return html;
+}
+
+std::string term_class(raft::Term term) {
+    return "term" + std::to_string(term == 0 ? 0 : 1 + (term - 1) % render::light_theme().terms.size());
+}
+
+std::string symbol_style() {
+    const render::Theme& theme = render::light_theme();
+    std::string css =
+        "<style>\nbody { -webkit-print-color-adjust: exact; print-color-adjust: exact; }\n"
+        ".node { display: inline-block; width: 1.35em; line-height: 1.35; border-radius: 50%; text-align: center; "
+        "font-size: .88em; font-weight: 700; border: 1px solid " +
+        render::css_color(theme.follower) + "; background: " + render::css_color(theme.follower_fill) +
+        "; }\n"
+        ".plate { padding: 0 .3em; border-radius: .3em; white-space: nowrap; font-weight: 600; background: " +
+        render::css_color(theme.sunken) + "; }\n";
+    for (raft::Term term = 0; term <= theme.terms.size(); ++term)
+        css += "." + term_class(term) + " { background: " + render::css_color(render::term_fill(theme, term)) + "; }\n";
+    return css + "</style>";
+}
+
+} // namespace app

@@ -1,0 +1,228 @@
+#include "app/framework/text/short_text.h"
+
+#include <array>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "raft/core/foreign_command.h"
+#include "raft/core/reflection.h"
+#include "render/format.h"
+
+namespace app {
+namespace {
+
+using render::Catalog;
+
+// Describes the messages that a fault affects: all, those from one node, those to one node, or those from one node to
+// another.
+std::string scope_text(const std::optional<sim::NodeId>& from, const std::optional<sim::NodeId>& to,
+                       const Catalog& catalog) {
+    const std::string any(catalog.get("input.any_node"));
+    if (!from && !to) return std::string(catalog.get("input.everywhere"));
+    return (from ? node_name(*from, catalog) : any) + " → " + (to ? node_name(*to, catalog) : any);
+}
+
+std::string link_text(const auto& link, const Catalog& catalog) {
+    return node_name(link.from, catalog) + (link.both ? " – " : " → ") + node_name(link.to, catalog);
+}
+
+} // namespace
+
+std::string imgui_label(const Catalog& catalog, std::string_view key, std::string_view id) {
+    return std::string(catalog.get(key)) + "###" + std::string(id);
+}
+
+std::string node_name(raft::NodeId node, const Catalog& catalog) {
+    if (node < raft::kMaxNodes) return {raft::name_of(node)};
+    if (node == sim::kTheLeader) return std::string(catalog.get("app.the_leader"));
+    return std::string(catalog.get("app.nobody"));
+}
+
+std::string client_name(raft::ClientId client, const render::Catalog& catalog) {
+    return catalog.fill("app.client_n", {{"client", std::to_string(client)}});
+}
+
+std::string spaced_names(raft::NodeSet set) {
+    std::string names;
+    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
+        if (!set.contains(node)) continue;
+        if (!names.empty()) names += ' ';
+        names += raft::name_of(node);
+    }
+    return names;
+}
+
+std::string listed_names(raft::NodeSet nodes, const Catalog& catalog, std::span<const std::string> labels) {
+    std::string text;
+    int remaining = nodes.size();
+    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
+        if (!nodes.contains(node)) continue;
+        text += node < labels.size() ? labels[node] : node_name(node, catalog);
+        --remaining;
+        if (remaining > 0) text += catalog.get(remaining == 1 ? "act.and" : "act.comma");
+    }
+    return text;
+}
+
+std::string command_text(const raft::Command& command) {
+    switch (command.op) {
+        case raft::Op::Set: return fmt::format("SET {}", command.number);
+        case raft::Op::Add: return fmt::format("ADD {}", command.number);
+        case raft::Op::Get: break;
+        case raft::Op::NoOp: return "no-op";
+        case raft::Op::Members: return render::short_command(command);
+        case raft::Op::Other: return raft::foreign_command_text(command);
+    }
+    return "GET";
+}
+
+std::string seconds_text(sim::Time time, int decimals) {
+    return fmt::format("{:.{}f} s", static_cast<double>(time) / static_cast<double>(sim::kSecond), decimals);
+}
+
+std::string role_name(raft::Role role, const Catalog& catalog) {
+    switch (role) {
+        case raft::Role::Follower: return std::string(catalog.get("role.follower"));
+        case raft::Role::Candidate: return std::string(catalog.get("role.candidate"));
+        case raft::Role::Leader: return std::string(catalog.get("role.leader"));
+    }
+    return {};
+}
+
+std::string groups_text(const sim::Partition& partition, int nodes) {
+    std::string text;
+    std::array<bool, raft::kMaxNodes> listed{};
+    for (int first = 0; first < nodes; ++first) {
+        if (listed[static_cast<std::size_t>(first)]) continue;
+        if (!text.empty()) text += " |";
+        for (int node = first; node < nodes; ++node) {
+            const auto i = static_cast<std::size_t>(node);
+            if (partition.group[i] != partition.group[static_cast<std::size_t>(first)]) continue;
+            listed[i] = true;
+            if (!text.empty()) text += ' ';
+            text += raft::name_of(static_cast<raft::NodeId>(node));
+        }
+    }
+    return text;
+}
+
+std::string input_text(const sim::Input& input, int nodes, const Catalog& catalog) {
+    const auto node_text = [&](std::string_view key, raft::NodeId node) {
+        return catalog.fill(key, {{"node", node_name(node, catalog)}});
+    };
+    const auto link_input_text = [&](std::string_view key, const auto& link) {
+        return catalog.fill(key, {{"link", link_text(link, catalog)}});
+    };
+    return std::visit(
+        raft::Overloaded{
+            [&](const sim::Kill& i) { return node_text("input.kill", i.node); },
+            [&](const sim::Restart& i) {
+                const bool is_intact = i.fault == sim::StorageFault::None;
+                return node_text(is_intact ? "input.restart" : "input.restart_" + std::string(sim::name_of(i.fault)),
+                                 i.node);
+            },
+            [&](const sim::Pause& i) { return node_text("input.pause", i.node); },
+            [&](const sim::Resume& i) { return node_text("input.resume", i.node); },
+            [&](const sim::FireTimer& i) { return node_text("input.timeout", i.node); },
+            [&](const sim::TakeSnapshot& i) { return node_text("input.snapshot", i.node); },
+            [&](const sim::SetSnapshotEvery& i) {
+                return catalog.fill(i.count == 0   ? "input.snapshots_by_hand"
+                                    : i.count == 1 ? "input.snapshot_every_one"
+                                                   : "input.snapshot_every",
+                                    {{"count", std::to_string(i.count)}});
+            },
+            [&](const sim::SetClock& i) {
+                return catalog.fill(i.percent == 100 ? "input.clock_as_usual" : "input.clock",
+                                    {{"node", node_name(i.node, catalog)}, {"percent", std::to_string(i.percent)}});
+            },
+            [&](const sim::TransferLeadership& i) { return node_text("input.hand_over", i.to); },
+            [&](const sim::ChangeMembers& i) {
+                return catalog.fill(i.one_at_a_time ? "input.members" : "input.members_jointly",
+                                    {{"members", names_of(i.members)}});
+            },
+            [&](const sim::Cut& i) { return link_input_text("input.cut", i); },
+            [&](const sim::RestoreLink& i) { return link_input_text("input.mend", i); },
+            [&](const sim::Partition& i) {
+                return catalog.fill("input.partition", {{"groups", groups_text(i, nodes)}});
+            },
+            [&](const sim::Isolate& i) { return node_text("input.isolate", i.node); },
+            [&](const sim::Heal&) { return std::string(catalog.get("input.heal")); },
+            [&](const sim::Loss& i) {
+                return catalog.fill(
+                    i.percent == 0 ? "input.no_loss" : "input.loss",
+                    {{"percent", std::to_string(i.percent)}, {"where", scope_text(i.from, i.to, catalog)}});
+            },
+            [&](const sim::Latency& i) {
+                return catalog.fill("input.latency", {{"range", render::milliseconds(i.range)},
+                                                      {"where", scope_text(i.from, i.to, catalog)}});
+            },
+            [&](const sim::Duplicate& i) {
+                return catalog.fill(i.percent == 0 ? "input.no_duplicate" : "input.duplicate",
+                                    {{"percent", std::to_string(i.percent)}});
+            },
+            [&](const sim::Deliver& i) {
+                return catalog.fill("input.deliver", {{"id", std::to_string(i.message)}});
+            },
+            [&](const sim::Drop& i) {
+                return catalog.fill("input.drop", {{"id", std::to_string(i.message)}});
+            },
+            [&](const sim::Delay& i) {
+                return catalog.fill("input.delay",
+                                    {{"id", std::to_string(i.message)}, {"time", render::milliseconds(i.by)}});
+            },
+            [&](const sim::Copy& i) {
+                return catalog.fill("input.copy", {{"id", std::to_string(i.message)}});
+            },
+            [&](const sim::Request& i) {
+                return catalog.fill("input.request", {{"client", std::to_string(i.client)},
+                                                      {"op", command_text(i.command)},
+                                                      {"to", i.to ? node_name(*i.to, catalog)
+                                                                  : std::string(catalog.get("app.the_leader"))}});
+            },
+            [&](const sim::Load& i) {
+                return catalog.fill(
+                    i.per_second == 0 ? "input.end_load" : "input.load",
+                    {{"client", std::to_string(i.client)},
+                     {"rate", std::to_string(i.per_second)},
+                     {"op", command_text(i.command)},
+                     {"to", i.to ? node_name(*i.to, catalog) : std::string(catalog.get("app.the_leader"))}});
+            },
+            [&](const sim::Retry& i) {
+                return catalog.fill("input.retry", {{"client", std::to_string(i.client)}});
+            },
+            [&](const sim::EndWrite& i) { return node_text("input.written", i.node); },
+            [&](const sim::SetTimeMode& i) {
+                return std::string(catalog.get(i.time_mode == sim::TimeMode::Manual ? "input.by_hand" : "input.timed"));
+            },
+            [&](const sim::SetTiming& i) { return timing_text(nullptr, i.timing, catalog); },
+        },
+        input);
+}
+
+std::string timing_text(const sim::Timing* before, const sim::Timing& timing, const render::Catalog& catalog) {
+    std::string changes;
+    const auto add = [&](const std::string& change) {
+        changes += (changes.empty() ? std::string_view() : catalog.get("undone.and"));
+        changes += change;
+    };
+    const auto add_time = [&](auto field, std::string_view key) {
+        if (before != nullptr && before->*field == timing.*field) return;
+        add(catalog.fill(key, {{"time", render::milliseconds(timing.*field)}}));
+    };
+    add_time(&sim::Timing::election, "conditions.election");
+    add_time(&sim::Timing::heartbeat, "conditions.heartbeat");
+    add_time(&sim::Timing::latency, "conditions.latency");
+    add_time(&sim::Timing::disk, "input.timing_disk");
+    if (before == nullptr || before->max_entries != timing.max_entries) {
+        add(catalog.fill(timing.max_entries == 0 ? "input.timing_any_entries" : "input.timing_most_entries",
+                         {{"count", std::to_string(timing.max_entries)}}));
+    }
+    if (before == nullptr || before->back_up != timing.back_up) {
+        const bool by_term = timing.back_up == raft::BackUp::ByTerm;
+        add(std::string(catalog.get(by_term ? "input.timing_back_by_term" : "input.timing_back_by_one")));
+    }
+    return catalog.fill("input.timing", {{"changes", changes}});
+}
+
+} // namespace app

@@ -1,0 +1,131 @@
+#include "app/framework/ui/accessibility_tree.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/framework/ui/node_collector.h"
+
+namespace app {
+namespace {
+
+using Kind = AccessibleRequest::Kind;
+
+// Makes Dear ImGui activate the item in this frame, as it does for Enter.
+void activate_item(ImGuiID id, ImGuiActivateFlags flags) {
+    ImGuiContext& imgui = *ImGui::GetCurrentContext();
+    imgui.NavActivateId = imgui.NavActivateDownId = imgui.NavActivatePressedId = id;
+    imgui.NavActivateFlags = flags;
+}
+
+void tap_key(ImGuiKey key) {
+    for (const bool down : {true, false})
+        ImGui::GetIO().AddKeyEvent(key, down);
+}
+
+ImGuiID visible_focus() {
+    const ImGuiContext& imgui = *ImGui::GetCurrentContext();
+    return imgui.NavCursorVisible ? imgui.NavId : 0;
+}
+
+} // namespace
+
+AccessibilityTree::AccessibilityTree() = default;
+AccessibilityTree::~AccessibilityTree() = default;
+
+const AccessibleNode* AccessibilityTree::focused() const {
+    const auto found = std::ranges::find(sources_, focused_id_, &Source::id);
+    return focused_id_ == 0 || found == sources_.end() ? nullptr
+                                                       : &nodes_[static_cast<std::size_t>(found - sources_.begin())];
+}
+
+void AccessibilityTree::begin_frame(const Style& style, bool takes_input) {
+    const bool is_due = std::exchange(wants_refresh_, false) || has_requests() || visible_focus() != focused_id_;
+    if (!is_enabled_ || !is_due) return;
+    collector_ = std::make_unique<NodeCollector>(style);
+    if (has_requests() && takes_input) {
+        constexpr int kMaxAttempts = 8; // a field may refuse the focus
+        if (handle(requests_.front()) || ++attempts_ == kMaxAttempts) {
+            requests_.pop_front();
+            attempts_ = 0;
+            wants_refresh_ = true; // the next frame shows the effect
+        }
+    }
+    focused_id_ = visible_focus();
+}
+
+void AccessibilityTree::end_frame(int visit) {
+    if (!collector_) return;
+    nodes_.clear();
+    sources_.clear();
+    for (NodeCollector::Entry& entry : collector_->finish()) {
+        nodes_.push_back(std::move(entry.node));
+        sources_.push_back(entry.source);
+    }
+    collector_.reset();
+    ++version_;
+    visit_ = visit;
+}
+
+bool AccessibilityTree::handle(const AccessibleRequest& request) {
+    const auto node = std::ranges::find(nodes_, request.key, &AccessibleNode::key);
+    if (node == nodes_.end() || (node->is_disabled && request.kind != Kind::Reveal)) return true;
+    const Source& source = sources_[static_cast<std::size_t>(node - nodes_.begin())];
+    // The screen reader has a focus of its own, and the user should not hear of a second one.
+    ImGui::SetNavCursorVisible(false);
+    switch (request.kind) {
+        case Kind::Reveal: {
+            const render::Rect& rect = node->rect;
+            ImGui::ScrollToRect(source.window, {rect.x, rect.y, rect.right(), rect.bottom()});
+            break;
+        }
+        case Kind::Press: {
+            // Like a click, a press closes the menus that do not contain the control. If the control is the button of
+            // such a menu, it is not activated, because that would open the menu again.
+            const int popup_count = ImGui::GetCurrentContext()->OpenPopupStack.Size;
+            ImGui::ClosePopupsOverWindow(source.window, false);
+            const bool has_closed = ImGui::GetCurrentContext()->OpenPopupStack.Size < popup_count;
+            if (has_closed && node->is_expanded == true) break;
+            collector_->requested_id = source.id;
+            activate_item(source.id, ImGuiActivateFlags_None);
+            break;
+        }
+        case Kind::Fill:
+        case Kind::Submit: return !node->is_field() || edit_field(request, source);
+        case Kind::Leave:
+            if (ImGui::GetActiveID() == source.id) ImGui::ClearActiveID();
+            break;
+        case Kind::Increase:
+        case Kind::Decrease:
+            collector_->requested_id = source.id;
+            collector_->requested_steps = request.kind == Kind::Increase ? 1 : -1;
+            break;
+    }
+    return true;
+}
+
+// Sends the text to the field as typed characters, so that the field filters it as it does a user's input.
+bool AccessibilityTree::edit_field(const AccessibleRequest& request, const Source& field) {
+    ImGuiIO& io = ImGui::GetIO();
+    ImGuiInputTextState* state = ImGui::GetInputTextState(field.id);
+    if (ImGui::GetActiveID() != field.id || state == nullptr) {
+        activate_item(field.id, ImGuiActivateFlags_PreferInput);
+        return false;
+    }
+    if (!io.WantTextInput) return false; // the characters would be taken for commands
+    if (request.kind == Kind::Submit) {
+        tap_key(ImGuiKey_Enter);
+        return true;
+    }
+    state->SelectAll();
+    if (request.text.empty()) tap_key(ImGuiKey_Delete);
+    // ImGuiIO::AddInputCharacter would take a frame for each character.
+    const char* const end = request.text.data() + request.text.size();
+    for (const char* at = request.text.data(); at < end;) {
+        unsigned int character = 0;
+        at += ImTextCharFromUtf8(&character, at, end);
+        io.InputQueueCharacters.push_back(character);
+    }
+    return true;
+}
+
+} // namespace app

@@ -1,0 +1,85 @@
+// A screen is what the window shows below its top bar: a page, a task or a run. The program keeps a stack of them.
+#pragma once
+
+#include <limits>
+
+#include "app/framework/share_link.h"
+#include "app/framework/ui/style.h"
+#include "app/play/ui/shared/run_context.h"
+
+namespace app {
+
+// The parts of the program that screens share. They outlive all screens.
+struct Workspace {
+    const Languages& languages;
+    const Settings& settings;
+    const ScenarioLibrary& scenarios;
+    LessonLibrary& lessons;
+    Practice& practice;
+    const Course& course;
+    Autosave& autosave;
+    ViewState& view_state;
+
+    const Language& language() const { return languages.get(settings.language); }
+};
+
+// What the window needs to know after a screen was drawn.
+struct ScreenLayout {
+    std::optional<render::Rect> notice_area; // notices hang from its top; nullopt: they are at the window's bottom
+    bool focuses_top_bar = false;
+};
+
+class Screen {
+  public:
+    explicit Screen(const Workspace& workspace) : workspace_(workspace) {}
+    Screen(const Screen&) = delete;
+    Screen& operator=(const Screen&) = delete;
+    virtual ~Screen() = default;
+
+    // The id of the place that the top bar underlines.
+    virtual std::string place() const = 0;
+    // For the top bar. It is empty for a page that has a heading of its own.
+    virtual std::string title() const { return {}; }
+    virtual std::string spoken_text() const {
+        return std::string(workspace().language().catalog.get("place." + place() + ".about"));
+    }
+    virtual ShareLink link() const { return {.page = "place=" + place(), .language = workspace().settings.language}; }
+    // The parameters for a browser's address. If they are empty, the address stays as it is.
+    virtual std::string address() const { return link_parameters(link()); }
+
+    // A page that has a picture to export returns a name for its file, without the extension.
+    virtual std::string picture_name() const { return {}; }
+    virtual render::Scene picture(const Style& /*style*/, render::Rect /*area*/) const { return {}; }
+
+    // The item of the course that the screen plays, and whether the user is at its end.
+    virtual const CourseItem* item() const { return nullptr; }
+    virtual bool is_finished() const { return false; }
+    // The list that the screen shows. An item that is opened from it leads on to the next one of that list.
+    virtual const Topic* topic() const { return nullptr; }
+
+    // Called when the screen becomes the top of the stack, and when it stops being that. leave() returns a problem if
+    // the screen cannot save its run.
+    virtual void enter() {}
+    virtual std::optional<FileProblem> leave() { return std::nullopt; }
+
+    // Lets real time pass before a frame, or without one.
+    virtual void tick(const Style& /*style*/, double /*seconds*/) {}
+    virtual void idle(double /*seconds*/) {}
+    // See Program::seconds_until_change().
+    virtual double seconds_until_change() const { return std::numeric_limits<double>::infinity(); }
+    // Fills the current ImGui window from its cursor down.
+    virtual ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) = 0;
+    // Adds rows to the menu under the title.
+    virtual void menu_items(const Style& /*style*/, const PanelContext& /*context*/, Actions& /*actions*/) const {}
+    // The top screen sees each action first. It returns false to leave the action to the program, which afterwards
+    // applies the `consequences`.
+    virtual bool apply(const Action& /*action*/, Actions& /*consequences*/) { return false; }
+
+  protected:
+    const Workspace& workspace() const { return workspace_; }
+
+  private:
+    Workspace workspace_;
+};
+
+} // namespace app

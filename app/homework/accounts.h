@@ -1,0 +1,33 @@
+// Finds out who has handed in a file, from its path, from a platform's metadata, or from the columns of a form.
+#pragma once
+
+#include <map>
+
+#include "app/system/spreadsheet.h"
+#include "raft/practice/class_marks.h"
+
+namespace app {
+
+using practice::detail::Account;
+using MarkRow = practice::detail::Row;
+using MarkStatus = practice::detail::Status;
+using MarkFlag = practice::detail::Flag;
+
+// Maps the path of a folder to the students who have submitted it.
+using Submitters = std::map<std::string, std::vector<Account>, std::less<>>;
+
+// Reads submission_metadata.yml of an export, or submission_metadata.json of an autograder. The keys are the names of
+// the folders beside that file.
+Submitters read_gradescope_metadata(std::string_view text);
+
+// What a column says about the author of a record.
+enum class ColumnKind : std::uint8_t { Other, Name, PartOfName, Number, Email };
+// The result is empty if no column says anything.
+std::vector<ColumnKind> column_kinds(const Sheet::Record& header);
+Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Record& record);
+
+// Gives rows the accounts that their paths name. A row of a group is repeated for each member. `listed` has the keys of
+// the gradebook's accounts.
+void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, const std::set<std::string>& listed);
+
+} // namespace app

@@ -1,0 +1,197 @@
+#include "app/homework/assignment_editor.h"
+
+#include <fmt/format.h>
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <random>
+#include <set>
+
+#include "raft/file/scenario/format.h"
+#include "raft/file/text/json_writer.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/practice/question_cases.h"
+
+namespace app {
+namespace {
+
+using file::Json;
+
+std::vector<DraftTask> tasks_in(const practice::Assignment& assignment) {
+    std::vector<DraftTask> tasks;
+    Json source = Json::parse(assignment.source);
+    for (Json& chapter : source["chapters"]) {
+        Json steps = chapter["beats"];
+        Json world = chapter["world"];
+        chapter.erase("beats");
+        chapter.erase("world");
+        for (Json& step : steps) {
+            if (step["world"].is_object()) world = step["world"];
+            step.erase("world");
+            step.erase("points");
+            const practice::Exercise& exercise = assignment.exercises[tasks.size()];
+            tasks.push_back({exercise.id, exercise.points, step.dump(), world.dump(), chapter.dump()});
+        }
+    }
+    return tasks;
+}
+
+// A task that was added, or moved away from its chapter, joins that of the task before it.
+Json chapters_json(std::span<const DraftTask> tasks, const Json& title) {
+    Json chapters = Json::array();
+    std::set<std::string> begun{""};
+    std::string world;
+    for (const DraftTask& task : tasks) {
+        const auto first = std::ranges::find_if(tasks, [](const DraftTask& other) { return !other.chapter.empty(); });
+        const std::string& chapter = chapters.empty() && first != tasks.end() ? first->chapter : task.chapter;
+        if (begun.insert(chapter).second || chapters.empty()) {
+            chapters.push_back(chapter.empty() ? Json{{"id", "tasks"}, {"title", title}} : Json::parse(chapter));
+            chapters.back()["world"] = Json::parse(world = task.world);
+        }
+        Json step = Json::parse(task.step);
+        step["id"] = task.id;
+        if (task.points != 1) step["points"] = task.points;
+        if (std::exchange(world, task.world) != task.world) step["world"] = Json::parse(world);
+        chapters.back()["beats"].push_back(std::move(step));
+    }
+    if (chapters.size() == 1) chapters.front()["title"] = title;
+    return chapters;
+}
+
+void add_language(Json& root, const Json& language) {
+    Json& languages = root["languages"];
+    const auto is_same = [&](const Json& known) {
+        return file::is_same_name(known.get<std::string>(), language.get<std::string>());
+    };
+    if (std::none_of(languages.begin(), languages.end(), is_same)) languages.push_back(language);
+}
+
+std::string write_draft(const std::string& base, const AssignmentDraft& draft) {
+    Json root = Json::parse(base);
+    if (root["languages"].empty()) add_language(root, draft.title.empty() ? "en" : draft.title.all().front().first);
+    const auto in_each_language = [languages = root["languages"]](const lesson::Texts& texts) {
+        Json object;
+        for (const Json& language : languages)
+            object[language.get<std::string>()] = texts.in(file::normalize_name(language.get<std::string>()));
+        return object;
+    };
+    root["title"] = in_each_language(draft.title);
+    const bool has_instructions =
+        std::ranges::any_of(draft.instructions.all(), [](const auto& text) { return !text.second.empty(); });
+    if (has_instructions) root["about"] = in_each_language(draft.instructions);
+    root["sign_in"] = lesson::kSignInNames[static_cast<std::size_t>(draft.sign_in)];
+    root["chapters"] = chapters_json(draft.tasks, in_each_language(draft.title));
+    return indented_json(root);
+}
+
+std::string unused_id(const std::string& wanted, const auto& tasks) {
+    std::string id = wanted;
+    for (int number = 2; std::ranges::any_of(tasks, [&](const auto& task) { return task.id == id; }); ++number)
+        id = fmt::format("{}-{}", wanted, number);
+    return id;
+}
+
+} // namespace
+
+AssignmentEditor::AssignmentEditor(const practice::Assignment& shipped)
+    : shipped_(&shipped), base_(Json{{"raftarium", file::kLessonFormat}, {"homework", true}}.dump()) {
+    renew_id();
+}
+
+bool AssignmentEditor::is_complete() const {
+    return !draft_.tasks.empty() && !file::normalize_text(draft_.title.in({})).empty();
+}
+
+void AssignmentEditor::open(const practice::Assignment& assignment) {
+    Json base = Json::parse(assignment.source);
+    for (const char* key : {"title", "about", "sign_in", "chapters"})
+        base.erase(key);
+    if (!assignment.has_stored_identity()) {
+        base["fingerprint"] = assignment.fingerprint;
+        for (const practice::Exercise& exercise : assignment.exercises)
+            base["original_tasks"].push_back(exercise.digest);
+    }
+    base_ = base.dump();
+    edit({assignment.title, assignment.instructions, assignment.settings.sign_in, tasks_in(assignment),
+          draft_.worksheets});
+    note_saved();
+}
+
+void AssignmentEditor::renew_id() {
+    std::random_device random;
+    Json base = Json::parse(base_);
+    base.erase("fingerprint");
+    base.erase("original_tasks");
+    base["id"] = fmt::format("{:08x}-{:08x}", random(), random());
+    base_ = base.dump();
+    saved_text_.clear();
+    edit(draft_);
+}
+
+void AssignmentEditor::edit(AssignmentDraft draft) {
+    std::string text = write_draft(base_, draft);
+    LoadedAssignment loaded = draft.tasks.empty() ? practice::Assignment{} : read_assignment(text, *shipped_);
+    // Every task was valid in its own file, so only a limit of the reader can refuse the change.
+    if (std::holds_alternative<file::Problem>(loaded)) return;
+    assignment_ = std::get<practice::Assignment>(std::move(loaded));
+    draft_ = std::move(draft);
+    text_ = std::move(text);
+}
+
+void AssignmentEditor::add_tasks_of(const practice::Assignment& other) {
+    Json base = Json::parse(base_);
+    Json source = Json::parse(other.source);
+    for (const Json& language : source["languages"])
+        add_language(base, language);
+    base_ = base.dump();
+    AssignmentDraft draft = draft_;
+    for (DraftTask& task : tasks_in(other)) {
+        task.id = unused_id(task.id, draft.tasks);
+        task.chapter.clear();
+        draft.tasks.push_back(std::move(task));
+    }
+    edit(std::move(draft));
+}
+
+std::string student_copy(const practice::Assignment& assignment) {
+    Json root = Json::parse(assignment.source);
+    root["for_students"] = true;
+    return indented_json(root);
+}
+
+DraftTask shipped_task(const std::string& id) {
+    return {.id = id, .step = Json{{"id", id}, {"task", {{"challenge", id}}}}.dump()};
+}
+
+DraftTask another_question(const practice::Assignment& assignment, lesson::QuestionKind kind) {
+    const std::vector<std::string_view> cases = practice::cases_of(kind);
+    const auto level_of = [&](std::string_view id) { return std::ranges::find(cases, id) - cases.begin(); };
+    const auto count = std::ssize(cases);
+    // The fewest uses decide, then the distance to the nearest used case, then that to the middle.
+    const auto cost_of = [&](std::string_view candidate) {
+        int uses = 0;
+        auto distance = count;
+        for (const practice::Exercise& exercise : assignment.exercises) {
+            for (const std::string& used : exercise.task.cases) {
+                if (used == candidate) ++uses;
+                if (level_of(used) < count)
+                    distance = std::min(distance, std::abs(level_of(used) - level_of(candidate)));
+            }
+        }
+        return std::tuple(uses, -distance, std::abs(level_of(candidate) - count / 2));
+    };
+    const std::string_view chosen = *std::ranges::min_element(cases, {}, cost_of);
+    const std::string_view name = lesson::kQuestionKinds[static_cast<std::size_t>(kind)];
+    const std::string id = unused_id(fmt::format("{}-{}", name, chosen), assignment.exercises);
+    return {.id = id,
+            .step = Json{{"id", id}, {"task", {{"question", name}, {"cases", Json::array({chosen})}}}}.dump()};
+}
+
+lesson::Texts with_text(const lesson::Texts& texts, const std::string& language, const std::string& text) {
+    lesson::Texts result;
+    if (texts.empty()) result.add(language, text);
+    for (const auto& [its_language, old] : texts.all())
+        result.add(its_language, old == texts.in(language) ? text : old);
+    return result;
+}
+
+} // namespace app

@@ -1,0 +1,40 @@
+#include "app/homework/challenge_maker.h"
+
+#include "app/framework/lesson_library.h"
+
+namespace app {
+
+ChallengeMaker::ChallengeMaker(file::Scenario start, sim::World world, const Languages& languages)
+    : start_(std::move(start)), world_(std::move(world)), goals_(offered_goals(world_, languages)) {
+    start_search();
+}
+
+void ChallengeMaker::edit(const ChallengeDraft& draft) {
+    const bool is_same_task = draft.goal == draft_.goal && draft.moves == draft_.moves;
+    draft_ = draft;
+    if (!is_same_task) start_search();
+}
+
+// The search starts from the text of the file, so that it sees what a student will see.
+void ChallengeMaker::start_search() {
+    search_.reset();
+    status_ = Status::Unsuitable;
+    const auto loaded = read_lesson(lesson_text(), "-");
+    if (!std::holds_alternative<LoadedLesson>(loaded)) return;
+    const lesson::Chapter& chapter = std::get<LoadedLesson>(loaded).lesson.chapters.front();
+    attempt_.emplace(std::get<lesson::Challenge>(chapter.steps.front().task->what), chapter.episodes.front().setup);
+    status_ = attempt_->is_solved() ? Status::AlreadyReached : Status::Searching;
+    if (status_ == Status::Searching) search_.emplace(attempt_->search_request());
+}
+
+void ChallengeMaker::continue_search() {
+    search_->advance();
+    if (search_->is_running()) return;
+    const std::optional<explore::Finding>& finding = search_->explorer().finding();
+    const auto solution = finding ? practice::solution_of(*attempt_, *finding) : std::nullopt;
+    search_.reset();
+    status_ = solution ? Status::Ready : Status::NoWay;
+    if (solution) par_ = std::max<std::size_t>(1, solution->move_count);
+}
+
+} // namespace app

@@ -1,0 +1,71 @@
+// Reads what a teacher has downloaded: files, folders, zip archives, documents and the tables of forms.
+#pragma once
+
+#include <memory>
+
+#include "app/homework/gradebook.h"
+#include "app/system/zip.h"
+
+namespace app {
+
+struct Download {
+    std::vector<MarkRow> rows; // not marked yet, and without the accounts of their paths
+    Submitters submitters;
+    std::optional<Gradebook> gradebook; // only a file that the teacher has chosen can be one
+};
+
+// Reads one file at a time and keeps only its hand-ins. Whatever it cannot read gets a row that says so.
+class DownloadReader {
+  public:
+    // It skips hidden files, and the teacher's own files and folders in `left_out`.
+    explicit DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out = {});
+
+    bool is_done() const { return pending_.empty(); }
+    void read_next();
+    Download& download() { return download_; }
+
+  private:
+    // What may still be unpacked or listed.
+    struct Budget {
+        std::uint64_t bytes = 0;
+        std::size_t files = 0;
+        bool take(const Budget& cost);
+    };
+
+    struct Item {
+        std::string file; // as in MarkRow
+        std::string path;
+        int depth = 0;
+        std::shared_ptr<ZipReader> archive = {}; // null for a file on disk
+        const ZipReader::Entry* entry = nullptr;
+        // An archive within an archive has one of its own, so that one student cannot use up that of the class.
+        std::shared_ptr<Budget> budget = {};
+
+        Item child(const std::string& name) const;
+        MarkRow row(MarkStatus status = MarkStatus::NoAnswers) const {
+            return {.file = file, .path = path, .status = status};
+        }
+    };
+
+    void report(const Item& item, MarkStatus status) { download_.rows.push_back(item.row(status)); }
+    void note_folder(const Item& item);
+    void read_from_disk(const Item& item);
+    void read_folder(const Item& item);
+    std::optional<std::string> unpack(const Item& item, ZipReader& archive, const ZipReader::Entry& entry);
+    void read_archive(Item item, ZipStream stream);
+    void read_workbook(const Item& item, ZipReader& archive);
+    void read_contents(const Item& item, std::string bytes);
+    bool read_metadata(const Item& item, std::string_view text);
+    bool read_sheet(const Item& item, const Sheet& sheet);
+
+    std::vector<Item> pending_; // the last one is next
+    std::vector<os::FileStatus> left_out_;
+    Budget budget_;
+    Download download_;
+};
+
+// Reads until it has two hand-ins, whole or damaged, and keeps only their rows. It gives up after some hundred files,
+// and leaves pipes alone.
+Download peek(std::span<const std::string> paths);
+
+} // namespace app

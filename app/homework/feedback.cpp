@@ -1,0 +1,107 @@
+#include "app/homework/feedback.h"
+
+#include <fmt/format.h>
+
+#include "app/framework/text/html_text.h"
+#include "app/homework/question_html.h"
+#include "app/homework/review.h"
+#include "app/practice/quiz_text.h"
+#include "render/svg.h"
+
+namespace app {
+namespace {
+
+using render::escape_xml;
+
+constexpr std::string_view kFeedbackCss = R"(
+body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font-size: 15px; line-height: 1.5; }
+h1 { font-size: 1.5em; margin-bottom: .2em; }
+h2 { font-size: 1.1em; margin: 1.4em 0 .3em; padding-top: .7em; border-top: 1px solid #d5dae0; }
+h2 small { float: right; font-weight: normal; }
+p { margin: .4em 0; }
+section { break-inside: avoid; }
+.logs { margin-top: .8em; }
+.right { color: #11693a; }
+.wrong, .illegal, .partial, .changed { color: #b3261e; }
+.unanswered, .minor { color: #56616d; }
+pre { white-space: pre-wrap; }
+ol { columns: 18em; font-size: .9em; }
+)";
+
+std::string class_of(TaskOutcome outcome) {
+    return std::string(practice::detail::kOutcomeNames[static_cast<std::size_t>(outcome)]);
+}
+
+std::string reviewed_question_html(const TaskReview::Question& question, const render::Catalog& catalog) {
+    const render::TermTable table = printed_table_of(question.quiz);
+    std::string html = table_html(table);
+    if (table.rows.back().match_index) html += paragraph_html(catalog.get("quiz.legend_leader"), "minor");
+    for (const std::string& fact : quiz_facts(question.quiz, catalog))
+        html += paragraph_html(fact);
+    html += paragraph_html(quiz_question(question.quiz, catalog)) +
+            paragraph_html(question.verdict, class_of(question.outcome));
+    return html + paragraph_html(question.reason) + paragraph_html(question.details, "minor");
+}
+
+std::string reviewed_task_html(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
+                               const Language& language) {
+    const practice::Exercise& exercise = assignment.exercises[task];
+    const TaskOutcome outcome = row.tasks[task].outcome;
+    std::string html = fmt::format("<section>\n<h2>{} <small class=\"{}\">{}</small></h2>\n",
+                                   escape_xml(numbered_title(assignment, task, language)), class_of(outcome),
+                                   escape_xml(task_result_text(exercise, row.tasks[task], language.catalog)));
+    if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
+        challenge != nullptr && !challenge->code.empty()) {
+        html += "<pre>";
+        for (std::size_t i = 0; i < challenge->code.size(); ++i)
+            html += fmt::format("{:2}  {}\n", i + 1, escape_xml(challenge->code[i]));
+        html += "</pre>\n";
+    }
+    const TaskReview review = review_task(assignment, row, task, language);
+    for (const std::string& finding : review.findings)
+        html += paragraph_html(finding);
+    for (const TaskReview::Question& question : review.questions)
+        html += reviewed_question_html(question, language.catalog);
+    std::string moves;
+    for (const std::string& move : review.moves)
+        moves += "<li>" + html_of(move, raft::kMaxNodes) + "</li>\n";
+    return html + (moves.empty() ? "" : "<ol>\n" + moves + "</ol>\n") + "</section>\n";
+}
+
+// The hash tells apart students whose stems are equal, and does not change when more hand-ins arrive.
+std::string feedback_file_name(const MarkRow& row) {
+    const Account& account = row.account;
+    if (account.platform == "moodle")
+        return fmt::format("{}_{}_assignsubmission_file_feedback.html", file_stem(account.name), account.id);
+    return fmt::format("{}-{:08x}.html",
+                       file_stem(row.student() + (account.id == row.student() ? "" : ' ' + account.id)),
+                       static_cast<std::uint32_t>(practice::hash_of_text(0, row.identity())));
+}
+
+} // namespace
+
+ExportedText feedback_page(const Marking& marking, std::size_t student, const Language& language) {
+    const practice::Assignment& assignment = *marking.assignment();
+    const std::vector<const MarkRow*> rows = marking.rows_of(student);
+    const std::string title =
+        lesson::strip_markup(localized_text(assignment.title, language.code)) + " · " + row_title(*rows.front());
+    std::string body;
+    for (const MarkRow* row : rows) {
+        if (row->status == MarkStatus::Duplicate) continue;
+        body += "<h1>" + escape_xml(title) + "</h1>\n";
+        if (row->status != MarkStatus::Marked) {
+            const std::string file = file::printable(row->file.substr(row->file.rfind('/') + 1));
+            body += "<p class=\"wrong\">" +
+                    escape_xml((file.empty() ? "" : file + ": ") + status_text(*row, language.catalog)) + "</p>\n";
+        }
+        if (const std::optional<int> total = total_points(assignment, *row)) {
+            body += paragraph_html(
+                "**" + score_text(*total, practice::detail::max_points(assignment), language.catalog) + "**");
+        }
+        for (std::size_t task = 0; task < row->tasks.size(); ++task)
+            body += reviewed_task_html(assignment, *row, task, language);
+    }
+    return {feedback_file_name(*rows.front()), html_document(language.code, title, kFeedbackCss, body)};
+}
+
+} // namespace app

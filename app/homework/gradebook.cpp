@@ -1,0 +1,192 @@
+#include "app/homework/gradebook.h"
+
+#include <fmt/format.h>
+#include <algorithm>
+#include <numeric>
+
+#include "raft/file/text/typed_text.h"
+#include "raft/practice/student_names.h"
+
+namespace app {
+namespace {
+
+using practice::detail::folded_name;
+
+std::optional<std::size_t> column_named(const Sheet& sheet, std::initializer_list<std::string_view> names) {
+    const std::vector<std::string>& header = sheet.records.front().cells;
+    for (std::size_t column = 0; column < header.size(); ++column) {
+        if (std::ranges::count(names, folded_name(header[column]), folded_name) > 0) return column;
+    }
+    return std::nullopt;
+}
+
+std::string trailing_digits(std::string_view cell) {
+    const std::string text = file::normalize_text(cell);
+    return text.substr(text.find_last_not_of("0123456789") + 1);
+}
+
+// The last point or comma is the decimal separator, as in Canvas's importer. Returns 0 for a text.
+double decimal_in(std::string_view cell) {
+    double digits = 0;
+    double divisor = 0;
+    for (const char c : folded_name(cell)) {
+        const bool is_separator = c == '.' || c == ',';
+        if (!is_separator && (c < '0' || c > '9')) return 0;
+        if (!is_separator) digits = 10 * digits + (c - '0');
+        divisor = is_separator ? 1 : 10 * divisor;
+    }
+    return digits / std::max(1.0, divisor);
+}
+
+// "Family, Given" and "given family" have the same key.
+std::string search_key(std::string_view text) {
+    std::string plain = file::normalize_text(text);
+    std::ranges::replace(plain, ',', ' ');
+    std::multiset<std::string> words;
+    for (const std::string_view word : file::split_at(plain, ' '))
+        words.insert(folded_name(word));
+    return std::accumulate(words.begin(), words.end(), std::string());
+}
+
+using AccountIndex = std::map<std::string, std::set<const Account*>>;
+
+const Account* only_match(const AccountIndex& index, const std::string& text) {
+    const auto found = text.empty() ? index.end() : index.find(search_key(text));
+    return found == index.end() || found->second.size() > 1 ? nullptr : *found->second.begin();
+}
+
+// The typed name counts only if nothing else names the student, because it may come from a copied file.
+const Account* listed_account(const AccountIndex& index, const MarkRow& row) {
+    if (row.account.id.empty() && row.account.name.empty()) return only_match(index, row.hand_in.student);
+    for (const std::string& text : {row.account.email, row.account.number, row.account.name}) {
+        if (const Account* account = only_match(index, text)) return account;
+    }
+    return nullptr;
+}
+
+} // namespace
+
+std::optional<Gradebook> Gradebook::recognize(const Sheet& sheet, const std::string& file) {
+    Gradebook book;
+    book.file_ = file;
+    book.sheet_ = sheet;
+    if (sheet.records.empty() || !(book.read_moodle() || book.read_canvas()) || book.students_.empty())
+        return std::nullopt;
+    return book;
+}
+
+// Moodle translates the headers. The columns are those of its mod/assign/gradingtable.php.
+bool Gradebook::read_moodle() {
+    const auto id = column_named(sheet_, {"Identifier", "识别码", "ID", "Identifiant", "Identificador"});
+    const auto maximum =
+        column_named(sheet_, {"Maximum grade", "最高成绩", "Bestwertung", "Note maximale", "Calificación máxima"});
+    const auto grade = maximum ? *maximum - 1 : column_named(sheet_, {"Grade", "成绩", "Bewertung", "Calificación"});
+    is_moodle_ =
+        id == 0U && maximum != 0U && grade && sheet_.records.size() > 1 && decimal_in(sheet_.records[1][0]) == 0;
+    if (!is_moodle_) return false;
+    grade_column_ = *grade;
+    const std::vector<ColumnKind> columns = column_kinds(sheet_.records.front());
+    for (std::size_t i = 1; i < sheet_.records.size(); ++i) {
+        const Sheet::Record& record = sheet_.records[i];
+        Account account = account_in_record(columns, record);
+        account.platform = "moodle";
+        account.id = trailing_digits(record[0]);
+        if (account.id.empty()) continue;
+        students_.push_back({account, i});
+        if (!problem_ && (!maximum || decimal_in(record[*maximum]) <= 0)) {
+            problem_ = {fmt::format("line {}", record.line),
+                        "has no maximum grade, expected an assignment whose grade type is Point"};
+        }
+    }
+    // The download then has the ids of groups, which may equal those of other participants.
+    if (column_named(sheet_, {"Group", "群组", "小组", "Gruppe", "Groupe", "Grupo"}))
+        problem_ = {"line 1", "has groups, expected an assignment that each student submits alone"};
+    return true;
+}
+
+// Canvas does not translate these words. The columns are those of its lib/gradebook_exporter.rb.
+bool Gradebook::read_canvas() {
+    const auto id = column_named(sheet_, {"ID"});
+    const auto section = column_named(sheet_, {"Section"});
+    if (!id || !section || column_named(sheet_, {"Student", "LastName"}) != 0U) return false;
+    const std::vector<ColumnKind> columns = column_kinds(sheet_.records.front());
+    for (std::size_t i = 1; i < sheet_.records.size(); ++i) {
+        const Sheet::Record& record = sheet_.records[i];
+        if (file::is_same_name(record[0], "Points Possible")) points_record_ = i;
+        Account account = account_in_record(columns, record);
+        account.platform = "canvas";
+        account.id = trailing_digits(record[*id]);
+        if (!account.id.empty()) students_.push_back({account, i});
+    }
+    return true;
+}
+
+std::vector<std::string> Gradebook::assignments() const {
+    std::vector<std::string> headers;
+    for (const std::string& header : sheet_.records.front().cells) {
+        if (!is_moodle_ && header.ends_with(')') && !trailing_digits(header.substr(0, header.size() - 1)).empty())
+            headers.push_back(header);
+    }
+    return headers;
+}
+
+std::string Gradebook::find_assignment(std::string_view name) const {
+    std::vector<std::string> found = assignments();
+    std::erase_if(found, [wanted = folded_name(name)](const std::string& header) {
+        return folded_name(header) != wanted && folded_name(header.substr(0, header.rfind('('))) != wanted;
+    });
+    return found.size() == 1 ? found.front() : "";
+}
+
+void Gradebook::match(std::vector<MarkRow>& rows) const {
+    AccountIndex by_id;
+    AccountIndex by_text;
+    for (const auto& [account, record] : students_) {
+        by_id.try_emplace(account.id, std::set{&account});
+        for (const std::string& text : {account.email, account.number, account.name})
+            by_text[search_key(text)].insert(&account);
+    }
+    std::set<std::string> present;
+    for (MarkRow& row : rows) {
+        const bool has_its_id = row.account.platform == students_.front().account.platform;
+        if (const Account* listed = has_its_id ? only_match(by_id, row.account.id) : listed_account(by_text, row)) {
+            const std::string name = listed->name.empty() ? row.account.name : listed->name;
+            row.account = *listed;
+            row.account.name = name;
+            present.insert(listed->id);
+        } else if (!row.tasks.empty()) {
+            row.flags.insert(MarkFlag::NotListed);
+        }
+    }
+    for (const Student& student : students_) {
+        if (present.insert(student.account.id).second)
+            rows.push_back({.account = student.account, .status = MarkStatus::Missing});
+    }
+}
+
+// Both importers take a decimal point in every language, while Moodle in English cuts a grade off at a comma.
+std::string Gradebook::filled(const std::map<std::string, double>& grades, const std::string& header,
+                              int max_points) const {
+    Sheet sheet = sheet_;
+    const std::size_t width = sheet.records.front().cells.size();
+    const std::size_t column = is_moodle_ ? grade_column_ : column_named(sheet, {header}).value_or(width);
+    for (Sheet::Record& record : sheet.records)
+        record.cells.resize(std::max({record.cells.size(), width, column + 1}));
+    const auto write = [&](std::size_t record, double points) {
+        sheet.records[record].cells[column] = fmt::format("{:.2f}", points);
+    };
+    if (column == width) {
+        if (points_record_ > 0) write(points_record_, max_points / 100.0);
+        sheet.records.front().cells[column] = header.find_first_of("=+-@") == 0 ? '\'' + header : header;
+    }
+    for (const auto& [account, record] : students_) {
+        const double maximum =
+            decimal_in(is_moodle_ ? sheet_.records[record][column + 1] : sheet_.records[points_record_][column]);
+        const bool is_excused = file::is_same_name(sheet_.records[record][column], "EX");
+        if (grades.contains(account.id) && !is_excused)
+            write(record, grades.at(account.id) * (maximum > 0 ? maximum : max_points / 100.0));
+    }
+    return write_csv(sheet);
+}
+
+} // namespace app

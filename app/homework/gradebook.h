@@ -1,0 +1,51 @@
+// Moodle's grading worksheet and Canvas's gradebook export: they list the class, and take its grades back.
+#pragma once
+
+#include "app/homework/accounts.h"
+
+namespace app {
+
+class Gradebook {
+  public:
+    // Returns nullopt if the sheet is neither.
+    static std::optional<Gradebook> recognize(const Sheet& sheet, const std::string& file);
+
+    const std::string& file() const { return file_; }
+    bool is_moodle() const { return is_moodle_; }
+    // Why it cannot be filled in.
+    const std::optional<file::Problem>& problem() const { return problem_; }
+
+    struct Student {
+        Account account;
+        std::size_t record = 0; // index in the sheet
+    };
+    const std::vector<Student>& students() const { return students_; }
+
+    // The headers of Canvas's assignments, such as "Week 3 (812)".
+    std::vector<std::string> assignments() const;
+    // Finds one of them by its header, or by its title if that is unique. Returns an empty string if there is none.
+    std::string find_assignment(std::string_view name) const;
+
+    // Gives each row the listed student's account, or flags it, and adds a row for each student who has none. A row
+    // from elsewhere belongs to the only student with its email, number or name.
+    void match(std::vector<MarkRow>& rows) const;
+
+    // Returns the CSV with these grades, each from 0 to 1 and keyed by the account's id, scaled to the platform's
+    // maximum. All other cells stay, and so does that of an excused student. For Canvas, `header` names the column; if
+    // it is new, it is worth `max_points` hundredths.
+    std::string filled(const std::map<std::string, double>& grades, const std::string& header, int max_points) const;
+
+  private:
+    bool read_moodle();
+    bool read_canvas();
+
+    std::string file_;
+    Sheet sheet_;
+    bool is_moodle_ = false;
+    std::optional<file::Problem> problem_;
+    std::vector<Student> students_;
+    std::size_t grade_column_ = 0;  // Moodle: the maximum is in the next one
+    std::size_t points_record_ = 0; // Canvas: the one with the maxima, or 0
+};
+
+} // namespace app

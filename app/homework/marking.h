@@ -1,0 +1,67 @@
+// Marks a class in small steps, so that the window can go on drawing. The command line takes the same steps.
+#pragma once
+
+#include <deque>
+
+#include "app/homework/download_reader.h"
+
+namespace app {
+
+class Marking {
+  public:
+    // Marks all hand-ins again.
+    void set_assignment(practice::Assignment assignment);
+    // What an earlier call has added does not get a second row.
+    void add(DownloadReader reader);
+    void add(Download download);
+    // Keeps only the assignment.
+    void clear();
+    // One of Gradebook::assignments(), or an empty string for a new column.
+    void choose_column(std::string header) { column_ = std::move(header); }
+    // Lets this row count instead of the other hand-ins of its student.
+    void choose_hand_in(std::size_t row);
+
+    bool is_busy() const { return !readers_.empty() || (assignment_ && !is_compared_); }
+    // Reads one file, marks one hand-in, or finally compares all.
+    void step();
+    std::size_t marked_count() const { return marked_count_; }
+    const std::vector<MarkRow>& received() const { return received_.rows; }
+
+    const practice::Assignment* assignment() const { return assignment_ ? &*assignment_ : nullptr; }
+    const Gradebook* gradebook() const { return received_.gradebook ? &*received_.gradebook : nullptr; }
+    bool can_fill_gradebook() const { return gradebook() != nullptr && !gradebook()->problem(); }
+
+    // The results are empty while it is busy, and without an assignment.
+    struct Results {
+        std::vector<MarkRow> rows;                        // sorted by student
+        std::vector<std::vector<std::size_t>> students;   // the rows of each known student
+        std::vector<practice::detail::TaskSummary> tasks; // by exercise
+        std::map<std::string, double> grades;             // for Gradebook::filled
+        std::vector<std::size_t> attention_first;         // all rows; missing students follow the other cases
+        std::size_t attention_count = 0;                  // of rows
+    };
+    const Results& results() const { return results_; }
+    const std::vector<MarkRow>& rows() const { return results_.rows; }
+    std::vector<const MarkRow*> rows_of(std::size_t student) const;
+
+    // The following functions require an assignment and a gradebook.
+    // Unless another was chosen, it is the one with the assignment's title. Empty: a new one.
+    std::string column() const;
+    std::string filled_gradebook(std::string_view language) const;
+
+  private:
+    void invalidate();
+    void identify_students(std::vector<MarkRow>& rows) const;
+    void compare();
+
+    std::optional<practice::Assignment> assignment_;
+    std::deque<DownloadReader> readers_;
+    Download received_;
+    std::size_t marked_count_ = 0; // of its rows
+    bool is_compared_ = false;
+    std::optional<std::string> column_;
+    std::set<std::string> superseded_; // each is a student and a hand-in
+    Results results_;
+};
+
+} // namespace app

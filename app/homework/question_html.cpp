@@ -1,0 +1,58 @@
+#include "app/homework/question_html.h"
+
+#include <algorithm>
+
+#include "app/framework/text/html_text.h"
+#include "app/practice/quiz_table.h"
+#include "render/format.h"
+#include "render/svg.h"
+
+namespace app {
+namespace {
+
+constexpr std::string_view kCommonCss = R"(
+body { font-family: Inter, Arial, "Liberation Sans", sans-serif; color: #000; background: #fff; }
+.logs { border-spacing: 2px; line-height: 1; }
+.logs th, .logs td { box-sizing: border-box; width: 24px; height: 19px; text-align: center; padding: 0; }
+.logs td { border: 1px solid #87929e; border-radius: 3px; font-weight: 700; }
+.logs thead th { font-size: .8em; font-weight: normal; height: 12px; })";
+
+} // namespace
+
+std::string html_document(const std::string& language, std::string_view title, std::string_view css,
+                          const std::string& body) {
+    return "<!doctype html>\n<html lang=\"" + language +
+           "\">\n<head>\n<meta charset=\"utf-8\">\n"
+           "<meta name=\"viewport\" content=\"width=device-width\">\n<title>" +
+           render::escape_xml(title) + "</title>\n<style>" + std::string(kCommonCss).append(css) + "</style>\n" +
+           symbol_style() + "\n</head>\n<body>\n" + body + "</body>\n</html>\n";
+}
+
+std::string paragraph_html(std::string_view text, const std::string& css_class) {
+    if (text.empty()) return {};
+    return (css_class.empty() ? "<p>" : "<p class=\"" + css_class + "\">") + html_of(text, raft::kMaxNodes) + "</p>\n";
+}
+
+render::TermTable printed_table_of(const practice::Quiz& quiz) {
+    render::TermTable table = table_of(quiz);
+    if (quiz.is_about_message() && !table.rows.back().match_index) table.rows.resize(1);
+    return table;
+}
+
+std::string table_html(const render::TermTable& table) {
+    std::size_t columns = 0;
+    std::string body;
+    for (const render::TermTable::Row& row : table.rows) {
+        columns = std::max(columns, row.terms.size());
+        body += "<tr><th>" + html_of(render::node_name(row.node), raft::kMaxNodes) + "</th>";
+        for (const raft::Term term : row.terms)
+            body += "<td class=\"" + term_class(term) + "\">" + std::to_string(term) + "</td>";
+        body += "</tr>\n";
+    }
+    std::string head = "<thead><tr><th></th>";
+    for (std::size_t index = 1; index <= columns; ++index)
+        head += "<th>" + std::to_string(index) + "</th>";
+    return "<table class=\"logs\">" + head + "</tr></thead>\n" + body + "</table>\n";
+}
+
+} // namespace app

@@ -1,0 +1,202 @@
+#include "app/homework/review.h"
+
+#include <fmt/format.h>
+#include <algorithm>
+
+#include "app/play/text/flaw_text.h"
+#include "app/practice/challenge_text.h"
+#include "app/practice/practice_text.h"
+#include "app/practice/quiz_table.h"
+#include "app/practice/quiz_text.h"
+#include "raft/practice/student_names.h"
+
+namespace app {
+namespace {
+
+using practice::detail::WrongAnswer;
+using render::Catalog;
+
+constexpr std::size_t kMaxShownBytes = 300;
+
+std::string status_key(MarkStatus status) {
+    return "marks." + std::string(practice::detail::kStatusNames[static_cast<std::size_t>(status)]);
+}
+
+std::string status_key(MarkFlag flag) {
+    return "marks." + std::string(practice::detail::kFlagNames[static_cast<std::size_t>(flag)]);
+}
+
+void review_questions(std::span<const practice::Quiz> quizzes, const practice::Answer& answer, const Catalog& catalog,
+                      TaskReview& review) {
+    std::string lost;
+    for (std::size_t i = 0; i < quizzes.size(); ++i) {
+        review.questions.push_back(
+            {review_answer(quizzes[i], i < answer.size() ? answer[i] : "", catalog), quizzes[i]});
+        if (review.questions.back().outcome != TaskOutcome::Right)
+            lost += (lost.empty() ? "" : ", ") + std::to_string(i + 1);
+    }
+    if (quizzes.size() > 1 && !lost.empty())
+        review.findings.push_back(catalog.fill("review.lost_in", {{"numbers", lost}}));
+}
+
+void review_challenge(const practice::Exercise& exercise, std::span<const std::string> answer, const Language& language,
+                      TaskReview& review) {
+    const Catalog& catalog = language.catalog;
+    const auto& challenge = std::get<lesson::Challenge>(exercise.task.what);
+    const std::optional<std::size_t> line =
+        answer.empty() ? std::nullopt : practice::read_line(challenge, answer.front());
+    practice::Attempt attempt(challenge, exercise.setup);
+    for (const std::string& word : answer.subspan(line ? 1 : 0)) {
+        const std::vector<practice::PlayerMove> moves = attempt.possible_moves();
+        const auto move = std::ranges::find(moves, word, practice::write_move);
+        if (move == moves.end()) break;
+        review.moves.push_back(move_text(*move, attempt, catalog));
+        attempt.play(word);
+    }
+    std::vector<std::string>& findings = review.findings;
+    const lesson::Texts& goal = challenge.goals.empty() ? challenge.violation : challenge.goals.back().text;
+    findings.push_back(
+        catalog.fill("practice.goal_is", {{"goal", goal.empty() ? std::string(catalog.get("practice.break_property"))
+                                                                : localized_text(goal, language.code)}}));
+    findings.emplace_back(catalog.get(attempt.is_solved()    ? "review.solved"
+                                      : review.moves.empty() ? "review.no_moves"
+                                                             : "review.unsolved"));
+    const auto line_text = [&](std::size_t number) {
+        return wrong_answer_text({WrongAnswer::Kind::Line, static_cast<int>(number)}, catalog);
+    };
+    if (!challenge.code.empty()) {
+        const std::size_t right = line && challenge.is_wrong_line(*line) ? *line : challenge.wrong_line;
+        findings.push_back(verdict_text(line ? line_text(*line) : "", line_text(right), catalog));
+    }
+    std::string named;
+    std::string made;
+    for (const raft::Mistake suspect : challenge.suspects) {
+        if (!answer.empty() && answer.back() == practice::write_suspect(suspect)) named = flaw_name(suspect, catalog);
+        if (exercise.setup.config.options.mistakes.contains(suspect)) made = flaw_name(suspect, catalog);
+    }
+    if (!made.empty()) findings.push_back(verdict_text(named, made, catalog));
+    // The text for a solved challenge describes the winning run.
+    const std::string lesson =
+        localized_text(attempt.is_solved() ? exercise.task.why : exercise.task.hint, language.code);
+    if (!lesson.empty())
+        findings.push_back(attempt.is_solved() ? lesson : catalog.fill("review.idea", {{"hint", lesson}}));
+}
+
+} // namespace
+
+std::string points_text(int hundredths) {
+    return fmt::format("{}", hundredths / 100.0);
+}
+
+std::string score_text(int hundredths, int max_hundredths, const Catalog& catalog) {
+    return catalog.fill("review.score", {{"points", points_text(hundredths)}, {"max", points_text(max_hundredths)}});
+}
+
+std::string_view outcome_text(TaskOutcome outcome, const Catalog& catalog) {
+    return catalog.get("review.outcome_" +
+                       std::string(practice::detail::kOutcomeNames[static_cast<std::size_t>(outcome)]));
+}
+
+std::string task_result_text(const practice::Exercise& exercise, const practice::detail::TaskMark& mark,
+                             const Catalog& catalog) {
+    std::string outcome(outcome_text(mark.outcome, catalog));
+    if (mark.outcome == TaskOutcome::Changed || exercise.points == 0) return outcome;
+    return fmt::format("{} · {} / {}", outcome, points_text(points_of(exercise, mark)), exercise.points);
+}
+
+std::string wrong_answer_text(const WrongAnswer& wrong, const Catalog& catalog) {
+    // In the order of WrongAnswer::Kind.
+    constexpr std::array kKeys{"review.said_yes",   "review.said_no",      "review.too_high",    "review.too_low",
+                               "review.extra_node", "review.missing_node", "review.goal_missed", "review.line"};
+    if (wrong.kind == WrongAnswer::Kind::Suspect) return flaw_name(static_cast<raft::Mistake>(wrong.value), catalog);
+    std::string text =
+        catalog.fill(kKeys[static_cast<std::size_t>(wrong.kind)], {{"number", std::to_string(wrong.value)}});
+    if (wrong.question == 0) return text;
+    return catalog.fill("review.in_question", {{"answer", text}, {"number", std::to_string(wrong.question)}});
+}
+
+std::string numbered_title(const practice::Assignment& assignment, std::size_t task, const Language& language) {
+    return std::to_string(task + 1) + ". " +
+           exercise_title(assignment.exercises[task], language.code, language.catalog);
+}
+
+std::string row_title(const MarkRow& row) {
+    std::string title = row.student().empty() ? row.place() : row.student();
+    if (!practice::detail::names_agree(title, row.account.name)) title += " · " + row.account.name;
+    return file::printable(title, kMaxShownBytes);
+}
+
+std::string status_text(const MarkRow& row, const Catalog& catalog) {
+    if (row.status == MarkStatus::Marked) return {};
+    std::string changed;
+    for (std::size_t i = 0; i < row.tasks.size(); ++i) {
+        if (row.tasks[i].outcome == TaskOutcome::Changed)
+            changed += (changed.empty() ? "" : ", ") + std::to_string(i + 1);
+    }
+    return catalog.fill(status_key(row.status), {{"tasks", changed}});
+}
+
+std::string note_text(const MarkRow& row, const Catalog& catalog) {
+    std::string note = status_text(row, catalog);
+    if (row.status == MarkStatus::TaskChanged) note.append(" ").append(catalog.get("marks.restore_task"));
+    for (const MarkFlag flag : row.flags) {
+        note += note.empty() ? "" : " ";
+        note += catalog.fill(status_key(flag), {{"file", file::printable(row.other_file, kMaxShownBytes)},
+                                                {"typed", file::printable(row.hand_in.student, kMaxShownBytes)}});
+    }
+    return note;
+}
+
+std::string short_note_text(const MarkRow& row, const Catalog& catalog) {
+    std::string note(row.status == MarkStatus::Marked ? "" : catalog.get(status_key(row.status) + ".short"));
+    for (const MarkFlag flag : row.flags)
+        note.append(note.empty() ? "" : " · ").append(catalog.get(status_key(flag) + ".short"));
+    return note;
+}
+
+std::string verdict_text(const std::string& given, const std::string& right, const Catalog& catalog) {
+    return catalog.fill(given.empty()    ? "review.no_answer"
+                        : given == right ? "review.right_answer"
+                                         : "review.wrong_answer",
+                        {{"given", given}, {"right", right}});
+}
+
+AnswerReview review_answer(const practice::Quiz& quiz, const std::string& given, const Catalog& catalog) {
+    const bool is_offered = practice::detail::is_offered(quiz, given);
+    const std::string shown = is_offered ? choice_text(quiz, given, catalog) : given.empty() ? "" : "?";
+    return {given.empty()           ? TaskOutcome::Unanswered
+            : given == quiz.correct ? TaskOutcome::Right
+                                    : TaskOutcome::Wrong,
+            verdict_text(shown, choice_text(quiz, quiz.correct, catalog), catalog),
+            quiz_reason(quiz, catalog, is_offered ? given : ""), quiz_details(quiz, catalog)};
+}
+
+TaskReview review_task(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
+                       const Language& language) {
+    const practice::Exercise& exercise = assignment.exercises[task];
+    const practice::Answer& answer = row.answer_to(exercise);
+    const TaskOutcome outcome = row.tasks[task].outcome;
+    TaskReview review;
+    if (exercise.points == 0) review.findings.emplace_back(language.catalog.get("review.dropped"));
+    if (outcome == TaskOutcome::Illegal) review.findings.emplace_back(language.catalog.get("marks.illegal_move"));
+    if (outcome == TaskOutcome::Changed) {
+        review.findings.emplace_back(language.catalog.get("review.changed"));
+    } else if (std::holds_alternative<lesson::Challenge>(exercise.task.what)) {
+        review_challenge(exercise, answer, language, review);
+    } else {
+        review_questions(practice::quizzes_of(assignment, exercise, row.hand_in.student), answer, language.catalog,
+                         review);
+    }
+    return review;
+}
+
+std::string review_text(const TaskReview& review, const Catalog& catalog) {
+    std::string text;
+    for (const std::string& finding : review.findings)
+        text += finding + '\n';
+    for (const TaskReview::Question& question : review.questions)
+        text += question_as_text(question.quiz, catalog) + '\n' + question.verdict + '\n' + question.reason + '\n';
+    return lesson::strip_markup(text);
+}
+
+} // namespace app

@@ -1,0 +1,62 @@
+// What a teacher and a student are told about a mark. The window and the feedback pages show the same.
+#pragma once
+
+#include "app/framework/text/languages.h"
+#include "app/homework/accounts.h"
+
+namespace app {
+
+using practice::detail::TaskOutcome;
+
+// "0.5" for 50.
+std::string points_text(int hundredths);
+// "0.5 of 2 points".
+std::string score_text(int hundredths, int max_hundredths, const render::Catalog& catalog);
+std::string_view outcome_text(TaskOutcome outcome, const render::Catalog& catalog);
+// "partly right · 0.5 / 1".
+std::string task_result_text(const practice::Exercise& exercise, const practice::detail::TaskMark& mark,
+                             const render::Catalog& catalog);
+std::string wrong_answer_text(const practice::detail::WrongAnswer& wrong, const render::Catalog& catalog);
+// "3. Who can be elected?"
+std::string numbered_title(const practice::Assignment& assignment, std::size_t task, const Language& language);
+
+// The following texts may contain what a student has typed, so they have no markup.
+
+// The student, with the platform's name if a number was typed, or else the file.
+std::string row_title(const MarkRow& row);
+// Empty if the row is simply marked.
+std::string status_text(const MarkRow& row, const render::Catalog& catalog);
+// The status and the flags, in sentences and in a few words. They are for the teacher only.
+std::string note_text(const MarkRow& row, const render::Catalog& catalog);
+std::string short_note_text(const MarkRow& row, const render::Catalog& catalog);
+
+// The texts of a review have **bold** words.
+struct AnswerReview {
+    TaskOutcome outcome = TaskOutcome::Unanswered;
+    std::string verdict; // the given and the right answer
+    std::string reason;
+    std::string details;
+};
+
+// `given` is empty if there is no answer.
+std::string verdict_text(const std::string& given, const std::string& right, const render::Catalog& catalog);
+// It may run the engine.
+AnswerReview review_answer(const practice::Quiz& quiz, const std::string& given, const render::Catalog& catalog);
+
+struct TaskReview {
+    struct Question : AnswerReview {
+        practice::Quiz quiz;
+    };
+    std::vector<std::string> findings;
+    std::vector<Question> questions;
+    std::vector<std::string> moves; // of a challenge, up to the first illegal one
+};
+
+// Requires a row with points. It runs the engine.
+TaskReview review_task(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
+                       const Language& language);
+
+// As plain text, for Gradescope and for screen readers.
+std::string review_text(const TaskReview& review, const render::Catalog& catalog);
+
+} // namespace app

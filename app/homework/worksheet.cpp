@@ -1,0 +1,236 @@
+#include "app/homework/worksheet.h"
+
+#include <fmt/format.h>
+#include <algorithm>
+
+#include "app/framework/text/html_text.h"
+#include "app/framework/text/text_analysis.h"
+#include "app/homework/question_html.h"
+#include "app/practice/practice_text.h"
+#include "app/practice/quiz_text.h"
+#include "raft/file/text/typed_text.h"
+#include "render/sentence.h"
+#include "render/svg.h"
+
+namespace app {
+namespace {
+
+using render::escape_xml;
+
+// Chromium does not add a blank page for "break-before: right", so the pages are laid out here. The sizes are in CSS
+// pixels, and must agree with the style sheet.
+constexpr float kFontSize = 12;
+constexpr float kLineHeight = 17;
+constexpr float kParagraphGap = 3;
+constexpr float kBlockGap = 10;
+constexpr float kTableRowHeight = 21;
+constexpr float kColumnWidth = 325;  // of 340, since the browser's font may be wider
+constexpr float kColumnHeight = 900; // of 920 on Letter
+
+constexpr std::string_view kWorksheetCss = R"(
+@page { margin: 12mm; }
+body { width: 700px; margin: 0 auto; font-size: 12px; line-height: 17px; }
+section + section { break-before: page; }
+@media screen { section { margin: 40px 0; } }
+header { display: flex; align-items: baseline; height: 32px; line-height: 26px; margin-bottom: 10px; border-bottom: 1px solid #87929e; white-space: pre; }
+h1 { display: flex; min-width: 0; margin: 0 auto 0 0; padding-right: 20px; font-size: 14px; }
+h1 span { overflow: hidden; text-overflow: ellipsis; }
+.blank { flex: none; width: 200px; margin-right: 14px; border-bottom: 1px solid #000; }
+.columns { display: grid; grid-template-columns: 340px 340px; gap: 20px; }
+.block { break-inside: avoid; padding-bottom: 10px; }
+p, .logs { margin: 0 0 3px; }
+.choice { margin-right: 10px; white-space: nowrap; }
+.answers { width: 100%; border-collapse: collapse; text-align: center; line-height: 1.3; }
+.answers td, .answers th { border: 1px solid #87929e; padding: .1em .2em; }
+)";
+
+// Stays in one column.
+struct Block {
+    std::string html;
+    float height = kBlockGap;
+
+    // `text` takes as much space as the HTML.
+    void add(const std::string& paragraph, std::string_view text) {
+        if (text.empty()) return;
+        const render::Paragraph layout =
+            render::layout_sentence(text_runs(text), raft::kMaxNodes, kFontSize, kColumnWidth);
+        html += paragraph;
+        height += kLineHeight * static_cast<float>(layout.line_count) + kParagraphGap;
+    }
+    void add(std::string_view text) { add(paragraph_html(text), text); }
+    void add_without_symbols(std::string_view text) { add("<p>" + html_of(text) + "</p>\n", text); }
+    void add(const render::TermTable& table) {
+        html += table_html(table);
+        height += kTableRowHeight * static_cast<float>(table.rows.size() + 1);
+    }
+};
+
+struct PaperTask {
+    const practice::Exercise* exercise;
+    std::vector<practice::Quiz> quizzes;
+};
+
+std::vector<PaperTask> tasks_of_sheet(const practice::Assignment& assignment, int sheet) {
+    std::vector<PaperTask> tasks;
+    for (const practice::Exercise& exercise : assignment.exercises) {
+        auto quizzes = practice::quizzes_of(assignment, exercise, "worksheet " + std::to_string(sheet));
+        if (!quizzes.empty()) tasks.push_back({&exercise, std::move(quizzes)});
+    }
+    return tasks;
+}
+
+// In a sequence of messages, the state before a later one would give away answers, so paper shows only the first.
+void add_situation(Block& block, std::span<const practice::Quiz> quizzes, std::size_t index,
+                   const render::Catalog& catalog) {
+    const practice::Quiz& quiz = quizzes[index];
+    const std::vector<std::string> facts = quiz_facts(quiz, catalog);
+    const bool is_sequence = quiz.case_id.empty();
+    if (is_sequence && index > 0) {
+        if (quiz.message != quizzes[index - 1].message) block.add(facts.back());
+        return;
+    }
+    if (is_sequence && quiz.message != quizzes.back().message) block.add(catalog.get("sheet.in_order"));
+    const render::TermTable table = printed_table_of(quiz);
+    if (table.rows.back().match_index) block.add(catalog.get("quiz.legend_leader"));
+    block.add(table);
+    for (const std::string& fact : facts)
+        block.add(fact);
+}
+
+void add_choices(Block& block, const practice::Quiz& quiz, const render::Catalog& catalog) {
+    std::string html;
+    std::string stand_in;
+    for (const std::string& choice : quiz.choices) {
+        const std::string text = choice_text(quiz, choice, catalog);
+        html += "<span class=\"choice\">☐ " + escape_xml(text) + "</span> ";
+        stand_in += "MM" + text + "i ";
+    }
+    block.add("<p>" + html + "</p>\n", stand_in);
+}
+
+std::vector<Block> blocks_of(const practice::Assignment& assignment, std::span<const PaperTask> tasks, bool is_key,
+                             const Language& language) {
+    const render::Catalog& catalog = language.catalog;
+    const bool is_weighted =
+        std::ranges::any_of(tasks, [](const PaperTask& task) { return task.exercise->points != 1; });
+    std::vector<Block> blocks;
+    const std::string instructions = is_key ? "" : localized_text(assignment.instructions, language.code);
+    for (const std::string_view line : file::split_at(instructions, '\n')) {
+        if (!line.empty()) blocks.emplace_back().add_without_symbols(line);
+    }
+    blocks.emplace_back().add(catalog.get("quiz.legend"));
+    for (std::size_t task = 0; task < tasks.size(); ++task) {
+        const auto& [exercise, quizzes] = tasks[task];
+        for (std::size_t i = 0; i < quizzes.size(); ++i) {
+            Block& block = blocks.emplace_back();
+            std::string heading = fmt::format("**{}.{} {}**", task + 1, quizzes.size() > 1 ? std::to_string(i + 1) : "",
+                                              exercise_title(*exercise, language.code, catalog));
+            if (is_weighted && i == 0) heading += " · " + worth_text(exercise->points, catalog);
+            block.add_without_symbols(heading);
+            add_situation(block, quizzes, i, catalog);
+            block.add(quiz_question(quizzes[i], catalog));
+            if (is_key) {
+                block.add("**" + choice_text(quizzes[i], quizzes[i].correct, catalog) + "** – " +
+                          quiz_reason(quizzes[i], catalog));
+                block.add(quiz_details(quizzes[i], catalog));
+            } else {
+                add_choices(block, quizzes[i], catalog);
+            }
+        }
+    }
+    return blocks;
+}
+
+std::vector<std::string> columns_of(std::span<const Block> blocks) {
+    std::vector<std::string> columns;
+    float space = 0;
+    for (const Block& block : blocks) {
+        if (block.height > space) {
+            columns.emplace_back();
+            space = kColumnHeight;
+        }
+        columns.back() += "<div class=\"block\">" + block.html + "</div>\n";
+        space -= block.height;
+    }
+    return columns;
+}
+
+std::string page_html(std::string_view title, std::string_view subtitle, std::string_view corner,
+                      std::string_view contents) {
+    return fmt::format("<section>\n<header><h1><span>{}</span> · {}</h1>{}</header>\n{}</section>\n", escape_xml(title),
+                       escape_xml(subtitle), corner, contents);
+}
+
+std::string sheet_html(std::string_view title, int sheet, std::vector<std::string> columns, bool is_key,
+                       const render::Catalog& catalog) {
+    std::size_t pages = (columns.size() + 1) / 2;
+    if (!is_key) pages += pages % 2;
+    columns.resize(2 * pages);
+    if (columns[2 * pages - 2].empty()) columns[2 * pages - 2] = paragraph_html(catalog.get("sheet.working"));
+    const std::string name = is_key ? "" : escape_xml(catalog.get("sheet.name")) + " <span class=\"blank\"></span>";
+    std::string html;
+    for (std::size_t page = 0; page < pages; ++page) {
+        html +=
+            page_html(title, catalog.fill(is_key ? "sheet.key" : "sheet.variant", {{"number", std::to_string(sheet)}}),
+                      fmt::format("{}{}/{}", name, page + 1, pages),
+                      fmt::format("<div class=\"columns\"><div>\n{}</div><div>\n{}</div></div>\n", columns[2 * page],
+                                  columns[2 * page + 1]));
+    }
+    return html;
+}
+
+std::string answer_row(int sheet, std::span<const PaperTask> tasks, const render::Catalog& catalog) {
+    std::string html = fmt::format("<tr><th>{}</th>", sheet);
+    for (const PaperTask& task : tasks) {
+        std::string answers;
+        for (const practice::Quiz& quiz : task.quizzes) {
+            answers += answers.empty() ? "" : ", ";
+            answers +=
+                quiz.kind == practice::Quiz::Kind::Electable ? quiz.correct : choice_text(quiz, quiz.correct, catalog);
+        }
+        html += "<td>" + escape_xml(answers) + "</td>";
+    }
+    return html + "</tr>\n";
+}
+
+// The text shrinks to fit one page, as long as it stays legible.
+std::string answer_table(const std::string& rows, int sheets, std::size_t tasks, const render::Catalog& catalog) {
+    constexpr float kMinFontSize = 8;
+    const float fitting = std::min(kColumnHeight / (1.7F * static_cast<float>(sheets + 1)),
+                                   2 * kColumnWidth / (3.2F * static_cast<float>(tasks + 1)));
+    std::string head = "<th>" + escape_xml(catalog.get("sheet.column")) + "</th>";
+    for (std::size_t task = 1; task <= tasks; ++task)
+        head += fmt::format("<th>{}.</th>", task);
+    return fmt::format(
+        "<table class=\"answers\" style=\"font-size: {:.1f}px\">\n<thead><tr>{}</tr></thead>\n{}</table>\n",
+        std::clamp(fitting, kMinFontSize, kFontSize), head, rows);
+}
+
+} // namespace
+
+bool has_paper_questions(const practice::Assignment& assignment) {
+    return std::ranges::any_of(assignment.exercises, [](const practice::Exercise& exercise) {
+        return !std::holds_alternative<lesson::Challenge>(exercise.task.what);
+    });
+}
+
+std::string worksheets_html(const practice::Assignment& assignment, int variants, bool is_key,
+                            const Language& language) {
+    const render::Catalog& catalog = language.catalog;
+    const std::string title = lesson::strip_markup(localized_text(assignment.title, language.code));
+    std::string body;
+    std::string answers;
+    std::vector<PaperTask> tasks;
+    for (int sheet = 1; sheet <= variants; ++sheet) {
+        tasks = tasks_of_sheet(assignment, sheet);
+        body += sheet_html(title, sheet, columns_of(blocks_of(assignment, tasks, is_key, language)), is_key, catalog);
+        answers += answer_row(sheet, tasks, catalog);
+    }
+    if (is_key) {
+        body.insert(0, page_html(title, catalog.get("sheet.all_answers"), "",
+                                 answer_table(answers, variants, tasks.size(), catalog)));
+    }
+    return html_document(language.code, title, kWorksheetCss, body);
+}
+
+} // namespace app

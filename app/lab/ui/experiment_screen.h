@@ -1,0 +1,88 @@
+// The screen of one experiment: a prediction, then the settings beside the plot and one trial, then the conclusion.
+#pragma once
+
+#include "app/framework/cached.h"
+#include "app/framework/ui/screen.h"
+#include "app/lab/laboratory.h"
+
+namespace app {
+
+// Shows the view that a link describes (lab_view.h), without asking for a prediction.
+struct ApplyLabParameters : ScreenAction {
+    std::string parameters;
+};
+
+class ExperimentScreen final : public Screen {
+  public:
+    // `item` is what the experiment is in the course; it is null for a teacher's own.
+    ExperimentScreen(const Workspace& workspace, lab::Experiment experiment, const CourseItem* item);
+
+    std::string place() const override { return "lab"; }
+    std::string title() const override { return text_of(lab_.experiment().title); }
+    std::string spoken_text() const override;
+    ShareLink link() const override;
+    std::string address() const override;
+    const CourseItem* item() const override { return item_; }
+    bool is_finished() const override { return part_ == Part::Conclusion; }
+    void tick(const Style& style, double seconds) override;
+    double seconds_until_change() const override;
+    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    void menu_items(const Style& style, const PanelContext& context, Actions& actions) const override;
+    bool apply(const Action& action, Actions& consequences) override;
+    std::string picture_name() const override { return has_plot() ? lab_.experiment().id : ""; }
+    render::Scene picture(const Style& style, render::Rect area) const override;
+
+    const Laboratory& laboratory() const { return lab_; }
+    const LabPlot& plot() const { return plot_.value(); } // as last drawn
+
+  private:
+    // A large window shows the settings together with one of the last two.
+    enum class Part : std::uint8_t { Prediction, Settings, Trial, Conclusion };
+    struct ShowPart : ScreenAction {
+        Part part;
+    };
+    struct ShowView : ScreenAction {
+        LabView view;
+        bool fits_axis = false; // it is no variation of the previous view, so the axis need not cover that one
+    };
+    struct Predict : ScreenAction {
+        std::optional<std::size_t> choice; // nullopt: only reveal the answer
+    };
+    struct SaveTrials : ScreenAction {};
+    struct CopyLink : ScreenAction {};
+
+    std::string text_of(const lesson::Texts& texts) const {
+        return localized_text(texts, workspace().settings.language);
+    }
+    bool has_plot() const { return part_ != Part::Prediction && !lab_.refusal(); }
+    std::string result_text() const;
+    void go_forward(Actions& actions) const;
+    void go_back();
+    void select(const TrialId& trial, Actions& actions) const;
+
+    void draw_prediction(const Style& style, Actions& actions) const;
+    void draw_settings(const Style& style, Actions& actions) const;
+    void draw_save_buttons(const Style& style, const PanelContext& context, Actions& actions) const;
+    void draw_verdict(const Style& style) const;
+    void draw_confidence(const Style& style) const;
+    void draw_heading(const Style& style, bool is_compact, Actions& actions) const;
+    void draw_plot(const Style& style, float height, Actions& actions);
+    void draw_trial(const Style& style, bool is_compact, Actions& actions) const;
+    void draw_conclusion(const Style& style, const PanelContext& context, Actions& actions) const;
+    void draw_wide(const Style& style, const PanelContext& context, Actions& actions);
+    void draw_compact(const Style& style, const PanelContext& context, Actions& actions);
+
+    Laboratory lab_;
+    const CourseItem* item_;
+    Part part_;
+    std::optional<Predict> prediction_; // once it is made
+
+    // While a slider is dragged or trials are running, the browser's address is not updated.
+    bool is_settled_ = false;
+    std::string settled_parameters_;
+    Cached<std::pair<std::uint64_t, std::string>, LabPlot> plot_; // by version and language
+    // As settings change, the axis only grows. A new scale would move the curve back and hide what the change did.
+    bool keeps_axis_ = false;
+};
+
+} // namespace app

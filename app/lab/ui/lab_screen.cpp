@@ -1,0 +1,22 @@
+#include "app/lab/ui/lab_screen.h"
+
+#include "app/framework/ui/cards.h"
+#include "app/framework/ui/menu_items.h"
+
+namespace app {
+
+ScreenLayout LabScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
+    Actions measure;
+    append(measure, outcome_of(Command::MeasureCluster, command_state(context)));
+    draw_column(style, "###lab", kPageWidth, [&] {
+        page_heading(style, "place.lab");
+        topic_sections(style, context.course, topic(), actions);
+        card_grid(
+            style, context.course, style.text("lab.own"),
+            {tool_card(style, "lab.own_cluster", measure), tool_card(style, "lab.open", {ShowDialog{Dialog::Open}})},
+            actions);
+    });
+    return {};
+}
+
+} // namespace app

@@ -1,0 +1,17 @@
+// The place "Lab": the list of experiments.
+#pragma once
+
+#include "app/framework/ui/screen.h"
+
+namespace app {
+
+class LabScreen final : public Screen {
+  public:
+    using Screen::Screen;
+
+    std::string place() const override { return "lab"; }
+    const Topic* topic() const override { return workspace().course.topic("experiments"); }
+    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+};
+
+} // namespace app

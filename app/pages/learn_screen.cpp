@@ -1,0 +1,181 @@
+#include "app/pages/learn_screen.h"
+
+#include <imgui_internal.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/framework/ui/cards.h"
+#include "app/framework/ui/rich_text.h"
+#include "app/framework/ui/widgets.h"
+#include "app/pages/core_path_card.h"
+#include "app/play/commands/cluster_commands.h"
+#include "app/play/ui/stage/stage_gesture.h"
+
+namespace app {
+namespace {
+
+struct PlayWithCluster : ScreenAction {};
+
+std::string continue_text(const Style& style, const Workspace& workspace, const CourseItem& item) {
+    const std::size_t step = item.kind == ItemKind::Lesson ? workspace.lessons.resume_step(item.id) : 0;
+    return style.catalog.fill(
+        step > 0 ? "course.continue_at" : "course.continue",
+        {{"title", workspace.course.title(item, workspace.language())}, {"step", std::to_string(step + 1)}});
+}
+
+// After the end of the core path, the main button offers its last item again.
+const CourseItem* item_of_main_button(const Course& course) {
+    if (const CourseItem* item = course.position_on_path()) return item;
+    const std::vector<const CourseItem*> path = course.core_path().items();
+    return path.empty() ? course.find(item_key(ItemKind::Lesson, kFirstLesson)) : path.back();
+}
+
+std::string main_button_text(const Style& style, const Workspace& workspace) {
+    const CourseItem* item = item_of_main_button(workspace.course);
+    if (item == nullptr || (item->id == kFirstLesson && workspace.lessons.progress().find(kFirstLesson) == nullptr))
+        return std::string(style.text("course.start"));
+    if (!workspace.course.is_done(*item)) return continue_text(style, workspace, *item);
+    return style.catalog.fill("course.again", {{"title", workspace.course.title(*item, workspace.language())}});
+}
+
+// Offers what the user has left unfinished beside the core path, and the run of the last session.
+std::vector<std::pair<std::string, Action>> ways_to_continue(const Style& style, const Workspace& workspace) {
+    std::vector<std::pair<std::string, Action>> ways;
+    if (const CourseItem* item = workspace.course.detour()) {
+        ways.emplace_back(continue_text(style, workspace, *item) + " ▸###continue_detour",
+                          workspace.course.action_to_open(*item));
+    }
+    if (workspace.autosave.offered() != nullptr)
+        ways.emplace_back(style.imgui_label("course.last_run", "continue_last"), ContinueLastRun{});
+    return ways;
+}
+
+void topics_heading(const Style& style, const Workspace& workspace, Actions& actions) {
+    {
+        const TextStyle text_style(style, kTitle, render::Weight::Bold);
+        ImGui::AlignTextToFramePadding();
+        text_colored(style.text("course.topics"), style.theme.text);
+    }
+    float right = ImGui::GetCursorPosX() + ImGui::GetContentRegionAvail().x;
+    const float left = ImGui::GetItemRectMax().x + style.em;
+    for (const auto& [label, action] : ways_to_continue(style, workspace)) {
+        right -= button_width(style, label);
+        if (right > left) ImGui::SameLine(right);
+        const std::size_t id = label.rfind("###");
+        if (right > left ? ImGui::Button(label.c_str()) : list_row(style, {label.substr(id + 3), label.substr(0, id)}))
+            actions.push_back(action);
+        right -= style.em / 2;
+    }
+}
+
+} // namespace
+
+LearnScreen::LearnScreen(const Workspace& workspace) : Screen(workspace), cluster_({}) {
+    constexpr sim::Time kAfterFirstElection = 400 * sim::kMillisecond;
+    cluster_.apply(GoTo{kAfterFirstElection});
+}
+
+// Without a graphics card, drawing the cluster takes a whole core. So it stops when nobody seems to be there.
+bool LearnScreen::is_resting() const {
+    constexpr double kSecondsUntilRest = 60;
+    return seconds_without_input_ >= kSecondsUntilRest;
+}
+
+// With less motion, the cluster waits for the first click.
+bool LearnScreen::is_running() const {
+    const bool is_wanted = !workspace().settings.reduced_motion || cluster_.undo_history().can_undo();
+    return is_wanted && !is_resting() && workspace().view_state.dialog == Dialog::None;
+}
+
+void LearnScreen::tick(const Style& /*style*/, double seconds) {
+    const bool has_input = !ImGui::GetCurrentContext()->InputEventsTrail.empty();
+    seconds_without_input_ = has_input ? 0 : seconds_without_input_ + seconds;
+    if (is_running()) cluster_.tick(seconds);
+}
+
+bool LearnScreen::apply(const Action& action, Actions& consequences) {
+    if (const auto* inputs = action.get_if<ApplyInputs>()) {
+        cluster_.apply(*inputs);
+    } else if (action.get_if<ContinueLesson>() != nullptr) {
+        const Course& course = workspace().course;
+        if (const CourseItem* item = item_of_main_button(course)) consequences.push_back(course.action_to_open(*item));
+    } else if (action.get_if<PlayWithCluster>() != nullptr) {
+        consequences.emplace_back(PlayOn{cluster_.run().config(), current_inputs(cluster_.scenario()), cluster_.now()});
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void LearnScreen::draw_cluster(const Style& style, ImVec2 size, Actions& actions) {
+    const sim::World& world = cluster_.world();
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const bool is_clicked = ImGui::InvisibleButton("###cluster", size);
+    const render::Point mouse{ImGui::GetIO().MousePos.x, ImGui::GetIO().MousePos.y};
+    render::View view = plain_view(style);
+    view.reduced_motion = style.reduced_motion;
+    view.visible = {.values = false, .logs = false, .clients = false, .client_column = false, .log_space = false};
+    if (ImGui::IsItemHovered()) view.hovered = render::hit_test(stage_, mouse, style.touch_size);
+    stage_ = render::stage_scene(world, view, {corner.x, corner.y, size.x, size.y}, node_positions_);
+    std::erase_if(stage_.hits,
+                  [](const auto& hit) { return std::holds_alternative<render::MessageTarget>(hit.target); });
+    if (view.hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    const render::Target target = view.hovered.value_or(render::TimeTarget{});
+    if (const auto* link = std::get_if<render::LinkTarget>(&target)) {
+        if (style.touch_size <= 0) draw_link_tool(style, world, *link, mouse, stage_);
+        if (is_clicked) actions.emplace_back(ApplyInputs{toggle_link(world, link->from, link->to)});
+    } else if (const auto* node = std::get_if<render::NodeTarget>(&target); node != nullptr && is_clicked) {
+        actions.emplace_back(ApplyInputs{kill_or_restart(world, {node->node})});
+    }
+    render::paint(stage_, *ImGui::GetWindowDrawList(), style.fonts, {0, 0});
+}
+
+void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
+    constexpr float kHeadlineWidth = 15.6F; // in multiples of its text size
+    const bool stacks = is_stacked(style);
+    const float width = std::round(ImGui::GetContentRegionAvail().x * (stacks ? 1 : 0.52F));
+    const float height = std::round(std::clamp(ImGui::GetWindowHeight() - style.em * 30, style.em * 19, style.em * 44));
+    const ImVec2 corner = ImGui::GetCursorPos();
+    if (!stacks) ImGui::SetCursorPosY(corner.y + std::round(height / 2 - style.em * 9));
+    {
+        const TextStyle text_style(style, width / kHeadlineWidth / style.em, render::Weight::Bold);
+        text_wrapped(style.text("place.learn.about"), style.theme.text, width);
+    }
+    const TextStyle text_style(style, width < style.em * 36 ? kNormal : kTitle);
+    ImGui::Spacing();
+    const bool waits = is_resting() || (style.reduced_motion && !cluster_.undo_history().can_undo());
+    text_wrapped(style.text(waits ? "course.cluster_waits" : "course.cluster_runs"), style.theme.muted_text, width);
+    text_wrapped(style.text("course.click_cluster"), style.theme.muted_text, width);
+    stacks ? draw_cluster(style, {width, std::min(width * 0.66F, height)}, actions) : ImGui::Dummy({0, style.em / 2});
+    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
+                        {ImGui::GetFontSize(), std::max(style.em * 0.9F, ImGui::GetStyle().FramePadding.y)});
+    const std::string arrow = " ▸";
+    const std::string text = ellipsize(main_button_text(style, workspace()), width - button_width(style, arrow));
+    if (primary_button(style, (text + arrow + "###continue_path").c_str())) actions.emplace_back(ContinueLesson{});
+    const std::string play = style.imgui_label("course.play", "play_with_cluster");
+    if (ImGui::GetItemRectSize().x + style.em + button_width(style, play) <= width) ImGui::SameLine();
+    if (ImGui::Button(play.c_str())) actions.emplace_back(PlayWithCluster{});
+    ImGui::PopStyleVar();
+    if (stacks) return;
+    const float text_height = ImGui::GetCursorPosY() - corner.y;
+    ImGui::SetCursorPos({corner.x + width, corner.y - style.em});
+    draw_cluster(style, {ImGui::GetContentRegionAvail().x, std::max(height, text_height) + style.em}, actions);
+}
+
+ScreenLayout LearnScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
+    draw_column(style, "###learn", kPageWidth, [&] {
+        unfinished_homework_rows(style, workspace().practice, 1, actions);
+        if (!workspace().practice.unfinished_homework().empty()) ImGui::Dummy({0, style.em}); // the cluster reaches up
+        draw_introduction(style, actions);
+        core_path_card(style, context.course, actions);
+        topics_heading(style, workspace(), actions);
+        std::vector<Card> cards = topic_cards(style, context.course, place());
+        for (std::size_t i = 0; i < cards.size(); ++i)
+            cards[i].title.insert(0, std::to_string(i + 1) + " ");
+        card_grid(style, context.course, "", cards, actions);
+    });
+    return {};
+}
+
+} // namespace app

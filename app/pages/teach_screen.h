@@ -1,0 +1,19 @@
+// Teach: lecture plans, homework, and material for slides.
+#pragma once
+
+#include "app/framework/ui/cards.h"
+#include "app/framework/ui/screen.h"
+
+namespace app {
+
+class TeachScreen final : public Screen {
+  public:
+    using Screen::Screen;
+    std::string place() const override { return "teach"; }
+    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+};
+
+// The palette finds these too.
+std::vector<Card> homework_cards(const Style& style, const PanelContext& context);
+
+} // namespace app

@@ -1,0 +1,38 @@
+#include "app/pages/your_raft_screen.h"
+
+#include <imgui_stdlib.h>
+
+#include "app/framework/ui/cards.h"
+#include "raft/sim/capabilities.h"
+
+namespace app {
+
+YourRaftScreen::YourRaftScreen(const Workspace& workspace) : Screen(workspace) {
+    const CourseItem* sample = workspace.course.find("trace=two-leaders");
+    const auto text = read_text_file(sample == nullptr ? "" : sample->path);
+    if (const auto* lines = std::get_if<std::string>(&text)) example_ = *lines;
+}
+
+ScreenLayout YourRaftScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
+    draw_column(style, "###your_raft", kPageWidth, [&] {
+        page_heading(style, "place.your-raft");
+        topic_sections(style, context.course, topic(), actions);
+        std::vector ways{tool_card(style, "trace.open", {ShowDialog{Dialog::Open}}),
+                         tool_card(style, "trace.paste", {PasteRun{}})};
+        if (!sim::Capabilities(context.world).can_simulate())
+            ways.push_back(tool_card(style, "trace.last", {ShowRun{}}));
+        card_grid(style, context.course, style.text("trace.yours"), ways, actions);
+        card_grid(style, context.course, style.text("trace.recipe"), {}, actions);
+        prose(style, style.text("trace.recipe.about"), style.theme.text);
+        const float height = ImGui::CalcTextSize(example_.c_str()).y + ImGui::GetFrameHeight();
+        ImGui::InputTextMultiline("###example", &example_, {-FLT_MIN, height}, ImGuiInputTextFlags_ReadOnly);
+        if (AccessibleNode* node = accessible_item()) {
+            node->role = AccessibleNode::Role::Code;
+            node->name = example_;
+        }
+        prose(style, style.text("trace.recipe.more"), style.theme.muted_text);
+    });
+    return {};
+}
+
+} // namespace app

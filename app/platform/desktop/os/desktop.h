@@ -1,0 +1,92 @@
+// What only the desktop program needs from the operating system: other programs, graphics and input methods.
+// file_dialog.h has the rest.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/system/os/atomic_file.h"
+
+struct GLFWwindow;
+
+namespace app::os {
+
+// What an error message tells the user of this system when something is missing. Each continues "expected …".
+struct Advice {
+    const char* opengl;
+    const char* offscreen_opengl;
+    const char* ffmpeg;
+};
+Advice advice();
+
+// --- Other programs ---
+
+// Opens the address in the user's browser. Returns false unless it begins with "https://", and if there is no command
+// for that.
+bool open_address(const std::string& address);
+
+// A child process whose standard input and standard error are pipes.
+class Process {
+  public:
+    // The first argument is a program in PATH. Returns nullptr on failure; errno is ENOENT if there is no such program.
+    // The process can write `output` under the name that path_for returns.
+    static std::unique_ptr<Process> start(const std::vector<std::string>& arguments, const AtomicFile* output);
+    static std::string path_for(const AtomicFile& output);
+
+    Process(const Process&) = delete;
+    Process& operator=(const Process&) = delete;
+    ~Process(); // kills the process unless it has been waited for
+
+    File& input() { return input_; }
+    const File& errors() const { return errors_; }
+
+    // Returns whether wait() would return at once.
+    bool has_exited() const;
+    // Returns whether the process has succeeded. Call it once.
+    bool wait();
+
+  private:
+    Process() = default;
+
+    std::optional<std::intptr_t> process_; // its id or handle, until it has been waited for
+    File input_;
+    File errors_;
+};
+
+// --- Graphics ---
+
+// An OpenGL 3.3 context that needs no display. It is current as long as the object lives.
+class HeadlessContext {
+  public:
+    // Returns nullptr if the system has none, which is always so except on Linux.
+    static std::unique_ptr<HeadlessContext> create();
+
+    HeadlessContext() = default;
+    HeadlessContext(const HeadlessContext&) = delete;
+    HeadlessContext& operator=(const HeadlessContext&) = delete;
+    virtual ~HeadlessContext() = default;
+};
+
+// Lets other programs cover a full-screen window, which GLFW keeps on top on Windows.
+void allow_windows_above(GLFWwindow* window);
+
+// The id of the window for other programs, such as "x11:1a00007". Empty on Wayland, and only there.
+std::string window_id(GLFWwindow* window);
+
+// --- Input methods ---
+
+// In pixels from the top left corner of the window's contents.
+struct TextCursor {
+    int x = 0;
+    int y = 0;
+    int height = 0;
+};
+
+// Enables the input method and places its candidates at the cursor, or disables it if no text is edited. It acts only
+// on Windows, where an input method keeps letter keys from the program. On X11, GLFW offers no control over it.
+void place_input_method(GLFWwindow* window, const std::optional<TextCursor>& cursor);
+
+} // namespace app::os

@@ -1,0 +1,24 @@
+// macOS has OpenGL only with a window, which may be hidden.
+#include "app/platform/desktop/os/desktop.h"
+
+namespace app::os {
+
+Advice advice() {
+    return {.opengl = "a Mac that has it; or open the release's .html file in a browser",
+            .offscreen_opengl = "a graphical session",
+            .ffmpeg = "it for films: run \"brew install ffmpeg\""};
+}
+
+std::unique_ptr<HeadlessContext> HeadlessContext::create() {
+    return nullptr;
+}
+
+void allow_windows_above(GLFWwindow* /*window*/) {}
+
+std::string window_id(GLFWwindow* /*window*/) {
+    return "cocoa";
+}
+
+void place_input_method(GLFWwindow* /*window*/, const std::optional<TextCursor>& /*cursor*/) {}
+
+} // namespace app::os

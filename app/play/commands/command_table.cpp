@@ -1,0 +1,477 @@
+#include "app/play/commands/command_table.h"
+
+#include <algorithm>
+
+#include "app/framework/text/short_text.h"
+#include "app/lab/experiment_files.h"
+#include "app/lab/lab_view.h"
+#include "app/play/commands/cluster_commands.h"
+#include "app/play/commands/step_commands.h"
+#include "app/play/panel_data/branch_data.h"
+#include "app/play/session/branch_tree.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/transfer_obstacle.h"
+#include "render/format.h"
+
+namespace app {
+namespace {
+
+template <class T>
+Outcome always(const CommandState&) {
+    return {{T{}}};
+}
+
+Outcome only_if(bool available, Action action, std::string_view why_not) {
+    return available ? Outcome{{std::move(action)}} : unavailable(why_not);
+}
+
+template <Dialog kDialog>
+Outcome open_or_close(const CommandState& state) {
+    return {{ShowDialog{state.view_state.dialog == kDialog ? Dialog::None : kDialog}}};
+}
+
+using State = const CommandState&;
+// Presses the highlighted button. In a run without a lesson, that is Next if the next item of the course is offered,
+// and otherwise Play or Pause.
+Outcome press_highlighted(State s) {
+    if (s.lesson != nullptr || s.is_on_page) return {{ContinueLesson{.is_enter = true}}};
+    return s.offers_next_item ? Outcome{{OpenNextItem{}}} : play_or_pause(s);
+}
+Outcome lesson_back(State s) {
+    return only_if(s.is_on_page || !s.lesson_in_control() || s.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
+}
+
+// In a run, a key that is held down keeps stepping. Lessons and pages ignore key repeats, because the user would
+// otherwise race through the course.
+Outcome go_forward(State s) {
+    if (!s.lesson_in_control() && !s.is_on_page) return next_event(s);
+    return s.is_repeat ? Outcome{} : Outcome{{ContinueLesson{}}};
+}
+Outcome go_backward(State s) {
+    if (!s.lesson_in_control() && !s.is_on_page) return previous_event(s);
+    return s.is_repeat ? Outcome{} : lesson_back(s);
+}
+
+Outcome show_of_hands(State s) {
+    return only_if(s.lesson != nullptr && s.lesson->is_asking(), ShowDialog{Dialog::ShowOfHands},
+                   "keys.why_no_question");
+}
+
+Outcome show_practice(State) {
+    return {{ShowPlace{"practice"}}};
+}
+
+Outcome slower(State s) {
+    return only_if(s.session.speed() > kSlowest, Slower{}, "keys.why_slowest");
+}
+Outcome faster(State s) {
+    return only_if(s.session.speed() < kFastest, Faster{}, "keys.why_fastest");
+}
+Outcome heal(State s) {
+    return only_if(sim::has_effect(s.world, sim::Heal{}), ApplyInputs{sim::Heal{}}, "keys.why_heal");
+}
+Outcome measure_cluster(State s) {
+    return {{OpenLink{link_to_measure(kFirstExperiment, cluster_settings(s.world))},
+             ShowNotice{{.key = "lab.from_cluster"}}}};
+}
+Outcome undo(State s) {
+    if (s.is_on_page) return {{UndoAnswer{}}};
+    return only_if(s.session.undo_history().can_undo() || !s.view_state.held_requests.empty(), Undo{}, "keys.why_undo");
+}
+Outcome redo(State s) {
+    return only_if(s.session.undo_history().can_redo(), Redo{}, "keys.why_redo");
+}
+Outcome next_tab(State s) {
+    return only_if(!s.view_state.tabs.empty(), ShowNextTab{}, "keys.why_no_panel");
+}
+Outcome toggle_log_table(State s) {
+    return {{ShowLogTable{!s.view_state.shows_log_table}}};
+}
+Outcome toggle_zoom(State s) {
+    return {{ZoomToNode{s.view_state.zoomed_node ? std::nullopt : s.view_state.selected_node()}}};
+}
+
+Outcome next_of_kind(State s) {
+    return step_to(s.view_state.step_kind, s, true);
+}
+Outcome previous_of_kind(State s) {
+    return step_to(s.view_state.step_kind, s, false);
+}
+Outcome switch_manual_mode(State s) {
+    const bool manual = s.world.config.time_mode == sim::TimeMode::Manual;
+    return {{ApplyInputs{sim::SetTimeMode{manual ? sim::TimeMode::Timed : sim::TimeMode::Manual}}}};
+}
+Outcome select_above(State s) {
+    return select_next(s, -1);
+}
+Outcome select_below(State s) {
+    return select_next(s, 1);
+}
+
+raft::NodeId node_of_digit(const CommandState& state) {
+    return static_cast<raft::NodeId>(state.digit - 1);
+}
+
+Outcome if_digit_is_node(const CommandState& state, Action action) {
+    if (state.digit <= static_cast<std::size_t>(state.world.node_count())) return {{std::move(action)}};
+    const bool can_add = !outcome_of(Command::AddServer, state).why_not;
+    return unavailable(can_add ? "keys.why_no_node_yet" : "keys.why_no_node",
+                       {{"node", render::node_name(node_of_digit(state))}});
+}
+
+Outcome toggle_selected(State s) {
+    return if_digit_is_node(s, ToggleSelected{node_of_digit(s)});
+}
+
+// On a page, and while a lesson asks a question, the digits choose an answer.
+Outcome select_node_or_answer(const CommandState& state) {
+    if (state.is_on_page) return {{ChooseAnswer{state.digit - 1}}};
+    if (state.lesson == nullptr || !state.lesson->is_asking()) {
+        return if_digit_is_node(state, Select{render::NodeTarget{node_of_digit(state)}});
+    }
+    const std::size_t choices = state.lesson->content().question->choices.size();
+    if (state.digit > choices) return unavailable("keys.why_choice", {{"count", std::to_string(choices)}});
+    return {{ChooseAnswer{state.digit - 1}}};
+}
+
+// Applies a command to the nodes whose menu is open, or else to the selected nodes.
+template <class WhyNot>
+Outcome node_command(const CommandState& state, Inputs (*make_inputs)(const sim::World&, raft::NodeSet),
+                     WhyNot why_not) {
+    const sim::World& world = state.world;
+    const raft::NodeSet nodes = !state.nodes.empty() ? state.nodes : state.view_state.nodes_for_keys();
+    if (nodes.empty() || nodes.bits() >> world.node_count() != 0) {
+        return unavailable(world.node_count() == 1 ? "keys.why_select_one" : "keys.why_select",
+                           {{"count", std::to_string(world.node_count())}});
+    }
+    std::vector<sim::Input> inputs = make_inputs(world, nodes);
+    if (!inputs.empty()) return {{ApplyInputs{std::move(inputs)}}};
+    const raft::NodeId first = nodes_in(nodes).front();
+    return unavailable(why_not(world, nodes), {{"node", render::node_name(first)}});
+}
+
+template <auto kMakeInputs>
+Outcome node_process_command(const CommandState& state) {
+    return node_command(state, kMakeInputs, [](const sim::World& world, raft::NodeSet nodes) {
+        if (nodes.size() > 1) return "keys.why_none_of_them";
+        const sim::Server& server = world.servers[nodes_in(nodes).front()];
+        return !server.up ? "keys.why_stopped" : sim::has_timer(server) ? "keys.why_paused" : "keys.why_no_timer";
+    });
+}
+
+Outcome take_snapshots(const CommandState& state) {
+    return node_command(state, to_each<sim::TakeSnapshot>, [](const sim::World& world, raft::NodeSet nodes) {
+        if (nodes.size() > 1) return "keys.why_none_of_them";
+        const sim::Server& server = world.servers[nodes_in(nodes).front()];
+        return !server.up ? "keys.why_stopped" : server.paused ? "keys.why_paused_snapshot" : "keys.why_no_snapshot";
+    });
+}
+
+Outcome join_or_leave_cluster(const CommandState& state) {
+    return node_command(state, join_or_leave, [](const sim::World& world, raft::NodeSet) {
+        const std::string_view obstacle = membership_obstacle(world);
+        return obstacle.empty() ? "keys.why_last_member" : obstacle;
+    });
+}
+
+// The user's branches in a lesson share their run with its steps, whose texts describe a fixed set of nodes.
+Outcome add_server(const CommandState& state) {
+    if (state.has_lesson) return unavailable("keys.why_lesson_servers");
+    const int nodes = state.world.node_count();
+    if (nodes == raft::kMaxNodes) return unavailable("keys.why_max_servers", {{"count", std::to_string(nodes)}});
+    // A notice may still say that the node does not exist.
+    Outcome outcome{{DismissNotice{}, AddServer{}, Select{render::NodeTarget{static_cast<raft::NodeId>(nodes)}}}};
+    if (state.view_state.zoomed_node) outcome.actions.emplace_back(ZoomToNode{});
+    return outcome;
+}
+
+Outcome transfer_leadership(const CommandState& state) {
+    return node_command(state, transfer_leadership_to, [](const sim::World& world, raft::NodeSet nodes) {
+        if (nodes.size() > 1) return "keys.why_one_successor";
+        switch (
+            sim::find_transfer_obstacle(world, nodes_in(nodes).front()).value_or(sim::TransferObstacle::InProgress)) {
+            case sim::TransferObstacle::NoLeader: return "keys.why_nobody_hands_over";
+            case sim::TransferObstacle::AlreadyLeader: return "keys.why_leads_already";
+            case sim::TransferObstacle::Stopped: return "keys.why_stopped";
+            case sim::TransferObstacle::NotMember: return "keys.why_no_member";
+            case sim::TransferObstacle::InProgress: break;
+        }
+        return "keys.why_hands_over_already";
+    });
+}
+
+template <auto kMakeInputs>
+Outcome link_command(const CommandState& state) {
+    return node_command(state, kMakeInputs, [](const sim::World& world, raft::NodeSet) {
+        return world.node_count() == 1 ? "keys.why_alone" : "keys.why_all";
+    });
+}
+
+Outcome select_all(const CommandState& state) {
+    return {{SelectNodes{raft::NodeSet::first(state.world.node_count())}}};
+}
+
+// During keyboard navigation, the focused item handles the key itself.
+Outcome open_menu(const CommandState& state) {
+    if (state.view_state.keyboard_focus || state.view_state.menu_open) return {};
+    return {{OpenMenu{state.view_state.selected}}};
+}
+
+// Adds a bookmark at this moment, named by its time, or removes the one that is there.
+Outcome bookmark(const CommandState& state) {
+    if (state.lesson_in_control()) return unavailable("keys.why_bookmark_led");
+    const sim::Time now = state.session.now();
+    const bool exists = std::ranges::count(state.session.bookmarks(), now, &sim::Bookmark::at) > 0;
+    return {{SetBookmark{now, exists ? std::nullopt : std::optional(seconds_text(now))}}};
+}
+
+Outcome compare_branches(const CommandState& state) {
+    if (state.view_state.compared_branch) return {{Compare{}}};
+    if (state.lesson_in_control()) return unavailable("keys.why_compare_led");
+    const auto other = default_comparison_branch(state.session);
+    return other ? Outcome{{Compare{other}}} : unavailable("keys.why_compare");
+}
+
+// Switches to the next row of the branch tree, wrapping around after the last.
+Outcome next_branch(const CommandState& state) {
+    if (state.lesson_in_control()) return unavailable("keys.why_compare_led");
+    const auto tree = branch_tree(state.session, state.lesson != nullptr);
+    if (tree.empty()) return unavailable("keys.why_future");
+    const auto current = std::ranges::find(tree, state.session.position().branch, &BranchRow::branch);
+    const bool last = current == tree.end() || current + 1 == tree.end();
+    return {{ShowBranch{last ? tree.front().branch : (current + 1)->branch}}};
+}
+
+// Cycles through the "why not" questions, most likely first. After the last one, the tab explains events again.
+Outcome ask_next_question(const CommandState& state) {
+    const ViewState& view_state = state.view_state;
+    // In a lesson, the first question is about what the step has just shown.
+    if (state.lesson_in_control() && !view_state.selected && !view_state.tabs.contains(Tab::Why))
+        return {{AskWhyNot{}}};
+    const std::vector<why::Claim> claims = why::false_claims(view_state.selected, state.world);
+    const auto current = std::ranges::find_if(
+        claims, [&](const why::Claim& claim) { return view_state.tab == Tab::Why && claim == view_state.question; });
+    const auto next = current == claims.end() ? claims.begin() : std::next(current);
+    return {{AskWhyNot{next == claims.end() ? std::nullopt : std::optional(*next)}}};
+}
+
+// Goes to the cause of the event that the tab explains. If it explains none yet, starts with the newest event.
+Outcome go_to_cause(const CommandState& state) {
+    if (state.why == nullptr || !state.why->event) return {{AskWhyNot{}}};
+    const ExplainedEvent& event = *state.why->event;
+    const auto earlier =
+        std::ranges::find_if(event.causes, [&](const Sentence& cause) { return cause.at < event.sentence.at; });
+    if (earlier == event.causes.end()) return unavailable("keys.why_no_cause");
+    Outcome outcome{{GoTo{earlier->at}}};
+    if (earlier->node < state.world.node_count()) {
+        outcome.actions.emplace_back(Select{render::NodeTarget{earlier->node}});
+    }
+    return outcome;
+}
+
+// Closes or ends what was opened last.
+Outcome escape(const CommandState& state) {
+    const ViewState& view_state = state.view_state;
+    if (view_state.drawing) return {}; // the gesture handles the key itself
+    if (state.session.progress() && view_state.seeking_for >= kSeekProgressDelay) return {{CancelSeek{}}};
+    if (view_state.dialog != Dialog::None || view_state.desktop_dialog != Dialog::None)
+        return {{ShowDialog{Dialog::None}}};
+    if (state.is_on_page) return {{GoBack{}}};
+    if (view_state.keyboard_focus) return {{LeaveKeyboardFocus{}}};
+    if (view_state.compared_branch) return {{Compare{}}};
+    if (view_state.zoomed_node) return {{ZoomToNode{}}};
+    if (view_state.panel_collapsed && view_state.panel_revealed) return {{ClosePanel{}}};
+    if (view_state.selected) return {{Select{}}};
+    if (state.why != nullptr) return {{ShowTab{Tab::Events}}};
+    return {};
+}
+
+constexpr unsigned kTextSizeTraits = Repeats | WorksInHelp;
+
+// In the order of the help.
+constexpr auto kCommands = std::to_array<CommandInfo>({
+    {Command::PlayOrPause, {"Space"}, "keys.play", "", play_or_pause},
+    {Command::Next, {"→", "PgDn"}, "keys.next", "", go_forward, Repeats | WorksOnPages, "→  PgDn"},
+    {Command::Previous, {"←", "PgUp"}, "keys.previous", "", go_backward, Repeats | WorksOnPages, "←  PgUp"},
+    {Command::NextOfKind, {"Shift →"}, "keys.next_of_kind", "menu.next_of_kind", next_of_kind, Repeats, "Shift → ←"},
+    {Command::PreviousOfKind,
+     {"Shift ←"},
+     "keys.next_of_kind",
+     "menu.previous_of_kind",
+     previous_of_kind,
+     Repeats,
+     "Shift → ←"},
+    {Command::RunUntil, {"U"}, "keys.run_until", "steps.run_until", open_or_close<Dialog::RunUntil>},
+    {Command::Start, {"Home"}, "keys.start", "menu.to_start", go_to_start},
+    {Command::End, {"End"}, "keys.end", "menu.to_end", go_to_end},
+    {Command::Slower, {"["}, "keys.speed", "menu.slower", slower, Repeats, "[  ]"},
+    {Command::Faster, {"]"}, "keys.speed", "menu.faster", faster, Repeats, "[  ]"},
+    {Command::Bookmark, {"B"}, "keys.bookmark", "", bookmark},
+    {Command::ManualMode, {"M"}, "keys.by_hand", "keys.group_manual", switch_manual_mode, ChangesCluster},
+    {Command::SelectAbove, {"↑"}, "keys.next_choice", "", select_above, Repeats, "↑ ↓"},
+    {Command::SelectBelow, {"↓"}, "keys.next_choice", "", select_below, Repeats, "↑ ↓"},
+    {Command::DropSelected, {"Del"}, "keys.drop", "", drop_selected, ChangesCluster},
+    {Command::PressHighlighted, {"Enter"}, "keys.press_highlighted", "", press_highlighted, WorksOnPages},
+    {Command::LessonBack, {"Backspace"}, "keys.lesson_back", "", lesson_back, WorksOnPages},
+    {Command::AskWhy, {"W"}, "keys.ask_why", "", ask_next_question},
+    {Command::GoToCause, {"Shift W"}, "keys.go_to_cause", "", go_to_cause},
+    {Command::ShowOfHands, {"Shift H"}, "keys.show_of_hands", "", show_of_hands},
+    {Command::Practice, {"E"}, "keys.practice", "menu.practice", show_practice, WorksOnPages},
+    {Command::SelectNode, {"1 … 9"}, "keys.select", "", select_node_or_answer, WorksOnPages},
+    {Command::ToggleSelected, {"Ctrl 1 … 9"}, "keys.select_also", "", toggle_selected},
+    {Command::KillOrRestart, {"K"}, "keys.kill", "", node_process_command<kill_or_restart>, ChangesCluster},
+    {Command::PauseOrResume, {"Z"}, "keys.pause", "", node_process_command<pause_or_resume>, ChangesCluster},
+    {Command::FireTimer, {"T"}, "keys.timer", "", node_process_command<to_each<sim::FireTimer>>, ChangesCluster},
+    {Command::TakeSnapshot, {"O"}, "keys.snapshot", "", take_snapshots, ChangesCluster},
+    {Command::JoinOrLeave, {"J"}, "keys.join", "", join_or_leave_cluster, ChangesCluster},
+    {Command::TransferLeadership, {"A"}, "keys.hand_over", "", transfer_leadership, ChangesCluster},
+    {Command::IsolateOrRejoin, {"I"}, "keys.isolate", "", link_command<isolate_or_rejoin>, ChangesCluster},
+    {Command::SeparateOrReunite, {"S"}, "keys.separate", "", link_command<separate_or_reunite>, ChangesCluster},
+    {Command::ZoomToNode, {"N"}, "keys.look_closer", "menu.look_at_all", toggle_zoom},
+    {Command::LogTable, {"V"}, "keys.log_table", "menu.log_table", toggle_log_table},
+    {Command::OpenMenu, {"Menu", "Shift F10"}, "keys.menu", "", open_menu},
+    {Command::Request, {"C"}, "keys.request", "menu.ask", always<FocusRequestBox>, ChangesCluster},
+    {Command::Heal, {"H"}, "keys.heal", "faults.heal", heal, ChangesCluster},
+    {Command::AddServer, {"Shift J"}, "keys.add_server", "menu.add_server", add_server, ChangesCluster},
+    {Command::Timing, {"Ctrl T"}, "keys.timing", "menu.timing", open_or_close<Dialog::Timing>, ChangesCluster},
+    {Command::NewCluster,
+     {"Ctrl N"},
+     "keys.new_cluster",
+     "menu.new_cluster",
+     open_or_close<Dialog::NewCluster>,
+     WorksOnPages},
+    {Command::BreakIt, {"X"}, "keys.break_it", "menu.break_it", open_or_close<Dialog::BreakIt>, WorksOnPages},
+    {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo, WorksOnPages},
+    {Command::Redo, {"Ctrl Y", "Ctrl Shift Z"}, "keys.redo", "menu.redo", redo},
+    {Command::NextBranch, {"F"}, "keys.next_future", "", next_branch},
+    {Command::Compare, {"="}, "keys.compare", "", compare_branches},
+    {Command::Open, {"Ctrl O"}, "keys.open", "menu.open", open_or_close<Dialog::Open>, WorksOnPages},
+    {Command::Save, {"Ctrl S"}, "keys.save", "menu.save", always<Save>},
+    {Command::SaveAs, {"Ctrl Shift S"}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},
+    {Command::CopyRun, {"Ctrl C"}, "keys.copy", "menu.copy_run", always<CopyRun>},
+    {Command::PasteRun, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<PasteRun>, WorksOnPages},
+    {Command::Export, {"Ctrl E"}, "keys.export", "menu.export", open_or_close<Dialog::Export>, WorksOnPictures},
+    {Command::Palette, {"Ctrl K"}, "keys.palette", "menu.palette", open_or_close<Dialog::Palette>, WorksInHelp},
+    {Command::Back, {"Alt ←"}, "keys.back", "", always<GoBack>, WorksOnPages},
+    {Command::NextTab, {"Tab"}, "keys.next_tab", "", next_tab},
+    {Command::KeyboardFocus, {"F6"}, "keys.keyboard_focus", "", always<FocusNextPart>},
+    {Command::TogglePanels, {"F9"}, "keys.fold", "menu.fold", always<TogglePanels>, WorksOnPages},
+    {Command::FullScreen, {"F11"}, "keys.full_screen", "menu.full_screen", always<ToggleFullScreen>, WorksInHelp},
+    {Command::Present, {"P"}, "keys.present", "menu.present", always<TogglePresenting>, WorksInHelp},
+    {Command::Theme, {"D"}, "keys.theme", "menu.theme", always<SwitchTheme>, WorksInHelp},
+    {Command::Language, {"L"}, "keys.language", "", always<SwitchLanguage>, WorksInHelp},
+    {Command::TextLarger,
+     {"Ctrl +"},
+     "keys.text_size",
+     "menu.text_larger",
+     always<TextLarger>,
+     kTextSizeTraits,
+     "Ctrl + − 0"},
+    {Command::TextSmaller,
+     {"Ctrl −"},
+     "keys.text_size",
+     "menu.text_smaller",
+     always<TextSmaller>,
+     kTextSizeTraits,
+     "Ctrl + − 0"},
+    {Command::TextNormal,
+     {"Ctrl 0"},
+     "keys.text_size",
+     "menu.text_normal",
+     always<TextNormal>,
+     kTextSizeTraits,
+     "Ctrl + − 0"},
+    {Command::Help, {"F1", "?"}, "keys.help", "menu.help", open_or_close<Dialog::Help>, WorksInHelp, "F1  ?"},
+    {Command::Quit, {"Ctrl Q"}, "keys.quit", "", always<Quit>, WorksInHelp},
+    // Not in the help.
+    {Command::Escape, {"Esc"}, "", "", escape, WorksInHelp | WorksInDialogs},
+    {Command::SelectAll, {}, "", "menu.select_all", select_all},
+    {Command::ShareRun, {}, "", "menu.share", always<ShareRun>, WorksOnPages},
+    {Command::PointerHalo, {}, "", "menu.pointer_halo", always<TogglePointerHalo>, WorksOnPages},
+    {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>, WorksOnPages},
+    {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>, WorksOnPages},
+    {Command::ShowTimeline, {}, "", "menu.timeline", always<ToggleTimeline>, WorksOnPages},
+    {Command::MeasureCluster, {}, "", "menu.measure", measure_cluster, ChangesCluster | WorksOnPages},
+    {Command::ExportStage, {}, "", "menu.export_stage", open_or_close<Dialog::ExportStage>},
+    {Command::Film, {}, "", "menu.film", open_or_close<Dialog::Film>},
+    {Command::EveryMessage, {}, "", "panel.every_message", always<ToggleMinorEvents>},
+    {Command::SlowMotion, {}, "", "menu.slow_motion", always<ToggleSlowMotion>},
+});
+
+static_assert(
+    [] {
+        for (std::size_t i = 0; i < kCommands.size(); ++i) {
+            if (kCommands[i].command != static_cast<Command>(i)) return false;
+        }
+        return kCommands.size() == kCommandCount;
+    }(),
+    "kCommands must list every command, in the order of the enumerators");
+
+struct GroupStart {
+    Command command;
+    std::string_view heading;
+};
+constexpr auto kGroupStarts = std::to_array<GroupStart>({
+    {Command::PlayOrPause, "keys.group_time"},
+    {Command::ManualMode, "keys.group_manual"},
+    {Command::PressHighlighted, "keys.group_lessons"},
+    {Command::SelectNode, "keys.group_nodes"},
+    {Command::Request, "keys.group_cluster"},
+    {Command::Undo, "keys.group_undo"},
+    {Command::Open, "keys.group_files"},
+    {Command::Palette, "keys.group_window"},
+});
+static_assert(kGroupStarts.front().command == kCommands.front().command);
+
+} // namespace
+
+Outcome unavailable(std::string_view why_not, std::vector<std::pair<std::string, std::string>> values) {
+    return {.actions = {}, .why_not = Notice{.key = std::string(why_not), .values = std::move(values)}};
+}
+
+std::span<const CommandInfo> all_commands() {
+    return kCommands;
+}
+
+const CommandInfo& info(Command command) {
+    return kCommands[static_cast<std::size_t>(command)];
+}
+
+const CommandInfo* command_of_key(std::string_view key) {
+    const auto found = std::ranges::find_if(
+        kCommands, [&](const CommandInfo& entry) { return std::ranges::find(entry.keys, key) != entry.keys.end(); });
+    return found == kCommands.end() ? nullptr : &*found;
+}
+
+std::vector<KeyGroup> key_groups() {
+    std::vector<KeyGroup> groups;
+    for (const CommandInfo& command : kCommands) {
+        const auto* start = std::ranges::find(kGroupStarts, command.command, &GroupStart::command);
+        if (start != kGroupStarts.end()) groups.push_back({start->heading, {}});
+        std::vector<const CommandInfo*>& rows = groups.back().rows;
+        const bool listed = !rows.empty() && rows.back()->help == command.help;
+        if (!command.help.empty() && !listed) rows.push_back(&command);
+    }
+    return groups;
+}
+
+std::optional<Notice> read_only_reason(const sim::World& world) {
+    return sim::Capabilities(world).accepts_inputs() ? std::nullopt : unavailable("keys.why_told").why_not;
+}
+
+Outcome outcome_of(Command command, const CommandState& state) {
+    const CommandInfo& entry = info(command);
+    if ((entry.traits & ChangesCluster) != 0) {
+        if (auto why_not = read_only_reason(state.world)) return {.actions = {}, .why_not = std::move(why_not)};
+    }
+    Outcome outcome = entry.outcome(state);
+    if (!entry.works_on_screen(state)) outcome.actions.insert(outcome.actions.begin(), ShowRun{});
+    return outcome;
+}
+
+void append(Actions& actions, Outcome outcome) {
+    std::ranges::move(outcome.actions, std::back_inserter(actions));
+    if (outcome.why_not) actions.emplace_back(ShowNotice{std::move(*outcome.why_not)});
+}
+
+} // namespace app

@@ -1,0 +1,176 @@
+// The table of commands that a user can invoke by a key, a menu entry or a button. Keyboard handling, menus, the
+// palette, the help and docs/keys.md are all based on it.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/framework/action.h"
+#include "app/play/lesson/lesson_player.h"
+#include "app/play/panel_data/why_data.h"
+#include "app/play/session/view_state.h"
+
+namespace app {
+
+enum class Command : std::uint8_t {
+    PlayOrPause,
+    Next,
+    Previous,
+    NextOfKind,
+    PreviousOfKind,
+    RunUntil,
+    Start,
+    End,
+    Slower,
+    Faster,
+    Bookmark,
+    ManualMode,
+    SelectAbove,
+    SelectBelow,
+    DropSelected,
+    PressHighlighted,
+    LessonBack,
+    AskWhy,
+    GoToCause,
+    ShowOfHands,
+    Practice,
+    SelectNode,
+    ToggleSelected,
+    KillOrRestart,
+    PauseOrResume,
+    FireTimer,
+    TakeSnapshot,
+    JoinOrLeave,
+    TransferLeadership,
+    IsolateOrRejoin,
+    SeparateOrReunite,
+    ZoomToNode,
+    LogTable,
+    OpenMenu,
+    Request,
+    Heal,
+    AddServer,
+    Timing,
+    NewCluster,
+    BreakIt,
+    Undo,
+    Redo,
+    NextBranch,
+    Compare,
+    Open,
+    Save,
+    SaveAs,
+    CopyRun,
+    PasteRun,
+    Export,
+    Palette,
+    Back,
+    NextTab,
+    KeyboardFocus,
+    TogglePanels,
+    FullScreen,
+    Present,
+    Theme,
+    Language,
+    TextLarger,
+    TextSmaller,
+    TextNormal,
+    Help,
+    Quit,
+    Escape,
+    SelectAll,
+    ShareRun,
+    PointerHalo,
+    PressedKeys,
+    ReducedMotion,
+    ShowTimeline,
+    MeasureCluster,
+    ExportStage,
+    Film,
+    EveryMessage,
+    SlowMotion,
+};
+inline constexpr std::size_t kCommandCount = static_cast<std::size_t>(Command::SlowMotion) + 1;
+
+// The state that the outcome of a command depends on.
+struct CommandState {
+    const Session& session;
+    const sim::World& world; // at the session's current time
+    const ViewState& view_state;
+    // The open lesson, set only for key presses. Menus and buttons leave it null: they control the run, and the
+    // lesson's card has its own buttons.
+    const LessonPlayer* lesson = nullptr;
+    const WhyData* why = nullptr;        // nullptr while its tab is not open
+    raft::NodeSet nodes = {};            // the nodes whose menu is open; empty: the selected nodes
+    std::size_t digit = 0;               // which of the keys 1 … 9 was pressed
+    bool has_lesson = lesson != nullptr; // menus and buttons set this too
+    bool is_on_page = false;             // the screen shows no run
+    bool has_own_picture = false;        // but a picture that can be exported
+    bool offers_next_item = false;       // the run is at its end, and a button leads to the next item of the course
+    bool is_repeat = false;              // the key is being held down
+
+    // Returns whether the lesson, rather than the user, decides what comes next.
+    bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }
+};
+
+struct Outcome {
+    Actions actions;
+    // If set, the reason why the command is unavailable. Its menu entry is greyed out, and its key shows the reason.
+    std::optional<Notice> why_not;
+};
+Outcome unavailable(std::string_view why_not, std::vector<std::pair<std::string, std::string>> values = {});
+
+enum CommandTrait : unsigned {
+    Repeats = 1,          // while its key is held down
+    WorksInHelp = 2,      // while the help is open
+    WorksInDialogs = 4,   // while another dialog is open
+    ChangesCluster = 8,   // or simulates it otherwise, which an imported trace does not allow
+    WorksOnPages = 16,    // on screens that show no run, as do all that work in the help
+    WorksOnPictures = 32, // on pages that have a picture of their own
+};
+
+struct CommandInfo {
+    Command command;
+    std::array<std::string_view, 2> keys; // "Ctrl S", "→"; "1 … 9" is each of these digits. Menus show the first key
+    std::string_view help;                // catalog key of the help text; commands with the same key share a row
+    std::string_view menu;                // catalog key of the menu label
+    Outcome (*outcome)(const CommandState&);
+    unsigned traits = 0;             // CommandTrait flags
+    std::string_view help_keys = {}; // the keys listed in the help, if not just the first key
+
+    // False if the command needs a run, and the screen shows none.
+    bool works_on_screen(const CommandState& state) const {
+        if (!state.is_on_page || (traits & (WorksInHelp | WorksOnPages)) != 0) return true;
+        return state.has_own_picture && (traits & WorksOnPictures) != 0;
+    }
+    const char* menu_key() const { return keys.front().data(); } // a literal, so null-terminated
+    std::string_view keys_in_help() const { return help_keys.empty() ? keys.front() : help_keys; }
+};
+
+std::span<const CommandInfo> all_commands();
+const CommandInfo& info(Command command);
+const CommandInfo* command_of_key(std::string_view key);
+
+// A heading of the help and of docs/keys.md, with the first command of each row below it.
+struct KeyGroup {
+    std::string_view heading; // catalog key
+    std::vector<const CommandInfo*> rows;
+};
+std::vector<KeyGroup> key_groups();
+
+// Returns what the command does at this moment, or why it is unavailable.
+Outcome outcome_of(Command command, const CommandState& state);
+
+// Returns a notice if the cluster cannot be changed because the run is an imported trace.
+std::optional<Notice> read_only_reason(const sim::World& world);
+
+// Appends the outcome's actions and, if the command is unavailable, a notice with the reason.
+void append(Actions& actions, Outcome outcome);
+
+} // namespace app

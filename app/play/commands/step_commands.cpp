@@ -1,0 +1,148 @@
+#include "app/play/commands/step_commands.h"
+
+#include <algorithm>
+
+#include "raft/core/reflection.h"
+
+namespace app {
+namespace {
+
+Actions apply_choice(const ManualMode& manual, std::size_t index, const sim::Input& input,
+                     const ViewState& view_state) {
+    Actions actions{ApplyInputs{input}};
+    if (!view_state.selected_next || index != manual.selected) return actions; // the selection stays where it is
+    const std::size_t below = index + 1;
+    actions.emplace_back(
+        SelectNext{below < manual.choices.size() ? std::optional(manual.choices[below].input) : std::nullopt});
+    return actions;
+}
+
+} // namespace
+
+std::optional<ManualMode> manual_mode_of(const Session& session, const sim::World& world, const ViewState& view_state) {
+    if (world.config.time_mode != sim::TimeMode::Manual || session.playing()) return std::nullopt;
+    ManualMode manual{.choices = sim::choices(world)};
+    const auto selected = std::ranges::find_if(
+        manual.choices, [&](const sim::Choice& choice) { return choice.input == view_state.selected_next; });
+    manual.replays = selected == manual.choices.end() && !session.waits_for_user();
+    if (selected != manual.choices.end()) manual.selected = static_cast<std::size_t>(selected - manual.choices.begin());
+    return manual;
+}
+
+Actions trigger_event(const ManualMode& manual, std::size_t index, const ViewState& view_state) {
+    if (index >= manual.choices.size()) return {};
+    return apply_choice(manual, index, manual.choices[index].input, view_state);
+}
+
+Actions drop(const ManualMode& manual, const ViewState& view_state) {
+    const sim::Choice* chosen = manual.selected_choice();
+    const auto* deliver = chosen == nullptr ? nullptr : std::get_if<sim::Deliver>(&chosen->input);
+    if (deliver == nullptr) return {};
+    return apply_choice(manual, manual.selected, sim::Drop{deliver->message}, view_state);
+}
+
+render::Target target_of(const sim::Choice& choice) {
+    return std::visit(
+        raft::Overloaded{
+            [](const sim::Deliver& deliver) -> render::Target { return render::MessageTarget{deliver.message}; },
+            [](const sim::Retry& retry) -> render::Target { return render::ClientTarget{retry.client}; },
+            [](const auto& input) -> render::Target {
+                if constexpr (requires { input.node; }) return render::NodeTarget{input.node};
+                return render::TimeTarget{};
+            },
+        },
+        choice.input);
+}
+
+namespace {
+
+// The first values of StepKind match those of EventKind.
+static_assert(static_cast<int>(StepKind::Election) == static_cast<int>(history::EventKind::Election));
+static_assert(static_cast<int>(StepKind::Fault) == static_cast<int>(history::EventKind::Fault));
+
+std::optional<ManualMode> manual_mode(const CommandState& state) {
+    return manual_mode_of(state.session, state.world, state.view_state);
+}
+
+Outcome trigger_if_any(const ManualMode& manual, std::size_t index, const ViewState& view_state) {
+    if (manual.choices.empty()) return unavailable("keys.why_nothing_next");
+    return {trigger_event(manual, index, view_state)};
+}
+
+// When the list shows every message, each event is a row.
+Action step_action(const ViewState& view_state, bool forward) {
+    if (!view_state.minor_events) return StepToRow{forward, view_state.expanded};
+    if (forward) return StepToNextEvent{};
+    return StepToPreviousEvent{};
+}
+
+template <class Target>
+Action go_to_event(Target target, bool forward) {
+    return forward ? Action(SeekForward{target}) : Action(SeekBackward{target});
+}
+
+} // namespace
+
+Outcome play_or_pause(const CommandState& state) {
+    const auto manual = manual_mode(state);
+    if (!manual || manual->replays) return {{PlayOrPause{}}};
+    return trigger_if_any(*manual, manual->selected, state.view_state);
+}
+
+Outcome next_event(const CommandState& state) {
+    const Session& session = state.session;
+    const auto manual = manual_mode(state);
+    if (manual && session.waits_for_user()) return trigger_if_any(*manual, 0, state.view_state);
+    const bool has_more = session.has_input_after(session.now()) || sim::next_due(state.world) != sim::kNever;
+    return has_more ? Outcome{{step_action(state.view_state, true)}} : unavailable("keys.why_quiet");
+}
+
+Outcome previous_event(const CommandState& state) {
+    return state.session.now() > 0 ? Outcome{{step_action(state.view_state, false)}} : unavailable("keys.why_start");
+}
+
+Outcome step_to(StepKind kind, const CommandState& state, bool forward) {
+    if (!forward && state.session.now() == 0) return unavailable("keys.why_start");
+    if (kind != StepKind::Message) {
+        return {{RememberStepKind{kind}, go_to_event(static_cast<history::EventKind>(kind), forward)}};
+    }
+    const auto node = state.view_state.selected_node();
+    if (!node) return unavailable("sought.select_first");
+    return {{RememberStepKind{kind}, go_to_event(MessageTo{*node}, forward)}};
+}
+
+Outcome go_to_start(const CommandState& state) {
+    if (state.lesson_in_control()) return {{GoToStep{0}}};
+    return state.session.now() > 0 ? Outcome{{GoToStart{}}} : unavailable("keys.why_start");
+}
+
+Outcome go_to_end(const CommandState& state) {
+    if (state.lesson_in_control()) return {{GoToStep{state.lesson->lesson().steps.size() - 1}}};
+    Outcome outcome{{GoToEnd{}}}; // GoToEnd also pauses a run that is playing at its end
+    if (state.session.end() == state.session.now()) outcome.why_not = unavailable("keys.why_end").why_not;
+    return outcome;
+}
+
+Outcome select_next(const CommandState& state, int offset) {
+    const auto manual = manual_mode(state);
+    if (!manual) return unavailable("keys.why_timed");
+    if (manual->choices.empty()) return {{SelectNext{}}};
+    const auto count = static_cast<int>(manual->choices.size());
+    const int row = (static_cast<int>(manual->selected) + offset + count) % count;
+    return {{SelectNext{manual->choices[static_cast<std::size_t>(row)].input}}};
+}
+
+Outcome drop_selected(const CommandState& state) {
+    if (const auto manual = manual_mode(state)) {
+        Actions dropped = drop(*manual, state.view_state);
+        return dropped.empty() ? unavailable("keys.why_no_message") : Outcome{std::move(dropped)};
+    }
+    // On another branch, this id may belong to a different message.
+    const bool on_this_branch = state.view_state.selected && state.view_state.selected_in != Picture::ComparisonStage;
+    const auto* message = on_this_branch ? std::get_if<sim::MessageTarget>(&*state.view_state.selected) : nullptr;
+    if (message == nullptr) return unavailable("keys.why_no_message");
+    const sim::Input dropped = sim::Drop{message->message};
+    return sim::has_effect(state.world, dropped) ? Outcome{{ApplyInputs{dropped}}} : unavailable("keys.why_no_message");
+}
+
+} // namespace app

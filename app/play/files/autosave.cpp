@@ -1,0 +1,331 @@
+#include "app/play/files/autosave.h"
+
+#include <algorithm>
+#include <array>
+#include <ctime>
+
+#include <nlohmann/json.hpp>
+
+#include "app/system/file_system.h"
+#include "app/system/os/atomic_file.h"
+#include "raft/file/scenario/format.h"
+#include "raft/file/scenario/input_json.h"
+#include "raft/file/text/json_value.h"
+#include "raft/file/text/numbers.h"
+
+namespace app {
+namespace {
+
+constexpr std::string_view kClosing = "\n  ]\n}\n";
+constexpr std::string_view kClosingOfBranch = "\n] } ]\n}\n";
+
+// Both are at least as long as the closing brackets that they overwrite, and begin with a line break, so that an
+// interrupted write never leaves old brackets on the line of an input.
+constexpr std::string_view kInputSeparator = "\n        , ";
+constexpr std::string_view kFirstInputIndent = "\n          ";
+static_assert(kInputSeparator.size() >= kClosing.size() && kInputSeparator.front() == kClosing.front());
+static_assert(kInputSeparator.size() >= kClosingOfBranch.size() && kInputSeparator.front() == kClosingOfBranch.front());
+
+void append_inputs(std::string& text, const std::vector<sim::TimedInput>& inputs, int nodes, int format) {
+    for (const sim::TimedInput& input : inputs) {
+        text += text.back() == '[' ? kFirstInputIndent : kInputSeparator;
+        text += file::write_input(input, nodes, format);
+    }
+}
+
+// The maximum number of lines that an interrupted write can damage: the new input and the closing brackets.
+constexpr int kMaxBrokenLines = 4;
+
+// Returns whether the bracket at this position opens a list of inputs.
+bool opens_inputs(std::string_view text, std::size_t bracket) {
+    constexpr std::string_view kBefore = "\"inputs\":";
+    const std::string_view before = text.substr(0, text.find_last_not_of(' ', bracket - 1) + 1);
+    return bracket > 0 && text[bracket] == '[' && before.ends_with(kBefore);
+}
+
+// Returns the brackets that are missing at the end of the text. Returns nullopt if the text ends inside a string or an
+// input, because half an input could be read as a different one.
+std::optional<std::string> missing_brackets(std::string_view text) {
+    std::vector<std::size_t> open;
+    bool in_string = false;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const char c = text[i];
+        if (in_string) {
+            if (c == '\\') ++i;
+            in_string = c != '"';
+        } else if (c == '"') {
+            in_string = true;
+        } else if (c == '[' || c == '{') {
+            open.push_back(i);
+        } else if (c == ']' || c == '}') {
+            if (open.empty() || text[open.back()] != (c == ']' ? '[' : '{')) return std::nullopt;
+            open.pop_back();
+        }
+    }
+    if (in_string || open.empty() || !opens_inputs(text, open.back())) return std::nullopt;
+    std::string closing;
+    for (auto bracket = open.rbegin(); bracket != open.rend(); ++bracket)
+        closing += text[*bracket] == '[' ? ']' : '}';
+    return closing;
+}
+
+std::optional<file::Scenario> read_complete(std::string_view text) {
+    auto parsed = file::read_scenario(text);
+    if (auto* scenario = std::get_if<file::Scenario>(&parsed)) return std::move(*scenario);
+    return std::nullopt;
+}
+
+std::filesystem::path autosave_path(const std::filesystem::path& autosave, int age) {
+    if (age == 0) return autosave;
+    std::filesystem::path path = autosave;
+    return path.replace_extension("." + std::to_string(age) + autosave.extension().string());
+}
+
+std::string local_time(std::time_t when) {
+    const std::tm* const parts = std::localtime(&when);
+    std::array<char, 32> text{};
+    if (parts == nullptr) return {};
+    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", parts)};
+}
+
+} // namespace
+
+std::string until_text(sim::Time until) {
+    const std::size_t width = file::write_milliseconds(sim::kLatest - 1).size();
+    std::string text = file::write_milliseconds(until);
+    text.resize(std::max(width, text.size()), ' ');
+    return text;
+}
+
+namespace {
+
+// Returns the text that overwrites the closing brackets: the input, which starts an input group, and new brackets.
+std::string appended_text(const sim::TimedInput& input, int nodes, std::string_view closing) {
+    return std::string(kInputSeparator).append(file::write_input(input, nodes, 1)).append(closing);
+}
+
+} // namespace
+
+AutosaveText autosave_text(const file::Scenario& scenario) {
+    const int nodes = scenario.config.options.nodes;
+    // If the last branch is the current one, new inputs are appended to its list; otherwise to the run's list.
+    const bool in_branch = scenario.current_branch > 0 && scenario.current_branch == scenario.branches.size();
+    file::Scenario rest = scenario;
+    const std::vector<sim::TimedInput> tail_inputs = std::move(in_branch ? rest.branches.back().inputs : rest.inputs);
+    (in_branch ? rest.branches.back().inputs : rest.inputs).clear();
+    rest.until.reset();
+    const int format = file::required_format(scenario);
+    const auto members = nlohmann::ordered_json::parse(file::write_scenario(rest, format));
+
+    AutosaveText result;
+    std::string& text = result.text;
+    const auto append_key = [&text](std::string_view name) {
+        text.append(text.empty() ? "{\n  \"" : ",\n  \"").append(name).append("\": ");
+    };
+    append_key("raftarium");
+    text += members.at("raftarium").dump();
+    if (scenario.until) {
+        append_key("until");
+        result.until_offset = text.size();
+        text += until_text(*scenario.until);
+    }
+    const std::string_view last_key = in_branch ? "branches" : "inputs";
+    for (const auto& [name, value] : members.items()) {
+        if (name == "raftarium" || name == last_key) continue;
+        append_key(name);
+        text += value.dump();
+    }
+    append_key(last_key);
+    result.closing = in_branch ? kClosingOfBranch : kClosing;
+    if (in_branch) {
+        // The whole list without the closing brackets of the last branch and of its inputs.
+        std::string branches = members.at("branches").dump();
+        branches.resize(branches.rfind('[') + 1);
+        text += branches;
+    } else {
+        text += "[";
+    }
+    append_inputs(text, tail_inputs, nodes, format);
+    // If the list is empty, the first input would have no comma before it, so it could not be appended like the others.
+    const bool current_list_is_last = in_branch || scenario.current_branch == 0;
+    result.appendable = !tail_inputs.empty() && scenario.until && current_list_is_last;
+    text += result.closing;
+    return result;
+}
+
+std::optional<file::Scenario> read_autosave(std::string_view text) {
+    if (auto scenario = read_complete(text)) return scenario;
+    // Valid JSON cannot come from an interrupted write, so the file is something else.
+    if (std::holds_alternative<file::JsonValue>(file::parse_json(text))) return std::nullopt;
+    for (int line = 0; line < kMaxBrokenLines; ++line) {
+        text = text.substr(0, text.find_last_not_of(std::string_view(", \n\0", 4)) + 1);
+        if (const auto closing = missing_brackets(text)) {
+            auto scenario = read_complete(std::string(text) + *closing);
+            // Inputs are only appended to a file that already has at least one.
+            if (scenario && !file::current_inputs(*scenario).empty()) return scenario;
+        }
+        const std::size_t end = text.rfind('\n');
+        if (end == std::string_view::npos) return std::nullopt;
+        text = text.substr(0, end);
+    }
+    return std::nullopt;
+}
+
+std::optional<file::Scenario> AutosaveFile::load_last() const {
+    if (file_.empty()) return std::nullopt;
+    const auto text = read_whole_file(file_.string());
+    if (!std::holds_alternative<std::string>(text)) return std::nullopt;
+    return read_autosave(std::get<std::string>(text));
+}
+
+std::optional<FileProblem> AutosaveFile::save(const file::Scenario& scenario) {
+    if (file_.empty()) return std::nullopt;
+    open_file_.close();
+    if (const std::error_code error = create_user_folder(file_.parent_path())) return FileProblem{error.message()};
+    auto opened = os::AtomicFile::open(file_.string());
+    if (const auto* message = std::get_if<std::string>(&opened)) return FileProblem{*message};
+    auto& output = std::get<os::AtomicFile>(opened);
+    const AutosaveText text = autosave_text(scenario);
+    output.write(text.text);
+    bytes_written_ += text.text.size();
+    os::File still_open;
+    if (const auto message = output.commit(&still_open)) return FileProblem{*message};
+    input_count_ = file::current_inputs(scenario).size();
+    if (!text.appendable) return std::nullopt;
+    open_file_ = std::move(still_open);
+    size_ = text.text.size();
+    until_offset_ = text.until_offset;
+    nodes_ = scenario.config.options.nodes;
+    closing_ = text.closing;
+    return std::nullopt;
+}
+
+bool AutosaveFile::append(const sim::TimedInput& input, sim::Time until) {
+    if (!open_file_.is_open() || !is_same_file()) return false;
+    const std::size_t offset = size_ - closing_.size();
+    const std::string text = appended_text(input, nodes_, closing_);
+    // Write the end time first: if the program is killed between the two writes, the run only seems to last a little
+    // longer than its last input.
+    const bool ok = write_at(until_offset_, until_text(until)) && write_at(offset, text) && open_file_.sync();
+    if (ok) {
+        size_ = offset + text.size();
+        ++input_count_;
+        return true;
+    }
+    // If the disk is full, part of the input may have been written. Restore the closing brackets, which need no new
+    // space.
+    write_at(offset, closing_);
+    open_file_.truncate(size_);
+    open_file_.close();
+    return false;
+}
+
+// Returns false if another window, which saves under the same name, has replaced the file since save().
+bool AutosaveFile::is_same_file() const {
+    const std::optional<os::FileStatus> ours = open_file_.status();
+    const std::optional<os::FileStatus> current = os::status_of(file_.string());
+    return ours && current && ours->is_same_file(*current) && ours->size == size_;
+}
+
+bool AutosaveFile::write_at(std::size_t offset, std::string_view bytes) {
+    bytes_written_ += bytes.size();
+    return open_file_.seek(offset) && open_file_.write(bytes);
+}
+
+std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool include_autosave) {
+    std::vector<EarlierRun> runs;
+    for (int age = include_autosave ? 0 : 1; age <= kMaxEarlierRuns && !autosave.empty(); ++age) {
+        const std::string path = autosave_path(autosave, age).string();
+        if (const auto status = os::status_of(path))
+            runs.push_back({path, local_time(static_cast<std::time_t>(status->seconds))});
+    }
+    return runs;
+}
+
+namespace {
+
+// Makes the autosave file the newest earlier run. If there are too many, the oldest is deleted. If a file cannot be
+// moved, the autosave file stays where it is.
+void set_aside(const std::filesystem::path& autosave) {
+    // Find the first free number, then move the newer files up by one.
+    int free_age = 1;
+    std::error_code error;
+    while (free_age < kMaxEarlierRuns && std::filesystem::exists(autosave_path(autosave, free_age), error))
+        ++free_age;
+    for (int age = free_age; age > 0; --age) {
+        std::filesystem::rename(autosave_path(autosave, age - 1), autosave_path(autosave, age), error);
+        if (error) return;
+    }
+}
+
+} // namespace
+
+Autosave::Autosave(std::filesystem::path file, bool offer_last_run) : writer_(std::move(file)) {
+    if (offer_last_run) offered_ = writer_.load_last();
+}
+
+void Autosave::refresh_earlier(const Session& session) {
+    const bool with_autosave = run_ != session.run().identity(0) && !offered_;
+    earlier_ = earlier_runs(writer_.file(), with_autosave);
+}
+
+std::optional<FileProblem> Autosave::resume(const Session& session) {
+    // The file still holds the run that this session continues, unless another window has replaced it meanwhile.
+    if (run_ == history::Identity()) run_ = session.run().identity(0);
+    auto problem = save(session);
+    refresh_earlier(session);
+    return problem;
+}
+
+std::optional<FileProblem> Autosave::resume_earlier(const EarlierRun& earlier, const Session& session) {
+    // If the user chose the run in the autosave file itself, it is continued and not set aside.
+    if (earlier.path == writer_.file()) run_ = session.run().identity(0);
+    auto problem = save(session);
+    refresh_earlier(session);
+    return problem;
+}
+
+void Autosave::follow(const history::Identity& before, const history::Run& run) {
+    if (run_ == before) run_ = run.identity(0);
+}
+
+std::optional<FileProblem> Autosave::close(const Session& session) {
+    if (run_ != session.run().identity(0)) return std::nullopt;
+    file::Scenario scenario = session.scenario();
+    scenario.until = session.now();
+    return writer_.save(scenario);
+}
+
+void Autosave::set_aside_unless_empty(const history::Run& run) {
+    const auto saved = run_ == history::Identity() ? writer_.load_last() : std::nullopt;
+    const bool has_inputs =
+        run_ == history::Identity() ? saved && !file::current_inputs(*saved).empty() : writer_.input_count() > 0;
+    run_ = run.identity(0);
+    if (!has_inputs) return;
+    set_aside(writer_.file());
+}
+
+std::optional<FileProblem> Autosave::save(const Session& session) {
+    if (run_ != session.run().identity(0)) {
+        set_aside_unless_empty(session.run());
+        refresh_earlier(session);
+    }
+    // The change was a pure append if there was exactly one change since the last call and the same input sequence grew
+    // by one.
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    const bool appended = session.identity() == inputs_identity_ && session.version() == version_ + 1 &&
+                          inputs.size() == writer_.input_count() + 1;
+    const bool later = inputs.size() < 2 || inputs[inputs.size() - 2].at < inputs.back().at;
+    // An input that older formats lack changes the version at the beginning of the file.
+    const bool same_format = inputs.empty() || file::required_format(inputs.back().input) == 1;
+    inputs_identity_ = session.identity();
+    version_ = session.version();
+    if (appended && later && same_format && writer_.append(inputs.back(), session.end())) return std::nullopt;
+
+    auto problem = writer_.save(session.scenario());
+    // Report the problem only once, until saving works again.
+    if (std::exchange(problem_reported_, problem.has_value()) && problem) return std::nullopt;
+    return problem;
+}
+
+} // namespace app

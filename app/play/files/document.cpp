@@ -1,0 +1,87 @@
+#include "app/play/files/document.h"
+
+#include <utility>
+
+#include "app/play/lesson/lesson_focus.h"
+#include "raft/core/reflection.h"
+
+namespace app {
+
+Document::Document(const file::Scenario& scenario, Origin origin, double speed)
+    : origin_(std::move(origin)), session_(scenario), user_file_(user_path(), session_.version()) {
+    session_.apply(SetSpeed{speed});
+}
+
+Document::Document(lesson::CompiledLesson lesson, Origin origin, double speed)
+    : origin_(std::move(origin)),
+      session_({}),
+      lesson_(std::in_place, std::move(lesson), speed),
+      speed_before_lesson_(speed) {}
+
+void Document::play_faster(double factor) {
+    const double before = session_.speed();
+    session_.apply(SetSpeed{before * factor});
+    speed_factor_ = session_.speed() / before; // the speed is capped
+}
+
+std::optional<Notice> Document::apply(const SessionAction& action) {
+    // The lesson's steps play in the same run as the user's branches.
+    if (lesson_ && std::holds_alternative<AddServer>(action))
+        return Notice{.key = "keys.why_lesson_servers", .values = {}};
+    return lesson_ ? lesson_->apply(session_, action) : session_.apply(action);
+}
+
+void Document::apply(const LessonAction& action, const LessonOptions& options) {
+    std::visit(raft::Overloaded{
+                   [&](ContinueLesson) { lesson_->proceed(session_, options); },
+                   [&](ReplayStep) { lesson_->replay(session_); },
+                   [&](LessonBack) { lesson_->go_back(session_); },
+                   [&](const GoToStep& to) { lesson_->go_to(session_, to.step, options); },
+                   [&](const ChooseAnswer& choice) { lesson_->choose(session_, choice.choice); },
+                   [&](TakeOver) { lesson_->take_over(session_); },
+                   [&](ReturnToLesson) { lesson_->return_to_lesson(session_); },
+                   [&](LeaveLesson) { leave_lesson(); },
+               },
+               action);
+}
+
+std::optional<LessonAction> Document::as_lesson_action(const ViewAction& action) const {
+    const auto* select = std::get_if<Select>(&action);
+    if (lesson_ && lesson_->is_asking() && select != nullptr && select->target) {
+        if (const auto choice = choice_at(*lesson_->content().question, *select->target)) return ChooseAnswer{*choice};
+    }
+    // The user focused the request box during the lesson, so start the user's own branch.
+    if (lesson_in_control() && std::holds_alternative<FocusRequestBox>(action)) return TakeOver{};
+    return std::nullopt;
+}
+
+void Document::tick_lesson(double seconds, const LessonOptions& options) {
+    lesson_->tick(session_, seconds, options);
+}
+
+void Document::leave_lesson() {
+    const bool was_in_control = lesson_in_control();
+    lesson_->take_over(session_);
+    last_lesson_title_ = lesson_->lesson().lesson.title;
+    lesson_.reset();
+    if (was_in_control) session_.apply(SetSpeed{speed_before_lesson_});
+    origin_ = {};
+}
+
+void Document::saved_as(std::string path) {
+    if (lesson_) return;
+    user_file_ = SavedFile(path, session_.version());
+    origin_ = {.file = std::move(path), .name = {}};
+}
+
+std::string Document::suggested_path(Dialog dialog, const std::filesystem::path& fallback_folder) const {
+    // Do not suggest the folder of the bundled files for the user's files.
+    const std::filesystem::path file = origin_.file;
+    const std::filesystem::path folder = !saved_file().empty() ? file.parent_path() : fallback_folder;
+    if (dialog == Dialog::Open) return (folder / "").string();
+    const std::string stem = file.empty() ? "run" : file.stem().string();
+    const bool picture = dialog == Dialog::Export || dialog == Dialog::ExportStage;
+    return (folder / (stem + (picture ? ".png" : ".json"))).string();
+}
+
+} // namespace app

@@ -1,0 +1,83 @@
+// The open document: a run or a lesson, and the file that it came from.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "app/framework/action.h"
+#include "app/framework/user_files.h"
+#include "app/play/lesson/lesson_player.h"
+#include "app/play/session/session.h"
+
+namespace app {
+
+struct Origin {
+    std::string file; // where it was opened or saved; may be empty
+    // The name in the library of bundled scenarios or lessons; empty for other files.
+    std::string name;
+};
+
+class Document {
+  public:
+    // `speed` is the user's playback speed. A lesson shows nothing before the first GoToStep.
+    Document(const file::Scenario& scenario, Origin origin, double speed);
+    Document(lesson::CompiledLesson lesson, Origin origin, double speed);
+
+    // Returns the user's playback speed, without what a lesson or play_faster() has done to it.
+    double speed_of_next_run() const { return lesson_ ? speed_before_lesson_ : session_.speed() / speed_factor_; }
+    // Multiplies the playback speed for this run only.
+    void play_faster(double factor);
+    // The factor that play_faster() applied; 1 for other runs.
+    double speed_factor() const { return speed_factor_; }
+
+    const Origin& origin() const { return origin_; }
+    Session& session() { return session_; }
+    const Session& session() const { return session_; }
+    const LessonPlayer* lesson() const { return lesson_ ? &*lesson_ : nullptr; }
+
+    // The title of the last lesson, if its world is still shown after the user left it; else empty.
+    const lesson::Texts& last_lesson_title() const { return last_lesson_title_; }
+
+    // Returns whether a lesson controls what is shown. False while the user explores their own branch.
+    bool lesson_in_control() const { return lesson_ && !lesson_->taken_over(); }
+
+    std::optional<Notice> apply(const SessionAction& action);
+    void apply(const LessonAction& action, const LessonOptions& options); // only with a lesson
+
+    // Returns the lesson action that a view action implies, if any, such as the answer that a click on a node chooses.
+    std::optional<LessonAction> as_lesson_action(const ViewAction& action) const;
+
+    // Advances the lesson by `seconds` of real time.
+    void tick_lesson(double seconds, const LessonOptions& options); // only with a lesson, after session().tick()
+
+    // The run was saved to this path, which is its file from now on.
+    void saved_as(std::string path);
+
+    // The user's file from which the run was opened or to which it was saved; may be empty.
+    const std::string& saved_file() const { return user_file_.path(); }
+    // Like saved_file(), but empty if another program has changed the file since it was opened or saved.
+    std::string replaceable_file() const {
+        return user_file_.is_changed_externally() ? std::string() : user_file_.path();
+    }
+    bool has_unsaved_changes() const { return user_file_.is_outdated(session_.version()); }
+
+    // Returns the path that a file dialog proposes. `fallback_folder` is used if the document has no user file.
+    std::string suggested_path(Dialog dialog, const std::filesystem::path& fallback_folder) const;
+
+  private:
+    void leave_lesson();
+    // Empty for a bundled file.
+    std::string user_path() const { return origin_.name.empty() ? origin_.file : std::string(); }
+
+    Origin origin_;
+    Session session_;
+    SavedFile user_file_;
+    std::optional<LessonPlayer> lesson_;
+    lesson::Texts last_lesson_title_;
+    double speed_before_lesson_ = kDefaultSpeed; // the speed to restore after the lesson
+    double speed_factor_ = 1;
+};
+
+} // namespace app

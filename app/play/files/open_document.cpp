@@ -1,0 +1,155 @@
+#include "app/play/files/open_document.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "app/framework/lesson_library.h"
+#include "app/play/lesson/counterexample.h"
+#include "app/system/file_system.h"
+#include "raft/file/export/events_json.h"
+#include "raft/file/import/foreign_log.h"
+#include "raft/file/import/trace_json.h"
+#include "raft/file/text/splitter.h"
+#include "raft/file/text/text_encoding.h"
+#include "raft/lesson/lesson_json.h"
+#include "raft/raftarium/checked_run.h"
+#include "raft/sim/capabilities.h"
+
+namespace app {
+namespace {
+
+using Loaded = std::variant<file::Scenario, file::Problem>;
+
+bool is_folder(const std::string& path) {
+    std::error_code error;
+    return path != "-" && std::filesystem::is_directory(path, error);
+}
+
+// The files that are not hidden, sorted by path.
+std::vector<std::string> files_in(const std::string& folder) {
+    std::vector<std::string> paths;
+    for_each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
+        std::error_code error;
+        const bool hidden = entry.path().filename().string().starts_with('.');
+        if (entry.is_regular_file(error) && !hidden) paths.push_back(entry.path().string());
+        return true;
+    });
+    std::ranges::sort(paths);
+    return paths;
+}
+
+std::variant<file::TraceFile, file::TraceFileProblem> read_trace_file(const std::string& path) {
+    auto bytes = read_whole_file(path);
+    if (const auto* problem = std::get_if<FileProblem>(&bytes))
+        return file::TraceFileProblem{path, {"reading", problem->message}};
+    return file::decode_trace_file(path, std::get<std::string>(std::move(bytes)));
+}
+
+// `path`: what the user opened. A problem in another file names that file.
+Loaded scenario_of(std::variant<file::ImportedRun, file::TraceFileProblem> imported, const std::string& path) {
+    if (auto* failure = std::get_if<file::TraceFileProblem>(&imported)) {
+        if (failure->file != path)
+            failure->problem.location.insert(0, std::filesystem::path(failure->file).filename().string() + ": ");
+        return std::move(failure->problem);
+    }
+    return std::get<file::ImportedRun>(std::move(imported)).scenario;
+}
+
+// Reads as much as is needed to open a file: all of it, or only the first line of an event file if that line holds the
+// run. "-" is standard input. If the file cannot be read, the problem's `location` is "reading".
+std::variant<std::string, file::Problem> read_for_opening(const std::string& path) {
+    const auto is_enough = [](std::string_view line) {
+        return file::is_event(line) && !file::starts_trace(line) && !file::detect_log_format(line);
+    };
+    return read_text_file_or_line(path, is_enough);
+}
+
+} // namespace
+
+std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path) {
+    if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt), path);
+    const auto text = read_for_opening(path);
+    if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
+    return raftarium::detail::parse_run(std::get<std::string>(text));
+}
+
+std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
+                                                                     std::optional<file::ForeignLog> format) {
+    std::vector<file::TraceFile> files;
+    std::string skipped;
+    for (const std::string& path : paths) {
+        const bool in_folder = is_folder(path);
+        const std::size_t before = files.size();
+        for (const std::string& name : in_folder ? files_in(path) : std::vector{path}) {
+            auto read = read_trace_file(name);
+            if (const auto* problem = std::get_if<file::TraceFileProblem>(&read)) return *problem;
+            if (!in_folder || file::is_importable(std::get<file::TraceFile>(read).text)) {
+                files.push_back(std::get<file::TraceFile>(std::move(read)));
+            } else {
+                skipped += (skipped.empty() ? "" : ", ") + std::filesystem::path(name).filename().string();
+            }
+        }
+        if (files.size() > before) continue;
+        return file::TraceFileProblem{
+            path,
+            {"reading", "is a directory without traces, expected a file, or a folder with the traces of one run"}};
+    }
+    auto imported = file::import_files(files, format);
+    auto* run = std::get_if<file::ImportedRun>(&imported);
+    if (run != nullptr && !skipped.empty())
+        run->add_note({"other_files", "left out, as no trace or known log: " + skipped, {skipped}});
+    return imported;
+}
+
+namespace {
+
+OpenedFile open_lesson(std::string_view text, const std::string& path) {
+    auto parsed = read_lesson(text, path);
+    if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
+    return lesson::compile(std::get<LoadedLesson>(std::move(parsed)).lesson);
+}
+
+OpenedFile as_imported(Loaded loaded) {
+    if (auto* problem = std::get_if<file::Problem>(&loaded)) return std::move(*problem);
+    return EventFileRun{std::get<file::Scenario>(std::move(loaded))};
+}
+
+// `path` is needed because a lesson's translations are stored next to its file.
+OpenedFile open_contents(std::string_view text, const std::string& path) {
+    if (lesson::is_lesson(text)) return open_lesson(text, path);
+    auto parsed = raftarium::detail::parse_run(text);
+    if (std::holds_alternative<file::Problem>(parsed) && lab::is_experiment(text))
+        return std::visit([](auto result) -> OpenedFile { return result; }, lab::read_experiment(text));
+    if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
+    auto& scenario = std::get<file::Scenario>(parsed);
+    // Saving must not replace a converted log either.
+    const bool is_log = !sim::Capabilities(scenario.config).can_simulate() &&
+                        std::holds_alternative<file::Problem>(file::read_scenario(text));
+    if (is_log || file::is_event(file::first_event(text))) return EventFileRun{std::move(scenario)};
+    return std::move(scenario);
+}
+
+} // namespace
+
+OpenedFile open_file(const std::string& path) {
+    if (is_folder(path)) return as_imported(load_scenario(path));
+    const auto text = read_for_opening(path);
+    if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
+    return open_contents(std::get<std::string>(text), path);
+}
+
+void tell_as_lesson(OpenedFile& opened, const Languages& languages) {
+    if (const auto* scenario = std::get_if<file::Scenario>(&opened))
+        opened = counterexample_lesson(*scenario, languages);
+}
+
+OpenedFile open_text(std::string_view text) {
+    const auto plain = file::decode_text(std::string(text));
+    if (const auto* problem = std::get_if<file::Problem>(&plain)) return *problem;
+    return open_contents(std::get<std::string>(plain), "-");
+}
+
+} // namespace app

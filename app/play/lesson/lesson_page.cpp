@@ -1,0 +1,145 @@
+#include "app/play/lesson/lesson_page.h"
+
+#include <array>
+#include <optional>
+
+#include "app/framework/text/html_text.h"
+#include "app/framework/text/languages.h"
+#include "app/framework/text/text_analysis.h"
+#include "app/play/lesson/lesson_focus.h"
+#include "app/play/lesson/lesson_player.h"
+#include "app/play/text/violation_labels.h"
+#include "render/stage_scene.h"
+#include "render/svg.h"
+#include "render/theme.h"
+#include "render/view.h"
+
+namespace app {
+namespace {
+
+using render::escape_xml;
+
+constexpr render::Rect kPictureRect{0, 0, 860, 480};
+constexpr float kHandoutFontSize = 15;
+
+constexpr std::string_view kHead = R"(<!doctype html>
+<html lang="{language}">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>{title} – Raftarium</title>
+<meta name="description" content="{about}">
+<style>
+  body { max-width: 54rem; margin: 2rem auto; padding: 0 1rem; font: 1.05rem/1.55 Inter, system-ui, sans-serif;
+    color: #1f2933; background: #fbfaf7; }
+  svg { display: block; width: 100%; height: auto; }
+  figure { margin: 2.5rem 0; break-inside: avoid; }
+  a { color: inherit; }
+  small { color: #52606d; }
+</style>
+)";
+
+std::string replace_first(std::string text, std::string_view placeholder, const std::string& value) {
+    const std::size_t at = text.find(placeholder);
+    return at == std::string::npos ? text : text.replace(at, placeholder.size(), value);
+}
+
+std::string picture_of(const history::History& history, const sim::World& world, const LessonFocus& focus,
+                       const lesson::Step& step, const render::Catalog& catalog) {
+    render::View view;
+    view.theme = &render::light_theme();
+    view.catalog = &catalog;
+    view.font_size = kHandoutFontSize;
+    view.speed = speed_of(step);
+    view.motion = render::Motion{render::Pause::settled_at(world.now)};
+    view.violation = violation_marks(history, world, catalog);
+    const std::array scenes{render::stage_scene(world, view_with_focus(view, focus), kPictureRect)};
+    return render::to_svg(scenes, kPictureRect, view.theme->background);
+}
+
+std::string sentence_html(const lesson::CompiledLesson& lesson, const lesson::Texts& texts, const Language& language,
+                          const sim::World& world) {
+    return html_of(localized_text(texts, language.code), lesson.lesson.has_symbols ? world.node_count() : 0);
+}
+
+std::string label_html(std::string_view label) {
+    return "<strong>" + escape_xml(label) + "</strong>";
+}
+
+std::string question_of(const lesson::CompiledLesson& lesson, std::size_t step, const Language& language,
+                        const sim::World& world) {
+    const lesson::Question& question = *lesson.step(step).question;
+    const lesson::PrintLabels labels = print_labels(language);
+    std::string html =
+        "<p>" + label_html(labels.question) + sentence_html(lesson, question.text, language, world) + "</p>\n<ol>";
+    for (std::size_t choice = 0; choice < question.choices.size(); ++choice)
+        html += "<li>" + escape_xml(lesson::choice_text(lesson, step, choice, labels, language.code)) + "</li>";
+    return html + "</ol>";
+}
+
+std::string answer_html(const lesson::CompiledLesson& lesson, const lesson::Answer& answer, const Language& language,
+                        const sim::World& world) {
+    const lesson::PrintLabels labels = print_labels(language);
+    return "<p>" + label_html(labels.answer) +
+           escape_xml(lesson::choice_text(lesson, answer.asked_at, answer.correct, labels, language.code)) + " – " +
+           sentence_html(lesson, lesson.step(answer.asked_at).question->explanation, language, world) + "</p>";
+}
+
+} // namespace
+
+lesson::PrintLabels print_labels(const Language& language) {
+    const render::Catalog& catalog = language.catalog;
+    return {.question = std::string(catalog.get("lesson.print_question")),
+            .choices = std::string(catalog.get("lesson.print_choices")),
+            .misconception = std::string(catalog.get("lesson.print_misconception")),
+            .answer = std::string(catalog.get("lesson.print_answer")),
+            .yes = std::string(catalog.get("app.yes")),
+            .no = std::string(catalog.get("app.no")),
+            .entry = std::string(catalog.get("lesson.entry")),
+            .no_entry = std::string(catalog.get("facts.entry_n"))};
+}
+
+std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& language, const std::string& lesson_url) {
+    const std::string& code = language.code;
+    const std::string title = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.title, code)));
+    const std::string about = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.about, code)));
+    // From the end to the beginning, because a text may contain a placeholder's name.
+    std::string html = replace_first(
+        replace_first(replace_first(std::string(kHead), "{about}", about), "{title}", title), "{language}", code);
+    html += symbol_style() + "\n</head>\n<body>\n<main>\n<h1>" + title + "</h1>\n<p>" + about + "</p>\n";
+    std::string previous_picture;
+    std::optional<history::Run> episode;
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        const lesson::Step& step = lesson.step(i);
+        const std::size_t episode_index = lesson.steps[i].episode;
+        if (i == 0 || episode_index != lesson.steps[i - 1].episode) episode = lesson.episodes[episode_index].run();
+        if (lesson.steps[i].index_in_chapter == 0)
+            html += "<h2>" + escape_xml(localized_text(lesson.chapter_of(i).title, code)) + "</h2>\n";
+        html += "<figure id=\"" + escape_xml(step.id) + "\">\n";
+        if (step.question) {
+            // The question has a figure of its own, which shows the moment before the step plays.
+            const sim::World& before = episode->at(lesson.steps[i].start);
+            previous_picture =
+                picture_of(episode->history(0), before, question_focus_of(lesson, i, before), step, language.catalog);
+            html += previous_picture + "<figcaption>" + question_of(lesson, i, language, before) +
+                    "</figcaption>\n</figure>\n<figure>\n";
+        }
+        const sim::World& after = episode->at(lesson.steps[i].end);
+        // Several steps may share a picture.
+        std::string picture =
+            picture_of(episode->history(0), after, focus_of(lesson, i, after), step, language.catalog);
+        if (picture != previous_picture) html += picture;
+        previous_picture = std::move(picture);
+        html += "<figcaption><p>" + sentence_html(lesson, step.text, language, after) + "</p>";
+        for (const lesson::Answer& answer : lesson::answers_at(lesson, i))
+            html += answer_html(lesson, answer, language, after);
+        if (!lesson_url.empty()) {
+            html += "<small><a href=\"" + escape_xml(lesson_url + "&beat=" + step.id + "&lang=" + code) + "\">" +
+                    escape_xml(language.catalog.get("lesson.play_here")) + "</a></small>";
+        }
+        html += "</figcaption>\n</figure>\n";
+    }
+    return html + "</main>\n</body>\n</html>\n";
+}
+
+} // namespace app

@@ -1,0 +1,341 @@
+#include "app/play/panel_data/event_stories.h"
+
+#include <algorithm>
+
+#include "app/play/text/event_story_text.h"
+
+namespace app {
+namespace {
+
+using history::Record;
+using raft::NodeEventKind;
+using StoryKind = EventStory::Kind;
+
+// Assigns each sentence of the rows to its story. The rows are the latest of the run, so a story may have begun before
+// them; a sentence whose story is unknown stays on its own.
+class StoryCollector {
+  public:
+    explicit StoryCollector(const history::History& history) : history_(history) {}
+
+    void add_row(std::size_t index, const ListedEvent& row, const history::EventRow& range, bool is_newest) {
+        range_ = range;
+        const bool is_load = range.count > 0 && highlight(0).similar_step == history::SimilarStep::LoadReplication;
+        // Heartbeats only show that time passes, which is of interest while nothing else happens.
+        for (std::size_t i = 0; i < row.sentences.size() && (is_newest || !row.is_heartbeats); ++i) {
+            step_ = {index, i};
+            if (row.is_heartbeats || is_load || !add_to_story(row.sentences[i])) add_to_other();
+        }
+        if (range.count == 1 && !is_load) add_appends(range.from);
+        if (row.is_heartbeats || (range.count == 1 && highlight(0).is(history::EventKind::Fault)))
+            first_recent_row_ = index;
+    }
+
+    const std::vector<EventStory>& stories() const { return stories_; }
+    // The index of the story that has the newest sentence.
+    std::size_t newest() const { return newest_; }
+
+  private:
+    const history::Highlight& highlight(std::size_t i) const { return history_.highlights().all()[range_.first + i]; }
+
+    // Returns `node`, or the nodes of all moments if the row has several. `member` selects their node or their peer.
+    raft::NodeSet nodes_of_row(raft::NodeId node, raft::NodeId history::Highlight::*member) const {
+        raft::NodeSet nodes{node};
+        for (std::size_t i = 1; i < range_.count; ++i)
+            nodes.insert(highlight(i).*member);
+        return nodes;
+    }
+
+    bool is_recent(const EventStory& story) const { return story.steps.back().row >= first_recent_row_; }
+
+    // Adds the current sentence to the story, or to a new one if `story` is null.
+    EventStory& add_step(EventStory* story, StoryKind kind) {
+        if (story == nullptr) story = &stories_.emplace_back(EventStory{.kind = kind});
+        story->steps.push_back(step_);
+        newest_ = static_cast<std::size_t>(story - stories_.data());
+        return *story;
+    }
+
+    // Returns the newest story of a kind if it is recent, or else nullptr.
+    EventStory* recent(StoryKind kind) {
+        for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
+            if (story->kind == kind) return is_recent(*story) ? &*story : nullptr;
+            // What the winner of a later election repairs must not be listed before that election.
+            if (kind == StoryKind::Repair && story->kind == StoryKind::Election) break;
+        }
+        return nullptr;
+    }
+
+    void add_to_other() {
+        EventStory* other = recent(StoryKind::Other);
+        add_step(other != nullptr && other->steps.back().row == step_.row ? other : nullptr, StoryKind::Other);
+    }
+
+    // Returns false if the sentence needs a line of its own, because it belongs to no story or must not be overlooked.
+    bool add_to_story(const Sentence& sentence) {
+        const auto [page, record] = history_.event(sentence.number);
+        if (record.kind == Record::Kind::Client) {
+            add_client_event(page, record);
+            return !history::is_wrong_answer(record, history_.operations());
+        }
+        // A dropped change of members has the number of another event, but it has no node.
+        if (record.kind != Record::Kind::NodeEvent || (range_.count == 1 && sentence.node != record.node)) return false;
+        if (highlight(0).similar_step == history::SimilarStep::ElectionWithoutMajority) {
+            EventStory& story = add_step(recent(StoryKind::FutileElections), StoryKind::FutileElections);
+            for (std::size_t i = 0; i < range_.count; ++i) {
+                if (highlight(i).starts_election || highlight(i).starts_pre_vote)
+                    story.candidates.insert(highlight(i).node);
+            }
+            return true;
+        }
+        return add_node_event(page, record) && !record.is(Record::kIgnored);
+    }
+
+    bool add_node_event(const history::Page& page, const Record& record) {
+        using enum NodeEventKind;
+        const raft::NodeEvent event = page.node_event_of(record);
+        switch (event.kind) {
+            case RequestsPreVotes: add_campaign(event.term + 1).candidates.insert(record.node); return true;
+            case StartsElection: add_campaign(event.term).candidates.insert(record.node); return true;
+            case BecomesLeader: {
+                EventStory* election = find_election(event.term, raft::kNobody);
+                // If a rule is disabled, a term may have two winners, and each gets a line.
+                if (election != nullptr && election->leader != raft::kNobody) election = nullptr;
+                EventStory& won = add_step(election, StoryKind::Election);
+                won.term = event.term;
+                won.leader = record.node;
+                return true;
+            }
+            case GrantsVote:
+            case CountsVote: return add_if_known(find_election(event.term, raft::kNobody));
+            case RefusesVote:
+            case GrantsPreVote:
+            case RefusesPreVote:
+            case DisregardsCandidate: return add_if_known(find_election(0, event.peer));
+            case CountsPreVote:
+            case CountsPreVoteRefusal: return add_if_known(find_election(0, record.node));
+            case AdoptsTerm:
+            case StepsDown: add_new_term(record); return true;
+            case RedirectsClient:
+            case RecognizesRetry:
+            case RefusesRequest: {
+                const std::uint64_t cause = page.cause_of(record); // the delivery of the client's message
+                return cause != 0 && add_if_known(find_request(history_.event(cause).record.client, 0));
+            }
+            case QueuesRead:
+            case AnswersRead:
+            case AppendsRequest:
+            case SendsWhileWriting:
+            case KeepsUncommitted:
+            case Commits: return add_leader_event(event);
+            case AppendsEntries:
+            case LearnsCommit: return add_follower_event(event, record);
+            case RejectsEntries: add_step(recent(StoryKind::Repair), StoryKind::Repair); return true;
+            case BacksUp: {
+                EventStory& repair = add_repair(record.node);
+                repair.behind = repair.behind.union_with(nodes_of_row(event.peer, &history::Highlight::peer));
+                return true;
+            }
+            case RemovesConflict: {
+                if (record.is(Record::kIgnored)) return false;
+                EventStory& repair = add_repair(event.peer);
+                repair.overwritten =
+                    repair.overwritten.union_with(nodes_of_row(record.node, &history::Highlight::node));
+                if (repair.removed.index == 0 || event.index < repair.removed.index)
+                    repair.removed = {event.index, value_of(event.reason, raft::Fact::FoundTerm).value_or(0)};
+                return true;
+            }
+            default: return false;
+        }
+    }
+
+    bool add_if_known(EventStory* story) {
+        if (story != nullptr) add_step(story, story->kind);
+        return story != nullptr;
+    }
+
+    // --- Elections ---
+
+    // Returns the newest election of the term or of the candidate, or nullptr.
+    EventStory* find_election(raft::Term term, raft::NodeId candidate) {
+        for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
+            const bool matches =
+                candidate == raft::kNobody ? story->term == term : story->candidates.contains(candidate);
+            if (matches && story->kind == StoryKind::Election) return &*story;
+            if (matches && candidate != raft::kNobody) return is_recent(*story) ? &*story : nullptr;
+        }
+        return nullptr;
+    }
+
+    EventStory& add_campaign(raft::Term term) {
+        EventStory* election = find_election(term, raft::kNobody);
+        const bool is_over = election != nullptr && election->leader != raft::kNobody && !is_recent(*election);
+        EventStory& story = add_step(is_over ? nullptr : election, StoryKind::Election);
+        story.term = term;
+        return story;
+    }
+
+    // A node that hears of a term during its election takes part in that. One that hears of it later has been away.
+    void add_new_term(const Record& record) {
+        const auto& lane = history_.outline().lane(record.node);
+        const auto span = std::ranges::lower_bound(lane, record.at, {}, &history::RoleSpan::from);
+        const bool was_leader = span != lane.begin() && (span - 1)->role == raft::Role::Leader;
+        EventStory* election = find_election(record.term, raft::kNobody);
+        if (!was_leader && election != nullptr && is_recent(*election)) {
+            add_step(election, StoryKind::Election);
+            return;
+        }
+        EventStory* repair = recent(StoryKind::Repair);
+        if (was_leader && repair != nullptr && repair->deposed != raft::kNobody) repair = nullptr;
+        EventStory& story = add_step(repair, StoryKind::Repair);
+        if (was_leader && record.is(NodeEventKind::StepsDown)) story.deposed = record.node;
+    }
+
+    // --- Requests ---
+
+    // With `request` 0, returns the client's newest request.
+    EventStory* find_request(raft::ClientId client, raft::RequestNumber request) {
+        for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
+            if (story->kind != StoryKind::Request || story->client.client != client) continue;
+            const bool is_open = story->client.kind < sim::ClientEvent::Kind::Done;
+            if (request == 0 ? is_open : story->client.request == request) return &*story;
+        }
+        return nullptr;
+    }
+
+    void add_client_event(const history::Page& page, const Record& record) {
+        const sim::ClientEvent event = page.client_event_of(record);
+        EventStory& request = add_step(find_request(event.client, event.request), StoryKind::Request);
+        if (event.kind == sim::ClientEvent::Kind::Redirected && page.cause_of(record) != 0) {
+            // A late reply may come from another node than the one that the client asked last.
+            const raft::NodeId sender = history_.event(page.cause_of(record)).record.peer;
+            const history::LeadershipPeriods& periods = history_.highlights().periods();
+            const sim::Groups& groups = periods.all()[periods.index_at(record.at)].groups;
+            if (sender < raft::kMaxNodes && groups.by_node[sender] != groups.by_node[event.node]) {
+                request.redirected_by = sender;
+                request.redirected_to = event.node;
+            }
+        }
+        if (event.kind == sim::ClientEvent::Kind::Asks) request.is_complete = true;
+        request.client = event;
+        request.retries = !record.is(Record::kNoRetries);
+    }
+
+    // An append has no sentence if the leader does more at the same moment, so it is taken from the history.
+    void add_appends(sim::Time at) {
+        for (const auto& [page, record] : history_.events(at, at)) {
+            if (!record.is(NodeEventKind::AppendsRequest)) continue;
+            const raft::Entry entry = page.node_event_of(record).entry;
+            EventStory* request = story_of(entry);
+            if (request != nullptr && request->kind == StoryKind::Request)
+                request->appends.push_back({record.node, record.last, entry});
+        }
+    }
+
+    // A no-op entry belongs to the election of its leader.
+    EventStory* story_of(const raft::Entry& entry) {
+        if (entry.command.op == raft::Op::NoOp) return find_election(entry.term, raft::kNobody);
+        return entry.request == 0 ? nullptr : find_request(entry.client, entry.request);
+    }
+
+    bool add_leader_event(const raft::NodeEvent& event) {
+        EventStory* story = story_of(event.entry);
+        if (event.kind != NodeEventKind::Commits) return add_if_known(story);
+        bool is_known = false;
+        for (EventStory& request : stories_) {
+            if (&request == story || request.appends.empty()) continue;
+            // An earlier entry of the same leader is committed together with this one.
+            const EventStory::Append& append = request.appends.back();
+            if (append.entry.term != event.entry.term || append.index < event.first || append.index > event.index)
+                continue;
+            add_step(&request, StoryKind::Request).was_committed = is_known = true;
+        }
+        if (story != nullptr) story->was_committed = true;
+        return add_if_known(story) || is_known;
+    }
+
+    // --- Repairs ---
+
+    EventStory& add_repair(raft::NodeId leader) {
+        EventStory* repair = recent(StoryKind::Repair);
+        if (repair != nullptr && repair->leader != raft::kNobody && repair->leader != leader) repair = nullptr;
+        EventStory& story = add_step(repair, StoryKind::Repair);
+        story.leader = leader;
+        return story;
+    }
+
+    // An entry that arrives late is part of a repair, and no longer of its request.
+    bool add_follower_event(const raft::NodeEvent& event, const Record& record) {
+        EventStory* story = story_of(event.entry);
+        EventStory* repair = recent(StoryKind::Repair);
+        const bool is_old = story == nullptr || !is_recent(*story);
+        if (event.kind == NodeEventKind::LearnsCommit) {
+            const bool is_repaired =
+                repair != nullptr && repair->caught_up.union_with(repair->overwritten).contains(record.node);
+            return add_if_known(is_old && is_repaired ? repair : story);
+        }
+        const bool is_late = is_old && event.first <= history_.highlights().committed_at(record.at - 1);
+        if (!is_late && (repair == nullptr || !repair->behind.contains(record.node))) return add_if_known(story);
+        const raft::NodeSet nodes = nodes_of_row(record.node, &history::Highlight::node);
+        repair = &add_repair(event.peer);
+        repair->caught_up = repair->caught_up.union_with(nodes);
+        repair->behind = repair->behind.without(nodes);
+        return true;
+    }
+
+    const history::History& history_;
+    std::vector<EventStory> stories_;
+    std::size_t newest_ = 0;
+    // A story is recent if it has an event since the last fault, repair of a fault, or row of heartbeats.
+    std::size_t first_recent_row_ = 0;
+    history::EventRow range_; // of the current row
+    EventStory::Step step_;   // the current sentence
+};
+
+// Returns a line with the sentences that the steps from `next` on have in one row, and advances `next` past them.
+ListedEvent line_of_row(const EventListData& data, const EventStory& story, std::size_t& next) {
+    const std::size_t row = story.steps[next].row;
+    ListedEvent line = data.rows[row];
+    line.sentences.clear();
+    for (; next < story.steps.size() && story.steps[next].row == row; ++next)
+        line.sentences.push_back(data.rows[row].sentences[story.steps[next].sentence]);
+    if (line.weight == ListedEvent::Weight::Heavy) line.weight = ListedEvent::Weight::Normal;
+    if (line.is_heartbeats) line.sentences.front().detail.clear(); // the caption explains them
+    return line;
+}
+
+} // namespace
+
+void add_story_lines(EventListData& data, std::span<const history::EventRow> ranges, const history::History& history,
+                     const sim::World& world, const history::ExpandedRows& expanded, const render::Catalog& catalog) {
+    StoryCollector collector(history);
+    for (std::size_t row = 0; row < ranges.size(); ++row)
+        collector.add_row(row, data.rows[row], ranges[row], row + 1 == ranges.size());
+    const std::span<const EventStory> stories = collector.stories();
+    for (std::size_t i = 0; i < stories.size(); ++i) {
+        const EventStory& story = stories[i];
+        const auto sentence_at = [&](const EventStory::Step& step) -> const Sentence& {
+            return data.rows[step.row].sentences[step.sentence];
+        };
+        const Sentence& first = sentence_at(story.steps.front());
+        // The shift keeps the key apart from the numbers of events in ExpandedRows, and from the ids of rows.
+        const std::uint64_t key = story.kind == StoryKind::Other ? 0 : first.number << 38U;
+        if (key != 0) {
+            StorySummary summary = summary_of_last(stories.first(i + 1), history, world, catalog);
+            const Sentence& newest = sentence_at(story.steps.back());
+            if (summary.title.empty()) summary = {newest.title, newest.tone, summary.note};
+            ListedEvent& line = data.lines.emplace_back(ListedEvent{
+                .id = key, .at = ranges[story.steps.front().row].from, .always_shows_details = true, .fold_key = key});
+            line.sentences.push_back(
+                {.number = first.number, .node = first.node, .tone = summary.tone, .title = summary.title});
+            if (!summary.note.empty()) line.details.push_back(summary.note);
+        }
+        for (std::size_t next = 0; next < story.steps.size() && (key == 0 || expanded.contains(key));) {
+            ListedEvent& line = data.lines.emplace_back(line_of_row(data, story, next));
+            line.id += key;
+            line.is_in_story = key != 0;
+        }
+        if (i == collector.newest()) data.current_line = data.lines.size() - 1;
+    }
+}
+
+} // namespace app

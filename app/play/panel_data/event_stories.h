@@ -1,0 +1,16 @@
+// Gathers the rows of the event list into stories: one line for a request, an election or the repair of logs.
+#pragma once
+
+#include <span>
+
+#include "app/play/panel_data/event_list_data.h"
+
+namespace app {
+
+// Appends a line to `data.lines` for each story in the past rows of `data`, at the position of its first event, and for
+// each event that belongs to no story. `ranges` has the highlights of each past row. `world` is that of the current
+// time. It decides how a story stands, so a line knows nothing of later events.
+void add_story_lines(EventListData& data, std::span<const history::EventRow> ranges, const history::History& history,
+                     const sim::World& world, const history::ExpandedRows& expanded, const render::Catalog& catalog);
+
+} // namespace app

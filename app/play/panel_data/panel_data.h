@@ -1,0 +1,59 @@
+// Everything that one frame shows of a run, computed before anything is drawn. It is a function of the known history,
+// the current time and the view.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "app/play/panel_data/branch_data.h"
+#include "app/play/panel_data/caption_track.h"
+#include "app/play/panel_data/event_list_data.h"
+#include "app/play/panel_data/rules_data.h"
+#include "app/play/panel_data/timeline_card_data.h"
+#include "app/play/panel_data/why_data.h"
+#include "app/play/session/view_state.h"
+#include "render/timeline.h"
+#include "render/violation_marks.h"
+
+namespace app {
+
+struct PanelData {
+    const Caption* caption = nullptr; // nullptr while a lesson is in control, whose card says what happens
+    const EventListData* events = nullptr;
+    std::uint64_t events_version = 0; // changes with the event list
+    render::Timeline timeline;
+    render::ViolationMarks violation;
+    const TimelineCard* timeline_card = nullptr; // of the item under the mouse
+    const SafetyData* safety = nullptr;          // nullptr if the tab is not open; likewise for the other tabs
+    const WhyData* why = nullptr;
+    const std::vector<TrialResult>* trials = nullptr; // what-if branches that would have changed the outcome
+    std::span<const ReasonText> missing_votes;        // of the candidate in the Node tab
+    bool trials_running = false;                      // more of them are still being simulated
+    std::optional<RulesData> rules;
+    std::optional<RolesData> roles;
+    const Comparison* comparison = nullptr; // with another branch, while the user is comparing
+    render::Timeline comparison_timeline;
+};
+
+// The caches that persist from frame to frame.
+struct PanelDataCache {
+    CaptionTrack captions;
+    EventListCache events;
+    render::MessageCache messages;
+    TimelineCardCache timeline_card;
+    SafetyCache safety;
+    WhyCache why;
+    ComparisonCache comparison;
+};
+
+struct PanelView {
+    RowLimits limits;                   // of the event list
+    std::optional<HoveredItem> hovered; // on the timeline
+};
+
+PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewState& view_state, const PanelView& view,
+                     const render::Catalog& catalog, std::string_view language);
+
+} // namespace app

@@ -1,0 +1,236 @@
+#include "app/play/panel_data/why_data.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "app/framework/text/short_text.h"
+#include "app/play/panel_data/timeline_card_data.h"
+#include "app/play/text/event_list_text.h"
+#include "app/play/text/event_text.h"
+#include "app/play/text/flaw_text.h"
+#include "app/play/text/target_facts.h"
+#include "raft/sim/capabilities.h"
+#include "raft/why/answers/idle_input.h"
+#include "raft/why/answers/present_reasons.h"
+#include "raft/why/causes/miscounts.h"
+
+namespace app {
+namespace {
+
+// The approximate number of what-if events simulated per frame.
+constexpr std::uint64_t kWhyEventsPerFrame = 20'000;
+
+// While time runs, and until a long trial is complete, an answer plays the run on for only this many events.
+constexpr std::uint64_t kQuickAnswerEvents = 5'000;
+
+// While time runs, causes are followed back only this far, so that no frame takes long.
+constexpr sim::Time kCauseHorizon = 2 * sim::kSecond;
+
+// Effects are listed if they occur within this time.
+constexpr sim::Time kEffectHorizon = sim::kSecond;
+constexpr std::size_t kMaxEffects = 8;
+
+// Returns the user's latest input, or the latest one that affected `node` if it is given.
+std::optional<Sentence> newest_input(const history::History& history, sim::Time now, std::optional<raft::NodeId> node,
+                                     const render::Catalog& catalog) {
+    const auto& marks = history.outline().marks();
+    auto mark = std::ranges::upper_bound(marks, now, {}, &history::Mark::at);
+    while (mark != marks.begin()) {
+        --mark;
+        if (mark->kind != history::Mark::Kind::ByUser || (node && mark->node != *node)) continue;
+        const auto [page, record] = history.event(mark->number);
+        return sentence_of(page, record, history.newest_world().node_count(), catalog);
+    }
+    return std::nullopt;
+}
+
+// Returns the latest event that has a row in the event list, preferring the latest one at `node` if it is given. Among
+// simultaneous events, returns the last. Heartbeat rounds are skipped.
+std::optional<Sentence> newest_listed(const history::History& history, const EventListData& list,
+                                      std::optional<raft::NodeId> node, const render::Catalog& catalog) {
+    const std::span<const ListedEvent> past = std::span(list.rows).first(list.past_count);
+    std::optional<Sentence> newest;
+    for (auto row = past.rbegin(); row != past.rend(); ++row) {
+        if (row->is_heartbeats || row->sentences.empty()) continue;
+        // A row may group several moments; only the last of them is explained.
+        const bool is_group = row->step_count > 0 || row->steps_are_entries;
+        const std::vector<Sentence> sentences =
+            is_group ? text_of_moment(history, row->at, false, catalog).sentences : row->sentences;
+        if (sentences.empty()) continue;
+        if (!newest) newest = sentences.back();
+        if (!node) return newest;
+        const auto at_node = std::find_if(sentences.rbegin(), sentences.rend(),
+                                          [&](const Sentence& sentence) { return sentence.node == *node; });
+        if (at_node != sentences.rend()) return *at_node;
+    }
+    return newest;
+}
+
+// Returns the latest event. A user input counts even if its result is too minor for the event list, such as a manually
+// delivered heartbeat.
+std::optional<Sentence> newest_event(const Session& session, const EventListData& list,
+                                     std::optional<raft::NodeId> node, const render::Catalog& catalog) {
+    const std::optional<Sentence> listed = newest_listed(session.history(), list, node, catalog);
+    const std::optional<Sentence> input = newest_input(session.history(), session.now(), node, catalog);
+    return input && (!listed || listed->at < input->at) ? input : listed;
+}
+
+// Adds the flaws that have led to the event, unless its sentence names them already.
+void add_earlier_flaws(Sentence& sentence, const history::History& history, const render::Catalog& catalog) {
+    const history::RecordedEvent event = history.event(sentence.number);
+    const why::Miscount earlier = why::miscount_of(history, event);
+    if (earlier.ignored_rules.empty()) return;
+    const raft::NodeEvent own = event.page.node_event_of(event.record);
+    sentence.detail +=
+        flaws_text(earlier.disabled_rules.without(own.disabled), earlier.mistakes.without(own.mistakes), catalog);
+    if (sentence.mistake || earlier.mistakes.empty()) return;
+    sentence.mistake = earlier.mistakes.first();
+    sentence.citation = citation_of(*sentence.mistake, catalog);
+}
+
+ExplainedEvent explain_event(const Session& session, const Sentence& sentence, const render::Catalog& catalog) {
+    const history::Run& run = session.run();
+    const why::EventAt event{{session.position().branch, sentence.at}, sentence.number};
+    const sim::Time earliest = session.playing() ? event.position.at - kCauseHorizon : 0;
+    ExplainedEvent explained{.sentence = sentence};
+    add_earlier_flaws(explained.sentence, session.history(), catalog);
+    if (const auto mistake = explained.sentence.mistake) {
+        explained.rule = catalog.fill("practice.code_does", {{"does", card_of(*mistake, catalog).does}});
+    } else if (sentence.rule) {
+        explained.rule =
+            catalog.fill("why.rule", {{"rule", catalog.get(rule_key(*sentence.rule, run.config().options))}});
+    }
+    CausePath path;
+    explained.causes =
+        cause_sentences(run, event, earliest, catalog,
+                        [&](const history::RecordedEvent& cause, std::uint64_t effect) { path.add(cause, effect); });
+    explained.path = std::move(path.points);
+    if (session.playing()) return explained;
+    if (const auto change = why::change_by(run, event)) explained.changes = node_change_lines(*change, catalog);
+    remove_unknown(session.world(), sentence.node, sentence.at, explained.changes);
+    const sim::Time known = std::min(session.history().known_until(), event.position.at + kEffectHorizon);
+    explained.effects = effect_sentences(session.history(), event, known, kMaxEffects, catalog);
+    return explained;
+}
+
+// Returns the newest input if it had no effect and is not older than the newest event.
+std::optional<ExplainedEvent> explain_idle_input(const Session& session, const std::optional<Sentence>& newest,
+                                                 std::optional<raft::NodeId> node, const render::Catalog& catalog) {
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch).until(session.now());
+    if (inputs.empty() || (newest && newest->at > inputs.back().at)) return std::nullopt;
+    const auto idle = why::newest_input_if_idle(session.run(), session.position());
+    if (!idle || idle->node != node.value_or(idle->node)) return std::nullopt;
+    return ExplainedEvent{.sentence = {.at = idle->input.at,
+                                       .title = input_text(idle->input.input, session.world().node_count(), catalog),
+                                       .detail = idle_input_text(*idle, catalog)}};
+}
+
+// While time runs, an answer stays until the next event. This removes what may become false before then: durations that
+// count from now, and the branch in which a timer fires now.
+void remove_momentary(std::vector<why::Statement>& statements) {
+    using enum why::Statement::Kind;
+    statements.erase(std::ranges::find(statements, IfTimerFired, &why::Statement::kind), statements.end());
+    std::erase_if(statements, [](const why::Statement& statement) {
+        return statement.kind == NotReached || statement.kind == NothingSent;
+    });
+}
+
+AnswerText answer_of(const Session& session, const why::Claim& claim, const std::optional<why::Answer>& full_answer,
+                     const render::Catalog& catalog) {
+    const sim::World& world = session.world();
+    if (why::is_true(claim, world)) return true_claim_text(claim, world, catalog);
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    why::Answer answer =
+        full_answer ? *full_answer : why::answer_to(session.run(), session.position(), claim, kQuickAnswerEvents);
+    if (session.playing()) remove_momentary(answer.statements);
+    const auto present = why::present_reasons(session.run(), session.position(), world, claim, answer);
+    const sim::Time end = answer.reached.value_or(world.now + why::kTrialDuration);
+    return answer_text(claim, present, answer, world, inputs.count_until(end) > inputs.count_until(world.now), catalog);
+}
+
+} // namespace
+
+const WhyData& why_data(WhyCache& cache, const Session& session, const EventListData& list, const ViewState& view_state,
+                        std::string_view language, const render::Catalog& catalog) {
+    const sim::World& world = session.world();
+    const bool has_question = view_state.question && why::is_applicable(*view_state.question, world);
+    std::optional<Sentence> sentence;
+    if (!has_question) {
+        const auto node = view_state.selected_node();
+        sentence = cache.newest_event.get({session.identity(), version_of(world), list.past_count,
+                                           view_state.minor_events, session.playing(), node, std::string(language)},
+                                          [&] { return newest_event(session, list, node, catalog); });
+    }
+    // An imported trace cannot be simulated further.
+    std::optional<WhatIfTrials::Question> trial_question;
+    if (has_question && !session.playing() && sim::Capabilities(world).can_simulate()) {
+        trial_question = {session.identity(), session.now(), session.version(), *view_state.question,
+                          std::string(language)};
+    }
+    cache.trials.set_question(session, std::move(trial_question));
+    cache.trials.advance(session, catalog);
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    WhyKey key{.inputs_identity = session.identity(),
+               .now = session.playing() ? std::nullopt : std::optional(session.now()),
+               .world = has_question ? version_of(world) : WorldVersion{},
+               .event = sentence ? sentence->number : 0,
+               .version = session.version(),
+               .selected = view_state.selected,
+               .question = view_state.question,
+               .has_full_answer = cache.trials.answer().has_value(),
+               .inputs = inputs.count_until(session.now()),
+               .language = std::string(language)};
+    if (sentence && !session.playing())
+        key.effects_end = session.history().first_event_at(sentence->at + kEffectHorizon);
+    return cache.data.get(std::move(key), [&] {
+        WhyData result;
+        if (has_question) {
+            result.answer = answer_of(session, *view_state.question, cache.trials.answer(), catalog);
+        } else {
+            result.event = explain_idle_input(session, sentence, view_state.selected_node(), catalog);
+            if (!result.event && sentence) result.event = explain_event(session, *sentence, catalog);
+        }
+        for (const why::Claim& claim : why::false_claims(view_state.selected, world)) {
+            if (claim != view_state.question)
+                result.suggestions.push_back({claim, question_text(claim, world, catalog)});
+        }
+        return result;
+    });
+}
+
+const std::vector<ReasonText>& missing_votes(WhyCache& cache, const Session& session, raft::NodeId candidate,
+                                             std::string_view language, const render::Catalog& catalog) {
+    MissingVotesKey key{session.identity(), version_of(session.world()), session.version(), candidate,
+                        std::string(language)};
+    return cache.missing_votes.get(std::move(key), [&] {
+        return reason_texts(why::missing_votes(session.run(), session.position(), candidate), session.world(), catalog);
+    });
+}
+
+void WhatIfTrials::set_question(const Session& session, std::optional<Question> question) {
+    if (question == question_) return;
+    question_ = std::move(question);
+    inquiry_.reset();
+    answer_.reset();
+    what_if_.reset();
+    results_.clear();
+    const bool open = question_ && !why::is_true(question_->claim, session.world());
+    if (open) inquiry_.emplace(session.run(), session.position(), question_->claim);
+}
+
+void WhatIfTrials::advance(const Session& session, const render::Catalog& catalog) {
+    if (inquiry_) {
+        answer_ = inquiry_->advance(session.run(), kWhyEventsPerFrame);
+        if (!answer_) return;
+        inquiry_.reset();
+        what_if_.emplace(session.run(), session.position(), question_->claim, *answer_);
+    }
+    if (!what_if_ || !what_if_->advance(session.run(), kWhyEventsPerFrame)) return;
+    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    for (const why::Finding& finding : what_if_->findings())
+        results_.push_back({finding, finding_text(finding, question_->claim, inputs, session.world(), catalog)});
+    what_if_.reset();
+}
+
+} // namespace app

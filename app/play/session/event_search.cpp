@@ -1,0 +1,206 @@
+#include "app/play/session/event_search.h"
+
+#include <algorithm>
+#include <type_traits>
+#include <utility>
+
+#include "app/play/session/request_form.h"
+#include "raft/core/reflection.h"
+#include "raft/history/replay.h"
+#include "raft/lesson/condition_json.h"
+
+namespace app {
+namespace {
+
+// A row of similar steps is complete when this much time has passed without another one.
+constexpr sim::Time kGroupGap = sim::kSecond;
+
+// The search discards its scratch page when it holds this many records.
+constexpr std::size_t kMaxRecords = 4'000;
+
+} // namespace
+
+void EventSearch::RowWatch::operator()(const sim::World& world, const sim::TraceEvent& event) {
+    if (page == nullptr || page->size() >= kMaxRecords) page = std::make_unique<history::Page>(event.number);
+    page->write(world, event);
+    row.highlights.add(world, *page, page->records().back());
+}
+
+std::optional<sim::Time> EventSearch::RowWatch::match_time(const sim::World& world, sim::Time) {
+    history::Highlights& highlights = row.highlights;
+    highlights.finish_moment();
+    if (kind) {
+        const bool matches =
+            !highlights.all().empty() && highlights.all().back().at == world.now && highlights.all().back().is(*kind);
+        return matches ? std::optional(world.now) : std::nullopt;
+    }
+    const std::optional<history::EventRow> next = history::row_after(highlights, row.after, row.expanded);
+    if (!next) return std::nullopt;
+    if (next->open) { // a repeating row is complete only when something else happens
+        if (!row.partial_end && next->from > row.after) row.partial_end = next->to;
+        return std::nullopt;
+    }
+    const bool is_single = next->count == 0 || next->is_child ||
+                           highlights.all()[next->first].similar_step == history::SimilarStep::Nothing;
+    const bool complete = is_single || history::row_after(highlights, next->to, row.expanded) ||
+                          world.now - next->to >= kGroupGap || sim::next_due(world) == sim::kNever;
+    return complete ? std::optional(next->to) : std::nullopt;
+}
+
+void EventSearch::MessageWatch::operator()(const sim::World&, const sim::TraceEvent& event) {
+    const auto* message = std::get_if<sim::MessageEvent>(&event.payload);
+    if (message != nullptr && message->kind == sim::MessageEvent::Kind::Delivered && event.node == to) arrived = true;
+}
+
+std::optional<sim::Time> EventSearch::MessageWatch::match_time(const sim::World& world, sim::Time) {
+    return arrived ? std::optional(world.now) : std::nullopt;
+}
+
+void EventSearch::RuleWatch::operator()(const sim::World&, const sim::TraceEvent& event) {
+    const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+    if (acted == nullptr) return;
+    const history::JudgedRules rules = history::judged_rules(*acted);
+    if (rules.all().contains(target.rule) && event.node == target.node.value_or(event.node)) applied = true;
+}
+
+std::optional<sim::Time> EventSearch::RuleWatch::match_time(const sim::World& world, sim::Time) {
+    return applied ? std::optional(world.now) : std::nullopt;
+}
+
+std::optional<sim::Time> EventSearch::SafetyWatch::match_time(const sim::World&, sim::Time from) const {
+    const check::Verdict verdict = judge.verdict(from + 1);
+    if (!verdict.is_broken()) return std::nullopt;
+    return verdict.breaches.empty() ? verdict.wrong_answer->at : verdict.breaches.front().at;
+}
+
+std::optional<sim::Time> EventSearch::ConditionWatch::match_time(const sim::World& world, sim::Time) const {
+    return lesson::holds(condition, {world, counter}) ? std::optional(world.now) : std::nullopt;
+}
+
+EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim::World& initial,
+                                          const sim::World& world) {
+    return std::visit(raft::Overloaded{
+                          [&](history::EventKind kind) -> Watch {
+                              return RowWatch{.row = {.highlights = history::Highlights(world), .expanded = {}},
+                                              .kind = kind};
+                          },
+                          [](const MessageTo& message) -> Watch { return MessageWatch{message.node}; },
+                          [](const RuleApplied& applied) -> Watch { return RuleWatch{applied}; },
+                          [&](const PropertyViolated&) -> Watch { return SafetyWatch{check::Judge(initial)}; },
+                          [](const lesson::Condition& condition) -> Watch {
+                              ConditionWatch watch{condition};
+                              watch.counter.listen_for(condition);
+                              return watch;
+                          },
+                      },
+                      target);
+}
+
+EventSearch::EventSearch(const history::Run& run, history::BranchTime from, const SearchTarget& target,
+                         sim::Time latest)
+    : EventSearch(run, from, watch_for(target, sim::make_world(run.config()), history::replay(run, from).world()),
+                  latest, std::holds_alternative<PropertyViolated>(target)) {}
+
+EventSearch::EventSearch(const history::Run& run, history::BranchTime from, NextRow row, sim::Time latest)
+    : EventSearch(run, from, RowWatch{.row = std::move(row)}, latest, false) {}
+
+// The safety monitor needs every event from the start of the run.
+EventSearch::EventSearch(const history::Run& run, history::BranchTime from, Watch watch, sim::Time latest,
+                         bool from_beginning)
+    : inputs_(run.inputs(from.branch).to_vector()),
+      cursor_(from_beginning ? sim::Cursor(run.config())
+                             : run.history(from.branch).keyframe_at_or_before(from.at).start),
+      watch_(std::move(watch)),
+      from_(from.at),
+      latest_(latest),
+      at_(from.at) {
+    if (!from_beginning) cursor_.play(sim::InputSequence(inputs_), from.at);
+}
+
+EventSearch::Status EventSearch::advance(std::uint64_t events) {
+    const sim::InputSequence inputs(inputs_);
+    const std::uint64_t before = cursor_.world().events;
+    return std::visit(
+        [&](auto& watch) {
+            while (cursor_.world().events - before < events) {
+                const sim::Time next = cursor_.next_time(inputs);
+                quiescent_ = next == sim::kNever;
+                if (next > latest_) {
+                    if constexpr (std::is_same_v<std::remove_cvref_t<decltype(watch)>, RowWatch>) {
+                        if (watch.row.partial_end) at_ = *watch.row.partial_end;
+                        if (watch.row.partial_end) return Status::Found;
+                    }
+                    return Status::NotFound;
+                }
+                cursor_.play(inputs, next, sim::Listener(watch));
+                at_ = std::max(from_, next);
+                if (next <= from_) continue;
+                if (const std::optional<sim::Time> time = watch.match_time(cursor_.world(), from_)) {
+                    at_ = *time;
+                    return Status::Found;
+                }
+            }
+            return Status::Searching;
+        },
+        watch_);
+}
+
+namespace {
+
+constexpr std::int64_t kMaxSearchedIndex = 1'000'000; // as in lessons
+
+lesson::Group group_of(raft::NodeId node) {
+    lesson::Group group;
+    group.named.insert(node);
+    return group;
+}
+
+// An entry counts as committed once any node knows that it is.
+lesson::Condition committed_condition(raft::Index entry, int nodes) {
+    lesson::AnyOf any;
+    for (raft::NodeId node = 0; node < nodes; ++node)
+        any.parts.emplace_back(lesson::NodesAre{.group = group_of(node), .min_commit = entry});
+    return any;
+}
+
+// A paused leader counts as a leader, as elsewhere in the program.
+lesson::Condition no_leader() {
+    return lesson::RoleCount{.role = raft::Role::Leader, .number = 0};
+}
+
+std::variant<SearchTarget, Notice> read_custom(const std::string& text, int nodes) {
+    auto parsed = lesson::read_condition(text, nodes);
+    if (auto* condition = std::get_if<lesson::Condition>(&parsed)) return SearchTarget(std::move(*condition));
+    const auto& problem = std::get<file::Problem>(parsed);
+    const std::string where = problem.location.empty() ? std::string() : problem.location + ": ";
+    return Notice{.is_error = true, .key = "until.problem", .values = {{"what", where + problem.message}}};
+}
+
+} // namespace
+
+std::variant<SearchTarget, Notice> read_run_until_form(const RunUntilForm& form, int nodes) {
+    switch (form.choice) {
+        case RunUntilForm::Choice::HasLeader: return SearchTarget(lesson::Condition(lesson::Not{{no_leader()}}));
+        case RunUntilForm::Choice::NoLeader: return SearchTarget(no_leader());
+        case RunUntilForm::Choice::Committed: {
+            const ParsedNumber entry = parse_number(form.entry); // 0 if it is not a number
+            if (entry.value >= 1 && entry.value <= kMaxSearchedIndex) {
+                return SearchTarget(committed_condition(static_cast<raft::Index>(entry.value), nodes));
+            }
+            return Notice{
+                .is_error = true, .key = "until.no_entry", .values = {{"most", std::to_string(kMaxSearchedIndex)}}};
+        }
+        case RunUntilForm::Choice::Value: {
+            const ParsedNumber value = parse_number(form.value);
+            if (value.error != NumberError::None)
+                return Notice{.is_error = true, .key = "until.no_value", .values = {}};
+            return SearchTarget(
+                lesson::Condition(lesson::NodesAre{.group = {lesson::Group::Kind::All, {}}, .value = value.value}));
+        }
+        case RunUntilForm::Choice::PropertyViolated: return SearchTarget(PropertyViolated{});
+        case RunUntilForm::Choice::Custom: break;
+    }
+    return read_custom(form.custom, nodes);
+}
+
+} // namespace app

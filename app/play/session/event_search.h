@@ -1,0 +1,125 @@
+// Searching ahead for an event or condition, and the form that specifies one.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "app/framework/action.h"
+#include "raft/check/verdict.h"
+#include "raft/history/event_rows.h"
+#include "raft/history/rule_usage.h"
+#include "raft/history/run.h"
+#include "raft/lesson/condition.h"
+
+namespace app {
+
+// The search target "the next complete row of the event list".
+struct NextRow {
+    history::Highlights highlights;
+    history::ExpandedRows expanded;
+    sim::Time after = 0; // find the first row after this time, which may be before the end of the known history
+    // For a row that keeps repeating, its end so far. The search returns this time if the repetition never stops.
+    std::optional<sim::Time> partial_end = std::nullopt;
+};
+
+// Searches for an event that has not been simulated yet. The search simulates ahead on a copy, so that the run can then
+// advance exactly to the event and no further.
+class EventSearch {
+  public:
+    // Searches after `from`, up to and including `latest`.
+    EventSearch(const history::Run& run, history::BranchTime from, const SearchTarget& target, sim::Time latest);
+    EventSearch(const history::Run& run, history::BranchTime from, NextRow row, sim::Time latest);
+
+    // Sets the notice to show if nothing is found, and whether the run jumps to a match instead of playing to it.
+    EventSearch&& with_outcome(Notice not_found_notice, bool immediate = true) && {
+        not_found_notice_ = std::move(not_found_notice);
+        immediate_ = immediate;
+        return std::move(*this);
+    }
+
+    enum class Status { Searching, Found, NotFound };
+    // Searches through about this many events.
+    Status advance(std::uint64_t events);
+
+    sim::Time from() const { return from_; }
+    sim::Time latest() const { return latest_; }
+    // Returns the time of the match if there is one, and otherwise how far the search has got.
+    sim::Time at() const { return at_; }
+    // After NotFound: returns whether the cause is that nothing will ever happen again without an input.
+    bool is_quiescent() const { return quiescent_; }
+    const Notice& not_found_notice() const { return not_found_notice_; }
+    bool immediate() const { return immediate_; }
+
+  private:
+    // Each watch observes the events. After each moment, match_time() returns the time of a match, if any.
+    struct RowWatch {
+        NextRow row;
+        std::optional<history::EventKind> kind = std::nullopt; // nullopt: the next row
+        std::unique_ptr<history::Page> page = {};
+
+        void operator()(const sim::World& world, const sim::TraceEvent& event);
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from);
+    };
+    struct MessageWatch {
+        raft::NodeId to;
+        bool arrived = false;
+
+        void operator()(const sim::World& world, const sim::TraceEvent& event);
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from);
+    };
+    struct RuleWatch {
+        RuleApplied target;
+        bool applied = false;
+
+        void operator()(const sim::World& world, const sim::TraceEvent& event);
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from);
+    };
+    struct SafetyWatch {
+        check::Judge judge;
+
+        void operator()(const sim::World& world, const sim::TraceEvent& event) { judge(world, event); }
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
+    };
+    struct ConditionWatch {
+        lesson::Condition condition;
+        lesson::EventCounter counter = {};
+
+        void operator()(const sim::World& world, const sim::TraceEvent& event) { counter(world, event); }
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
+    };
+    using Watch = std::variant<RowWatch, MessageWatch, RuleWatch, SafetyWatch, ConditionWatch>;
+
+    static Watch watch_for(const SearchTarget& target, const sim::World& initial, const sim::World& world);
+    EventSearch(const history::Run& run, history::BranchTime from, Watch watch, sim::Time latest, bool from_beginning);
+
+    std::vector<sim::TimedInput> inputs_;
+    sim::Cursor cursor_;
+    Watch watch_;
+    sim::Time from_;
+    sim::Time latest_;
+    sim::Time at_;
+    bool quiescent_ = false;
+    Notice not_found_notice_;
+    bool immediate_ = true;
+};
+
+// The form for "run until …": the condition as the user chose it.
+struct RunUntilForm {
+    enum class Choice { HasLeader, NoLeader, Committed, Value, PropertyViolated, Custom };
+
+    Choice choice = Choice::HasLeader;
+    std::string entry = "1";                    // Committed
+    std::string value = "5";                    // Value
+    std::string custom = R"({ "leaders": 2 })"; // a condition in the lesson file syntax
+};
+
+// Returns the search target for a cluster of `nodes` nodes, or a notice that says what is wrong.
+std::variant<SearchTarget, Notice> read_run_until_form(const RunUntilForm& form, int nodes);
+
+} // namespace app

@@ -1,0 +1,504 @@
+#include "app/play/session/session.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "raft/file/scenario/fingerprint.h"
+#include "raft/file/text/numbers.h"
+#include "raft/history/replay.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/input_group.h"
+
+namespace app {
+namespace {
+
+// The approximate number of events simulated per frame. A time further ahead is reached over several frames.
+constexpr std::uint64_t kEventsPerFrame = 40'000;
+
+// Enough to narrow down where a replay differs from its recording.
+constexpr std::size_t kMaxCheckpoints = 16;
+
+// In manual mode nothing takes time. The clock advances by this much with each action, so that actions are ordered and
+// the user can go back to each one.
+constexpr sim::Time kManualStep = 10 * sim::kMillisecond;
+static_assert(kManualStep >= render::kDepartureTime + render::kApproachTime);
+
+// Returns whether the times at which the recent steps began, to which a backward step returns, stay valid after this
+// action.
+bool keeps_step_origins(const SessionAction& action, sim::TimeMode time_mode) {
+    return std::holds_alternative<StepToRow>(action) || std::holds_alternative<StepToNextEvent>(action) ||
+           std::holds_alternative<StepToPreviousEvent>(action) || is_annotation(action) ||
+           (std::holds_alternative<ApplyInputs>(action) && time_mode == sim::TimeMode::Manual);
+}
+
+history::Run run_of_scenario(const file::Scenario& scenario) {
+    history::Run run(scenario.config, scenario.inputs);
+    for (const file::ScenarioBranch& branch : scenario.branches) {
+        if (branch.parent) {
+            run.fork({*branch.parent, branch.at}, branch.inputs, branch.name);
+        } else {
+            run.add_root(branch.inputs, branch.name);
+        }
+    }
+    return run;
+}
+
+std::size_t count_actions(const sim::InputSequence& inputs, std::size_t first) {
+    std::size_t actions = 0;
+    sim::for_each_input_group(inputs, first, [&](std::size_t, std::size_t) { ++actions; });
+    return actions;
+}
+
+} // namespace
+
+bool is_playback(const SessionAction& action) {
+    return std::holds_alternative<PlayOrPause>(action) || std::holds_alternative<SetSpeed>(action) ||
+           std::holds_alternative<Faster>(action) || std::holds_alternative<Slower>(action);
+}
+
+bool is_annotation(const SessionAction& action) {
+    return std::holds_alternative<SetBookmark>(action) || std::holds_alternative<RenameBranch>(action);
+}
+
+Session::Session(const file::Scenario& scenario)
+    : name_(scenario.name),
+      run_(run_of_scenario(scenario)),
+      branch_(scenario.current_branch),
+      world_(run_.at(position())),
+      recorded_until_(scenario.until),
+      recorded_branch_(scenario.current_branch),
+      checkpoints_(scenario.checkpoints),
+      bookmarks_(scenario.bookmarks) {}
+
+sim::Time Session::end() const {
+    const bool recorded = branch_ == recorded_branch_ || undo_.is_undone_prefix_of(branch_, recorded_branch_);
+    const sim::Time end =
+        std::max({now_, run_.known_until(branch_), recorded ? recorded_until_.value_or(0) : sim::Time{0}});
+    const sim::InputSequence inputs = run_.inputs(branch_);
+    return inputs.empty() ? end : std::max(end, inputs.back().at);
+}
+
+bool Session::has_input_after(sim::Time t) const {
+    const sim::InputSequence inputs = run_.inputs(branch_);
+    return !inputs.empty() && inputs.back().at > t;
+}
+
+// The search goes through all inputs, and every frame needs its result.
+bool Session::ends_in_manual_mode() const {
+    const auto inputs = run_.inputs(branch_);
+    const std::pair source(identity(), inputs.size());
+    if (std::exchange(last_time_mode_source_, source) != source)
+        last_time_mode_ = inputs.time_mode_after(run_.config().time_mode);
+    return last_time_mode_ == sim::TimeMode::Manual;
+}
+
+// Returns the time up to which playback may run. In manual mode and in imported traces, that is end().
+sim::Time Session::playback_limit() const {
+    const bool manual = ends_in_manual_mode();
+    return manual || !sim::Capabilities(run_.config()).can_simulate() ? end() : sim::kLatest;
+}
+
+bool Session::waits_for_user() const {
+    return !has_input_after(step_ ? step_->span().max : now_) && ends_in_manual_mode();
+}
+
+void Session::go_to(sim::Time at) {
+    seek_target_ = std::clamp<sim::Time>(at, 0, playback_limit());
+    seek_start_ = std::min(*seek_target_, run_.known_until(branch_));
+    remainder_ = 0;
+    continue_seek();
+}
+
+void Session::continue_seek() {
+    const sim::Time before = now_;
+    const sim::Time target = *seek_target_;
+    bool reached = simulate_until(target);
+    // The engine stops at each violation, but a seek must continue past them.
+    for (std::size_t passed = 0; !reached && seek_target_ && history().violations().size() > passed;) {
+        passed = history().violations().size();
+        reached = simulate_until(target);
+    }
+    now_ = reached ? target : run_.known_until(branch_);
+    if (reached) seek_target_.reset();
+    if (!seek_target_ && rewind_to_) now_ = std::min(now_, *std::exchange(rewind_to_, std::nullopt));
+    if (now_ != before) pause_ = render::Pause::settled_at(now_);
+}
+
+// Returns whether `until` was reached. A run that has hit its event limit stops.
+bool Session::simulate_until(sim::Time until) {
+    const bool reached = run_.play_towards({branch_, until}, kEventsPerFrame);
+    compare_with_recording();
+    if (reached || !run_.full()) return reached;
+    playing_ = false;
+    seek_target_.reset();
+    pending_notice_ = Notice{.is_error = true, .key = "app.run_is_full", .values = {}};
+    return false;
+}
+
+bool Session::advance_other_branch(history::BranchId branch) {
+    return run_.play_towards({branch, now_}, kEventsPerFrame) || run_.full();
+}
+
+// The program version that made a recording replays it identically on any machine. Another version may not, and then
+// shows a notice.
+void Session::compare_with_recording() {
+    while (branch_ == recorded_branch_ && !checkpoints_.empty() &&
+           checkpoints_.front().at <= run_.known_until(branch_)) {
+        const file::Checkpoint expected = checkpoints_.front();
+        checkpoints_.erase(checkpoints_.begin());
+        const sim::Cursor replayed = history::replay(run_, {branch_, expected.at});
+        if (file::fingerprint(replayed.world()) == expected.hash) continue;
+        checkpoints_.clear();
+        pending_notice_ = Notice{.is_error = true,
+                                 .key = "app.plays_differently",
+                                 .values = {{"ms", file::write_milliseconds(expected.at)}}};
+    }
+}
+
+std::optional<Notice> Session::apply(const SessionAction& action) {
+    finish_step();
+    if (!keeps_step_origins(action, world_.config.time_mode)) step_origins_.clear();
+    if (!is_annotation(action)) {
+        seek_target_.reset();
+        rewind_to_.reset();
+        search_.reset();
+        if (!is_playback(action)) pause_at_.reset();
+    }
+    std::optional<Notice> notice = std::visit([&](const auto& alternative) { return handle(alternative); }, action);
+    world_ = current_world();
+    return notice;
+}
+
+Session::Result Session::handle(PlayOrPause) {
+    playing_ = !playing_;
+    return {};
+}
+
+Session::Result Session::handle(const GoTo& to) {
+    go_to(to.at);
+    return {};
+}
+
+Session::Result Session::handle(GoToStart) {
+    go_to(0);
+    return {};
+}
+
+Session::Result Session::handle(GoToEnd) {
+    playing_ = false;
+    go_to(end());
+    return {};
+}
+
+Session::Result Session::handle(const SetSpeed& set) {
+    speed_ = clamp_speed(set.speed);
+    return {};
+}
+
+Session::Result Session::handle(Faster) {
+    speed_ = next_faster(speed_);
+    return {};
+}
+
+Session::Result Session::handle(Slower) {
+    speed_ = next_slower(speed_);
+    return {};
+}
+
+// apply() has already cancelled any seek or search.
+Session::Result Session::handle(CancelSeek) {
+    return {};
+}
+
+Session::Result Session::handle(const ApplyInputs& action) {
+    if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
+    const auto impossible = [&](const sim::Input& input) { return !sim::valid(world_, input); };
+    if (std::ranges::any_of(action.inputs, impossible)) {
+        return Notice{.is_error = true, .key = "error.impossible_input", .values = {}};
+    }
+    const history::BranchTime before = position();
+    const sim::InputSequence inputs = run_.inputs(branch_);
+    const std::size_t later_actions = count_actions(inputs, inputs.count_until(before.at));
+    const bool in_past = before.at < run_.known_until(branch_);
+    const sim::MessageId first_new_message = world_.network.next_id();
+    std::optional<std::size_t> first;
+    for (const sim::Input& input : action.inputs) {
+        if (!sim::has_effect(current_world(), input)) continue;
+        if (!first && current_world().config.time_mode == sim::TimeMode::Manual) advance_manual_clock();
+        switch_branch(run_.record(position(), input, first.has_value()));
+        if (!first) first = run_.inputs(branch_).size() - 1;
+        if (const auto* set_mode = std::get_if<sim::SetTimeMode>(&input))
+            playing_ = set_mode->time_mode == sim::TimeMode::Timed;
+    }
+    if (!first) return {};
+
+    undo_.add({.before = before, .after = branch_, .input = *first, .dropped_actions = later_actions, .at = now_});
+    ++version_;
+    if (!playing_ && now_ > before.at) {
+        step_origins_.push_back(before.at);
+        play_step_from(before.at);
+    } else if (!playing_) {
+        pause_ = {.at = now_, .settled_until = now_ - 1, .first_new_message = first_new_message};
+    }
+    if (later_actions == 0) return {};
+    // If nothing later was simulated yet, only scripted inputs are abandoned and the past does not change.
+    const std::string key = in_past ? "app.future_cut" : "app.plan_left";
+    return Notice{.key = later_actions == 1 ? key + "_one" : key,
+                  .values = {{"count", std::to_string(later_actions)}},
+                  .offer = Notice::Offer::ReplacedBranch};
+}
+
+Session::Result Session::handle(AddServer) {
+    if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
+    if (world_.node_count() == raft::kMaxNodes) return {};
+    run_.add_server(sim::leader_even_if_paused(world_).value_or(0));
+    checkpoints_.clear(); // they are fingerprints of the smaller cluster
+    ++version_;
+    return {};
+}
+
+// Anything that is known or scripted after this time stays on the old branch.
+void Session::advance_manual_clock() {
+    const bool known = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + kManualStep;
+    if (known) switch_branch(run_.fork(position()));
+    now_ += kManualStep;
+    simulate_until(now_);
+}
+
+// Switching branches can be undone like any other action.
+Session::Result Session::handle(const ShowBranch& action) {
+    if (action.branch == branch_ || !run_.has(action.branch)) return {};
+    undo_.add({.before = position(), .after = action.branch, .at = now_});
+    playing_ = false;
+    ++version_;
+    switch_branch(action.branch);
+    go_to(last_time_on(branch_));
+    return {};
+}
+
+// Plays from the action that makes the branch different, so that its effects are visible.
+Session::Result Session::handle(const ShowVariation& action) {
+    handle(ShowBranch{run_.fork_before(branch_, action.variation.keep, action.variation.then)});
+    go_to(action.from);
+    playing_ = true;
+    pause_at_ = action.until;
+    return {};
+}
+
+Session::Result Session::handle(const SetBookmark& set) {
+    const auto it = std::ranges::lower_bound(bookmarks_, set.at, {}, &sim::Bookmark::at);
+    const bool exists = it != bookmarks_.end() && it->at == set.at;
+    if (exists ? set.name == it->name : !set.name) return {};
+    if (!set.name) {
+        bookmarks_.erase(it);
+    } else if (exists) {
+        it->name = *set.name;
+    } else {
+        bookmarks_.insert(it, {set.at, *set.name});
+    }
+    ++version_;
+    return {};
+}
+
+// The root branch cannot be renamed, because files store no name for it.
+Session::Result Session::handle(const RenameBranch& action) {
+    if (action.branch == 0 || !run_.has(action.branch) || run_.branch(action.branch).name == action.name) return {};
+    run_.rename(action.branch, action.name);
+    ++version_;
+    return {};
+}
+
+Session::Result Session::handle(const DeleteBranch& action) {
+    if (action.branch == 0 || !run_.has(action.branch)) return {};
+    UndoHistory::Step step{
+        .before = position(), .after = branch_, .at = now_, .deleted = run_.with_descendants(action.branch)};
+    const std::size_t count = step.deleted.size();
+    // If the current branch is deleted, show the parent of the deleted subtree.
+    if (std::ranges::binary_search(step.deleted, branch_)) step.after = run_.forked_from(action.branch).value_or(0);
+    run_.mark_deleted(step.deleted);
+    undo_.add(step);
+    ++version_;
+    if (step.changes_branch()) {
+        playing_ = false;
+        switch_branch(step.after);
+        go_to(last_time_on(branch_));
+    }
+    return Notice{.key = count == 1 ? "futures.deleted" : "futures.deleted_several",
+                  .values = {{"count", std::to_string(count)}}};
+}
+
+Session::Result Session::handle(Undo) {
+    if (undo_.can_undo()) show_after_undo(undo_.undo(run_));
+    return {};
+}
+
+Session::Result Session::handle(Redo) {
+    if (undo_.can_redo()) show_after_undo(undo_.redo(run_));
+    return {};
+}
+
+Session::Result Session::handle(RestoreBranch) {
+    if (undo_.has_branch_change()) show_after_undo(undo_.undo_branch(run_));
+    return {};
+}
+
+void Session::show_after_undo(std::optional<history::BranchTime> target) {
+    ++version_;
+    if (!target) return;
+    switch_branch(target->branch);
+    last_time_on_.erase(last_time_on_.lower_bound(run_.branch_count()), last_time_on_.end());
+    playing_ = false;
+    go_to(target->at);
+}
+
+void Session::switch_branch(history::BranchId branch) {
+    last_time_on_[branch_] = now_;
+    branch_ = branch;
+}
+
+sim::Time Session::last_time_on(history::BranchId branch) const {
+    const auto found = last_time_on_.find(branch);
+    return found != last_time_on_.end() ? found->second : run_.branch(branch).forked_at;
+}
+
+void Session::make_undoable(std::size_t first) {
+    std::vector<UndoHistory::Step> steps;
+    const sim::InputSequence inputs = run_.inputs(branch_);
+    sim::TimeMode time_mode = inputs.first(first).time_mode_after(run_.config().time_mode);
+    sim::for_each_input_group(inputs, first, [&](std::size_t i, std::size_t size) {
+        const sim::Time at = inputs[i].at;
+        const bool manual =
+            time_mode == sim::TimeMode::Manual && at >= kManualStep && (i == 0 || inputs[i - 1].at <= at - kManualStep);
+        steps.push_back({.before = {branch_, manual ? at - kManualStep : at}, .after = branch_, .input = i, .at = at});
+        for (std::size_t j = i; j < i + size; ++j) {
+            if (const auto* set = std::get_if<sim::SetTimeMode>(&inputs[j].input)) time_mode = set->time_mode;
+        }
+    });
+    undo_.reset(std::move(steps));
+}
+
+void Session::tick(double seconds, double speed) {
+    pause_.seconds += seconds;
+    if (step_) {
+        step_->advance(seconds);
+        now_ = step_->now();
+        if (step_->is_over()) step_.reset();
+    } else {
+        advance_time(seconds, speed);
+    }
+    if (!playing_ && !step_) begin_pause();
+    world_ = current_world();
+}
+
+void Session::advance_time(double seconds, double speed) {
+    if (seek_target_) return continue_seek();
+    if (search_) return continue_search();
+    if (!playing_ || seconds * speed <= 0) return;
+    const double elapsed = seconds * speed * static_cast<double>(sim::kSecond) + remainder_;
+    const double whole_micros = std::floor(elapsed);
+    remainder_ = elapsed - whole_micros;
+    const auto step = static_cast<sim::Time>(std::min(whole_micros, static_cast<double>(sim::kLatest)));
+    const sim::Time stop = std::min(stop_ && *stop_ >= now_ ? *stop_ : sim::kLatest, playback_limit());
+    const sim::Time last = std::min(stop, pause_at_.value_or(sim::kLatest));
+    const sim::Time until = std::min(now_ + step, last);
+    // If a frame cannot simulate all its events, simulated time passes more slowly.
+    const sim::Time before = std::exchange(now_, simulate_until(until) ? until : run_.known_until(branch_));
+    // A lesson decides itself where to stop.
+    const bool is_violated = !stop_ && pause_at_violation(before);
+    if (now_ != last && !is_violated) return;
+    playing_ = false;
+    pause_at_.reset();
+}
+
+// Goes back to the first violation between `after` and now(), and returns whether there is one.
+bool Session::pause_at_violation(sim::Time after) {
+    std::string id;
+    const auto consider = [&](sim::Time at, std::string_view property) {
+        if (at <= after || at > now_ || (at == now_ && !id.empty())) return;
+        now_ = at;
+        id = property;
+    };
+    for (const check::Violation* violation : history().first_violations())
+        consider(violation->at, check::id_of(*violation));
+    if (const why::WrongAnswer* wrong = wrong_answer()) consider(wrong->answer.at, "linearizable");
+    if (id.empty()) return false;
+    remainder_ = 0;
+    pending_notice_ = Notice{.is_error = true, .key = "safety." + id + ".broken", .values = {}};
+    return true;
+}
+
+const why::WrongAnswer* Session::wrong_answer() const {
+    CheckedAnswers& checked = checked_answers_;
+    if (checked.identity != identity() || !checked.wrong)
+        checked = {identity(), why::first_wrong_answer(history(), history().known_until())};
+    return checked.wrong ? &*checked.wrong : nullptr;
+}
+
+void Session::show_as_saved(sim::Time now) {
+    step_.reset();
+    playing_ = false;
+    rewind_to_ = now;
+    go_to(std::max(end(), now));
+    world_ = current_world();
+}
+
+void Session::play_part(sim::Range part) {
+    show_as_saved(part.min);
+    playing_ = true;
+    pause_at_ = part.max;
+}
+
+BookmarkedRun Session::replace_run(std::string name, BookmarkedRun next, sim::Time at) {
+    name_ = std::move(name);
+    BookmarkedRun before{std::exchange(run_, std::move(next.run)),
+                         std::exchange(bookmarks_, std::move(next.bookmarks))};
+    recorded_until_.reset();
+    checkpoints_.clear();
+    show({0, at});
+    last_time_on_.clear();
+    return before;
+}
+
+void Session::show(history::BranchTime position) {
+    switch_branch(position.branch);
+    step_.reset();
+    step_origins_.clear();
+    pause_ = render::Pause::settled_at(position.at);
+    stop_.reset();
+    pause_at_.reset();
+    search_.reset();
+    undo_.reset();
+    playing_ = false;
+    run_.at(position);
+    go_to(position.at);
+    world_ = current_world();
+}
+
+// Deleted branches are omitted and the others renumbered.
+file::Scenario Session::scenario() const {
+    file::Scenario scenario{.name = name_, .config = run_.config(), .inputs = run_.branch(0).inputs, .until = end()};
+    std::vector<std::size_t> numbers(run_.branch_count(), 0);
+    for (history::BranchId id = 1; id < run_.branch_count(); ++id) {
+        const history::Run::Branch& branch = run_.branch(id);
+        if (branch.deleted) continue;
+        const auto parent_id = run_.forked_from(id);
+        const auto parent = parent_id ? std::optional(numbers[*parent_id]) : std::nullopt;
+        scenario.branches.push_back({branch.name, parent, branch.forked_at, branch.inputs});
+        numbers[id] = scenario.branches.size();
+    }
+    scenario.current_branch = numbers[branch_];
+    scenario.bookmarks = bookmarks_;
+    const history::History& known = history();
+    const sim::InputSequence inputs = run_.inputs(branch_);
+    const std::size_t step = known.keyframe_count() / kMaxCheckpoints + 1;
+    for (std::size_t i = step; i < known.keyframe_count(); i += step) {
+        const sim::Cursor& cursor = known.keyframe(i).start;
+        // Skip a keyframe if more inputs follow at the same time.
+        if (cursor.inputs_applied() != inputs.count_until(cursor.now())) continue;
+        scenario.checkpoints.push_back({cursor.now(), file::fingerprint(cursor.world())});
+    }
+    return scenario;
+}
+
+} // namespace app

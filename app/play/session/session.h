@@ -1,0 +1,230 @@
+// Plays one run: its current time, branches and undo history. Independent of the GUI and of files.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/framework/action.h"
+#include "app/play/session/event_search.h"
+#include "app/play/session/playback_speed.h"
+#include "app/play/session/step_playback.h"
+#include "app/play/session/undo_history.h"
+#include "raft/file/scenario/scenario.h"
+#include "raft/history/run.h"
+#include "raft/sim/bookmark.h"
+#include "raft/why/safety/wrong_answer.h"
+
+namespace app {
+
+// Returns whether the action is play, pause or a speed change, which affect how time passes but not the current time.
+bool is_playback(const SessionAction& action);
+// Returns whether the action only names something (a bookmark or a branch), changing neither the time nor the run.
+bool is_annotation(const SessionAction& action);
+
+struct BookmarkedRun {
+    history::Run run;
+    std::vector<sim::Bookmark> bookmarks = {};
+};
+
+class Session {
+  public:
+    // Starts playing immediately.
+    explicit Session(const file::Scenario& scenario);
+
+    const std::string& name() const { return name_; }
+    sim::Time now() const { return now_; }
+    history::BranchTime position() const { return {branch_, now_}; }
+    bool playing() const { return playing_; }
+    double speed() const { return speed_; }
+
+    // Overrides the default limit on the number of events in the run.
+    void set_max_events(std::uint64_t max_events) { run_.set_max_events(max_events); }
+
+    // The world at now().
+    const sim::World& world() const { return world_; }
+    // The known history of the current branch.
+    const history::History& history() const { return run_.history(branch_); }
+    const history::Run& run() const { return run_; }
+    const history::Identity& identity() const { return run_.identity(branch_); }
+
+    // The first wrong answer in the known history, which may be after now(); nullptr if there is none.
+    const why::WrongAnswer* wrong_answer() const;
+    // The latest time that is simulated or scripted; never before now().
+    sim::Time end() const;
+    bool has_input_after(sim::Time t) const;
+
+    // Returns whether the run is in manual mode with no later inputs, so that nothing happens until the user acts.
+    bool waits_for_user() const;
+
+    // Returns a notice for the user, if there is one.
+    std::optional<Notice> apply(const SessionAction& action);
+
+    // Returns and clears the notice that came up while time passed.
+    std::optional<Notice> take_notice() { return std::exchange(pending_notice_, std::nullopt); }
+
+    // Lets `seconds` of real time pass. `speed` replaces the speed that the user chose, as for slow motion.
+    void tick(double seconds, double speed);
+    void tick(double seconds) { tick(seconds, speed_); }
+
+    // If this is set, a step forward takes about a second of real time, in which now() moves to the step's end. The
+    // session is not playing() meanwhile. Otherwise a step is immediate.
+    void set_plays_steps(bool plays_steps) { plays_steps_ = plays_steps; }
+    // Sets the branch that is shown beside the current one. The speed of a step then allows for the messages and rings
+    // of both branches.
+    void set_compared_branch(std::optional<history::BranchId> branch) { compared_branch_ = branch; }
+    // Steps forward to this time.
+    void step_to(sim::Time at);
+    // The step that is being played, or nullptr.
+    const StepPlayback* step() const { return step_ ? &*step_ : nullptr; }
+    // Goes to the end of that step at once. Every action does that first.
+    void finish_step();
+    // Returns what the stage needs in order to draw `world`, which is at now() on a branch with these inputs.
+    render::Motion motion_of(const sim::World& world, const sim::InputSequence& inputs) const;
+    render::Motion motion() const { return motion_of(world_, run_.inputs(branch_)); }
+    // Returns whether the next frame will differ from this one: the run is playing, a step is being played, or the
+    // messages are still gliding to their resting positions.
+    bool is_moving() const { return playing_ || step_ || pause_.seconds < render::kGlideSeconds; }
+
+    // Simulates another branch a little further toward now(). Returns whether it has caught up.
+    bool advance_other_branch(history::BranchId branch);
+
+    // Returns the target time of the seek in progress. A long seek takes several frames; any action except an
+    // annotation cancels it.
+    std::optional<sim::Time> seek_target() const { return seek_target_; }
+    // The progress of a seek, or of a search during which time is frozen.
+    struct Progress {
+        sim::Time from = 0;
+        sim::Time to = 0;
+        sim::Time now = 0;
+        bool is_search = false;
+    };
+    std::optional<Progress> progress() const;
+    // Returns whether no seek or search is in progress.
+    bool settled() const { return !seek_target_ && !search_; }
+
+    // Pauses at the time at which the run was saved, after simulating everything that was known then.
+    void show_as_saved(sim::Time now);
+    // Simulates the whole run, then plays from the start of this part and pauses at its end.
+    void play_part(sim::Range part);
+
+    // Switches to another run, paused at `at`, and returns the previous one. Only the speed carries over.
+    BookmarkedRun replace_run(std::string name, BookmarkedRun next, sim::Time at);
+    // Shows another position in this run and clears the undo history.
+    void show(history::BranchTime position);
+    // Like show(), on a new branch that forks here.
+    void show_new_branch() { show({run_.fork(position()), now_}); }
+
+    // Makes playback pause at this time. nullopt removes the limit.
+    void stop_at(std::optional<sim::Time> stop) { stop_ = stop; }
+    void set_playing(bool playing) { playing_ = playing; }
+
+    // Makes the current branch's inputs from index `first` on undoable. They are the user's own, from an earlier
+    // session.
+    void make_undoable(std::size_t first = 0);
+
+    const UndoHistory& undo_history() const { return undo_; }
+
+    // Returns the time at which the user left a branch, or its fork time if it was never shown.
+    sim::Time last_time_on(history::BranchId branch) const;
+
+    // Sorted by time and shared by all branches.
+    const std::vector<sim::Bookmark>& bookmarks() const { return bookmarks_; }
+
+    // Changes with every action that would change a saved file.
+    std::uint64_t version() const { return version_; }
+
+    // Returns what a file must hold to reproduce the run.
+    file::Scenario scenario() const;
+
+  private:
+    // A notice for the user, if there is one.
+    using Result = std::optional<Notice>;
+    Result handle(PlayOrPause);
+    Result handle(StepToNextEvent);
+    Result handle(StepToPreviousEvent);
+    Result handle(const StepToRow& step);
+    Result handle(const SeekForward& action);
+    Result handle(const SeekBackward& action);
+    Result handle(const GoTo& to);
+    Result handle(GoToStart);
+    Result handle(GoToEnd);
+    Result handle(const SetSpeed& set);
+    Result handle(Faster);
+    Result handle(Slower);
+    Result handle(const ApplyInputs& action);
+    Result handle(AddServer);
+    Result handle(RestoreBranch);
+    Result handle(const ShowBranch& action);
+    Result handle(const ShowVariation& action);
+    Result handle(const RenameBranch& action);
+    Result handle(const DeleteBranch& action);
+    Result handle(const SetBookmark& set);
+    Result handle(CancelSeek);
+    Result handle(Undo);
+    Result handle(Redo);
+
+    const sim::World& current_world() { return run_.at(position()); }
+    void advance_manual_clock();
+    void switch_branch(history::BranchId branch);
+    void show_after_undo(std::optional<history::BranchTime> target);
+    void go_to(sim::Time at);
+    void continue_seek();
+    bool simulate_until(sim::Time until);
+    void play_step_from(sim::Time from);
+    bool return_to_step_origin();
+    void begin_pause();
+    void advance_time(double seconds, double speed);
+    bool pause_at_violation(sim::Time after);
+    void continue_search();
+    sim::Time playback_limit() const;
+    bool ends_in_manual_mode() const;
+    void compare_with_recording();
+
+    std::string name_;
+    history::Run run_;
+    history::BranchId branch_ = 0;
+    sim::Time now_ = 0;
+    sim::World world_;
+
+    bool playing_ = true;
+    double speed_ = kDefaultSpeed;
+    double remainder_ = 0; // a fraction of a microsecond, carried over so that the slowest speed still advances
+    std::optional<sim::Time> stop_;     // playback always pauses here
+    std::optional<sim::Time> pause_at_; // playback pauses here once
+    std::optional<sim::Time> seek_target_;
+    sim::Time seek_start_ = 0;
+    std::optional<sim::Time> rewind_to_; // where to go once the seek target is reached
+    std::optional<EventSearch> search_;
+
+    bool plays_steps_ = false;
+    std::optional<history::BranchId> compared_branch_;
+    std::optional<StepPlayback> step_;
+    std::vector<sim::Time> step_origins_; // where each of the latest consecutive steps forward began
+    render::Pause pause_ = render::Pause::settled_at(-1);
+
+    // The end, branch and remaining checkpoints of the saved run that was opened.
+    std::optional<sim::Time> recorded_until_;
+    history::BranchId recorded_branch_ = 0;
+    std::vector<file::Checkpoint> checkpoints_;
+    // The explanation of the first wrong answer, and the history that has it.
+    struct CheckedAnswers {
+        history::Identity identity;
+        std::optional<why::WrongAnswer> wrong;
+    };
+    mutable CheckedAnswers checked_answers_;
+    std::optional<Notice> pending_notice_;
+
+    UndoHistory undo_;
+    std::uint64_t version_ = 1;
+    std::map<history::BranchId, sim::Time> last_time_on_;
+    std::vector<sim::Bookmark> bookmarks_;
+    mutable std::pair<history::Identity, std::size_t> last_time_mode_source_; // a branch, and its number of inputs
+    mutable sim::TimeMode last_time_mode_ = sim::TimeMode::Timed;
+};
+
+} // namespace app

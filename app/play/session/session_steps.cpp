@@ -1,0 +1,217 @@
+// The parts of Session that step from event to event: they search for the time of the next one, and play the way there.
+#include <algorithm>
+#include <array>
+
+#include "app/framework/text/short_text.h"
+#include "app/play/session/session.h"
+#include "raft/core/reflection.h"
+#include "raft/history/event_rows.h"
+
+namespace app {
+namespace {
+
+// The approximate number of events searched per frame.
+constexpr std::uint64_t kSearchEventsPerFrame = 30'000;
+
+// How far to search ahead for the next row of the event list, and back for the last message.
+constexpr sim::Time kNextRowHorizon = 60 * sim::kSecond;
+constexpr sim::Time kMessageHorizon = 60 * sim::kSecond;
+
+// Returns the notice for a failed search. `direction` is "none" for a forward search and "earlier" for a backward one.
+Notice not_found_notice(const SearchTarget& target, std::string_view direction, sim::Time within) {
+    constexpr std::array<std::string_view, history::kEventKindCount> kKinds{"election", "commit", "role", "fault"};
+    std::string kind_name = "condition";
+    std::string node;
+    if (const auto* kind = std::get_if<history::EventKind>(&target))
+        kind_name = kKinds.at(static_cast<std::size_t>(*kind));
+    if (const auto* message = std::get_if<MessageTo>(&target)) {
+        kind_name = "message";
+        node = raft::name_of(message->node);
+    }
+    if (const auto* applied = std::get_if<RuleApplied>(&target)) {
+        kind_name = applied->node ? "rule_at_node" : "rule";
+        if (applied->node) node = raft::name_of(*applied->node);
+    }
+    if (std::holds_alternative<PropertyViolated>(target)) kind_name = "property";
+    return {.key = "sought." + std::string(direction) + "_" + kind_name,
+            .values = {{"time", seconds_text(within, 0)}, {"node", node}}};
+}
+
+// Finds the last occurrence of a target before `now`, or nullopt.
+struct LastOccurrence {
+    const history::History& history;
+    sim::Time now;
+
+    std::optional<sim::Time> operator()(history::EventKind kind) const {
+        const auto& all = history.highlights().all();
+        for (std::size_t i = history.highlights().first_after(now - 1); i-- > 0;) {
+            if (all[i].is(kind)) return all[i].at;
+        }
+        return std::nullopt;
+    }
+    std::optional<sim::Time> operator()(const MessageTo& message) const {
+        const history::EventRange events = history.events(std::max<sim::Time>(0, now - kMessageHorizon), now - 1);
+        for (auto event = events.end(); event != events.begin();) {
+            const history::Record& record = (*--event).record;
+            if (record.is(sim::MessageEvent::Kind::Delivered) && record.node == message.node) return record.at;
+        }
+        return std::nullopt;
+    }
+    std::optional<sim::Time> operator()(const RuleApplied& applied) const {
+        const sim::Time last = now == 0 ? -1 : history.rules_at(now - 1).use_of(applied.rule, applied.node).last();
+        return last < 0 ? std::nullopt : std::optional(last);
+    }
+};
+
+} // namespace
+
+std::optional<Session::Progress> Session::progress() const {
+    if (seek_target_) return Progress{seek_start_, *seek_target_, now_, false};
+    if (!search_) return std::nullopt;
+    return Progress{search_->from(), search_->latest(), search_->at(), true};
+}
+
+void Session::step_to(sim::Time at) {
+    const sim::Time from = now_;
+    const render::Pause pause = pause_;
+    go_to(at);
+    if (!seek_target_ && now_ > from) {
+        pause_ = pause; // a step is not a jump
+        play_step_from(from);
+    }
+    world_ = current_world();
+}
+
+// Starts to play a step from `from` to the current time. The caller has already simulated up to the end of the step.
+void Session::play_step_from(sim::Time from) {
+    if (!plays_steps_) return;
+    std::vector branches{branch_};
+    if (compared_branch_ && run_.has(*compared_branch_) && advance_other_branch(*compared_branch_) &&
+        run_.known_until(*compared_branch_) >= now_)
+        branches.push_back(*compared_branch_);
+    StepPlayback step(run_, branches, {from, now_});
+    if (step.is_over()) return;
+    step_ = std::move(step);
+    now_ = from;
+}
+
+void Session::finish_step() {
+    if (!step_) return;
+    now_ = step_->span().max;
+    step_.reset();
+    pause_ = render::Pause::settled_at(now_);
+    world_ = current_world();
+}
+
+void Session::begin_pause() {
+    if (pause_.at != now_) pause_ = {.at = now_, .settled_until = pause_.at};
+}
+
+// Messages approach their receivers only for inputs up to the stop time, so that a step of a lesson does not reveal the
+// deliveries of the next step.
+render::Motion Session::motion_of(const sim::World& world, const sim::InputSequence& inputs) const {
+    return {.pause = pause_,
+            .approaches = approaches_of(inputs, world, stop_.value_or(sim::kNever)),
+            .opacity = step_ ? step_->opacity() : 1};
+}
+
+// A step back undoes a step forward, which need not have begun at an event. Returns false if there was none.
+bool Session::return_to_step_origin() {
+    while (!step_origins_.empty() && step_origins_.back() >= now_)
+        step_origins_.pop_back();
+    if (step_origins_.empty()) return false;
+    go_to(step_origins_.back());
+    return true;
+}
+
+Session::Result Session::handle(StepToNextEvent) {
+    playing_ = false;
+    step_origins_.push_back(now_);
+    const sim::Time next = run_.next_event(position());
+    if (next <= sim::kLatest) step_to(next);
+    return {};
+}
+
+Session::Result Session::handle(StepToPreviousEvent) {
+    playing_ = false;
+    if (!return_to_step_origin()) go_to(history().event_before(now_));
+    return {};
+}
+
+Session::Result Session::handle(const StepToRow& step) {
+    playing_ = false;
+    const history::Highlights& known = history().highlights();
+    if (!step.forward) {
+        if (return_to_step_origin()) return {};
+        const auto row = history::row_before(known, now_, step.expanded);
+        go_to(row ? row->to : 0);
+        return {};
+    }
+    step_origins_.push_back(now_);
+    const auto row = history::row_after(known, now_, step.expanded);
+    if (row && !row->open) {
+        step_to(row->to);
+        return {};
+    }
+    // In manual mode, each event that the user triggered is a step, even if it has no row.
+    if (world_.config.time_mode == sim::TimeMode::Manual && now_ < history().known_until()) {
+        step_to(run_.next_event(position()));
+        return {};
+    }
+    // A repeating row may continue beyond the known history, and all of it is one step.
+    const sim::Time from = history().known_until();
+    NextRow next{.highlights = known,
+                 .expanded = step.expanded,
+                 .after = now_,
+                 .partial_end = row ? std::optional(row->to) : std::nullopt};
+    search_ = EventSearch(run_, {branch_, from}, std::move(next), std::min(from + kNextRowHorizon, sim::kLatest))
+                  .with_outcome({.key = "sought.none_row", .values = {{"time", seconds_text(kNextRowHorizon, 0)}}});
+    continue_search();
+    return take_notice();
+}
+
+Session::Result Session::handle(const SeekForward& action) {
+    playing_ = false;
+    const sim::Time latest = std::min(now_ + action.within, sim::kLatest);
+    if (const auto* condition = std::get_if<lesson::Condition>(&action.target)) {
+        lesson::EventCounter empty_counter;
+        empty_counter.listen_for(*condition);
+        if (lesson::holds(*condition, {world_, empty_counter})) return Notice{.key = "sought.already", .values = {}};
+    }
+    search_ = EventSearch(run_, position(), action.target, latest)
+                  .with_outcome(not_found_notice(action.target, "none", action.within), action.immediate);
+    continue_search();
+    return take_notice();
+}
+
+Session::Result Session::handle(const SeekBackward& action) {
+    playing_ = false;
+    const std::optional<sim::Time> found = std::visit(LastOccurrence{history(), now_}, action.target);
+    if (!found) {
+        const auto target =
+            std::visit([](const auto& alternative) -> SearchTarget { return alternative; }, action.target);
+        return not_found_notice(target, "earlier", kMessageHorizon);
+    }
+    go_to(*found);
+    return {};
+}
+
+// The run does not advance until the search ends.
+void Session::continue_search() {
+    const EventSearch::Status status = search_->advance(kSearchEventsPerFrame);
+    if (status == EventSearch::Status::Searching) return;
+    const EventSearch search = std::move(*search_);
+    search_.reset();
+    if (status == EventSearch::Status::NotFound) {
+        // "Nothing happens" is more informative than "this event does not happen".
+        const bool quiet = search.is_quiescent() && search.at() == search.from();
+        pending_notice_ = quiet ? Notice{.key = "keys.why_quiet", .values = {}} : search.not_found_notice();
+    } else if (search.immediate()) {
+        step_to(search.at());
+    } else {
+        pause_at_ = search.at();
+        playing_ = true;
+    }
+}
+
+} // namespace app

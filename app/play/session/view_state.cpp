@@ -1,0 +1,361 @@
+#include "app/play/session/view_state.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "raft/core/reflection.h"
+#include "raft/sim/logs.h"
+#include "render/view.h"
+
+namespace app {
+namespace {
+
+constexpr sim::Time kMinVisibleSpan = 2 * sim::kMillisecond;
+constexpr sim::Time kMaxVisibleSpan = 24 * 3600 * sim::kSecond;
+
+// The playhead's position during playback, as a fraction of the width: mostly past, with some space for later events.
+constexpr double kPlayheadPosition = 0.92;
+
+constexpr double kNoticeSeconds = 8;
+
+void set_time_range(ViewState& view_state, const ShowTimeRange& range) {
+    const sim::Time span = std::clamp(range.to - range.from, kMinVisibleSpan, kMaxVisibleSpan);
+    view_state.visible_from = std::clamp<sim::Time>(range.from, 0, sim::kLatest);
+    view_state.visible_to = view_state.visible_from + span;
+}
+
+void follow_playhead(ViewState& view_state, sim::Time now) {
+    const sim::Time span = view_state.visible_to - view_state.visible_from;
+    const auto playhead_offset = static_cast<sim::Time>(static_cast<double>(span) * kPlayheadPosition);
+    if (now >= view_state.visible_from && now <= view_state.visible_from + playhead_offset) return;
+    view_state.visible_from =
+        std::max<sim::Time>(0, now < view_state.visible_from ? now - span / 10 : now - playhead_offset);
+    view_state.visible_to = view_state.visible_from + span;
+}
+
+// If the panel and the request box do not both fit, the one opened last is shown.
+void reveal_panel(ViewState& view_state) {
+    view_state.panel_revealed = view_state.panel_collapsed;
+    if (!view_state.panel_and_request_box_fit) view_state.request_revealed = false;
+}
+
+// A collapsed panel opens at its first tab and closes after its last.
+void show_next_tab(ViewState& view_state) {
+    if (view_state.tabs.empty()) return;
+    const Tab first = view_state.tabs.or_first(Tab{});
+    const auto next = view_state.tabs.after(view_state.tabs.or_first(view_state.tab));
+    if (!view_state.panel_collapsed) {
+        view_state.tab = next.value_or(first);
+    } else if (!view_state.panel_revealed) {
+        reveal_panel(view_state);
+        view_state.tab = first;
+    } else if (next) {
+        view_state.tab = *next;
+    } else {
+        view_state.panel_revealed = false;
+    }
+}
+
+void drop_missing_nodes(ViewState& view_state, const sim::World& world) {
+    if (view_state.zoomed_node && *view_state.zoomed_node >= world.node_count()) view_state.zoomed_node.reset();
+    if (const auto node = view_state.selected_node(); node && *node >= world.node_count()) view_state.selected.reset();
+    if (view_state.multi_selection.bits() >> world.node_count() != 0) view_state.multi_selection = {};
+    if (view_state.message_filter.nodes.bits() >> world.node_count() != 0) view_state.message_filter.nodes = {};
+    if (view_state.request_form.to && *view_state.request_form.to >= world.node_count())
+        view_state.request_form.to.reset();
+}
+
+bool is_message(const std::optional<render::Target>& target) {
+    return target && std::holds_alternative<render::MessageTarget>(*target);
+}
+
+std::optional<raft::NodeId> node_of_target(const std::optional<render::Target>& target) {
+    return target ? sim::node_of(*target) : std::nullopt;
+}
+
+} // namespace
+
+std::optional<raft::NodeId> ViewState::selected_node() const {
+    return node_of_target(selected);
+}
+
+raft::NodeSet ViewState::selected_nodes() const {
+    if (!multi_selection.empty()) return multi_selection;
+    raft::NodeSet nodes;
+    if (const auto node = selected_node()) nodes.insert(*node);
+    return nodes;
+}
+
+raft::NodeSet ViewState::nodes_for_keys() const {
+    const raft::NodeSet chosen = selected_nodes();
+    const auto focused = keyboard_focus ? node_of_target(hovered) : std::nullopt;
+    if (!focused || chosen.contains(*focused)) return chosen;
+    return raft::NodeSet{*focused};
+}
+
+namespace {
+
+// Returns the set with `node` added or removed.
+raft::NodeSet toggled(raft::NodeSet nodes, raft::NodeId node) {
+    nodes.contains(node) ? nodes.remove(node) : nodes.insert(node);
+    return nodes;
+}
+
+// Selects the nodes. The panels describe one of them: `newest` if given, or else the previously selected node if it is
+// still among them.
+void select(ViewState& view_state, raft::NodeSet nodes, std::optional<raft::NodeId> newest) {
+    view_state.multi_selection = nodes.size() > 1 ? nodes : raft::NodeSet();
+    const auto preferred = newest ? newest : view_state.selected_node();
+    view_state.selected.reset();
+    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
+        const bool better = !view_state.selected || preferred == node;
+        if (nodes.contains(node) && better) view_state.selected = render::NodeTarget{node};
+    }
+}
+
+} // namespace
+
+ShowTimeRange full_time_range(const Session& session) {
+    const sim::Time end = std::max(session.end(), sim::kMillisecond);
+    return {0, end + fraction_of(end, kTrailingMargin / (1 - kTrailingMargin))};
+}
+
+void apply(ViewState& view_state, const ViewAction& action) {
+    std::visit(raft::Overloaded{
+                   [&](const Select& select) {
+                       view_state.selected = select.target;
+                       view_state.selected_in = select.picture;
+                       view_state.card_open = select.opens_card;
+                       view_state.multi_selection = {};
+                       // Scroll the log table to a selected entry, unless the user has just clicked it there.
+                       const bool entry = select.target && std::holds_alternative<render::EntryTarget>(*select.target);
+                       if (entry && !select.opens_card) view_state.logs_from = 0;
+                   },
+                   [&](CloseActionCard) { view_state.card_open = false; },
+                   [&](const ToggleSelected& toggle) {
+                       const raft::NodeSet nodes = toggled(view_state.selected_nodes(), toggle.node);
+                       const bool added = nodes.contains(toggle.node);
+                       select(view_state, nodes, added ? std::optional(toggle.node) : std::nullopt);
+                   },
+                   [&](const SelectNodes& added) {
+                       select(view_state, view_state.selected_nodes().union_with(added.nodes), {});
+                   },
+                   [&](const Hover& hover) {
+                       // The mouse moved to another picture, which has already reported its own hover.
+                       if (!hover.target && hover.picture != view_state.hovered_in) return;
+                       view_state.hovered_in = hover.picture;
+                       view_state.hovered = hover.target;
+                       view_state.hovered_for = 0;
+                   },
+                   [&](const OpenMenu& menu) {
+                       view_state.menu = menu;
+                       view_state.card_open = false;
+                       view_state.menu_requested = true;
+                   },
+                   [&](const ShowTab& show) {
+                       view_state.tab = show.tab;
+                       // The hovered text disappears with the previous tab.
+                       if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();
+                       reveal_panel(view_state);
+                   },
+                   [&](const AskWhyNot& ask) {
+                       view_state.question = ask.claim;
+                       ++view_state.question_count;
+                       view_state.question_entry.reset();
+                       view_state.tab = Tab::Why;
+                       reveal_panel(view_state);
+                       view_state.panel_revealed = true; // the next frame finds out whether the tab was hidden
+                   },
+                   [&](ShowNextTab) { show_next_tab(view_state); },
+                   [&](ClosePanel) { view_state.panel_revealed = false; },
+                   [&](const ShowDialog& show) { view_state.dialog = show.dialog; },
+                   [&](const ShowHelpPage& show) { view_state.help_page = show.page; },
+                   [&](const PressedKey& pressed) {
+                       view_state.pressed_key = pressed;
+                       view_state.seconds_since_key_press = 0;
+                   },
+                   [&](FocusRequestBox) {
+                       view_state.focus_request_box = view_state.request_revealed = true;
+                       if (!view_state.panel_and_request_box_fit) view_state.panel_revealed = false;
+                   },
+                   [&](FocusNextPart) {
+                       view_state.keyboard_focus = true;
+                       view_state.focus = ViewState::Focus::NextPart;
+                   },
+                   [&](LeaveKeyboardFocus) { view_state.keyboard_focus = false; },
+                   [&](const ShowTimeRange& range) { set_time_range(view_state, range); },
+                   [&](const FilterLane& lane) {
+                       raft::NodeSet& nodes = view_state.message_filter.nodes;
+                       nodes = toggled(nodes, lane.node);
+                   },
+                   [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
+                   [&](ShowAllMessages) { view_state.message_filter = {}; },
+                   [&](const ShowLogTable& show) { view_state.log_table = show.visible; },
+                   [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
+                   [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
+                   [&](const ToggleEventExpanded& toggle) {
+                       if (view_state.expanded.erase(toggle.number) == 0) view_state.expanded.insert(toggle.number);
+                   },
+                   [&](const ToggleRuleExpanded& toggle) {
+                       view_state.expanded_rule =
+                           view_state.expanded_rule == toggle.rule ? std::nullopt : std::optional(toggle.rule);
+                   },
+                   [&](const TogglePropertyExpanded& toggle) {
+                       view_state.expanded_property = view_state.expanded_property == toggle.property
+                                                          ? std::nullopt
+                                                          : std::optional(toggle.property);
+                   },
+                   [&](const RememberStepKind& step) { view_state.step_kind = step.kind; },
+                   [&](const ZoomToNode& zoom) {
+                       const bool zooms_out = !zoom.node || view_state.zoomed_node == zoom.node;
+                       view_state.zoomed_node = zooms_out ? std::nullopt : zoom.node;
+                       view_state.card_open = false; // it would stay where the node was
+                   },
+                   [&](const Compare& compare) {
+                       view_state.compared_branch = compare.branch;
+                       if (compare.branch) view_state.notice.reset(); // the notice may offer to show the same branch
+                       // A selected message belonged only to the other branch.
+                       if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))
+                           view_state.selected.reset();
+                   },
+                   [&](const SelectNext& next) { view_state.selected_next = next.input; },
+                   [&](DismissNotice) { view_state.notice.reset(); },
+                   [&](DismissHint) { view_state.hint_closed = true; },
+                   [&](const ShowNotice& show) { show_notice(view_state, show.notice); },
+                   [&](const HideClients& hide) {
+                       view_state.hidden_clients.insert(view_state.hidden_clients.end(), hide.clients.begin(),
+                                                        hide.clients.end());
+                   },
+                   [&](ShowAllClients) { view_state.hidden_clients.clear(); },
+                   [&](const SetLineTool& set) {
+                       // Once the line is started, the instructions for drawing it are obsolete.
+                       if (set.tool == LineTool::None) view_state.notice.reset();
+                       view_state.line_tool = set.tool;
+                   },
+                   [&](const HoldRequest& hold) {
+                       view_state.held_requests.push_back(hold.form);
+                       view_state.is_hold_newest = true;
+                   },
+                   [&](const RequestForm& form) { view_state.request_form = form; },
+               },
+               action);
+}
+
+void show_notice(ViewState& view_state, Notice notice) {
+    view_state.notice = std::move(notice);
+    view_state.notice_age = 0;
+}
+
+void show_error(ViewState& view_state, std::string_view key, const std::string& message) {
+    show_notice(view_state, {.is_error = true, .key = std::string(key), .values = {{"what", message}}});
+}
+
+void tick(ViewState& view_state, double seconds) {
+    if (view_state.hovered) view_state.hovered_for += seconds;
+    view_state.seconds_unchanged += seconds;
+    view_state.seconds_since_key_press += seconds;
+    // A notice does not age while the seek progress is shown in its place.
+    if (!view_state.notice || view_state.seeking_for >= kSeekProgressDelay) return;
+    view_state.notice_age += seconds;
+    if (view_state.notice_age >= kNoticeSeconds) view_state.notice.reset();
+}
+
+double seconds_until_view_change(const ViewState& view_state) {
+    if (view_state.seconds_unchanged < render::kLongestEffect) return 0;
+    double soonest = std::numeric_limits<double>::infinity();
+    if (view_state.hovered && view_state.hovered_for < kHoverDelay) soonest = kHoverDelay - view_state.hovered_for;
+    if (view_state.seconds_since_key_press < kKeyDisplaySeconds)
+        soonest = std::min(soonest, kKeyDisplaySeconds - view_state.seconds_since_key_press);
+    if (view_state.notice) soonest = std::min(soonest, kNoticeSeconds - view_state.notice_age);
+    return soonest;
+}
+
+namespace {
+
+// Another run or branch may use the same id for a different message.
+void forget_stale_message_targets(ViewState& view_state, const Session& session) {
+    const history::Run& run = session.run();
+    sim::Time common = -1;
+    for (history::BranchId previous = 0; previous < run.branch_count(); ++previous) {
+        if (run.identity(previous) == view_state.inputs_identity)
+            common = run.common_until(previous, session.position().branch);
+    }
+    for (std::optional<render::Target>* target : {&view_state.selected, &view_state.hovered}) {
+        if (!is_message(*target)) continue;
+        const sim::InFlight* message = session.world().network.find(std::get<render::MessageTarget>(**target).message);
+        if (message == nullptr || message->sent > common) target->reset();
+    }
+}
+
+struct QuestionEntry {
+    raft::NodeId node;
+    raft::Index* index;
+};
+
+std::optional<QuestionEntry> question_entry_of(std::optional<why::Claim>& question) {
+    if (!question) return std::nullopt;
+    if (auto* committed = std::get_if<why::Committed>(&*question))
+        return QuestionEntry{committed->node, &committed->index};
+    if (auto* known = std::get_if<why::KnowsCommitted>(&*question)) return QuestionEntry{known->node, &known->index};
+    if (auto* safe = std::get_if<why::IsSafe>(&*question)) return QuestionEntry{safe->node, &safe->index};
+    return std::nullopt;
+}
+
+// Keeps a question about an entry attached to that entry. At another time or on another branch the entry may have a
+// different index, or may have been replaced.
+void track_question_entry(ViewState& view_state, const sim::World& world) {
+    const auto subject = question_entry_of(view_state.question);
+    if (!subject) return view_state.question_entry.reset();
+    const raft::Log& log = sim::log_of(world.servers[subject->node]);
+    const bool in_log = *subject->index <= log.last_index();
+    if (!view_state.question_entry) {
+        if (in_log) view_state.question_entry = log.at(*subject->index);
+        return;
+    }
+    if (in_log && log.at(*subject->index) == *view_state.question_entry) return;
+    raft::Index index = log.last_index();
+    while (index > 0 && log.at(index) != *view_state.question_entry)
+        --index;
+    if (index > 0) {
+        *subject->index = index;
+    } else if (in_log) {
+        view_state.question.reset();
+    }
+}
+
+} // namespace
+
+void sync_with_session(ViewState& view_state, const Session& session) {
+    track_question_entry(view_state, session.world());
+    if (view_state.inputs_identity != session.identity()) {
+        forget_stale_message_targets(view_state, session);
+        view_state.menu.reset();
+        view_state.expanded.clear();
+        drop_missing_nodes(view_state, session.world());
+        if (view_state.notice && view_state.notice->offer == Notice::Offer::UserBranch) view_state.notice.reset();
+    }
+    // After an undo or a return to the lesson, there is nothing to restore.
+    const bool offers_restore = view_state.notice && view_state.notice->offer == Notice::Offer::ReplacedBranch;
+    if (offers_restore && session.undo_history().dropped_actions() == 0) view_state.notice.reset();
+    const bool exists = view_state.compared_branch && session.run().has(*view_state.compared_branch);
+    if (!exists || *view_state.compared_branch == session.position().branch) view_state.compared_branch.reset();
+    if (session.now() < view_state.now) view_state.held_requests.clear();
+    if (view_state.now != session.now()) follow_playhead(view_state, session.now());
+    const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||
+                         view_state.now != session.now();
+    if (changed) view_state.seconds_unchanged = 0;
+    view_state.inputs_identity = session.identity();
+    view_state.version = session.version();
+    view_state.now = session.now();
+}
+
+void reset_for_new_screen(ViewState& view_state) {
+    static_cast<RunView&>(view_state) = {};
+    view_state.dialog = Dialog::None;
+    view_state.desktop_dialog = Dialog::None;
+    view_state.drawing = false;
+    view_state.seeking_for = 0;
+    view_state.message_filter.nodes = {};
+}
+
+} // namespace app

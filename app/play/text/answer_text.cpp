@@ -1,0 +1,182 @@
+#include "app/play/text/answer_text.h"
+
+#include <algorithm>
+#include <array>
+
+#include "app/framework/text/short_text.h"
+#include "app/play/text/input_group_text.h"
+#include "app/play/text/rule_reason_text.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+
+namespace app {
+namespace {
+
+using Kind = why::Statement::Kind;
+using render::Catalog;
+
+bool is_tally(const why::Statement& statement) {
+    return !statement.members.empty();
+}
+
+// Returns the mistake of keeping old votes, if the cluster makes it and the statement is about a vote. The vote may
+// then be from any term, so the sentence names the mistake instead of a term.
+std::optional<raft::Mistake> mistake_about_vote(const why::Statement& statement, const sim::World& world) {
+    const bool is_about_vote = statement.kind == Kind::VotedForOther || statement.kind == Kind::VotedForItself ||
+                               (statement.kind == Kind::Refused && value_of(statement.judgement, raft::Fact::VotedFor));
+    return is_about_vote ? world.config.options.mistakes.with(raft::MistakeInfo::KeepsOldVote).first() : std::nullopt;
+}
+
+// A rule without a sentence of its own gets the general one, which quotes the rule.
+std::string statement_key(std::string_view prefix, const why::Statement& statement, const Catalog& catalog) {
+    const std::string key = std::string(prefix) + std::string(name_of(statement.kind));
+    if (statement.kind == Kind::FewCopies && statement.client != 0) return key + ".request";
+    if (is_tally(statement) && statement.nodes.empty())
+        return catalog.contains(key + ".none") ? key + ".none" : "answer.counts_nobody";
+    if (statement.node < raft::kMaxNodes && statement.nodes == raft::NodeSet{statement.node} &&
+        catalog.contains(key + ".alone"))
+        return key + ".alone";
+    const std::string variant =
+        key + (statement.is_final ? ".final" : "." + std::string(info(statement.judgement.rule).id));
+    return catalog.contains(variant) ? variant : key;
+}
+
+// An imported trace may not know that an absent node is stopped. And it may show no logs or votes, so its refusals
+// quote what the voter printed. Returns an empty key if the usual sentence serves.
+std::string key_in_trace(std::string_view prefix, const why::Statement& statement, const sim::World& world,
+                         const Catalog& catalog) {
+    if (sim::Capabilities(world).can_simulate()) return {};
+    const std::string key = "trace." + std::string(prefix) + std::string(name_of(statement.kind));
+    const bool is_silent = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+        return server.silent && (statement.node == server.node.id || statement.nodes.contains(server.node.id));
+    });
+    return (is_silent || statement.kind == Kind::Refused) && catalog.contains(key) ? key : "";
+}
+
+std::string refusal_in_trace(const raft::Judgement& judgement, const sim::World& world, const Catalog& catalog) {
+    const bool has_logs = judgement.rule == raft::Rule::VoteOnlyIfUpToDate && judgement.used_facts().size() == 4;
+    return has_logs ? log_comparison_text(judgement, catalog)
+                    : judgement_text(judgement, {}, world.node_count(), catalog);
+}
+
+// Chooses the first or the second word of each "[singular|plural]".
+std::string with_number(std::string text, bool plural) {
+    for (std::size_t open = text.find('['); open != std::string::npos; open = text.find('[', open)) {
+        const std::size_t bar = text.find('|', open);
+        const std::size_t close = text.find(']', bar);
+        if (close == std::string::npos) break;
+        text.replace(open, close + 1 - open,
+                     plural ? text.substr(bar + 1, close - bar - 1) : text.substr(open + 1, bar - open - 1));
+    }
+    return text;
+}
+
+// "3 of 5", or "2 of the 3 new members".
+std::string quorum_text(const why::Statement& tally, const sim::World& world, const Catalog& catalog) {
+    const bool is_everyone = tally.group == raft::Quorum::Group::Members && tally.members.size() == world.node_count();
+    const int size = tally.members.size();
+    const int needed = tally.mistake ? raft::quorum_size(world.config.options, size) : raft::majority_of(size);
+    std::string text = catalog.fill(is_everyone ? "answer.quorum" : "answer.quorum_of",
+                                    {{"needed", std::to_string(needed)},
+                                     {"size", std::to_string(size)},
+                                     {"group", catalog.get(quorum_group_key(tally.group))}});
+    if (tally.mistake) text += catalog.fill("answer.by_mistake", {{"mistake", mistake_name(*tally.mistake, catalog)}});
+    return text;
+}
+
+// A statement that quotes a judgement takes its peer, term and index from the facts that the rule examined.
+std::string statement_sentence(const why::Statement& statement, const sim::World& world, const Catalog& catalog,
+                               std::string_view prefix = "answer.") {
+    using raft::Fact;
+    const auto fact = [&](Fact first, Fact second, std::uint64_t otherwise) {
+        return value_of(statement.judgement, first).value_or(value_of(statement.judgement, second).value_or(otherwise));
+    };
+    const std::string client = catalog.fill("answer.client", {{"client", std::to_string(statement.client)}});
+    const std::string trace_key = key_in_trace(prefix, statement, world, catalog);
+    const std::optional<raft::Mistake> old_vote = mistake_about_vote(statement, world);
+    const std::optional<raft::Mistake> mistake = old_vote ? old_vote : statement.mistake;
+    std::string key = old_vote ? std::string(prefix) + "holds_vote" : statement_key(prefix, statement, catalog);
+    if (!trace_key.empty()) key = trace_key;
+    const std::string text = catalog.fill(
+        key,
+        {{"node", statement.node == raft::kClientSide ? client : node_name(statement.node, catalog)},
+         {"nodes", listed_names(statement.nodes, catalog)},
+         {"peer", node_name(static_cast<raft::NodeId>(fact(Fact::VotedFor, Fact::Server, statement.peer)), catalog)},
+         {"peer_term",
+          statement.peer < world.servers.size() ? std::to_string(world.servers[statement.peer].node.current_term) : ""},
+         {"client", client},
+         {"reason", trace_key.empty() ? "" : refusal_in_trace(statement.judgement, world, catalog)},
+         {"term", std::to_string(fact(Fact::PrevTerm, Fact::CurrentTerm, statement.term))},
+         {"index", std::to_string(fact(Fact::PrevIndex, Fact::EntryIndex, statement.index))},
+         {"time", seconds_text(statement.time)},
+         {"message", statement.node == raft::kClientSide ? catalog.get("answer.request") : statement.message},
+         {"quorum", is_tally(statement) ? quorum_text(statement, world, catalog) : ""},
+         {"mistake", mistake ? mistake_name(*mistake, catalog) : ""},
+         {"rule", catalog.get(rule_key(statement.judgement.rule, world.config.options))}});
+    return capitalized(with_number(text, statement.nodes.size() > 1));
+}
+
+std::optional<sim::Target> target_of(const why::Statement& statement, const sim::World& world) {
+    raft::NodeId first = 0;
+    while (first < raft::kMaxNodes && !statement.nodes.contains(first))
+        ++first;
+    const bool is_about_link =
+        statement.kind == Kind::RequestCut || statement.kind == Kind::ReplyCut || statement.kind == Kind::Disconnected;
+    if (is_about_link) return sim::LinkTarget{std::min(statement.node, first), std::max(statement.node, first)};
+    const bool names_subject =
+        statement.node < raft::kMaxNodes && (statement.message.empty() || statement.nodes.empty());
+    const raft::NodeId node =
+        names_subject && statement.kind != Kind::NotMember && statement.kind != Kind::NewerLog ? statement.node : first;
+    if (node >= raft::kMaxNodes) return std::nullopt;
+    const bool has_entry = statement.index != 0 && statement.index <= sim::log_of(world.servers[node]).last_index();
+    return has_entry ? sim::Target(sim::EntryTarget{node, statement.index}) : sim::NodeTarget{node};
+}
+
+} // namespace
+
+std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements, const sim::World& world,
+                                     const Catalog& catalog) {
+    std::vector<why::Statement> joined;
+    for (const why::Statement& statement : statements) {
+        const auto same = std::ranges::find_if(joined, [&](why::Statement other) {
+            if (other.kind != statement.kind || is_tally(other)) return false;
+            if (key_in_trace("answer.", other, world, catalog) != key_in_trace("answer.", statement, world, catalog))
+                return false;
+            other.nodes = statement.nodes;
+            return statement_sentence(other, world, catalog) == statement_sentence(statement, world, catalog);
+        });
+        if (same == joined.end()) {
+            joined.push_back(statement);
+        } else {
+            same->nodes = same->nodes.union_with(statement.nodes);
+        }
+    }
+    std::vector<ReasonText> texts;
+    texts.reserve(joined.size());
+    for (const why::Statement& statement : joined)
+        texts.push_back({statement_sentence(statement, world, catalog), target_of(statement, world)});
+    return texts;
+}
+
+std::string because_text(const why::Statement& statement, const sim::World& world, const Catalog& catalog) {
+    return statement_sentence(statement, world, catalog, "because.");
+}
+
+std::string idle_input_text(const why::IdleInput& input, const Catalog& catalog) {
+    // In the order of IdleInput::Reason.
+    constexpr std::array kKeys{"idle.no_leader",  "idle.stopped",          "idle.paused",
+                               "idle.not_member", "idle.already_leader",   "idle.nothing_applied",
+                               "idle.no_message", "idle.nothing_to_change"};
+    return catalog.fill(kKeys[static_cast<std::size_t>(input.reason)], {{"node", node_name(input.node, catalog)}});
+}
+
+std::string_view quorum_group_key(raft::Quorum::Group group) {
+    switch (group) {
+        case raft::Quorum::Group::Members: return "why.members";
+        case raft::Quorum::Group::OldMembers: return "why.old_members";
+        case raft::Quorum::Group::NewMembers: return "why.new_members";
+    }
+    return {};
+}
+
+} // namespace app

@@ -1,0 +1,354 @@
+#include "app/play/text/event_list_text.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string_view>
+
+#include "app/framework/text/short_text.h"
+#include "app/play/text/input_group_text.h"
+#include "raft/history/highlights.h"
+#include "render/stage/partition_picture.h"
+
+namespace app {
+
+// --- The events of one moment ---
+
+namespace {
+
+using render::Catalog;
+
+// The most important event of one node at this time. The newest one wins a tie.
+struct MostImportant {
+    std::size_t index = 0; // in the list of all events
+    int weight = 0;
+};
+
+std::string command_text_of(const history::Page& page, const history::Record& record) {
+    if (record.kind != history::Record::Kind::NodeEvent || record.last == 0) return {};
+    const raft::Entry entry = page.node_event_of(record).entry;
+    return entry.term == 0 ? std::string() : command_text(entry.command);
+}
+
+// Several replies may arrive at one moment. If a later one commits the entry, it is no longer true that the leader
+// could not commit it.
+bool is_superseded(const history::History& history, const history::Record& record) {
+    if (!record.is(raft::NodeEventKind::KeepsUncommitted)) return false;
+    return std::ranges::any_of(history.events(record.at, record.at), [&](const history::RecordedEvent& event) {
+        const history::Record& other = event.record;
+        return other.is(raft::NodeEventKind::Commits) && other.node == record.node && other.last >= record.last;
+    });
+}
+
+// Returns whether the event must be shown even if the same node does something more important at that moment.
+bool has_own_line(const history::Page& page, const history::Record& record) {
+    using raft::NodeEventKind;
+    if (record.is(NodeEventKind::AppendsRequest))
+        return page.node_event_of(record).entry.command.op == raft::Op::Members;
+    return record.is(NodeEventKind::BacksUp) || record.is(NodeEventKind::AbortsTransfer) ||
+           record.is(NodeEventKind::InstallsSnapshot) || record.is(NodeEventKind::RemovesConflict) ||
+           (record.is(NodeEventKind::SendsSnapshot) && record.is(history::Record::kAwaited)) ||
+           (record.is(NodeEventKind::StepsDown) && record.rule == raft::Rule::StepDownWhenRemoved);
+}
+
+// Describes a leader dropping a pending membership change, which has no event of its own.
+std::optional<Sentence> abandoned_change_sentence(const history::Highlights& highlights, sim::Time at,
+                                                  const Catalog& catalog) {
+    const std::size_t after = highlights.first_after(at);
+    if (after == 0) return std::nullopt;
+    const history::Highlight& last = highlights.all()[after - 1];
+    if (last.at != at || last.node_abandoning_change == raft::kNobody) return std::nullopt;
+    return Sentence{
+        .at = at,
+        .number = last.number,
+        .tone = history::Tone::Trouble,
+        .title = catalog.fill("event.forgets_change", {{"node", node_name(last.node_abandoning_change, catalog)}}),
+        .detail = {},
+        .citation = {}};
+}
+
+void mark_as_wrong(Sentence& answer, const Catalog& catalog) {
+    answer.tone = history::Tone::Trouble;
+    answer.title = catalog.fill("event.wrong_answer", {{"answer", answer.title}});
+    answer.detail = catalog.get("event.wrong_answer.means");
+}
+
+} // namespace
+
+MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor, const Catalog& catalog) {
+    const int nodes = history.newest_world().node_count();
+    std::vector<Sentence> all;
+    std::vector<bool> is_primary;
+    std::map<raft::NodeId, MostImportant> by_node;
+    std::vector<AppliedInput> inputs;
+    MomentText text;
+    int max_weight = 0;
+    for (const auto& [page, record] : history.events(at, at)) {
+        const bool is_wrong = history::is_wrong_answer(record, history.operations());
+        const bool listed = include_minor || is_wrong || !history::is_minor(page, record);
+        if (record.kind == history::Record::Kind::Input) {
+            inputs.push_back({.input = page.input_of(record),
+                              .groups = page.groups_of(record),
+                              .sentence = sentence_of(page, record, nodes, catalog),
+                              .listed = listed,
+                              .same_group = record.is(history::Record::kSameAction)});
+            continue;
+        }
+        if (!listed || is_superseded(history, record)) continue;
+        const int weight = history::weight_of(page, record);
+        if (weight > max_weight) text.op = command_text_of(page, record);
+        max_weight = std::max(max_weight, weight);
+        const std::size_t index = all.size();
+        all.push_back(sentence_of(page, record, nodes, catalog));
+        if (is_wrong) mark_as_wrong(all.back(), catalog);
+        is_primary.push_back(record.node >= raft::kMaxNodes || has_own_line(page, record));
+        if (record.node >= raft::kMaxNodes) continue;
+        MostImportant& important = by_node[record.node];
+        if (weight >= important.weight) important = {index, weight};
+    }
+    for (const auto& [node, important] : by_node)
+        is_primary[important.index] = true;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (is_primary[i]) {
+            text.sentences.push_back(std::move(all[i]));
+        } else if (std::ranges::count(text.other_titles, all[i].title) == 0) {
+            text.other_titles.push_back(std::move(all[i].title));
+        }
+    }
+    for (Sentence& sentence : input_group_sentences(inputs, nodes, catalog)) {
+        text.has_input = true;
+        const auto position = std::ranges::upper_bound(text.sentences, sentence.number, {}, &Sentence::number);
+        text.sentences.insert(position, std::move(sentence));
+    }
+    if (auto abandoned = abandoned_change_sentence(history.highlights(), at, catalog))
+        text.sentences.push_back(std::move(*abandoned));
+    return text;
+}
+
+// --- Grouped rows ---
+
+namespace {
+
+using HighlightSlice = history::SharedList<history::Highlight>::Slice;
+
+struct TitleKeys {
+    std::string_view single;
+    std::string_view several = single; // for rows about several log entries
+};
+
+TitleKeys keys_of(history::SimilarStep step) {
+    switch (step) {
+        case history::SimilarStep::AppendsEntries: return {"alike.appends", "alike.appends_several"};
+        case history::SimilarStep::LearnsCommit: return {"alike.learns", "alike.learns_several"};
+        case history::SimilarStep::GrantsVote: return {"alike.grants"};
+        case history::SimilarStep::RefusesVote: return {"alike.refuses"};
+        case history::SimilarStep::CountsVote: return {"alike.counts"};
+        case history::SimilarStep::CountsRefusal: return {"alike.refusals"};
+        case history::SimilarStep::GrantsPreVote: return {"alike.pre_grants"};
+        case history::SimilarStep::RefusesPreVote: return {"alike.pre_refuses"};
+        case history::SimilarStep::CountsPreVote: return {"alike.pre_counts"};
+        case history::SimilarStep::CountsPreVoteRefusal: return {"alike.pre_refusals"};
+        case history::SimilarStep::DisregardsCandidate: return {"alike.disregards"};
+        case history::SimilarStep::AdoptsTerm: return {"alike.adopts"};
+        case history::SimilarStep::RejectsEntries: return {"alike.rejects"};
+        case history::SimilarStep::BacksUp: return {"alike.backs_up"};
+        case history::SimilarStep::RemovesConflict: return {"alike.removes"};
+        case history::SimilarStep::TakesSnapshot: return {"alike.takes_snapshot"};
+        case history::SimilarStep::Nothing:
+        case history::SimilarStep::KeepsUncommitted:
+        case history::SimilarStep::ElectionWithoutMajority:
+        case history::SimilarStep::LoadReplication: break; // they have sentences of their own
+    }
+    return {};
+}
+
+// Describes Pre-Vote rounds that cannot reach a majority.
+std::string failed_pre_votes_text(const HighlightSlice& group, const Catalog& catalog) {
+    raft::NodeSet nodes;
+    for (const history::Highlight& highlight : group) {
+        if (highlight.starts_pre_vote) nodes.insert(highlight.node);
+    }
+    const auto count = std::ranges::count(group, true, &history::Highlight::starts_pre_vote);
+    if (count == 0) return std::string(catalog.get("alike.votes_in_vain"));
+    return catalog.fill(count == 1 ? "alike.asks_in_vain_once" : "alike.asks_in_vain",
+                        {{"nodes", listed_names(nodes, catalog)}, {"count", std::to_string(count)}});
+}
+
+// Elections that no candidate can win: the candidates, the number of elections, and their terms.
+std::string failed_elections_text(const HighlightSlice& group, const Catalog& catalog) {
+    raft::NodeSet nodes;
+    int count = 0;
+    std::uint32_t first_term = 0;
+    std::uint32_t last_term = 0;
+    for (const history::Highlight& highlight : group) {
+        if (!highlight.starts_election) continue;
+        nodes.insert(highlight.node);
+        first_term = ++count == 1 ? highlight.term : std::min(first_term, highlight.term);
+        last_term = std::max(last_term, highlight.term);
+    }
+    if (count == 0) return failed_pre_votes_text(group, catalog);
+    const std::string_view key = count == 1                ? "alike.in_vain_once"
+                                 : first_term == last_term ? "alike.in_vain_term"
+                                                           : "alike.in_vain";
+    return catalog.fill(key, {{"nodes", listed_names(nodes, catalog)},
+                              {"count", std::to_string(count)},
+                              {"first", std::to_string(first_term)},
+                              {"last", std::to_string(last_term)}});
+}
+
+Sentence sentence_of_load(const history::Highlights& highlights, const history::EventRow& row, const Catalog& catalog) {
+    const raft::Index committed = highlights.committed_between(row.first, row.first + row.count);
+    const std::string_view key = committed == 0 ? "alike.load_none" : committed == 1 ? "alike.load_one" : "alike.load";
+    return {.at = row.to,
+            .number = highlights.all()[highlights.all()[row.first].row].number,
+            .tone = history::Tone::Leader,
+            .title = catalog.fill(key, {{"count", std::to_string(committed)}}),
+            .detail = {},
+            .citation = {}};
+}
+
+} // namespace
+
+Sentence sentence_of_grouped_row(const history::Highlights& highlights, const history::EventRow& row,
+                                 const MomentText& first, const Catalog& catalog) {
+    const HighlightSlice group = highlights.all().slice(row.first, row.count);
+    const history::Highlight& highlight = group.front();
+    if (highlight.similar_step == history::SimilarStep::LoadReplication)
+        return sentence_of_load(highlights, row, catalog);
+    Sentence sentence = first.sentences.front();
+    sentence.at = row.to;
+    sentence.number = highlights.all()[highlight.row].number;
+    sentence.detail.clear();
+    sentence.parts.clear();
+    if (highlight.similar_step == history::SimilarStep::ElectionWithoutMajority) {
+        sentence.title = failed_elections_text(group, catalog);
+        sentence.node = raft::kNobody;
+        sentence.citation.clear(); // the grouped events follow different rules
+        sentence.rule.reset();
+        return sentence;
+    }
+    // These events are grouped by the peer, not by the node.
+    const bool by_peer = highlight.similar_step == history::SimilarStep::CountsVote ||
+                         highlight.similar_step == history::SimilarStep::CountsRefusal ||
+                         highlight.similar_step == history::SimilarStep::CountsPreVote ||
+                         highlight.similar_step == history::SimilarStep::CountsPreVoteRefusal ||
+                         highlight.similar_step == history::SimilarStep::BacksUp;
+    raft::NodeSet nodes;
+    for (const history::Highlight& member : group)
+        nodes.insert(by_peer ? member.peer : member.node);
+    if (nodes.size() == 1) return sentence;
+    if (!by_peer) sentence.node = raft::kNobody;
+    const TitleKeys keys = keys_of(highlight.similar_step);
+    sentence.title = catalog.fill(highlight.first < highlight.last ? keys.several : keys.single,
+                                  {{"nodes", listed_names(nodes, catalog)},
+                                   {"node", node_name(highlight.node, catalog)},
+                                   {"peer", node_name(highlight.peer, catalog)},
+                                   {"first", std::to_string(highlight.first)},
+                                   {"index", std::to_string(highlight.last)},
+                                   {"term", std::to_string(highlight.term)},
+                                   {"op", first.op}});
+    return sentence;
+}
+
+Sentence sentence_of_rounds(const history::EventRow& row, const Catalog& catalog) {
+    return {.at = row.to,
+            .number = 0,
+            .tone = history::Tone::Quiet,
+            .title = catalog.fill(row.rounds == 1 ? "rounds.one" : "rounds.several",
+                                  {{"count", std::to_string(row.rounds)}}),
+            .detail = std::string(catalog.get("rounds.what"))};
+}
+
+// --- Headings ---
+
+namespace {
+
+constexpr sim::Time kMinDisplayedDuration = 50 * sim::kMillisecond; // shorter times would be rounded to 0.0 s
+
+// `superseded` is true if a later election has begun.
+std::string text_of_election(const history::LeadershipPeriod& period, bool superseded, sim::Time now,
+                             const Catalog& catalog) {
+    const std::string term = std::to_string(period.election_term);
+    raft::NodeSet winners;
+    for (const history::LeadershipPeriod::Win& win : period.wins) {
+        if (win.at <= now) winners.insert(win.node);
+    }
+    if (winners.empty()) {
+        return catalog.fill(superseded ? "chapter.election_without_winner" : "chapter.election", {{"term", term}});
+    }
+    if (winners.size() > 1) {
+        return catalog.fill("chapter.election_won_twice", {{"term", term}, {"nodes", listed_names(winners, catalog)}});
+    }
+    const history::LeadershipPeriod::Win& win = period.wins.front();
+    const std::string_view key = win.votes == 0   ? "chapter.election_won_somehow" // the number of votes is unknown
+                                 : win.votes == 1 ? "chapter.election_won_by_one"
+                                                  : "chapter.election_won";
+    return catalog.fill(key,
+                        {{"term", term}, {"node", node_name(win.node, catalog)}, {"votes", std::to_string(win.votes)}});
+}
+
+// The duration without a leader around this period, as far as known at `now`.
+sim::Time time_without_leader(const history::Highlights& highlights, std::size_t period, sim::Time now) {
+    const auto& all = highlights.periods().all();
+    const sim::Time from = highlights.periods().no_leader_since(all[period].start_time);
+    // A win belongs to the period of its election, which may be any earlier one, so it is found among the highlights.
+    sim::Time end = now;
+    const auto& moments = highlights.all();
+    for (std::size_t i = highlights.first_after(all[period].start_time); i < moments.size() && moments[i].at < end;
+         ++i) {
+        if (moments[i].wins_election) end = moments[i].at;
+    }
+    for (std::size_t i = period + 1; i < all.size() && all[i].start_time <= end; ++i) {
+        if (all[i].leadership.leader != raft::kNobody) return all[i].start_time - from;
+    }
+    return end - from;
+}
+
+std::string text_of_leadership(const history::LeadershipPeriod& period, sim::Time leaderless_time,
+                               const Catalog& catalog) {
+    const history::Leadership& leadership = period.leadership;
+    if (leadership.leader != raft::kNobody) {
+        const std::string_view key = leadership.paused       ? "chapter.leads_paused"
+                                     : leadership.has_quorum ? "chapter.leads"
+                                                             : "chapter.leads_few";
+        return catalog.fill(key, {{"node", node_name(leadership.leader, catalog)}});
+    }
+    if (period.newest_term == 0) return std::string(catalog.get("chapter.no_leader_yet"));
+    if (leaderless_time < kMinDisplayedDuration) return std::string(catalog.get("chapter.no_leader"));
+    return catalog.fill("chapter.no_leader_for", {{"time", seconds_text(leaderless_time, 1)}});
+}
+
+} // namespace
+
+std::string leadership_text(const history::Highlights& highlights, std::size_t period, sim::Time now, int nodes,
+                            const Catalog& catalog) {
+    const auto& all = highlights.periods().all();
+    const history::LeadershipPeriod& current = all[period];
+    const bool has_ended = period + 1 < all.size() && all[period + 1].start_time <= now;
+    const sim::Time end = has_ended ? all[period + 1].start_time - 1 : now;
+    const std::string_view separator = catalog.get("chapter.between");
+    std::string text;
+    if (current.election_term != 0) {
+        text = text_of_election(current, all[highlights.periods().index_at(now)].newest_term > current.election_term,
+                                now, catalog);
+    } else if (current.groups_changed) {
+        const bool is_partitioned = current.groups.count > 1;
+        text = is_partitioned
+                   ? catalog.fill("chapter.partition", {{"groups", render::group_names(current.groups, nodes)}})
+                   : std::string(catalog.get(current.has_cuts ? "chapter.links_cut" : "chapter.no_partition"));
+    } else if (current.leadership.leader != raft::kNobody && current.leadership.term > 0) {
+        text = catalog.fill("chapter.term", {{"term", std::to_string(current.leadership.term)}});
+    }
+    if (current.election_term == 0) {
+        if (!text.empty()) text += separator;
+        const bool has_leader = current.leadership.leader != raft::kNobody;
+        text += text_of_leadership(current, has_leader ? 0 : time_without_leader(highlights, period, now), catalog);
+    }
+    const raft::Index committed = std::max(current.committed, highlights.committed_at(end)) - current.committed;
+    if (committed == 0) return text;
+    return text + std::string(separator) +
+           catalog.fill(committed == 1 ? "chapter.committed_one" : "chapter.committed",
+                        {{"count", std::to_string(committed)}});
+}
+
+} // namespace app

@@ -1,0 +1,39 @@
+// The text of the event list: its rows, grouped rows and headings.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/play/text/event_text.h"
+#include "raft/history/event_rows.h"
+#include "raft/history/highlights.h"
+#include "raft/history/history.h"
+#include "render/catalog.h"
+
+namespace app {
+
+// The text of everything that happens at one time of a run.
+struct MomentText {
+    std::vector<Sentence> sentences;       // in order; mostly one for each node, client and input
+    std::vector<std::string> other_titles; // titles of the less important events of the same nodes
+    std::string op;         // the command of the entry in the most important event, such as "SET 5"; may be empty
+    bool has_input = false; // the user did something
+};
+
+// With `include_minor`, heartbeats and other minor events are included.
+MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor,
+                          const render::Catalog& catalog);
+
+// Describes several similar highlights in one row. `first` is the text of the first one.
+Sentence sentence_of_grouped_row(const history::Highlights& highlights, const history::EventRow& row,
+                                 const MomentText& first, const render::Catalog& catalog);
+
+// Describes a row of heartbeat rounds.
+Sentence sentence_of_rounds(const history::EventRow& row, const render::Catalog& catalog);
+
+// The heading of a period with one leader, without a leader, or with an election.
+// `period` is the index of a period that began before `now`. Later events do not influence the text.
+std::string leadership_text(const history::Highlights& highlights, std::size_t period, sim::Time now, int nodes,
+                            const render::Catalog& catalog);
+
+} // namespace app

@@ -1,0 +1,65 @@
+#include "app/play/text/spoken_text.h"
+
+#include <algorithm>
+
+#include "app/play/text/target_facts.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+#include "render/format.h"
+
+namespace app {
+namespace {
+
+constexpr raft::Index kMaxSpokenEntries = 5; // a listener could not remember a longer list
+
+std::string log_text(const sim::Server& server, const render::Catalog& catalog) {
+    const raft::Log& log = sim::log_of(server);
+    std::string entries;
+    const raft::Index last = log.last_index();
+    const raft::Index snapshot_index = sim::snapshot_of(server).last_index();
+    for (raft::Index i = std::max(snapshot_index, last - std::min<raft::Index>(last, kMaxSpokenEntries)) + 1; i <= last;
+         ++i)
+        entries += (entries.empty() ? "" : ", ") + render::short_command(log.at(i).command);
+    std::string text;
+    if (snapshot_index > 0) text = ". " + catalog.fill("spoken.snapshot", {{"index", std::to_string(snapshot_index)}});
+    return entries.empty() ? text : text + ". " + catalog.fill("spoken.log", {{"entries", entries}});
+}
+
+} // namespace
+
+std::string spoken_timer(const sim::Server& server, sim::Time now, const render::Catalog& catalog) {
+    if (!server.up || server.paused || server.timer_due == sim::kNever || server.timer_due < now) return {};
+    const bool leads = server.node.role == raft::Role::Leader;
+    const std::string ms = std::to_string((server.timer_due - now) / sim::kMillisecond);
+    return ", " + catalog.fill(leads ? "stage.heartbeat_in" : "stage.election_in", {{"ms", ms}});
+}
+
+std::string spoken_facts(const render::Target& target, const sim::World& world, const render::Catalog& catalog) {
+    const std::vector<FactLine> facts = facts_of(target, world, catalog);
+    if (facts.empty()) return {};
+    std::string text;
+    for (const FactLine& fact : facts)
+        text += (&fact == &facts.front() ? "" : ", ") + fact.name + " " + fact.value;
+    const auto* node = std::get_if<render::NodeTarget>(&target);
+    if (node == nullptr) return text;
+    const sim::Server& server = world.servers[node->node];
+    if (sim::Capabilities(world).knows_timing()) text += spoken_timer(server, world.now, catalog);
+    if (sim::Capabilities(world).knows_log(node->node)) text += log_text(server, catalog);
+    return text;
+}
+
+std::string spoken_text(const render::Target& target, const sim::World& world, const render::Catalog& catalog) {
+    const std::string facts = spoken_facts(target, world, catalog);
+    return facts.empty() ? "" : title_of(target, world, catalog) + ": " + facts;
+}
+
+std::string spoken_text(const AnswerText& answer) {
+    std::string text = answer.title;
+    for (const std::string& part : {answer.because, answer.details})
+        text += part.empty() ? "" : " " + part;
+    for (const ReasonText& reason : answer.reasons)
+        text += " " + reason.text;
+    return answer.outcome.empty() ? text : text + " " + answer.outcome;
+}
+
+} // namespace app

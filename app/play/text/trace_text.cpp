@@ -1,0 +1,63 @@
+#include "app/play/text/trace_text.h"
+
+#include <fmt/format.h>
+
+#include <chrono>
+
+#include "app/framework/text/short_text.h"
+#include "app/practice/practice_text.h"
+#include "raft/file/text/problem.h"
+#include "raft/sim/capabilities.h"
+#include "render/format.h"
+
+namespace app {
+
+LogClock::LogClock(const sim::World& world) {
+    if (const sim::TraceSource* source = sim::Capabilities(world).source()) start_ = source->clock_start;
+}
+
+std::string LogClock::brief(sim::Time time) const {
+    if (!start_) return seconds_text(time);
+    const sim::Time ms = (*start_ + time) / sim::kMillisecond;
+    return fmt::format("{:02}:{:02}:{:02}.{:03}", ms / 3'600'000 % 24, ms / 60'000 % 60, ms / 1000 % 60, ms % 1000);
+}
+
+std::string LogClock::full(sim::Time time) const {
+    if (!start_) return seconds_text(time);
+    const auto days = std::chrono::floor<std::chrono::days>(std::chrono::microseconds(*start_ + time));
+    const std::chrono::year_month_day date{std::chrono::sys_days(days)};
+    return fmt::format("{} · {:02}-{:02} {}", seconds_text(time), unsigned{date.month()}, unsigned{date.day()},
+                       brief(time));
+}
+
+std::string name_in_trace(const sim::World& world, raft::NodeId node) {
+    const std::string name = file::printable(sim::Capabilities(world).original_name(node));
+    const std::string label(sim::Capabilities(world).label(node));
+    if (label.empty()) return name == render::node_name(node) ? "" : name;
+    return label.ends_with(name) ? label : label + " (" + name + ')';
+}
+
+std::string trace_names_text(const sim::World& world, const render::Catalog& catalog) {
+    practice::Labels names(world.servers.size());
+    for (raft::NodeId node = 0; node < world.node_count(); ++node)
+        names[node] = name_in_trace(world, node);
+    return letters_text(names, catalog);
+}
+
+std::string trace_notes_text(const sim::World& world, const check::Verdict& verdict, const render::Catalog& catalog) {
+    const sim::TraceSource* source = sim::Capabilities(world).source();
+    if (source == nullptr) return {};
+    // A converter that has doubts says why in a note.
+    std::string text(verdict.has_judged_nothing() && !source->doubts_leaders ? catalog.get("trace.nothing_judged")
+                                                                             : "");
+    for (sim::TraceSource::Note note : source->notes) {
+        const std::string key = "trace.note." + note.id;
+        note.values.resize(2);
+        if (!text.empty()) text += catalog.get("safety.then");
+        text += catalog.contains(key) ? catalog.fill(key, {{"first", note.values[0]}, {"second", note.values[1]}})
+                                      : note.text;
+    }
+    return text;
+}
+
+} // namespace app

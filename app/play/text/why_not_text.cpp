@@ -1,0 +1,317 @@
+#include "app/play/text/why_not_text.h"
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+#include "app/framework/text/short_text.h"
+#include "app/play/text/input_group_text.h"
+#include "app/play/text/unusual_settings_text.h"
+#include "raft/core/foreign_command.h"
+#include "raft/core/message.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/logs.h"
+#include "raft/why/safety/failures.h"
+#include "raft/why/safety/present_leader.h"
+#include "raft/why/safety/threats.h"
+#include "raft/why/safety/voters.h"
+
+namespace app {
+namespace {
+
+using Kind = why::Statement::Kind;
+using render::Catalog;
+
+// The values of the placeholders in the texts of a claim.
+struct Subject {
+    std::string node = {};
+    std::string peer = {};
+    std::string item = {}; // an entry's command, a message's type or a client's number
+    std::string number = {};
+};
+
+struct SubjectOf {
+    const sim::World& world;
+    const Catalog& catalog;
+
+    std::string name(raft::NodeId node) const { return node_name(node, catalog); }
+    std::string term_of(raft::NodeId node) const { return std::to_string(world.servers[node].node.current_term); }
+
+    Subject entry(raft::NodeId node, raft::Index index) const {
+        const raft::Command& command = sim::log_of(world.servers[node]).at(index).command;
+        std::string item = command_text(command);
+        if (command.op == raft::Op::Members) item = catalog.fill("ask.configuration", {{"members", item}});
+        const bool is_blank = command == raft::kUnknownEntry.command || command == raft::make_foreign_command("–");
+        if (is_blank) item = catalog.fill("ask.entry", {{"index", std::to_string(index)}});
+        return {.node = name(node), .item = std::move(item)};
+    }
+
+    Subject operator()(const auto& claim) const {
+        if constexpr (requires { claim.index; }) {
+            return entry(claim.node, claim.index);
+        } else {
+            return {.node = name(claim.node), .number = term_of(claim.node)};
+        }
+    }
+    Subject operator()(const why::SurvivesFailure&) const {
+        return {.number = std::to_string(why::failures_survived(world))};
+    }
+    Subject operator()(const why::HasLeader&) const {
+        const auto leader = sim::current_leader(world);
+        return leader ? (*this)(why::Leads{*leader}) : Subject{};
+    }
+    Subject operator()(const why::VotesFor& claim) const {
+        return {.node = name(claim.node), .peer = name(claim.candidate)};
+    }
+    Subject operator()(const why::IsAnswered& claim) const {
+        return {.item = std::to_string(claim.client),
+                .number = std::to_string(sim::find_client(world, claim.client)->result)};
+    }
+    Subject operator()(const why::Arrives& claim) const {
+        const raft::Message& message = world.network.find(claim.message)->message;
+        const auto end_name = [&](raft::NodeId node) {
+            return node == raft::kClientSide ? client_name(raft::client_of(message), catalog) : name(node);
+        };
+        return {
+            .node = end_name(message.from), .peer = end_name(message.to), .item = std::string(name_of(message.body))};
+    }
+};
+
+// `time` and `leader` describe the moment at which the claim becomes true.
+std::string claim_text(const why::Claim& claim, std::string_view suffix, const sim::World& world,
+                       const Catalog& catalog, const std::string& time = {}, raft::NodeId leader = raft::kNobody) {
+    const Subject subject = std::visit(SubjectOf{world, catalog}, claim);
+    return catalog.fill("ask." + std::string(why::name_of(claim)) + "." + std::string(suffix),
+                        {{"node", subject.node},
+                         {"peer", subject.peer},
+                         {"item", subject.item},
+                         {"number", subject.number},
+                         {"time", time},
+                         {"leader", node_name(leader, catalog)}});
+}
+
+std::string_view question_suffix(const why::Claim& claim, const sim::World& world) {
+    // A node cannot know that an uncommitted entry is committed.
+    if (const auto* knows = std::get_if<why::KnowsCommitted>(&claim))
+        return why::is_true(why::Committed{knows->node, knows->index}, world) ? "why_not" : "why_not_yet";
+    const auto* committed = std::get_if<why::Committed>(&claim);
+    if (committed == nullptr) return "why_not";
+    const raft::Term term = sim::log_of(world.servers[committed->node]).term_at(committed->index);
+    const bool unnoticed = world.config.options.is_correct_raft() && sim::Capabilities(world).trusts_nodes() &&
+                           why::is_committed_unnoticed(world, {committed->index, term});
+    return unnoticed ? "why_not_known" : "why_not";
+}
+
+// Returns the key suffix of the sentence that states that the claim is true.
+std::string_view statement_suffix(const why::Claim& claim, const sim::World& world) {
+    // With a rule disabled, a node may consider an entry committed that can still be lost.
+    const bool about_commitment =
+        std::holds_alternative<why::Committed>(claim) || std::holds_alternative<why::KnowsCommitted>(claim);
+    if (about_commitment && !world.config.options.is_correct_raft()) return "so_without_rules";
+    if (const auto* leads = std::get_if<why::Leads>(&claim))
+        return why::later_term(world, leads->node) != 0 ? "so_over" : "so";
+    if (std::holds_alternative<why::HasLeader>(claim))
+        return statement_suffix(why::Leads{*sim::current_leader(world)}, world);
+    const auto* up_to_date = std::get_if<why::IsUpToDate>(&claim);
+    const bool is_behind =
+        up_to_date != nullptr && world.servers[up_to_date->node].node.last_applied < world.committed.index;
+    return is_behind ? "so_equal" : "so";
+}
+
+// Says which entry is meant, since several may hold the same command, or what the answer assumes.
+std::string details_of(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
+    if (std::holds_alternative<why::SurvivesFailure>(claim)) {
+        const raft::Configuration configuration = why::deciding_members(world);
+        raft::NodeSet running;
+        for (const sim::Server& server : world.servers) {
+            if (why::is_running(server)) running.insert(server.node.id);
+        }
+        const raft::Quorum quorum = configuration.quorum(running);
+        return catalog.fill("ask.about_members", {{"count", std::to_string(quorum.agreeing)},
+                                                  {"size", std::to_string(quorum.members)},
+                                                  {"group", catalog.get(quorum_group_key(quorum.group))},
+                                                  {"needed", std::to_string(quorum.needed)}});
+    }
+    const auto about_entry = [&](const auto& about) -> std::string {
+        if constexpr (requires { about.index; }) {
+            const raft::Term term = sim::log_of(world.servers[about.node]).term_at(about.index);
+            return catalog.fill("ask.about_entry",
+                                {{"index", std::to_string(about.index)}, {"term", std::to_string(term)}});
+        }
+        return {};
+    };
+    const std::string entry = std::visit(about_entry, claim);
+    return std::holds_alternative<why::IsSafe>(claim) ? catalog.fill("ask.safe.assumes", {{"entry", entry}}) : entry;
+}
+
+// Describes what was changed in this alternative.
+std::string change_text(const why::Finding& finding, const sim::InputSequence& sequence, int nodes,
+                        const Catalog& catalog) {
+    if (finding.kind == why::Finding::Kind::Without)
+        return input_group_name(sequence, finding.variation.keep, nodes, catalog);
+    if (finding.kind == why::Finding::Kind::Later) {
+        const std::vector<sim::TimedInput> inputs = why::inputs_of(finding.variation, sequence);
+        const sim::InputSequence varied(inputs);
+        return input_group_name(varied, varied.count_until(finding.inputs_at) - finding.inputs.size(), nodes, catalog);
+    }
+    // The inputs of a remedy may not form one input group, so name each of them.
+    std::string text;
+    for (const sim::Input& input : finding.inputs) {
+        const std::array single{sim::TimedInput{finding.inputs_at, input}};
+        if (!text.empty()) text += catalog.get("act.comma");
+        text += input_group_name(sim::InputSequence(single), 0, nodes, catalog);
+    }
+    return text;
+}
+
+// Returns the warning about the timing that bears on an outcome that is not reached. It follows the main reason.
+std::optional<sim::TimingWarning> timing_obstacle(std::span<const why::Statement> reasons, const sim::World& world) {
+    using enum sim::TimingWarningKind;
+    const bool loses_election = std::ranges::any_of(reasons, [](const why::Statement& reason) {
+        return reason.kind == Kind::Votes || reason.kind == Kind::PreVotes;
+    });
+    const bool is_split = std::ranges::find(reasons, Kind::SplitVote, &why::Statement::kind) != reasons.end();
+    for (const sim::TimingWarning& warning : timing_warnings(world, world.config.timing)) {
+        if (warning.kind == NobodyIsElected || warning.kind == (loses_election ? VotesMayBeLate : HeartbeatsLate) ||
+            (is_split && warning.kind == TimeoutsTooClose))
+            return warning;
+    }
+    return std::nullopt;
+}
+
+// If there are too many reasons, those that only lead up to others go first, and then the last ones.
+std::vector<ReasonText> shortened_reasons(std::vector<why::Statement> reasons, std::size_t max_count,
+                                          const sim::World& world, const Catalog& catalog) {
+    std::vector<ReasonText> texts = reason_texts(reasons, world, catalog);
+    for (const Kind minor : {Kind::NoLeader, Kind::NobodyHeard, Kind::NotCommitted, Kind::LeaderUnaware, Kind::Stores,
+                             Kind::ElectionStarts, Kind::PreVoteStarts}) {
+        if (texts.size() <= max_count) break;
+        if (std::erase_if(reasons, [&](const why::Statement& reason) { return reason.kind == minor; }) > 0)
+            texts = reason_texts(reasons, world, catalog);
+    }
+    texts.resize(std::min(texts.size(), max_count));
+    return texts;
+}
+
+// Returns whether a reason says nothing beyond a present one.
+bool repeats(const why::Statement& reason, const why::Statement& present) {
+    const bool same_nodes = reason.nodes == present.nodes;
+    const bool same_parties = same_nodes && reason.node == present.node;
+    const auto is_refusal = [&](raft::Rule rule) {
+        return same_nodes &&
+               (reason.kind == present.kind || (reason.kind == Kind::Refused && reason.judgement.rule == rule));
+    };
+    switch (present.kind) {
+        case Kind::FewCopies:
+            return same_nodes &&
+                   (reason.kind == Kind::Stores || (reason.kind == Kind::Copies && reason.index == present.index));
+        case Kind::RejectsLeader:
+            return reason.kind == Kind::Refused && reason.nodes == raft::NodeSet{present.node} &&
+                   reason.node == present.peer && reason.judgement.rule == raft::Rule::AppendOnlyFromCurrentTerm;
+        case Kind::RuleDisabled: return reason.kind == present.kind && reason.judgement.rule == present.judgement.rule;
+        case Kind::MakesMistake: return reason.kind == present.kind && reason.mistake == present.mistake;
+        case Kind::RefusedByMistake: return reason.kind == present.kind && same_parties;
+        case Kind::OldTerm: return reason.kind == Kind::OldTermWith && same_parties;
+        case Kind::Disconnected:
+            return same_parties && (reason.kind == Kind::RequestCut || reason.kind == present.kind);
+        case Kind::LaterTerm: return is_refusal(raft::Rule::VoteOnlyInCurrentTerm);
+        case Kind::VotedForOther: return is_refusal(raft::Rule::VoteOncePerTerm);
+        case Kind::NewerLog: return is_refusal(raft::Rule::VoteOnlyIfUpToDate);
+        default:
+            return reason.kind == present.kind && same_parties && reason.index == present.index &&
+                   reason.judgement.rule == present.judgement.rule;
+    }
+}
+
+// Returns the faults behind the main reason, and what the played run adds to them.
+std::vector<why::Statement> further_reasons(std::span<const why::Statement> present, const why::Answer& answer) {
+    std::vector<why::Statement> reasons(present.begin() + (present.empty() ? 0 : 1), present.end());
+    for (const why::Statement& reason : answer.statements) {
+        if (reason.kind == Kind::IfTimerFired) present = {}; // the rest is about another branch
+        const auto is_repeated = [&](const why::Statement& other) { return repeats(reason, other); };
+        if (!is_outcome(reason.kind) && std::ranges::none_of(present, is_repeated)) reasons.push_back(reason);
+    }
+    return reasons;
+}
+
+// That waiting does not help goes without saying after a lasting obstacle, unless a reason refers to the forecast.
+bool adds_something(const why::Statement& outcome, std::span<const why::Statement> present,
+                    std::span<const why::Statement> reasons, sim::Time now) {
+    if (outcome.kind == Kind::Reached || present.empty()) return true;
+    if (outcome.kind == Kind::NeverCommitted) return present.front().kind != outcome.kind;
+    constexpr std::array kLasting{Kind::Stopped,      Kind::Paused,        Kind::Disconnected,  Kind::NoTimer,
+                                  Kind::WonTerm,      Kind::TimedOutFirst, Kind::FewRunning,    Kind::GaveUp,
+                                  Kind::EntryRemoved, Kind::RequestCut,    Kind::VotedForOther, Kind::VotedForItself,
+                                  Kind::NewerLog};
+    return std::ranges::find_first_of(present, kLasting, {}, &why::Statement::kind) == present.end() ||
+           std::ranges::any_of(reasons, [now](const why::Statement& reason) {
+               return reason.time > now || reason.kind == Kind::NothingSent;
+           });
+}
+
+} // namespace
+
+std::string question_text(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
+    return claim_text(claim, question_suffix(claim, world), world, catalog);
+}
+
+AnswerText true_claim_text(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
+    return {.title = capitalized(claim_text(claim, statement_suffix(claim, world), world, catalog)),
+            .details = details_of(claim, world, catalog),
+            .is_true = true};
+}
+
+AnswerText answer_text(const why::Claim& claim, std::span<const why::Statement> present, const why::Answer& answer,
+                       const sim::World& world, bool omits_inputs, const Catalog& catalog) {
+    AnswerText text{.title = question_text(claim, world, catalog), .details = details_of(claim, world, catalog)};
+    const auto outcome_text = [&](const why::Statement& outcome) {
+        if (outcome.kind != Kind::Reached && outcome.kind != Kind::NotReached)
+            return reason_texts(std::span(&outcome, 1), world, catalog).front().text;
+        const int decimals = outcome.time == why::kTrialDuration && outcome.kind == Kind::NotReached ? 0 : 3;
+        const std::string clause = claim_text(claim, outcome.kind == Kind::Reached ? "then" : "not_within", world,
+                                              catalog, seconds_text(outcome.time, decimals), outcome.peer);
+        return catalog.fill(omits_inputs ? "answer.without_inputs" : "answer.if_you_wait", {{"outcome", clause}});
+    };
+    if (!present.empty()) text.because = because_text(present.front(), world, catalog);
+    std::vector<why::Statement> reasons = further_reasons(present, answer);
+    const auto outcome = std::ranges::find_if(answer.statements, why::is_outcome, &why::Statement::kind);
+    const bool has_outcome = outcome != answer.statements.end();
+    if (has_outcome && adds_something(*outcome, present, reasons, world.now)) text.outcome = outcome_text(*outcome);
+    const auto warning =
+        has_outcome && outcome->kind == Kind::NotReached ? timing_obstacle(answer.statements, world) : std::nullopt;
+    std::size_t lines_left = kMaxAnswerLines - (warning ? 1 : 0);
+    for (const std::string* line : {&text.title, &text.details, &text.because, &text.outcome}) {
+        if (!line->empty()) --lines_left;
+    }
+    text.reasons = shortened_reasons(reasons, lines_left, world, catalog);
+    if (warning) text.reasons.insert(text.reasons.begin(), {timing_warning_text(*warning, catalog), std::nullopt});
+
+    if (text.because.empty() && text.reasons.empty() && !sim::Capabilities(world).knows_all_events())
+        text.because = catalog.get("safety.see.not_told");
+
+    if (!present.empty()) reasons.insert(reasons.begin(), present.front());
+    const auto tally =
+        std::ranges::find_if(reasons, [](const why::Statement& reason) { return !reason.members.empty(); });
+    if (tally == reasons.end()) return text;
+    text.tally = {tally->nodes.intersection_with(tally->members), tally->members,
+                  std::string(catalog.get("why.majority"))};
+    if (tally->group != raft::Quorum::Group::Members) {
+        text.tally->label =
+            catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(tally->group))}});
+    }
+    return text;
+}
+
+std::string finding_text(const why::Finding& finding, const why::Claim& claim, const sim::InputSequence& sequence,
+                         const sim::World& world, const Catalog& catalog) {
+    // In the order of Finding::Kind.
+    constexpr std::array kKeys{"tried.now", "tried.in_time", "tried.without", "tried.later"};
+    const std::string outcome = claim_text(claim, finding.by_now ? "by_now" : "then", world, catalog,
+                                           seconds_text(*finding.reached), finding.leader);
+    return capitalized(catalog.fill(kKeys[static_cast<std::size_t>(finding.kind)],
+                                    {{"act", change_text(finding, sequence, world.node_count(), catalog)},
+                                     {"at", seconds_text(finding.inputs_at)},
+                                     {"outcome", outcome}}));
+}
+
+} // namespace app

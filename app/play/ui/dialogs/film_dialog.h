@@ -1,0 +1,31 @@
+// The dialog that records a film of part of the run and shows the progress.
+#pragma once
+
+#include <string>
+
+#include "app/framework/action.h"
+#include "app/framework/ui/style.h"
+#include "app/play/session/film_plan.h"
+#include "app/play/ui/shared/run_context.h"
+
+namespace app {
+
+class FilmDialog {
+  public:
+    void show(const Style& style, const PanelContext& context, Actions& actions);
+
+    // Call when the dialog has closed. The next time it suggests the time range that is visible in the timeline.
+    void reset() { open_ = false; }
+
+  private:
+    void init(const PanelContext& context);
+    void draw_fields(const Style& style);
+    bool would_overwrite(const RecordFilm& film);
+
+    FilmForm form_;
+    std::string checked_path_; // the path that would_overwrite() checked last
+    bool exists_ = false;      // whether that file exists
+    bool open_ = false;
+};
+
+} // namespace app

@@ -1,0 +1,44 @@
+// The dialog in which a lecturer enters the show of hands for a lesson's question: once before the students discuss it
+// with their neighbors, and once after. It takes the place of the lesson card, because the class votes on what the
+// stage shows.
+#pragma once
+
+#include <array>
+#include <string>
+#include <vector>
+
+#include "app/framework/ui/style.h"
+#include "app/play/ui/shared/run_context.h"
+
+namespace app {
+
+class HandsDialog {
+  public:
+    struct Plan {
+        float height = 0;
+        float width = 0; // of the contents
+        std::string question;
+        float question_height = 0;
+        std::vector<std::string> choices;
+        std::size_t columns = 1;
+        float column_width = 0;
+        float label_height = 0;
+        float row_height = 0; // of a choice with its bars
+    };
+
+    // The lesson must be asking. The counts stay until the dialog is planned for another question.
+    // A column beside the stage uses all of `space`, and a strip below it only part of its height.
+    Plan plan(const Style& style, const PanelContext& context, ImVec2 space, bool is_column);
+    // Fills the current ImGui window, which must have the planned size.
+    void show(const Style& style, const Plan& plan, Actions& actions);
+
+  private:
+    void draw_bar(const Style& style, std::size_t round, std::size_t choice, float available_width);
+    void draw_choices(const Style& style, const Plan& plan);
+
+    std::string question_;                  // identifies the question of the counts
+    std::array<std::vector<int>, 2> hands_; // by round and choice
+    bool has_second_round_ = false;
+};
+
+} // namespace app

@@ -1,0 +1,480 @@
+#include "app/play/ui/lesson/lesson_card.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <numbers>
+#include <optional>
+
+#include "app/framework/text/languages.h"
+#include "app/framework/text/short_text.h"
+#include "app/framework/text/text_analysis.h"
+#include "app/framework/ui/cards.h"
+#include "app/framework/ui/rich_text.h"
+#include "app/framework/ui/widgets.h"
+#include "render/sentence.h"
+#include "render/text_layout.h"
+#include "third_party/imgui/outlines.h"
+
+namespace app {
+namespace {
+
+using render::kHugeText;
+using render::kLargeText;
+using render::kNormalText;
+using render::kSmallText;
+
+// In em.
+constexpr float kMaxCardWidth = 62;
+constexpr float kCardPaddingX = 1.3F;
+constexpr float kCardPaddingY = 0.75F;
+constexpr float kMarginTop = 0.35F; // space between the stage and the card
+constexpr float kMarginBottom = 0.85F;
+constexpr float kRowGap = 0.7F;
+constexpr float kParagraphGap = 0.15F;
+constexpr float kSecondaryTextScale = 0.84F; // text in the second language, relative to the first
+
+// Text sizes in descending order, each with the fraction of the window's height that the card may use. The longest step
+// gets the largest size at which it fits; shorter steps get larger text in the same space.
+struct TextSize {
+    float em;
+    float max_height_fraction;
+};
+constexpr float kMaxCardHeightFraction = 0.36F;
+constexpr float kMaxHeightFractionForLargeText = 0.5F; // in a small window with large text
+constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F},
+                                TextSize{1.4F, 0.27F},
+                                TextSize{kLargeText, 0.31F},
+                                TextSize{1.1F, kMaxCardHeightFraction},
+                                TextSize{kNormalText, kMaxCardHeightFraction},
+                                TextSize{kSmallText, 0.38F},
+                                TextSize{0.75F, 0.4F},
+                                TextSize{0.65F, 0.42F},
+                                TextSize{0.55F, 0.42F},
+                                TextSize{0.48F, kMaxHeightFractionForLargeText}};
+
+// Returns the smallest text size. In presentation mode the text does not shrink below normal; the card grows instead.
+float min_text_size(const Style& style) {
+    if (style.touch_size > 0) return kSmallText; // a phone's text is small already
+    return style.presenting ? kNormalText : kTextSizes.back().em;
+}
+
+float card_width(const Style& style, float window_width) {
+    return std::round(std::min(window_width - style.em * 1.6F, style.em * kMaxCardWidth));
+}
+
+// On a touch screen, enlarges a question so that its text is not smaller than that of its choices.
+float text_size_of(const Style& style, const CardBody& body, float size) {
+    return style.touch_size > 0 && !body.choices.empty() ? std::max(size, kNormalText) : size;
+}
+
+SymbolScope card_symbols(const Style& style, const PanelContext& context) {
+    if (!context.lesson->lesson().lesson.has_symbols) return {style, 0};
+    if (context.lesson->compiled_step().hidden.contains("roles")) return {style, context.world.node_count()};
+    return {style, context.world};
+}
+
+// `size` is relative to Style::em.
+render::Paragraph layout_card_paragraph(const Style& style, const CardParagraph& paragraph, float size, float width) {
+    const float scale = paragraph.small || paragraph.muted ? kSecondaryTextScale : 1;
+    return render::layout_sentence(text_runs(paragraph.text), SymbolScope::node_count(),
+                                   style.em * std::max(size * scale, min_text_size(style)), width);
+}
+
+constexpr float kChoiceGap = 0.5F;  // em
+constexpr float kDigitSize = 1.15F; // relative to the size of a choice's text
+
+// Choices are as large as their question, and never smaller than ordinary text.
+float choice_text_size(float question_size) {
+    return std::max(question_size, kNormalText);
+}
+
+float choice_width(const Style& style, std::string_view text, float size) {
+    const TextStyle text_style(style, choice_text_size(size));
+    return std::max(style.em * 4,
+                    text_width(text) + std::round(style.em * choice_text_size(size) * kDigitSize) + style.em * 1.9F);
+}
+
+float choice_height(const Style& style, float size) {
+    const TextStyle text_style(style, choice_text_size(size));
+    return ImGui::GetFrameHeight();
+}
+
+// The positions of the choice buttons, which fill rows from left to right. The last position is for the hint that
+// choices can also be clicked on the stage, if there is one.
+struct ChoiceLayout {
+    std::vector<ImVec2> positions;
+    float height = 0;
+};
+
+ChoiceLayout layout_choices(const Style& style, const CardBody& body, float size, float width) {
+    ChoiceLayout layout;
+    if (body.choices.empty()) return layout;
+    const float row = choice_height(style, size) + std::round(style.em * kChoiceGap);
+    float x = 0;
+    float y = std::round(style.em * kRowGap);
+    const auto add_item = [&](float item_width) {
+        if (x > 0 && x + item_width > width) {
+            x = 0;
+            y += row;
+        }
+        layout.positions.push_back({x, y});
+        x += item_width + style.em * kChoiceGap;
+    };
+    for (const std::string& choice : body.choices)
+        add_item(choice_width(style, choice, size));
+    if (body.has_stage_choices) add_item(text_width(style.text("lesson.on_stage")) + style.em * kChoiceGap);
+    layout.height = y + choice_height(style, size);
+    return layout;
+}
+
+// Computes the positions of all parts from top to bottom. Without `text_height`, the card has only the row of buttons.
+LessonCardPlan layout_card(const Style& style, float window_width, std::optional<float> text_height) {
+    const float em = style.em;
+    const float width = card_width(style, window_width);
+    LessonCardPlan plan{.card = {std::round((window_width - width) / 2), std::round(em * kMarginTop), width, 0}};
+    const float left = plan.card.x + std::round(em * kCardPaddingX);
+    const float inner = width - 2 * std::round(em * kCardPaddingX);
+    plan.buttons = plan_lesson_buttons(style, inner);
+    float y = plan.card.y + std::round(em * kCardPaddingY);
+    if (text_height) {
+        const TextStyle text_style(style, kSmall);
+        plan.chapter = {left, y, inner, ImGui::GetTextLineHeight()};
+        plan.text = {left, plan.chapter.bottom() + std::round(em * kRowGap / 2), inner, *text_height};
+        y = plan.text.bottom() + std::round(em * kRowGap / 2);
+    }
+    plan.row = {left, y, inner, plan.buttons.height};
+    plan.card.height = plan.row.bottom() + std::round(em * kCardPaddingY) - plan.card.y;
+    plan.height = plan.card.bottom() + std::round(em * kMarginBottom);
+    return plan;
+}
+
+float body_height(const Style& style, const CardBody& body, float requested_size, float width) {
+    const float size = text_size_of(style, body, requested_size);
+    float height = 0;
+    for (const CardParagraph& paragraph : body.paragraphs) {
+        if (height > 0) height += style.em * kParagraphGap;
+        height += layout_card_paragraph(style, paragraph, size, width).height();
+    }
+    return std::ceil(height + layout_choices(style, body, size, width).height);
+}
+
+// Draws a ring that shows how much of the step has been played.
+void progress_ring(const Style& style, ImVec2 center, float fraction) {
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    const float radius = style.em * 0.42F;
+    const float width = std::max(1.5F, style.em * 0.17F);
+    constexpr float kTop = -std::numbers::pi_v<float> / 2;
+    draw.AddCircle(center, radius, to_u32(style.theme.ring_track), 32, width);
+    if (fraction <= 0) return;
+    draw.PathArcTo(center, radius, kTop, kTop + fraction * 2 * std::numbers::pi_v<float>, 32);
+    outlines::path(draw, to_u32(style.theme.accent), width);
+}
+
+// Describes what the lesson is waiting for while a step plays.
+std::string waiting_text(const Style& style, const PanelContext& context) {
+    constexpr double kMinExplainedDuration = 1.5; // seconds; shorter steps need no explanation
+    const LessonPlayer& lesson = *context.lesson;
+    const lesson::CompiledStep& step = lesson.compiled_step();
+    if (!context.session.playing()) return std::string(style.text("lesson.paused"));
+    const std::string awaited = localized_text(lesson.content().waits_for, context.card_languages.first);
+    if (!awaited.empty() && context.session.now() < step.condition_met_at)
+        return style.catalog.fill("lesson.waits_for", {{"what", awaited}});
+    const double seconds = static_cast<double>(step.end - step.start) / sim::kSecond / context.session.speed();
+    if (seconds < kMinExplainedDuration) return {};
+    return style.catalog.fill("lesson.plays_until", {{"time", seconds_text(step.end)}});
+}
+
+std::string step_number_text(const Style& style, const LessonPlayer& lesson, std::size_t step) {
+    return style.catalog.fill("lesson.beat_of", {{"beat", std::to_string(step + 1)},
+                                                 {"count", std::to_string(lesson.lesson().steps.size())}});
+}
+
+// Draws a bar along the card's top edge that shows how far the whole lesson has got.
+void lesson_progress_bar(const Style& style, const LessonPlayer& lesson, const render::Rect& card, float rounding) {
+    const float done = static_cast<float>(lesson.step() + 1) / static_cast<float>(lesson.lesson().steps.size());
+    const float thickness = std::max(2.0F, std::round(style.em * 0.2F));
+    const float left = card.x + rounding;
+    ImGui::GetWindowDrawList()->AddRectFilled({left, card.y},
+                                              {left + done * (card.width - 2 * rounding), card.y + thickness},
+                                              to_u32(style.theme.accent), thickness / 2);
+}
+
+// If the step has a question, the tooltip shows the question, because the text of the step would reveal the answer.
+std::string dot_tooltip_text(const Style& style, const PanelContext& context, std::size_t step) {
+    const lesson::Step& content = context.lesson->lesson().step(step);
+    const lesson::Texts& texts = content.question ? content.question->text : content.text;
+    return style.catalog.fill("act.part",
+                              {{"title", step_number_text(style, *context.lesson, step)},
+                               {"detail", lesson::strip_markup(localized_text(texts, context.card_languages.first))}});
+}
+
+// Draws the link to the reading page at the right end of a row, and returns the width that it takes. It is too small
+// for a finger, so a touch screen has a button in the first step instead.
+float reading_link(const Style& style, const render::Rect& row, Actions& actions) {
+    constexpr float kMinRowWidth = 26; // em
+    if (style.touch_size > 0 || style.presenting || row.width < kMinRowWidth * style.em) return 0;
+    const TextStyle text_style(style, kSmall);
+    const std::string_view text = style.text("lesson.read");
+    const float width = text_width(text);
+    const ImVec2 corner{std::round(row.right() - width), row.y};
+    ImGui::SetCursorScreenPos(corner);
+    if (ImGui::InvisibleButton(style.imgui_label("lesson.read", "lesson_read").c_str(), {width, row.height},
+                               ImGuiButtonFlags_EnableNav))
+        actions.emplace_back(ReadLesson{});
+    if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    const ImU32 color = to_u32(ImGui::IsItemHovered() ? style.theme.text : style.theme.muted_text);
+    item_tooltip(style, style.text("help.lesson_read"));
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddText(corner, color, text.data(), text.data() + text.size());
+    draw.AddRectFilled({corner.x, row.bottom() - 1}, {corner.x + width, row.bottom()}, color);
+    return width + style.em;
+}
+
+// Returns the height that the button needs below the text, or 0 if the step has none.
+float reading_button_height(const Style& style, const LessonPlayer& lesson) {
+    return style.touch_size > 0 && lesson.step() == 0 ? ImGui::GetFrameHeightWithSpacing() : 0;
+}
+
+// The button is left out if the text needs the whole card. The menu of the lesson leads to the page too.
+void reading_button(const Style& style, const LessonPlayer& lesson, Actions& actions) {
+    const float height = reading_button_height(style, lesson);
+    if (height <= 0 || ImGui::GetContentRegionAvail().y < height) return;
+    ImGui::SetCursorPosY(std::floor(ImGui::GetWindowHeight() - height));
+    if (ImGui::Button(style.imgui_label("lesson.read", "lesson_read").c_str())) actions.emplace_back(ReadLesson{});
+}
+
+void chapter_row(const Style& style, const PanelContext& context, float width) {
+    const LessonPlayer& lesson = *context.lesson;
+    const std::string_view language = context.card_languages.first;
+    const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const float line = ImGui::GetTextLineHeight();
+    if (context.is_finished && context.next_item != nullptr) {
+        const std::string next = ellipsize(next_item_text(style, context.course, *context.next_item), width);
+        ImGui::SetCursorScreenPos({std::round(corner.x + width - text_width(next)), corner.y});
+        return text_colored(next, style.theme.text);
+    }
+    const auto& chapters = lesson.lesson().lesson.chapters;
+    const std::size_t chapter = lesson.compiled_step().chapter;
+    std::string title = localized_text(chapters[chapter].title, language);
+    if (chapters.size() > 1) title = std::to_string(chapter + 1) + "   " + title;
+    const std::string counter = "  ·  " + step_number_text(style, lesson, lesson.step());
+
+    float available_width = width;
+    const auto draw_right_aligned = [&](const std::string& remark) {
+        const TextStyle regular(style, kSmall);
+        const std::string text = ellipsize(remark, width * 0.55F);
+        available_width -= text_width(text) + style.em * 0.5F;
+        ImGui::SetCursorScreenPos({std::round(corner.x + width - text_width(text)), corner.y});
+        text_colored(text, style.theme.muted_text);
+    };
+    if (lesson.is_asking() && std::isfinite(context.seconds_to_answer)) {
+        const std::string seconds = std::to_string(std::lround(std::ceil(context.seconds_to_answer)));
+        draw_right_aligned(style.catalog.fill("lesson.waits_for_answer", {{"seconds", seconds}}));
+    }
+    if (lesson.phase() == LessonPlayer::Phase::Playing) {
+        const float ring = style.em * 0.5F; // outer radius
+        available_width -= ring * 2;
+        draw_right_aligned(waiting_text(style, context));
+        const lesson::CompiledStep& step = lesson.compiled_step();
+        const auto duration = static_cast<float>(std::max<sim::Time>(1, step.end - step.start));
+        progress_ring(style, {corner.x + available_width + ring, corner.y + line / 2},
+                      std::clamp(static_cast<float>(context.session.now() - step.start) / duration, 0.0F, 1.0F));
+    }
+    ImGui::SetCursorScreenPos(corner);
+    // The title is shortened first, because the student needs the counter more.
+    const float title_width = std::max(3 * style.em, available_width - style.em - text_width(counter));
+    const std::string shortened = ellipsize(ellipsize(title, title_width) + counter, available_width - style.em);
+    note_shortened_text(shortened, title + counter);
+    text_colored(shortened, style.theme.muted_text);
+    mark_text_as(AccessibleNode::Role::Title);
+}
+
+// Draws a dot for each step of the chapter. A click on a dot goes to that step.
+void step_dots(const Style& style, const PanelContext& context, ImVec2 size, Actions& actions) {
+    const LessonPlayer& lesson = *context.lesson;
+    const float em = style.em;
+    const std::size_t first = lesson.lesson().first_step(lesson.compiled_step().chapter);
+    const std::size_t count = lesson.lesson().chapter_of(lesson.step()).steps.size();
+    const float pitch = std::min(em * 0.92F, size.x / static_cast<float>(count));
+    if (pitch < em * 0.2F) return; // the dots would overlap
+    const float radius = std::min(em * 0.2F, pitch * 0.32F);
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    for (std::size_t i = 0; i < count; ++i) {
+        const float x = corner.x + pitch * static_cast<float>(i);
+        ImGui::SetCursorScreenPos({x, corner.y});
+        const std::string id = "###beat" + std::to_string(i + 1);
+        if (ImGui::InvisibleButton(id.c_str(), {pitch, size.y}, ImGuiButtonFlags_EnableNav)) {
+            actions.emplace_back(GoToStep{first + i});
+        }
+        const bool hovered = ImGui::IsItemHovered();
+        const bool current = first + i == lesson.step();
+        if (AccessibleNode* node = accessible_item()) {
+            node->name = step_number_text(style, lesson, first + i);
+            node->is_current = current;
+        }
+        render::Color color = first + i <= lesson.step() ? style.theme.text : style.theme.ring_track;
+        if (hovered) color = style.theme.accent;
+        // Align the first dot with the text above.
+        const ImVec2 center{x + radius, corner.y + size.y / 2};
+        draw.AddCircleFilled(center, current || hovered ? radius * 1.5F : radius, to_u32(color), 16);
+        item_tooltip(style, hovered ? dot_tooltip_text(style, context, first + i) : std::string());
+    }
+}
+
+// A button for a choice, with the digit that selects it.
+bool choice_button(const Style& style, std::size_t number, const std::string& text, float size) {
+    const TextStyle choice_style(style, choice_text_size(size));
+    const std::string digit = std::to_string(number);
+    const float em = style.em;
+    const float key_cap_size = std::round(em * choice_text_size(size) * kDigitSize);
+    const float width = choice_width(style, text, size);
+    const bool pressed = ImGui::Button(("###choice" + digit).c_str(), {width, 0});
+    name_item(text);
+    const ImVec2 min = ImGui::GetItemRectMin();
+    const float middle = std::round((min.y + ImGui::GetItemRectMax().y) / 2);
+    const float left = std::round(min.x + (width - text_width(text) - key_cap_size - em * 0.5F) / 2);
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddText({left + key_cap_size + em * 0.5F, std::round(middle - ImGui::GetTextLineHeight() / 2)},
+                 to_u32(style.theme.text), text.c_str());
+    draw.AddRectFilled({left, middle - key_cap_size / 2}, {left + key_cap_size, middle + key_cap_size / 2},
+                       to_u32(style.theme.surface), em * 0.3F);
+    const TextStyle text_style(style, size > kLargeText ? kLargeText : kSmall, render::Weight::SemiBold);
+    draw.AddText({std::round(left + (key_cap_size - text_width(digit)) / 2),
+                  std::round(middle - ImGui::GetTextLineHeight() / 2)},
+                 to_u32(style.theme.text), digit.c_str());
+    return pressed;
+}
+
+void choice_buttons(const Style& style, const CardBody& body, float size, float width, bool focus, Actions& actions) {
+    const ImVec2 corner = ImGui::GetCursorPos();
+    const ChoiceLayout layout = layout_choices(style, body, size, width);
+    const auto move_cursor_to = [&](std::size_t i) {
+        ImGui::SetCursorPos({corner.x + layout.positions[i].x, corner.y + layout.positions[i].y});
+    };
+    for (std::size_t i = 0; i < body.choices.size(); ++i) {
+        move_cursor_to(i);
+        if (focus && i == 0) ImGui::SetKeyboardFocusHere();
+        if (choice_button(style, i + 1, body.choices[i], size)) actions.emplace_back(ChooseAnswer{i});
+    }
+    if (!body.has_stage_choices) return;
+    move_cursor_to(body.choices.size());
+    ImGui::SetCursorPosX(ImGui::GetCursorPosX() + style.em * kChoiceGap);
+    ImGui::SetCursorPosY(ImGui::GetCursorPosY() +
+                         std::round((choice_height(style, size) - ImGui::GetTextLineHeight()) / 2));
+    text_colored(style.text("lesson.on_stage"), style.theme.muted_text);
+}
+
+void draw_body(const Style& style, const CardBody& body, float size, float width, bool focus, Actions& actions) {
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    float y = corner.y;
+    int links = 0;
+    for (const CardParagraph& paragraph : body.paragraphs) {
+        if (y > corner.y) y += style.em * kParagraphGap;
+        const render::Paragraph lines = layout_card_paragraph(style, paragraph, size, width);
+        draw_paragraph(style, paragraph.text, lines, {corner.x, y},
+                       paragraph.muted ? style.theme.muted_text : style.theme.text);
+        url_links(style, lines, {corner.x, y}, links, actions);
+        y += lines.height();
+    }
+    // Reserve the space: text that was drawn directly has no size for ImGui's layout.
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    ImGui::Dummy({1, y - corner.y});
+    ImGui::PopStyleVar();
+    if (body.choices.empty()) return;
+    choice_buttons(style, body, size, width, focus, actions);
+}
+
+} // namespace
+
+void LessonCard::measure(const Style& style, const PanelContext& context, const CardSpace& space) {
+    const CardLanguages& languages = context.card_languages;
+    const bool up_to_date = measurement_.em == style.em && measurement_.presenting == style.presenting &&
+                            measurement_.space == space && measurement_.languages == languages;
+    if (up_to_date) return;
+    measurement_ = {.em = style.em, .presenting = style.presenting, .space = space, .languages = languages};
+    const LessonCardPlan empty = layout_card(style, space.width, 0);
+    const auto max_body_height = [&](float fraction) {
+        // On a phone, enlarged text needs a larger card.
+        if (style.touch_size > 0) {
+            fraction =
+                std::clamp(fraction * std::pow(style.text_scale, 3.0F), fraction, kMaxHeightFractionForLargeText);
+        }
+        return std::max(style.em * 2, space.height * (space.column ? 1 : fraction) - empty.height);
+    };
+    // The size of the cluster may differ between the steps.
+    const SymbolScope symbols(style, context.lesson->lesson().lesson.has_symbols ? raft::kMaxNodes : 0);
+    const auto bodies = all_bodies(context.lesson->lesson(), style.catalog, languages);
+    for (const TextSize& size : kTextSizes) {
+        if (size.em < min_text_size(style)) break;
+        measurement_.text_size = size.em;
+        measurement_.body_height = 0;
+        for (const CardBody& body : bodies) {
+            measurement_.body_height =
+                std::max(measurement_.body_height, body_height(style, body, size.em, empty.text.width));
+        }
+        if (measurement_.body_height <= max_body_height(size.max_height_fraction)) return;
+    }
+    measurement_.body_height =
+        std::round(std::min(measurement_.body_height, max_body_height(kMaxHeightFractionForLargeText)));
+}
+
+// Returns the largest text size at which this step fits in the space of the longest one.
+float LessonCard::fitting_text_size(const Style& style, const CardBody& body, float width,
+                                    float reserved_height) const {
+    for (const TextSize& size : kTextSizes) {
+        if (size.em <= measurement_.text_size) break;
+        if (body_height(style, body, size.em, width) + reserved_height <= measurement_.body_height) return size.em;
+    }
+    return measurement_.text_size;
+}
+
+LessonCardPlan LessonCard::plan(const Style& style, const PanelContext& context, const CardSpace& space) {
+    if (context.lesson->taken_over()) return layout_card(style, space.width, std::nullopt);
+    measure(style, context, space);
+    const SymbolScope symbols = card_symbols(style, context);
+    const float available_height = space.height - layout_card(style, space.width, 0).height;
+    LessonCardPlan plan =
+        layout_card(style, space.width,
+                    space.column ? std::max(measurement_.body_height, available_height) : measurement_.body_height);
+    const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
+    plan.text_size = text_size_of(
+        style, body, fitting_text_size(style, body, plan.text.width, reading_button_height(style, *context.lesson)));
+    return plan;
+}
+
+void lesson_card(const Style& style, const PanelContext& context, const LessonCardPlan& plan, bool focus,
+                 Actions& actions) {
+    const float em = style.em;
+    const LessonPlayer& lesson = *context.lesson;
+    const ImVec2 corner = ImGui::GetWindowPos();
+    const auto on_screen = [&corner](const render::Rect& rect) {
+        return render::Rect{corner.x + rect.x, corner.y + rect.y, rect.width, rect.height};
+    };
+    const render::Rect card = on_screen(plan.card);
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddRectFilled({card.x, card.y}, {card.right(), card.bottom()}, to_u32(style.theme.surface), em * 0.75F);
+    outlines::rect(draw, {card.x, card.y}, {card.right(), card.bottom()}, to_u32(style.theme.border), em * 0.75F);
+    const render::Rect row = on_screen(plan.row);
+    if (lesson.taken_over()) return exploring_row(style, plan.buttons, row, focus, actions);
+
+    lesson_progress_bar(style, lesson, card, em * 0.75F);
+    const float link_width = reading_link(style, on_screen(plan.chapter), actions);
+    ImGui::SetCursorPos({plan.chapter.x, plan.chapter.y});
+    chapter_row(style, context, plan.chapter.width - link_width);
+    ImGui::SetCursorPos({plan.text.x, plan.text.y});
+    if (ImGui::BeginChild("###lesson_text", {plan.text.width, plan.text.height}, ImGuiChildFlags_NavFlattened)) {
+        const SymbolScope symbols = card_symbols(style, context);
+        draw_body(style, body_of(lesson, style.catalog, context.card_languages), plan.text_size, plan.text.width, focus,
+                  actions);
+        reading_button(style, lesson, actions);
+    }
+    ImGui::EndChild();
+    ImGui::SetCursorPos({plan.row.x, plan.row.y});
+    step_dots(style, context, {width_for_dots(style, context, plan.buttons, row.width), row.height}, actions);
+    lesson_buttons(style, context, plan.buttons, row, focus, actions);
+}
+
+} // namespace app

@@ -1,0 +1,61 @@
+// The lesson card: the text of the step, its question, and the Back and Next buttons. It is in a strip below the stage,
+// or beside the stage in a short, wide window such as a phone in landscape orientation.
+#pragma once
+
+#include "app/framework/action.h"
+#include "app/framework/ui/style.h"
+#include "app/play/ui/lesson/lesson_buttons.h"
+#include "app/play/ui/shared/run_context.h"
+#include "render/geometry.h"
+
+namespace app {
+
+// The positions of the card's parts, relative to the top left corner of the strip. After the user has taken over, only
+// the row of buttons exists.
+struct LessonCardPlan {
+    float height = 0; // of the strip
+    render::Rect card;
+    render::Rect chapter = {};
+    render::Rect text = {};
+    render::Rect row = {}; // the row with the dots and the buttons
+    LessonButtonsPlan buttons = {};
+    float text_size = 1; // for this step, relative to Style::em
+};
+
+// The space available for the card. A strip below the stage uses only part of the height; a column beside the stage
+// uses all of it.
+struct CardSpace {
+    float width = 0;
+    float height = 0;
+    bool column = false;
+
+    friend bool operator==(const CardSpace&, const CardSpace&) = default;
+};
+
+// Measures the longest step and gives the strip the same height at every step, so that neither the stage nor the
+// buttons move.
+class LessonCard {
+  public:
+    LessonCardPlan plan(const Style& style, const PanelContext& context, const CardSpace& space);
+
+  private:
+    struct Measurement {
+        float em = 0;
+        bool presenting = false;
+        CardSpace space;
+        CardLanguages languages;
+        float text_size = 1;   // for the longest step
+        float body_height = 0; // of the longest step, in pixels
+    };
+    float fitting_text_size(const Style& style, const CardBody& body, float width, float reserved_height) const;
+    void measure(const Style& style, const PanelContext& context, const CardSpace& space);
+
+    Measurement measurement_;
+};
+
+// Fills the current ImGui window, which must have the planned size. If `focus` is true, the first choice or the Next
+// button gets the keyboard focus.
+void lesson_card(const Style& style, const PanelContext& context, const LessonCardPlan& plan, bool focus,
+                 Actions& actions);
+
+} // namespace app

@@ -1,0 +1,468 @@
+#include "app/play/ui/run_layout.h"
+
+#include <imgui_internal.h>
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "app/play/commands/step_commands.h"
+#include "app/play/lesson/lesson_focus.h"
+#include "app/play/text/trace_text.h"
+#include "app/play/text/unusual_settings_text.h"
+#include "app/play/ui/notices.h"
+#include "app/play/ui/responsive_layout.h"
+#include "app/play/ui/shared/scene_view.h"
+#include "app/play/ui/shared/shortcuts.h"
+#include "app/play/ui/side_panel/next_events_list.h"
+#include "app/play/ui/stage/banners.h"
+#include "app/play/ui/stage/comparison_view.h"
+#include "app/play/ui/stage/corner_buttons.h"
+#include "app/play/ui/stage/run_caption.h"
+#include "app/play/ui/stage/stage.h"
+#include "app/play/ui/stage/stage_controls.h"
+#include "app/play/ui/status_bars.h"
+#include "app/play/ui/timeline/time_bar.h"
+#include "app/play/ui/timeline/timeline_panel.h"
+#include "raft/sim/capabilities.h"
+#include "render/cluster_logs.h"
+#include "render/stage/violation_picture.h"
+#include "render/stage_scene.h"
+
+namespace app {
+namespace {
+
+constexpr float kMinHeightForHint = 40;         // em; a shorter window omits the scenario's hint
+constexpr float kMaxNextEventsFraction = 0.45F; // of the side panel's height
+constexpr ImGuiWindowFlags kNoScrolling = ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse;
+
+render::Camera camera_at_node(raft::NodeId node) {
+    const raft::NodeSet nodes{node};
+    return {.from = nodes, .to = nodes, .progress = 1};
+}
+
+// A click finishes the step that is playing, so manual mode must already offer what is possible after it.
+const sim::World& world_of_choices(const Session& session) {
+    const StepPlayback* step = session.step();
+    const bool leads_to_end = step != nullptr && step->span().max == session.history().known_until();
+    return leads_to_end ? session.history().newest_world() : session.world();
+}
+
+class RunLayout {
+  public:
+    RunLayout(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions)
+        : style_(style), context_(context), memory_(memory), actions_(actions), size_(ImGui::GetIO().DisplaySize) {}
+
+    ScreenLayout draw();
+
+  private:
+    // Lesson files call the playback controls "top_bar".
+    bool has_time_bar() const { return !context_.lesson_in_control() || focus_.points_at(Panel::TopBar); }
+    bool has_log_table() const { return focus_.layers.log_table && focus_.layers.log_space; }
+
+    // Returns the height of the top bar, the lesson card and the time bar, until lay_out_below().
+    float used_height() const {
+        return top_ + height_of(below_) + (has_time_bar() ? plan_time_bar(style_, false, false).height : 0);
+    }
+    void lay_out();
+    void lay_out_card();
+    void lay_out_above();
+    void lay_out_below();
+    void lay_out_side_panel();
+    std::optional<TimelinePlan> timeline_plan(float available_height) const;
+    std::optional<Region> next_focused_region();
+    bool has_region(Region region) const;
+
+    void begin_region(const char* id, const render::Rect& rect, render::Color background, std::optional<Region> region);
+    void end_region(Edge edge, bool highlighted);
+    render::Rect draw_strip(const Strip& strip, float y);
+    float log_panel_height(float column_height) const;
+    float violation_panel_height(ImVec2 below_table) const;
+    void draw_stage(const render::Rect& rect, ImVec2 log_panel_size, float violation_height);
+    float draw_unusual_settings(float width);
+    void draw_side_panel(const render::Rect& rect);
+
+    const Style& style_;
+    const PanelContext& context_;
+    FrameMemory& memory_;
+    Actions& actions_;
+    ImVec2 size_;
+    float top_ = ImGui::GetCursorPosY(); // below the top bar
+    LessonFocus focus_;
+
+    std::optional<ManualMode> manual_mode_;
+    std::vector<Strip> above_;
+    std::vector<Strip> below_;
+    std::optional<Strip> card_beside_stage_; // the lesson card, if it is beside the stage
+    std::optional<SidePanelPlan> side_;
+    std::optional<ComparisonPlan> comparison_;
+    bool timeline_closed_ = false; // by the user
+    std::optional<Region> focus_request_;
+};
+
+// Lays out the bars above the stage, from top to bottom.
+void RunLayout::lay_out_above() {
+    const render::Theme& theme = style_.theme;
+    const float width = size_.x;
+    if (context_.view_state.keyboard_focus) {
+        above_.push_back(make_strip("###keyboard", plan_keyboard_hint(style_, width), theme.accent, Edge::None,
+                                    [this](const auto& plan) { keyboard_hint(style_, plan); }));
+    }
+    if (manual_mode_) {
+        above_.push_back(make_strip(
+            "###hand_bar", plan_manual_mode_bar(style_, *manual_mode_, world_of_choices(context_.session), width),
+            theme.accent, Edge::None, [this](const auto& plan) { manual_mode_bar(style_, plan); }));
+    }
+    if (context_.settings.pressed_keys) {
+        above_.push_back(make_strip("###pressed", plan_key_display(style_), theme.surface, Edge::Bottom,
+                                    [this](const auto& plan) { key_display(style_, plan, context_.view_state); }));
+    }
+    // The hint gives way to other bars, and to a comparison.
+    if (comparison_ || !above_.empty()) return;
+    // While presenting, the nodes need the hint's space, and the lecturer says what to look for.
+    std::string hint(!style_.presenting && size_.y > style_.em * kMinHeightForHint ? context_.scenario_hint : "");
+    if (!sim::Capabilities(context_.world).can_simulate() && !context_.view_state.hint_closed) {
+        hint = trace_notes_text(context_.world, context_.session.history().verdict(context_.session.now()),
+                                style_.catalog);
+    }
+    if (!hint.empty()) {
+        above_.push_back(make_strip("###look_for", plan_scenario_hint(style_, hint, width), theme.sunken, Edge::Bottom,
+                                    [this](const auto& plan) { scenario_hint(style_, plan, actions_); }));
+    }
+}
+
+// `available_height` is the window's height without the bars and the lesson card.
+std::optional<TimelinePlan> RunLayout::timeline_plan(float available_height) const {
+    const int nodes = context_.world.node_count();
+    if ((!comparison_ || context_.lesson_in_control()) && !focus_.timeline) return std::nullopt;
+    constexpr float kPhoneSize = 42; // em; on a phone, two stages need all the space
+    if (comparison_ && (context_.settings.panels_hidden || size_.x < kPhoneSize * style_.em)) return std::nullopt;
+    TimelinePlan plan = comparison_ ? plan_comparison_timelines(style_, nodes, available_height)
+                                    : plan_timeline(style_, nodes, size_.y);
+    if (plan.height <= 0) return std::nullopt;
+    // While presenting, the lanes have their minimum height, so reserve space for branches that may be created.
+    if (style_.presenting && !comparison_ && !context_.lesson_in_control())
+        plan.height += branch_buttons_height(style_);
+    plan.height += filter_height(style_, context_.view_state);
+    return plan;
+}
+
+// Lays out the strips below the stage, from top to bottom. The lesson card has already been added.
+void RunLayout::lay_out_below() {
+    const render::Color background = style_.theme.background;
+    const float available_height = size_.y - height_of(above_) - used_height();
+    std::optional<TimelinePlan> timeline_plan = this->timeline_plan(available_height);
+    std::vector<Strip> strips;
+    if (timeline_plan && !comparison_ && !context_.lesson_in_control()) {
+        // The list of branches takes its space from the timeline, so that a new branch does not move the stage.
+        const int nodes = context_.world.node_count();
+        const float spare =
+            timeline_plan->height - filter_height(style_, context_.view_state) - plan_timeline(style_, nodes, 0).height;
+        if (const auto plan = plan_branch_strip(style_, context_, spare)) {
+            timeline_plan->height -= plan->height;
+            strips.push_back(make_strip("###futures", *plan, background, Edge::Top, [this](const auto& branches) {
+                memory_.branches.show(style_, context_, branches, actions_);
+            }));
+            strips.back().region = Region::Branches;
+        }
+    }
+    if (timeline_plan) {
+        strips.push_back(make_strip("###timeline", *timeline_plan, background, Edge::Top, [this](const auto& plan) {
+            comparison_ ? comparison_timelines(style_, context_, plan, memory_.timeline, actions_)
+                        : timeline(style_, context_, memory_.timeline, actions_);
+        }));
+        strips.back().region = Region::Timeline;
+        strips.back().highlighted = focus_.points_at(Panel::Timeline);
+    }
+    if (has_time_bar()) {
+        const bool offers_timeline =
+            !comparison_ && !context_.lesson_in_control() && (timeline_closed_ || timeline_plan);
+        below_.push_back(make_strip(
+            "###time_bar", plan_time_bar(style_, offers_timeline, timeline_plan.has_value()), style_.theme.surface,
+            Edge::Top, [this](const auto& plan) { time_bar(style_, context_, plan, memory_.overview, actions_); }));
+        below_.back().region = Region::TimeBar;
+        below_.back().highlighted = focus_.points_at(Panel::TopBar);
+    }
+    below_.insert(below_.begin(), strips.begin(), strips.end());
+}
+
+// Lays out the lesson card below the stage, or beside it if the window is short and wide.
+void RunLayout::lay_out_card() {
+    constexpr float kMaxHeight = 27; // em
+    constexpr float kMinAspectRatio = 1.7F;
+    constexpr float kWidthFraction = 0.42F; // of the window's width
+    const bool beside = context_.lesson_in_control() && !context_.view_state.panel_revealed &&
+                        size_.y < kMaxHeight * style_.em && size_.x > kMinAspectRatio * size_.y;
+    CardSpace space{size_.x, size_.y};
+    if (beside) space = {std::round(kWidthFraction * size_.x), size_.y - used_height(), true};
+    Strip card = make_strip("###lesson_card", memory_.lesson_card.plan(style_, context_, space),
+                            style_.theme.background, beside ? Edge::None : Edge::Top, [this](const auto& plan) {
+                                lesson_card(style_, context_, plan, focus_request_ == Region::LessonCard, actions_);
+                            });
+    if (context_.view_state.dialog == Dialog::ShowOfHands && context_.lesson->is_asking()) {
+        card = make_strip("###hands_window",
+                          memory_.hands_dialog.plan(style_, context_, {space.width, space.height}, beside),
+                          style_.theme.surface, beside ? Edge::Left : Edge::Top,
+                          [this](const auto& plan) { memory_.hands_dialog.show(style_, plan, actions_); });
+    }
+    card.region = Region::LessonCard;
+    if (!beside) return below_.push_back(std::move(card));
+    card.width = space.width;
+    card_beside_stage_ = std::move(card);
+}
+
+void RunLayout::lay_out_side_panel() {
+    constexpr float kMinWidthBesideCard = 15; // em; three columns of numbers
+    const float remaining_width = card_beside_stage_ ? size_.x - card_beside_stage_->width : size_.x;
+    const float width = card_beside_stage_ ? std::max(std::round(remaining_width / 2), kMinWidthBesideCard * style_.em)
+                                           : side_panel_width(style_, size_.x, has_log_table());
+    side_ = plan_side_panel(style_, focus_.tabs, context_, width,
+                            context_.lesson_in_control() && !context_.view_state.panel_revealed);
+}
+
+void RunLayout::lay_out() {
+    focus_ = context_.lesson == nullptr ? LessonFocus{} : focus_of(*context_.lesson, context_.world);
+    focus_.layers.log_table = context_.view_state.log_table.value_or(focus_.layers.log_table);
+    memory_.shows_log_table = focus_.layers.log_table;
+    if (context_.view_state.zoomed_node) focus_.camera = camera_at_node(*context_.view_state.zoomed_node);
+    if (!style_.reduced_motion) focus_.camera = advance_camera(memory_.camera, focus_.camera.to, context_.seconds);
+    memory_.camera = focus_.camera;
+    // A lesson makes the moves itself.
+    if (!context_.lesson_in_control())
+        manual_mode_ = manual_mode_of(context_.session, world_of_choices(context_.session), context_.view_state);
+    if (context_.lesson != nullptr) {
+        lay_out_card();
+    }
+    ResponsiveLayout layout = responsive_layout(focus_, style_, context_, size_, used_height());
+    // In a lesson, the lesson decides whether the timeline is visible.
+    timeline_closed_ = layout.focus.timeline && !context_.lesson_in_control() && !context_.settings.timeline;
+    if (timeline_closed_) {
+        focus_.timeline = false;
+        layout = responsive_layout(focus_, style_, context_, size_, used_height());
+    }
+    focus_ = std::move(layout.focus);
+    // Three columns do not fit, so the side panel is hidden unless the lesson refers to it. If the user opens it, the
+    // card moves below the stage.
+    if (card_beside_stage_ && focus_.pointed_tabs().empty()) focus_.tabs = {};
+    memory_.tabs = layout.tabs;
+    memory_.panel_collapsible = layout.panel_collapsible;
+    memory_.panel_and_request_box_fit = layout.panel_and_request_box_fit;
+
+    if (context_.data.comparison != nullptr) comparison_.emplace();
+    lay_out_above();
+    lay_out_below();
+    if (comparison_) {
+        const float available_height = size_.y - top_ - height_of(above_) - height_of(below_);
+        comparison_ = plan_comparison(style_, *context_.data.comparison, {size_.x, available_height});
+    } else if (focus_.side_panel()) {
+        lay_out_side_panel();
+    }
+    // A card directly below the stage needs no separator.
+    const bool card_alone =
+        context_.lesson != nullptr && !card_beside_stage_ && !side_ && !has_region(Region::Timeline);
+    if (card_alone) below_.front().edge = Edge::None;
+}
+
+bool RunLayout::has_region(Region region) const {
+    const auto matches = [region](const Strip& strip) { return strip.region == region; };
+    return region == Region::Stage || region == Region::TopBar || (region == Region::SidePanel && side_) ||
+           (region == Region::LessonCard && card_beside_stage_) || std::ranges::any_of(above_, matches) ||
+           std::ranges::any_of(below_, matches);
+}
+
+// Returns the region whose first control gets the keyboard focus in this frame, or nullopt if the focus does not move.
+std::optional<Region> RunLayout::next_focused_region() {
+    const ViewState& view_state = context_.view_state;
+    std::optional<Region>& focused = memory_.focused_region;
+    if (!view_state.keyboard_focus) focused.reset();
+    if (view_state.focus == ViewState::Focus::Unchanged) return std::nullopt;
+    // Close open menus, or they would swallow the next key press.
+    if (view_state.dialog == Dialog::None && !ImGui::GetCurrentContext()->OpenPopupStack.empty()) {
+        ImGui::ClosePopupToLevel(0, false);
+    }
+    // Dear ImGui shows the navigation cursor only after it has moved, and puts it back on the last focused control when
+    // that is drawn again.
+    ImGui::SetNavCursorVisible(true);
+    ImGui::GetCurrentContext()->NavId = 0;
+    if (view_state.focus == ViewState::Focus::Card) return focused = Region::LessonCard;
+    int next = focused ? static_cast<int>(*focused) + 1 : 0;
+    while (!has_region(static_cast<Region>(next % kRegionCount)))
+        ++next;
+    return focused = static_cast<Region>(next % kRegionCount);
+}
+
+void RunLayout::begin_region(const char* id, const render::Rect& rect, render::Color background,
+                             std::optional<Region> region) {
+    ImGui::SetCursorPos({rect.x, rect.y});
+    ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(background));
+    ImGui::BeginChild(id, {rect.width, rect.height}, ImGuiChildFlags_NavFlattened, kNoScrolling);
+    ImGui::PopStyleColor();
+    // The card chooses its focused control itself.
+    const bool takes_focus = region && region == focus_request_ && region != Region::LessonCard;
+    if (takes_focus) ImGui::SetKeyboardFocusHere();
+}
+
+void RunLayout::end_region(Edge edge, bool highlighted) {
+    if (highlighted) draw_highlight(style_);
+    draw_edge(style_, edge);
+    ImGui::EndChild();
+}
+
+render::Rect RunLayout::draw_strip(const Strip& strip, float y) {
+    const float width = strip.width > 0 ? strip.width : size_.x;
+    const render::Rect rect{size_.x - width, y, width, strip.height};
+    begin_region(strip.id, rect, strip.background, strip.region);
+    strip.draw();
+    end_region(strip.edge, strip.highlighted);
+    return rect;
+}
+
+// Returns the height of the table of logs above the side panel, or 0 if the column is too short for both. It is
+// the same for all tabs, so that a tab does not move away when it is clicked.
+float RunLayout::log_panel_height(float column_height) const {
+    // In em. The rows grow beyond the usual pitch only if the side panel keeps its preferred height.
+    constexpr float kMinSidePanelHeight = 12;
+    constexpr float kPreferredSidePanelHeight = 25;
+    constexpr float kUsualPitch = 2;
+    constexpr float kMaxPitch = 3.1F;
+    const auto height_with = [&](float pitch) {
+        return render::cluster_logs_height(context_.world.node_count(), pitch, style_.em) +
+               2 * render::kLogPanelMargin * style_.em;
+    };
+    const float available = std::min(0.56F * column_height, column_height - kMinSidePanelHeight * style_.em);
+    if (available < height_with(render::kTightRowPitch) - 2 * style_.em) return 0;
+    // Manual mode adds its list of next events to the column.
+    const float spare = manual_mode_ ? 0 : column_height - kPreferredSidePanelHeight * style_.em;
+    return std::floor(std::min(available, std::clamp(spare, height_with(kUsualPitch), height_with(kMaxPitch))));
+}
+
+// Returns the height of a violation's caption between the table and the side panel, or 0 if it has no place there.
+float RunLayout::violation_panel_height(ImVec2 below_table) const {
+    constexpr float kMinRemainingHeight = 6; // em; for the tabs and one event
+    if (context_.data.violation.facts.empty()) return 0;
+    render::View view = view_of(style_, context_.view_state, context_.session.speed());
+    view.violation = context_.data.violation;
+    const float height = std::ceil(render::violation_height(view, below_table.x));
+    return below_table.y - height >= kMinRemainingHeight * style_.em ? height : 0;
+}
+
+// The table of logs is a part of the stage's scene, so the stage's window includes the column that the table is in. The
+// side panel lies on top of the rest of that column.
+void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size, float violation_height) {
+    begin_region("###stage", {rect.x, rect.y, rect.width + log_panel_size.x, rect.height}, style_.theme.background,
+                 Region::Stage);
+    memory_.stage_corner = {rect.x, rect.y};
+    if (comparison_) {
+        memory_.stage_corner.y += comparison_->header_height;
+        memory_.stage = comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height},
+                                   {memory_.node_positions, memory_.gesture, memory_.stage_painter},
+                                   memory_.compared_node_positions, actions_);
+        return ImGui::EndChild();
+    }
+    const float top_margin = draw_unusual_settings(rect.width);
+    const ImVec2 size{rect.width, rect.height};
+    StageControlsPlan controls = plan_stage_controls(style_, context_, size, focus_.request_box);
+    const RunCaptionPlan caption =
+        context_.data.caption == nullptr ? RunCaptionPlan{} : plan_run_caption(style_, size, controls);
+    const float available_height = std::max(1.0F, rect.height - controls.height - caption.height);
+    ImGui::SetCursorPos({0, 0});
+    memory_.stage =
+        stage(style_, context_, focus_, {{rect.width, available_height}, top_margin, log_panel_size, violation_height},
+              {memory_.node_positions, memory_.gesture, memory_.stage_painter}, actions_);
+    memory_.offers_next_item = corner_buttons(style_, context_, memory_.stage, memory_.node_positions.last(), actions_);
+    if (controls.height > 0) {
+        ImGui::SetCursorPos({0, available_height});
+        stage_controls(style_, context_, controls, {memory_.stage, memory_.stage_corner, memory_.value}, actions_);
+    }
+    run_caption(style_, context_, caption);
+    ImGui::EndChild();
+}
+
+// Draws the line of unusual settings above the nodes, in the space that it shares with the short-lived notices. The
+// space is always reserved, so that a partition does not move the stage. Returns its height.
+float RunLayout::draw_unusual_settings(float width) {
+    const float reserved_height = reserved_notice_height(style_, context_);
+    // A lesson describes the settings of its cluster itself.
+    if (context_.lesson_in_control()) return reserved_height;
+    auto labels = unusual_settings(context_.world, style_.catalog);
+    if (manual_mode_) std::erase(labels, style_.text("conditions.by_hand")); // the manual mode bar shows this
+    const bool hidden = !notice_covers_bar(style_) && plan_notice(style_, context_, width);
+    if (hidden) labels.clear();
+    return std::max(reserved_height, unusual_settings_line(style_, labels, width));
+}
+
+// In manual mode the list of possible next events is above the side panel.
+void RunLayout::draw_side_panel(const render::Rect& rect) {
+    render::Rect panel = rect;
+    if (manual_mode_) {
+        const NextEventsPlan plan = plan_next_events_list(style_, *manual_mode_, world_of_choices(context_.session),
+                                                          kMaxNextEventsFraction * rect.height);
+        begin_region("###hand_list", {rect.x, rect.y, rect.width, plan.height}, style_.theme.surface,
+                     Region::SidePanel);
+        next_events_list(style_, plan, *manual_mode_, context_.view_state, actions_);
+        end_region(Edge::Left, false);
+        panel.y += plan.height;
+        panel.height = std::max(1.0F, panel.height - plan.height);
+    }
+    begin_region("###panel", panel, style_.theme.surface,
+                 manual_mode_ ? std::nullopt : std::optional(Region::SidePanel));
+    side_panel(style_, context_, *side_, memory_.side, focus_.points_at(Panel::Inspector), actions_);
+    end_region(Edge::Left, !focus_.pointed_tabs().empty());
+}
+
+ScreenLayout RunLayout::draw() {
+    lay_out();
+    focus_request_ = next_focused_region();
+    float y = top_;
+    for (const Strip& strip : above_)
+        y = draw_strip(strip, y).bottom();
+    const float middle_height = std::max(1.0F, size_.y - height_of(below_) - y);
+    const bool side_below = side_ && side_->width >= size_.x; // as on a phone
+    const float stage_height =
+        side_below ? std::round((side_->current_tab == Tab::Why ? 0.42F : 0.5F) * middle_height) : middle_height;
+    const float side_width = side_ && !side_below ? side_->width : 0;
+    const float stage_width =
+        std::max(1.0F, size_.x - side_width - (card_beside_stage_ ? card_beside_stage_->width : 0));
+    const float logs_height = side_width > 0 && has_log_table() ? log_panel_height(middle_height) : 0;
+    const float violation_height =
+        logs_height > 0 ? violation_panel_height({side_width, middle_height - logs_height}) : 0;
+    draw_stage({0, y, stage_width, stage_height}, {logs_height > 0 ? side_width : 0, logs_height}, violation_height);
+    if (side_below) draw_side_panel({0, y + stage_height, size_.x, middle_height - stage_height});
+    const float above_side = logs_height + violation_height;
+    if (side_ && !side_below) draw_side_panel({stage_width, y + above_side, side_width, middle_height - above_side});
+    memory_.card_rect = {0, size_.y, size_.x, 0};
+    if (card_beside_stage_) memory_.card_rect = draw_strip(*card_beside_stage_, y);
+    y = size_.y - height_of(below_);
+    for (const Strip& strip : below_) {
+        const render::Rect rect = draw_strip(strip, y);
+        if (strip.region == Region::LessonCard) memory_.card_rect = rect;
+        y = rect.bottom();
+    }
+    if (context_.view_state.dialog == Dialog::ShowOfHands &&
+        (context_.lesson == nullptr || !context_.lesson->is_asking()))
+        actions_.emplace_back(ShowDialog{Dialog::None});
+    claim_tab_key(context_.view_state);
+    // A notice overlays the stage, so that nothing moves. On a phone it covers the top bar instead.
+    const float notice_top = notice_covers_bar(style_) ? 0 : memory_.stage_corner.y;
+    return {render::Rect{0, notice_top, stage_width, stage_height}, focus_request_ == Region::TopBar};
+}
+
+} // namespace
+
+ScreenLayout draw_run(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions) {
+    const history::Identity& run = context.session.run().identity(0);
+    if (std::exchange(memory.run, run) != run) memory.gesture = {};
+    memory.value.rect = {};
+    memory.offers_next_item = false;
+
+    const ScreenLayout layout = RunLayout(style, context, memory, actions).draw();
+
+    // What was not drawn does not go on moving.
+    if (memory.value.rect.width <= 0) memory.value = {};
+    memory.is_animating = memory.gesture.has_pending_click();
+    return layout;
+}
+
+} // namespace app

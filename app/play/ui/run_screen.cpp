@@ -1,0 +1,418 @@
+#include "app/play/ui/run_screen.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/framework/text/short_text.h"
+#include "app/framework/text/text_analysis.h"
+#include "app/play/commands/command_table.h"
+#include "app/play/lesson/counterexample.h"
+#include "app/play/lesson/lesson_focus.h"
+#include "app/play/panel_data/branch_data.h"
+#include "app/play/session/slow_motion.h"
+#include "app/play/text/spoken_text.h"
+#include "app/play/ui/shared/shortcuts.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/cuts.h"
+
+namespace app {
+namespace {
+
+std::string reason_key(sim::Situation situation) {
+    switch (situation) {
+        case sim::Situation::SplitVote: return "faults.why_split_vote";
+        case sim::Situation::KillAfterFirstCopy: return "faults.why_kill_after_copy";
+        case sim::Situation::DropInFlight: return "faults.why_drop_in_flight";
+        case sim::Situation::TwoChanges: return "faults.why_two_changes";
+        case sim::Situation::RemoveTwoAtOnce: return "faults.why_two_at_once";
+    }
+    return {};
+}
+
+// A held request was meant for one side of a partition. Sent after healing, it would overwrite the other side's value.
+void discard_requests_of_healed_sides(ViewState& view_state, const sim::Groups& before, const sim::World& world) {
+    const sim::Groups after = sim::groups_of(world);
+    const auto is_healed = [&](const RequestForm& form) {
+        const auto side_size = [&](const sim::Groups& groups) {
+            return std::count(groups.by_node.begin(), groups.by_node.begin() + world.node_count(),
+                              groups.by_node[*form.to]);
+        };
+        return after.count < before.count && side_size(after) > side_size(before);
+    };
+    if (std::erase_if(view_state.held_requests, is_healed) > 0)
+        show_notice(view_state, {.key = "gesture.not_sent", .values = {}});
+}
+
+} // namespace
+
+RunScreen::RunScreen(const Workspace& workspace, Document document, const CourseItem* item)
+    : Screen(workspace),
+      view_state_(workspace.view_state),
+      document_(std::move(document)),
+      item_(item),
+      end_(document_.session().end()),
+      kept_range_{0, view_state_.visible_to - view_state_.visible_from} {}
+
+std::string RunScreen::place() const {
+    if (lesson() != nullptr) return "learn";
+    return sim::Capabilities(document_.session().world()).can_simulate() ? "play" : "your-raft";
+}
+
+void RunScreen::enter() {
+    static_cast<RunView&>(view_state_) = kept_view_;
+    view_state_.notice.reset();
+    app::apply(view_state_, kept_range_);
+    workspace().autosave.refresh_earlier(document_.session());
+    sync_with_session(view_state_, document_.session());
+}
+
+// Saves the run with its current time, so that the user can continue it from there.
+std::optional<FileProblem> RunScreen::leave() {
+    document_.session().finish_step();
+    kept_view_ = static_cast<const RunView&>(view_state_);
+    kept_range_ = {view_state_.visible_from, view_state_.visible_to};
+    memory_.gesture = {};
+    return document_.lesson_in_control() ? std::nullopt : workspace().autosave.close(document_.session());
+}
+
+bool RunScreen::is_finished() const {
+    if (lesson() != nullptr) return lesson()->is_last_step() && lesson()->phase() == LessonPlayer::Phase::Finished;
+    return item_ != nullptr && document_.session().now() >= end_;
+}
+
+std::string RunScreen::name() const {
+    if (lesson() != nullptr) return localized_text(lesson()->lesson().lesson.title, settings().language);
+    if (!document_.last_lesson_title().empty())
+        return localized_text(document_.last_lesson_title(), settings().language);
+    const Session& session = document_.session();
+    const std::string& id = document_.origin().name;
+    if (id.empty() && session.name().empty())
+        return catalog().fill("setup.name", {{"nodes", std::to_string(session.world().node_count())}});
+    return scenario_title(catalog(),
+                          id.empty() ? find_scenario_id(workspace().scenarios.scenarios(), session.name()) : id,
+                          session.name());
+}
+
+bool RunScreen::is_unchanged() const {
+    const Session& session = document_.session();
+    return lesson() == nullptr && !session.undo_history().can_undo() && session.run().branch_count() == 1 &&
+           session.run().config().spare_servers == 0;
+}
+
+// Returns nullopt unless a lesson or counterexample is open that comes with the program.
+std::optional<ShareLink> RunScreen::link_to_step() const {
+    if (lesson() == nullptr || item_ == nullptr || item_->id == item_->path) return std::nullopt;
+    ShareLink link{.step = lesson()->step() + 1, .language = settings().language};
+    (item_->kind == ItemKind::Lesson ? link.lesson : link.counterexample) = item_->id;
+    return link;
+}
+
+ShareLink RunScreen::link() const {
+    if (const auto step = link_to_step(); step && document_.lesson_in_control()) return *step;
+    ShareLink link{.at = document_.session().now(), .language = settings().language, .tab = view_state_.tab};
+    // An unchanged bundled scenario needs only its name.
+    if (is_unchanged()) link.scenario = document_.origin().name;
+    if (link.scenario.empty()) link.run = file::write_compactly(document_.session().scenario());
+    if (view_state_.tab == Tab::Why) link.question = view_state_.question;
+    return link;
+}
+
+// Once the user has changed a scenario, a reload must open the saved run instead.
+std::string RunScreen::address() const {
+    if (const auto step = link_to_step()) return link_parameters(*step);
+    return item_ != nullptr && is_unchanged() ? item_->key() : "place=" + place();
+}
+
+CardLanguages RunScreen::lesson_languages() const {
+    if (lesson() == nullptr) return {};
+    return card_languages(workspace().languages, lesson()->lesson().lesson, settings().language,
+                          settings().both_languages);
+}
+
+LessonOptions RunScreen::lesson_options() const {
+    LessonOptions options{.ask_first = settings().ask_first, .words_per_minute = settings().words_per_minute};
+    if (options.words_per_minute > 0)
+        options.reading_seconds = reading_seconds(lesson_text(), options.words_per_minute);
+    return options;
+}
+
+// Returns the scenario's hint. The view stays valid while the program runs.
+std::string_view RunScreen::scenario_hint() const {
+    const std::string& id = document_.origin().name;
+    if (id.empty() || lesson() != nullptr || view_state_.hint_closed) return {};
+    const std::string key = "scenario." + id + ".look";
+    return catalog().contains(key) ? catalog().get(key) : std::string_view();
+}
+
+std::string RunScreen::spoken_text() const {
+    if (document_.lesson_in_control()) {
+        std::string text = lesson::strip_markup(lesson_text());
+        if (!lesson()->is_asking()) return text;
+        // Read out each choice with the digit that selects it, and the node's timer, which may be needed to answer.
+        const sim::World& world = document_.session().world();
+        const bool rings = focus_of(*lesson(), world).layers.rings;
+        const std::vector<std::string> choices = body_of(*lesson(), catalog(), lesson_languages()).choices;
+        for (std::size_t i = 0; i < choices.size(); ++i) {
+            const lesson::Choice& choice = lesson()->content().question->choices[i];
+            text += " " + std::to_string(i + 1) + ": " + choices[i];
+            if (rings && choice.kind == lesson::Choice::Kind::Node) {
+                text += spoken_timer(world.servers[choice.node], world.now, catalog());
+            }
+            text += ".";
+        }
+        return text;
+    }
+    if (data_.events == nullptr) return {}; // before the first frame
+    const auto past = std::span(data_.events->rows).first(data_.events->past_count);
+    for (auto row = past.rbegin(); row != past.rend(); ++row) {
+        if (row->is_heartbeats || row->sentences.empty()) continue;
+        return seconds_text(row->at) + ": " + row->sentences.back().title;
+    }
+    return {};
+}
+
+std::string RunScreen::spoken_focus() const {
+    const bool has_answer = view_state_.tab == Tab::Why && data_.why != nullptr && data_.why->answer;
+    if (has_answer && view_state_.question) return app::spoken_text(*data_.why->answer);
+    const auto& target = view_state_.keyboard_focus && view_state_.hovered ? view_state_.hovered : view_state_.selected;
+    return target ? app::spoken_text(*target, document_.session().world(), catalog()) : std::string();
+}
+
+double RunScreen::speed() const {
+    const Session& session = document_.session();
+    const bool slows = settings().slow_motion && session.playing() && !document_.lesson_in_control();
+    return slowed_speed(session.speed(), slows ? SlowMotion::Everything : SlowMotion::Off, session.world(),
+                        document_.speed_factor());
+}
+
+void RunScreen::tick(const Style& style, double seconds) {
+    Session& session = document_.session();
+    const sim::Groups groups = view_state_.held_requests.empty() ? sim::Groups{} : sim::groups_of(session.world());
+    // A press first skips to the end of the step that is being played, so that quick presses do not queue up.
+    if (is_anything_pressed()) session.finish_step();
+    session.set_plays_steps(!style.reduced_motion);
+    session.tick(seconds, frozen() ? 0 : speed());
+    discard_requests_of_healed_sides(view_state_, groups, session.world());
+    advance(seconds);
+    if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
+    sync_with_session(view_state_, session);
+    send_held_requests();
+    view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
+
+    if (document_.lesson_in_control()) view_state_.compared_branch.reset(); // a lesson shows a single branch
+    session.set_compared_branch(view_state_.compared_branch);
+    if (view_state_.compared_branch) session.advance_other_branch(*view_state_.compared_branch);
+    // Reset the timeline's hover state if it belongs to another run.
+    if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
+    data_ =
+        panel_data(memory_.panel_data, session, view_state_,
+                   {memory_.side.events.load_range(), memory_.timeline.hovered}, style.catalog, settings().language);
+    if (document_.lesson_in_control() && lesson()->run_beside() != nullptr && !view_state_.is_why_revealed()) {
+        data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
+    }
+    if (!document_.lesson_in_control()) data_.caption = &advance_captions(style, seconds);
+    if (std::optional<Notice>& notice = view_state_.notice; notice && notice->refused) {
+        const CommandState state{session, session.world(), view_state_, lesson(), data_.why, {}, notice->digit};
+        if (outcome_of(*notice->refused, state).why_not.value_or(Notice{}).key != notice->key) notice.reset();
+    }
+}
+
+const Caption& RunScreen::advance_captions(const Style& style, double seconds) {
+    using Playback = CaptionTrack::Playback;
+    const Session& session = document_.session();
+    Playback playback = session.playing() ? Playback::Playing : Playback::Paused;
+    if (session.step() != nullptr) playback = Playback::Stepping;
+    return memory_.panel_data.captions.update({.history = session.history(),
+                                               .world = session.world(),
+                                               .playback = playback,
+                                               .seconds = seconds,
+                                               .version = session.version(),
+                                               .language = settings().language,
+                                               .every_message = view_state_.minor_events,
+                                               .expanded = &view_state_.expanded},
+                                              style.catalog);
+}
+
+ScreenLayout RunScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
+    const ScreenLayout layout = draw_run(style, context, memory_, actions);
+    view_state_.menu_requested = false;
+    data_outdated_ = memory_.tabs != view_state_.tabs || memory_.panel_collapsible != view_state_.panel_collapsed;
+    view_state_.tabs = memory_.tabs;
+    view_state_.panel_collapsed = memory_.panel_collapsible;
+    if (!view_state_.panel_collapsed) view_state_.panel_revealed = false; // the panel is not collapsed
+    view_state_.panel_and_request_box_fit = memory_.panel_and_request_box_fit;
+    view_state_.shows_log_table = memory_.shows_log_table;
+    view_state_.drawing = memory_.gesture.active() || memory_.value.is_dragged;
+    view_state_.focus_request_box = false;
+    view_state_.focus = ViewState::Focus::Unchanged;
+    return layout;
+}
+
+void RunScreen::send_held_requests() {
+    std::vector<RequestForm>& held = view_state_.held_requests;
+    if (document_.lesson_in_control()) held.clear();
+    if (frozen() || !document_.session().settled()) return;
+    for (const RequestForm& form : std::exchange(held, {})) {
+        const sim::World& world = document_.session().world();
+        if (lacks_leader(world, *form.to)) {
+            held.push_back(form);
+        } else {
+            handle(SessionAction(ApplyInputs{inputs_of(addressed_to(*form.to, form, world), world)}));
+        }
+    }
+}
+
+// Advances the lesson by real time.
+void RunScreen::advance(double seconds) {
+    if (lesson() == nullptr) return;
+    const std::size_t step = lesson()->step();
+    const bool was_asking = lesson()->is_asking();
+    document_.tick_lesson(frozen() ? 0 : seconds, lesson_options());
+    if (lesson()->step() != step) {
+        app::apply(view_state_, Select{});
+        if (view_state_.is_why_revealed()) app::apply(view_state_, ClosePanel{});
+        save_progress();
+    }
+    if (lesson()->is_asking() != was_asking) focus_question();
+}
+
+// The run is frozen while a dialog other than the help is open: the user saves or exports this moment.
+bool RunScreen::frozen() const {
+    return view_state_.desktop_dialog != Dialog::None ||
+           (view_state_.dialog != Dialog::None && view_state_.dialog != Dialog::Help);
+}
+
+// A question appeared or disappeared: move the keyboard focus to the card.
+void RunScreen::focus_question() {
+    if (view_state_.keyboard_focus) view_state_.focus = ViewState::Focus::Card;
+}
+
+double RunScreen::seconds_until_change() const {
+    const Session& session = document_.session();
+    const bool plays = session.is_moving() && !(session.playing() && frozen());
+    const bool comparison_pending = data_.comparison != nullptr && !data_.comparison->caught_up;
+    const bool changing = data_outdated_ || plays || !session.settled() || data_.trials_running || comparison_pending ||
+                          memory_.camera.progress < 1 || memory_.is_animating;
+    if (changing) return 0;
+    if (frozen() || lesson() == nullptr) return Screen::seconds_until_change();
+    const double answer_seconds = lesson()->seconds_to_answer(lesson_options());
+    // The card counts down whole seconds, so the next change comes at the next full second.
+    const double next_second =
+        std::isfinite(answer_seconds) ? answer_seconds - std::ceil(answer_seconds) + 1 : answer_seconds;
+    return std::min(lesson()->seconds_to_read(lesson_options()), next_second);
+}
+
+void RunScreen::idle(double seconds) {
+    advance(seconds);
+    sync_with_session(view_state_, document_.session());
+}
+
+bool RunScreen::apply(const Action& action, Actions& consequences) {
+    if (const auto on_session = action.as<SessionAction>()) {
+        handle(*on_session);
+    } else if (const auto* situation = action.get_if<CreateSituation>()) {
+        handle(*situation);
+    } else if (const auto on_lesson = action.as<LessonAction>()) {
+        if (lesson() == nullptr) {
+            handle_after_lesson(*on_lesson, consequences);
+        } else if (lesson()->at_end() && std::holds_alternative<ContinueLesson>(*on_lesson)) {
+            consequences.emplace_back(OpenNextItem{});
+        } else {
+            handle(*on_lesson);
+        }
+    } else {
+        const auto on_view = action.as<ViewAction>();
+        const auto implied = on_view ? document_.as_lesson_action(*on_view) : std::nullopt;
+        if (implied) handle(*implied);
+        // A click that answers a question does not select anything.
+        return implied && std::holds_alternative<ChooseAnswer>(*implied);
+    }
+    return true;
+}
+
+void RunScreen::handle(const SessionAction& action) {
+    Session& session = document_.session();
+    session.finish_step();
+    if (std::holds_alternative<StepToRow>(action)) view_state_.card_open = false; // it would cover the step
+    // The hovered item may have changed, so hide its card until the mouse moves.
+    if (std::holds_alternative<ApplyInputs>(action)) {
+        view_state_.hovered.reset();
+    } else if (!is_annotation(action)) {
+        view_state_.selected_next.reset(); // the possible next events depend on the time
+    }
+    // A notice speaks of the moment at which it appeared. One with a button stays, unless its action is undone.
+    const std::optional<Notice>& old = view_state_.notice;
+    const bool is_undo_or_redo = std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action);
+    if (is_undo_or_redo || (old && !old->key.starts_with("error.") && old->offer == Notice::Offer::None))
+        view_state_.notice.reset();
+    // A held request is not in the run yet, so undoing it only takes it back.
+    if (std::holds_alternative<ApplyInputs>(action)) view_state_.is_hold_newest = false;
+    if (std::holds_alternative<Undo>(action) && view_state_.is_hold_newest && !view_state_.held_requests.empty())
+        return view_state_.held_requests.pop_back();
+    const history::BranchId branch = session.position().branch;
+    const sim::Groups groups = sim::groups_of(session.world());
+    const std::uint64_t version = session.version();
+    const history::Identity run = session.run().identity(0);
+    if (auto notice = document_.apply(action)) show_notice(view_state_, std::move(*notice));
+    const bool edits_inputs = std::holds_alternative<ApplyInputs>(action) || std::holds_alternative<Undo>(action);
+    if (session.position().branch != branch && !edits_inputs) view_state_.held_requests.clear();
+    discard_requests_of_healed_sides(view_state_, groups, session.world());
+    if (std::holds_alternative<AddServer>(action)) workspace().autosave.follow(run, session.run());
+    sync_with_session(view_state_, session);
+    // In presentation mode the branch tree may be hidden, so announce the current branch.
+    if (std::holds_alternative<ShowBranch>(action) && settings().presenting && !document_.lesson_in_control()) {
+        const std::string name = branch_name(session.run(), session.position().branch, catalog());
+        show_notice(view_state_, {.key = "futures.shown", .values = {{"name", name}}});
+    }
+    // The runs of a lesson are not saved: the lesson can show them again at any time.
+    if (document_.lesson_in_control() || session.version() == version) return;
+    if (const auto error = workspace().autosave.save(session))
+        show_error(view_state_, "error.recording", error->message);
+}
+
+void RunScreen::handle(const CreateSituation& action) {
+    auto inputs = sim::inputs_for(action.situation, document_.session().world());
+    if (inputs) return handle(SessionAction(ApplyInputs{std::move(*inputs)}));
+    show_notice(view_state_, {.key = reason_key(action.situation), .values = {}});
+}
+
+void RunScreen::handle(const LessonAction& action) {
+    last_lesson_ = {document_.origin().file, lesson()->step()};
+    // The next step has another subject, so clear the selection, unless the user is taking over.
+    if (!std::holds_alternative<TakeOver>(action)) {
+        app::apply(view_state_, Select{});
+        if (view_state_.is_why_revealed()) app::apply(view_state_, ClosePanel{});
+    }
+    if (view_state_.notice && view_state_.notice->key == kLessonResumedKey)
+        view_state_.notice.reset(); // it referred to the previous step
+    const bool was_asking = lesson()->is_asking();
+    const bool had_user_changes = lesson()->taken_over() && !document_.session().undo_history().empty();
+    view_state_.zoomed_node.reset();
+    view_state_.logs_from = 0;
+    document_.apply(action, lesson_options());
+    sync_with_session(view_state_, document_.session());
+    if (lesson() != nullptr && lesson()->is_asking() != was_asking) focus_question();
+    if (lesson() != nullptr) {
+        if (had_user_changes && !lesson()->taken_over()) {
+            show_notice(view_state_, {.key = "lesson.own_kept", .values = {}, .offer = Notice::Offer::UserBranch});
+        }
+        return save_progress();
+    }
+    show_notice(view_state_, {.key = "lesson.left", .values = {}});
+}
+
+// After the user has left a lesson, "back" returns to it.
+void RunScreen::handle_after_lesson(const LessonAction& action, Actions& consequences) {
+    if (!std::holds_alternative<LessonBack>(action)) return;
+    if (last_lesson_.file.empty()) return show_notice(view_state_, {.key = "keys.why_lesson", .values = {}});
+    consequences = {OpenLesson{last_lesson_.file, {}}, GoToStep{last_lesson_.step}};
+}
+
+void RunScreen::save_progress() {
+    if (document_.origin().name.empty()) return; // a pasted lesson has no name to save the progress under
+    const auto problem =
+        workspace().lessons.save_progress(document_.origin().name, lesson()->lesson(), lesson()->step());
+    if (problem) show_error(view_state_, "error.settings", problem->message);
+}
+
+} // namespace app

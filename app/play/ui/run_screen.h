@@ -1,0 +1,83 @@
+// The screen of a run: the sandbox, a scenario, an imported trace, or a lesson that controls its run.
+#pragma once
+
+#include "app/play/files/document.h"
+#include "app/play/ui/run_layout.h"
+#include "app/play/ui/run_menu.h"
+
+namespace app {
+
+// The catalog key of the notice that a lesson resumes where the user left it.
+inline constexpr std::string_view kLessonResumedKey = "lesson.goes_on";
+
+class RunScreen final : public Screen {
+  public:
+    // `item` is what the document is in the course, if anything.
+    RunScreen(const Workspace& workspace, Document document, const CourseItem* item);
+    explicit RunScreen(const Workspace& workspace)
+        : RunScreen(workspace, {file::Scenario{}, {}, kDefaultSpeed}, nullptr) {}
+
+    std::string place() const override;
+    std::string title() const override { return (document_.has_unsaved_changes() ? "• " : "") + name(); }
+    std::string spoken_text() const override;
+    ShareLink link() const override;
+    std::string address() const override;
+    const CourseItem* item() const override { return item_; }
+    bool is_finished() const override;
+    void enter() override;
+    std::optional<FileProblem> leave() override;
+    void tick(const Style& style, double seconds) override;
+    void idle(double seconds) override;
+    double seconds_until_change() const override;
+    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    void menu_items(const Style& style, const PanelContext& context, Actions& actions) const override {
+        run_menu_items(style, context, actions);
+    }
+    bool apply(const Action& action, Actions& consequences) override;
+
+    Document& document() { return document_; }
+    const LessonPlayer* lesson() const { return document_.lesson(); }
+    const FrameMemory& memory() const { return memory_; }
+    const PanelData& data() const { return data_; }
+    std::string name() const; // the title without the dot that marks unsaved changes
+    std::string spoken_focus() const;
+    std::string_view scenario_hint() const;
+    double speed() const; // the effective playback speed, including slow motion
+    CardLanguages lesson_languages() const;
+    // These two require a lesson.
+    std::string lesson_text() const { return card_text(*lesson(), catalog(), lesson_languages()); }
+    LessonOptions lesson_options() const;
+
+  private:
+    void handle(const SessionAction& action);
+    void handle(const CreateSituation& action);
+    void handle(const LessonAction& action);
+    void handle_after_lesson(const LessonAction& action, Actions& consequences);
+    std::optional<ShareLink> link_to_step() const;
+    bool is_unchanged() const;
+    bool frozen() const;
+    void advance(double seconds);
+    const Caption& advance_captions(const Style& style, double seconds);
+    void send_held_requests();
+    void focus_question();
+    void save_progress();
+    const Settings& settings() const { return workspace().settings; }
+    const render::Catalog& catalog() const { return workspace().language().catalog; }
+
+    ViewState& view_state_;
+    Document document_;
+    const CourseItem* item_;
+    sim::Time end_; // of the scenario as it was opened
+    struct {
+        std::string file; // may be empty
+        std::size_t step = 0;
+    } last_lesson_; // where the user left the lesson to explore its cluster
+    FrameMemory memory_;
+    PanelData data_;             // for the newest frame
+    bool data_outdated_ = false; // the side panel's tabs have changed since data_ was computed
+    // While another screen is shown.
+    RunView kept_view_;
+    ShowTimeRange kept_range_;
+};
+
+} // namespace app

@@ -1,0 +1,83 @@
+#include "app/play/ui/shared/caption_card.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/framework/text/text_analysis.h"
+#include "app/framework/ui/page_widgets.h"
+#include "app/framework/ui/sentence_symbols.h"
+#include "render/sentence.h"
+
+namespace app {
+namespace {
+
+// Lengths are in pixels, and the sizes of texts relative to Style::em.
+struct CaptionLayout {
+    float padding = 0;
+    float gap = 0; // between two texts
+    float text_size = kNormal;
+    float note_size = kNormal;
+    bool has_note = true;
+    float spare_height = 0; // negative if the texts do not fit
+};
+
+CaptionLayout layout_caption(const Style& style, const Caption& caption, const CaptionCardPlan& plan,
+                             bool has_buttons) {
+    CaptionLayout layout{.padding = std::round(style.em * (plan.is_compact ? 0.3F : 0.7F))};
+    layout.gap = std::round(layout.padding / 2);
+    layout.note_size = plan.is_compact && !style.presenting ? kSmall : kNormal;
+    const float width = plan.size.x - 4 * layout.padding;
+    const auto height_of = [&](const std::string& text, float size) {
+        if (text.empty()) return 0.0F;
+        const auto lines = render::layout_sentence(text_runs(text), SymbolScope::node_count(), style.em * size, width,
+                                                   CatalogScope::catalog());
+        return layout.gap + std::ceil(lines.height());
+    };
+    float free_height = plan.size.y - 2 * layout.padding + layout.gap;
+    if (has_buttons) free_height -= ImGui::GetFrameHeight() + layout.gap;
+    const float note_height = height_of(caption.warning.empty() ? caption.note : caption.warning, layout.note_size);
+    layout.has_note = !plan.is_subtitle || height_of(caption.text, kNormal) + note_height <= free_height;
+    if (layout.has_note) free_height -= note_height;
+
+    const float largest = plan.is_compact ? kTitle : render::kHugeText;
+    const float smallest = plan.is_subtitle ? layout.note_size : kNormal;
+    for (const float size : {largest, kTitle, (kNormal + kTitle) / 2, kNormal, smallest}) {
+        layout.text_size = size;
+        layout.spare_height = free_height - height_of(caption.text, size);
+        if (layout.spare_height >= 0) break;
+    }
+    return layout;
+}
+
+} // namespace
+
+void caption_card(const Style& style, const Caption& caption, const CaptionCardPlan& plan,
+                  const std::function<void()>& draw_buttons) {
+    const CatalogScope texts(plan.is_subtitle ? &style.catalog : nullptr); // a challenge may quote its author
+    const CaptionLayout layout = layout_caption(style, caption, plan, draw_buttons != nullptr);
+    const render::Theme& theme = style.theme;
+    const bool is_trouble = caption.tone == Caption::Tone::Trouble;
+    const render::Color tint = is_trouble                              ? theme.trouble
+                               : caption.tone == Caption::Tone::Prompt ? theme.accent
+                                                                       : theme.surface;
+    const float offset = plan.is_subtitle ? std::floor(layout.spare_height / 2) : 0;
+    ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(render::mixed(tint, theme.surface, 0.1F)));
+    ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {2 * layout.padding, std::max(0.0F, layout.padding + offset)});
+    ImGui::PushStyleVar(ImGuiStyleVar_ChildRounding, style.em * 0.5F);
+    ImGui::PushStyleVar(ImGuiStyleVar_ChildBorderSize, 1);
+    ImGui::BeginChild("###caption", plan.size, ImGuiChildFlags_Borders | ImGuiChildFlags_NavFlattened,
+                      plan.is_subtitle ? ImGuiWindowFlags_NoScrollbar : ImGuiWindowFlags_None);
+    ImGui::PopStyleVar(3);
+    ImGui::PopStyleColor();
+    ImGui::PushStyleVarY(ImGuiStyleVar_ItemSpacing, layout.gap);
+    const render::Color plain_color = caption.tone == Caption::Tone::Past ? theme.muted_text : theme.text;
+    prose(style, caption.warning, theme.trouble_text, layout.note_size);
+    prose(style, caption.text, is_trouble ? theme.trouble_text : plain_color, layout.text_size);
+    if (layout.has_note && caption.warning.empty())
+        prose(style, caption.note, is_trouble ? theme.trouble_text : theme.muted_text, layout.note_size);
+    if (draw_buttons) draw_buttons();
+    ImGui::PopStyleVar();
+    ImGui::EndChild();
+}
+
+} // namespace app

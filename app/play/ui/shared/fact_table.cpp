@@ -1,0 +1,75 @@
+#include "app/play/ui/shared/fact_table.h"
+
+#include <algorithm>
+
+#include "app/framework/ui/widgets.h"
+
+namespace app {
+
+void fact_table(const Style& style, std::span<const FactLine> lines) {
+    fact_table(style, lines, FactDetail::Values);
+}
+
+void fact_table(const Style& style, std::span<const FactLine> lines, FactDetail detail) {
+    float name_width = 0;
+    float value_width = 0;
+    for (const FactLine& line : lines) {
+        name_width = std::max(name_width, text_width(line.name));
+        value_width = std::max(value_width, text_width(line.value));
+    }
+    const float left = ImGui::GetCursorPosX();
+    for (const FactLine& line : lines) {
+        text_colored(line.name, style.theme.muted_text);
+        ImGui::SameLine(left + name_width + style.em);
+        text_colored(line.value, style.theme.text);
+        if (detail == FactDetail::Values || line.meaning.empty()) continue;
+        ImGui::SameLine(left + name_width + value_width + 2 * style.em);
+        text_colored(line.meaning, style.theme.muted_text);
+    }
+}
+
+void fact_card(const Style& style, const render::Target& target, const sim::World& world, FactDetail detail) {
+    {
+        const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+        text_colored(title_of(target, world, style.catalog), style.theme.text);
+    }
+    const auto lines = facts_of(target, world, style.catalog);
+    const TextStyle text_style(style, kSmall);
+    if (!lines.empty()) fact_table(style, lines, detail);
+}
+
+void fact_tooltip(const Style& style, const render::Target& target, const sim::World& world) {
+    push_popup_style(style);
+    if (ImGui::BeginTooltip()) {
+        fact_card(style, target, world);
+        ImGui::EndTooltip();
+    }
+    pop_popup_style();
+}
+
+namespace {
+
+constexpr float kPhoneWidth = 36;   // em; width of a phone in portrait orientation
+constexpr float kMaxMenuWidth = 26; // em
+
+} // namespace
+
+void set_next_window_beside(const Style& style, const render::Rect& item) {
+    const ImVec2 screen = ImGui::GetIO().DisplaySize;
+    const float gap = 0.6F * style.em;
+    const bool upwards = item.center().y > 0.5F * screen.y;
+    if (screen.x < kPhoneWidth * style.em) { // no space beside the item, so use the space above or below
+        const float y = upwards ? item.y - gap : item.bottom() + gap;
+        return ImGui::SetNextWindowPos({screen.x / 2, y}, ImGuiCond_Always, {0.5F, upwards ? 1.0F : 0.0F});
+    }
+    // Prefer the left side, where the window does not cover the side panel, but only if it fits: otherwise ImGui would
+    // move it onto the item.
+    const float left = item.x - gap;
+    const float right = screen.x - item.right() - gap;
+    const bool leftwards = left > right || (item.center().x > 0.4F * screen.x && left > kMaxMenuWidth * style.em);
+    const float x = leftwards ? left : item.right() + gap;
+    const float y = upwards ? item.bottom() : item.y;
+    ImGui::SetNextWindowPos({x, y}, ImGuiCond_Always, {leftwards ? 1.0F : 0.0F, upwards ? 1.0F : 0.0F});
+}
+
+} // namespace app

@@ -1,0 +1,82 @@
+#include "app/play/ui/shared/tab_bar.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/framework/ui/widgets.h"
+
+namespace app {
+namespace {
+
+Tab tab_that_holds(Tab view) {
+    return view >= Tab::Rules ? Tab::Rules : view >= Tab::Node ? Tab::Node : Tab::Events;
+}
+
+std::string tab_label(const Style& style, Tab tab, const std::string& key_prefix, const std::string& id_prefix) {
+    return style.imgui_label(key_prefix + std::string(name_of(tab)), id_prefix + std::string(name_of(tab)));
+}
+
+std::vector<Tab> views_in(TabSet tabs, std::optional<Tab> holder) {
+    std::vector<Tab> views;
+    for (int i = 0; i < kTabCount; ++i) {
+        const auto view = static_cast<Tab>(i);
+        if (tabs.contains(view) && (!holder || holder == tab_that_holds(view))) views.push_back(view);
+    }
+    return views;
+}
+
+} // namespace
+
+float tab_width(const Style& style, std::string_view label) {
+    const TextStyle text_style(style, kNormal, render::Weight::Bold);
+    return std::round(button_width(style, label) + style.em * 0.3F);
+}
+
+bool tab_button(const Style& style, const std::string& label, ImVec2 size, bool is_current) {
+    const TextStyle text_style(style, kNormal, is_current ? render::Weight::Bold : render::Weight::Regular);
+    const std::string text = label.substr(0, label.find("###"));
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const bool is_pressed = ImGui::InvisibleButton(label.c_str(), size, ImGuiButtonFlags_EnableNav);
+    if (AccessibleNode* node = accessible_item()) node->is_current = is_current;
+    const ImU32 color = to_u32(is_current || ImGui::IsItemHovered() ? style.theme.text : style.theme.muted_text);
+    const float x = std::round(corner.x + (size.x - text_width(text)) / 2);
+    const float bottom = corner.y + size.y - 1;
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddText({x, std::round(corner.y + (size.y - ImGui::GetTextLineHeight()) / 2)}, color, text.c_str());
+    if (is_current)
+        draw.AddRectFilled({x, bottom - std::round(style.em * 0.2F)}, {x + text_width(text), bottom}, color);
+    return is_pressed;
+}
+
+std::vector<MenuRow> tab_rows(const Style& style, TabSet tabs) {
+    std::vector<MenuRow> rows;
+    for (const Tab view : views_in(tabs, {}))
+        rows.push_back({tab_label(style, view, "panel.", "tab_"), ShowTab{view}});
+    return rows;
+}
+
+void tab_bar(const Style& style, TabSet tabs, Tab current, float height, Actions& actions) {
+    const ImVec2 corner = ImGui::GetCursorPos();
+    ImGui::SetCursorPosX(corner.x - ImGui::GetStyle().FramePadding.x);
+    for (const Tab tab : {Tab::Events, Tab::Node, Tab::Rules}) {
+        const std::vector<Tab> views = views_in(tabs, tab);
+        if (views.empty()) continue;
+        const std::string label = tab_label(style, views.front(), "panel.", "tab_");
+        if (tab_button(style, label, {tab_width(style, label), height}, tab == tab_that_holds(current)))
+            actions.emplace_back(ShowTab{views.front()});
+        ImGui::SameLine(0, 0);
+    }
+    ImGui::NewLine();
+    // An answer opens under its event, so it needs no button here.
+    const std::vector<Tab> views = views_in(tabs, tab_that_holds(current));
+    if (views.size() < 2 || views.front() == Tab::Events) return;
+    const TextStyle text_style(style, kSmall);
+    for (const Tab view : views) {
+        view == views.front() ? ImGui::SetCursorPosX(corner.x) : ImGui::SameLine();
+        const std::string label = view == tab_that_holds(view) ? tab_label(style, view, "panel.view_", "view_")
+                                                               : tab_label(style, view, "panel.", "tab_");
+        if (segment_button(style, label, view == current)) actions.emplace_back(ShowTab{view});
+    }
+}
+
+} // namespace app

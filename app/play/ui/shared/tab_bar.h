@@ -1,0 +1,16 @@
+// A bar of underlined tabs, and the table that says which views each tab of the side panel holds.
+#pragma once
+
+#include "app/framework/ui/menu_items.h"
+
+namespace app {
+
+float tab_width(const Style& style, std::string_view label);
+bool tab_button(const Style& style, const std::string& label, ImVec2 size, bool is_current);
+
+// Returns a menu row for each view.
+std::vector<MenuRow> tab_rows(const Style& style, TabSet tabs);
+// Draws at ImGui's cursor, and leaves that below the bar.
+void tab_bar(const Style& style, TabSet tabs, Tab current, float height, Actions& actions);
+
+} // namespace app

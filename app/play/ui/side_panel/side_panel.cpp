@@ -1,0 +1,131 @@
+#include "app/play/ui/side_panel/side_panel.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/framework/ui/widgets.h"
+#include "app/play/ui/shared/safety_summary.h"
+#include "app/play/ui/side_panel/clients_tab.h"
+#include "app/play/ui/side_panel/events_tab.h"
+#include "app/play/ui/side_panel/node_tab.h"
+#include "app/play/ui/side_panel/rules_tab.h"
+#include "app/play/ui/side_panel/safety_tab.h"
+#include "app/play/ui/side_panel/why_tab.h"
+
+namespace app {
+namespace {
+
+// In em. In a narrower window the panel has the full width and is below the stage.
+constexpr float kMinWindowWidthBeside = 42;
+
+// A lesson that highlights this tab is about the leader's knowledge of its followers, so the tab shows the leader if no
+// node is selected.
+void node_tab(const Style& style, const PanelContext& context, bool highlighted, Actions& actions) {
+    const auto node = context.view_state.selected_node();
+    const auto leader = highlighted ? sim::leader_even_if_paused(context.world) : std::nullopt;
+    if (node && *node < context.world.node_count()) {
+        node_tab_content(style, context.world, *node, highlighted ? DetailOrder::RoleFirst : DetailOrder::Figure2,
+                         context.data.missing_votes);
+    } else if (leader) {
+        node_tab_content(style, context.world, *leader, DetailOrder::RoleFirst);
+    } else {
+        cluster_table(style, context.view_state, context.world, actions);
+    }
+}
+
+} // namespace
+
+float side_panel_width(const Style& style, float window_width, bool has_log_table) {
+    if (window_width < style.em * kMinWindowWidthBeside) return window_width;
+    if (has_log_table) return std::round(std::clamp(window_width * 0.4F, style.em * 21, style.em * 46));
+    return std::round(std::clamp(window_width * 0.294F, style.em * 21, style.em * 34));
+}
+
+SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const PanelContext& context, float width,
+                              bool only_content) {
+    const ViewState& view_state = context.view_state;
+    const float em = style.em;
+    SidePanelPlan plan{.tabs = tabs,
+                       .current_tab = tabs.or_first(view_state.tab),
+                       .width = width,
+                       .margin = std::round(em * 1.1F),
+                       .tabs_top = std::round(em * 0.25F)};
+    if (only_content) return plan;
+    plan.tabs_height = std::max(std::round(em * 2.5F), style.touch_size);
+    if (view_state.panel_collapsed && view_state.panel_revealed)
+        plan.close_button_width = std::max(std::round(em * 2), style.touch_size);
+    // The Safety tab shows everything that the summary does. A user who has never opened that tab sees the summary only
+    // when a property is violated.
+    const bool violated = context.session.history().verdict(context.session.now()).is_broken();
+    // So does a user on a phone, where the summary would take the space of an event.
+    const bool is_phone = width >= ImGui::GetIO().DisplaySize.x;
+    const bool show_summary =
+        plan.current_tab != Tab::Safety && ((context.settings.tabs.contains(Tab::Safety) && !is_phone) || violated);
+    plan.footer_height = !show_summary ? 0 : plan.tabs_height;
+    return plan;
+}
+
+void side_panel(const Style& style, const PanelContext& context, const SidePanelPlan& plan, SidePanelMemory& memory,
+                bool highlighted, Actions& actions) {
+    ImGui::SetCursorPos({plan.margin, plan.tabs_top});
+    if (plan.tabs_height > 0) tab_bar(style, plan.tabs, plan.current_tab, plan.tabs_height, actions);
+    float content_top = ImGui::GetCursorPosY();
+    if (plan.close_button_width > 0) {
+        const float height = ImGui::GetFrameHeight();
+        ImGui::SetCursorPos(
+            {plan.width - plan.close_button_width, std::round(plan.tabs_top + (plan.tabs_height - height) / 2)});
+        if (icon_button(style, "###close_panel", Icon::Close, {plan.close_button_width, height}))
+            actions.emplace_back(ClosePanel{});
+        item_tooltip(style, style.text("panel.close"));
+    }
+
+    const float bottom = ImGui::GetWindowHeight() - plan.footer_height;
+    // An answer is a card below the events that have led to it. A short panel has space only for the answer.
+    constexpr float kMinAnswerHeight = 18; // em
+    const bool has_card = plan.current_tab == Tab::Why && bottom - content_top > kMinAnswerHeight * style.em;
+    const float inset = has_card ? std::round(style.em * 0.5F) : 0;
+    if (has_card) {
+        const float height = std::min(bottom - content_top - kMinAnswerHeight * style.em, bottom / 7);
+        content_top += memory.events.show_latest(
+            style, context, {plan.margin, content_top, plan.width - 2 * plan.margin, height}, actions);
+        const ImVec2 corner = ImGui::GetWindowPos();
+        ImGui::GetWindowDrawList()->AddRectFilled(
+            {corner.x + inset, corner.y + content_top}, {corner.x + plan.width - inset, corner.y + bottom - inset},
+            to_u32(render::mixed(style.theme.accent, style.theme.surface, 0.07F)), inset);
+    }
+    ImGui::SetCursorPos({inset, content_top});
+    ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {plan.margin - inset / 2, style.em * 0.4F + inset / 2});
+    const std::string id = "###" + std::string(name_of(plan.current_tab)); // each tab has its own scroll position
+    if (ImGui::BeginChild(id.c_str(), {-inset, std::max(1.0F, bottom - content_top - inset)},
+                          ImGuiChildFlags_AlwaysUseWindowPadding | ImGuiChildFlags_NavFlattened)) {
+        switch (plan.current_tab) {
+            case Tab::Events: memory.events.show(style, context, actions); break;
+            case Tab::Node: node_tab(style, context, highlighted, actions); break;
+            case Tab::Logs: break;
+            case Tab::Clients: clients_tab(style, context, actions); break;
+            // After a tab switch, the new tab's data is available only in the next frame.
+            case Tab::Why:
+                ImGui::PushStyleColor(ImGuiCol_Button, to_u32(has_card ? style.theme.surface : style.theme.sunken));
+                if (context.data.why != nullptr) why_tab(style, context, actions);
+                ImGui::PopStyleColor();
+                break;
+            case Tab::Rules:
+                if (context.data.rules) memory.rules.show(style, context, actions);
+                break;
+            case Tab::Safety:
+                if (context.data.safety != nullptr) safety_tab(style, context, actions);
+                break;
+        }
+    }
+    ImGui::EndChild();
+    ImGui::PopStyleVar();
+    if (plan.footer_height == 0) return;
+    const ImVec2 corner = ImGui::GetWindowPos();
+    ImGui::GetWindowDrawList()->AddLine({corner.x + plan.margin, corner.y + bottom},
+                                        {corner.x + ImGui::GetWindowWidth() - plan.margin, corner.y + bottom},
+                                        to_u32(style.theme.border));
+    ImGui::SetCursorPos({plan.margin, bottom});
+    safety_summary(style, context, {plan.width - 2 * plan.margin, plan.footer_height}, actions);
+}
+
+} // namespace app

@@ -1,0 +1,38 @@
+// Compares two branches of a run: two stages at the same simulated time, side by side or stacked on a portrait screen,
+// and below them a table of the differences. Everything that is equal in both is dimmed.
+#pragma once
+
+#include <cstddef>
+
+#include "app/framework/action.h"
+#include "app/framework/ui/style.h"
+#include "app/play/lesson/lesson_focus.h"
+#include "app/play/panel_data/branch_data.h"
+#include "app/play/ui/shared/run_context.h"
+#include "app/play/ui/stage/stage.h"
+#include "render/scene.h"
+#include "render/stage/node_layout.h"
+
+namespace app {
+
+struct ComparisonPlan {
+    bool stacked = false;    // one above the other
+    float header_height = 0; // of the row with the name of a branch
+    float row_height = 0;
+    std::size_t visible_rows = 0; // excludes the first row, which says where the branches diverge
+    std::size_t omitted_rows = 0;
+    float table_height() const {
+        return row_height * static_cast<float>(1 + visible_rows + (omitted_rows > 0 ? 1 : 0));
+    }
+};
+
+// `size` is that of the whole area. Most of it goes to the stages.
+ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison, ImVec2 size);
+
+// Draws at ImGui's cursor in this size. Returns the scene of the current branch, like stage(); its upper left corner is
+// `plan.header_height` below the cursor.
+render::Scene comparison(const Style& style, const PanelContext& context, const LessonFocus& focus,
+                         const ComparisonPlan& plan, ImVec2 size, const StageMemory& memory,
+                         render::LayoutCache& other_layout_cache, Actions& actions);
+
+} // namespace app

@@ -1,0 +1,322 @@
+#include "app/play/ui/stage/context_menu.h"
+
+#include <array>
+
+#include "app/framework/text/short_text.h"
+#include "app/framework/ui/menu_items.h"
+#include "app/framework/ui/widgets.h"
+#include "app/play/commands/cluster_commands.h"
+#include "app/play/text/cluster_text.h"
+#include "app/play/text/why_not_text.h"
+#include "app/play/ui/shared/context_menus.h"
+#include "app/play/ui/shared/fact_table.h"
+#include "app/play/ui/stage/members_bar.h"
+#include "raft/core/reflection.h"
+#include "raft/sim/world.h"
+
+namespace app {
+namespace {
+
+std::string node_item_label(const Style& style, std::string_view key, raft::NodeId node) {
+    return style.catalog.fill(key, {{"node", node_name(node, style.catalog)}}) + "###" + std::string(key);
+}
+
+// The requests retry if the request box says so.
+void request_items(const Style& style, const ViewState& view_state, const sim::World& world, raft::ClientId client,
+                   std::optional<raft::NodeId> to, Actions& actions) {
+    const std::int64_t value = 5;
+    for (const raft::Command& command :
+         {raft::Command{raft::Op::Set, value}, raft::Command{raft::Op::Add, 2}, raft::Command{raft::Op::Get, 0}}) {
+        input_item(style, command_text(command), world,
+                   sim::Request{client, to, command, view_state.request_form.retries}, actions);
+    }
+}
+
+// Adds the "Why not?" questions about the target.
+void why_items(const Style& style, const PanelContext& context, const render::Target& target, Actions& actions) {
+    const sim::World& world = context.world;
+    const std::vector<why::Claim> claims = why::false_claims(target, world);
+    if (claims.empty()) return;
+    menu_separator();
+    constexpr std::size_t kMaxQuestions = 3; // the answer offers the others
+    for (std::size_t i = 0; i < std::min(claims.size(), kMaxQuestions); ++i) {
+        const std::string label = question_text(claims[i], world, style.catalog) + "###why_" + std::to_string(i + 1);
+        const char* keys = i == 0 ? visible_shortcut(style, info(Command::AskWhy).menu_key()) : nullptr;
+        if (!ImGui::MenuItem(label.c_str(), keys)) continue;
+        actions.emplace_back(Select{target});
+        actions.emplace_back(AskWhyNot{claims[i]});
+    }
+}
+
+// Adds the items that deliver or drop all messages in flight of a node or link.
+void messages_items(const Style& style, const sim::World& world, const std::vector<sim::MessageId>& messages,
+                    Actions& actions) {
+    const auto item = [&](std::string_view key, const char* id, const Inputs& inputs) {
+        const std::string label = style.catalog.fill(key, {{"count", std::to_string(inputs.size())}}) + "###" + id;
+        if (ImGui::MenuItem(label.c_str(), nullptr, false, !inputs.empty())) actions.emplace_back(ApplyInputs{inputs});
+    };
+    item("menu.deliver_messages", "deliver_all", deliver_all(world, messages));
+    item("menu.drop_messages", "drop_all", drop_all(messages));
+}
+
+// Offers clock speeds that are slightly off, and extreme ones with which a lease lasts too long.
+void clock_menu(const Style& style, const sim::World& world, raft::NodeId node, Actions& actions) {
+    constexpr std::array<int, 7> kSpeeds{25, 50, 90, 100, 110, 200, 400}; // percent
+    const Submenu menu(style, node_item_label(style, "menu.clock", node));
+    if (!menu) return;
+    for (const int speed : kSpeeds) {
+        const std::string percent = std::to_string(speed);
+        input_item(style, percent + " %###clock_" + percent, world, sim::SetClock{node, speed}, actions);
+    }
+}
+
+// Lists the nodes to which this leader can transfer leadership.
+void transferee_menu(const Style& style, const PanelContext& context, raft::NodeId leader, Actions& actions) {
+    const int nodes = context.world.node_count();
+    const Submenu menu(style, node_item_label(style, "menu.hand_over_from", leader), nodes > 1);
+    if (!menu) return;
+    for (raft::NodeId node = 0; node < nodes; ++node) {
+        if (node == leader) continue;
+        CommandState state = command_state(context);
+        state.nodes = {node};
+        Outcome outcome = outcome_of(Command::TransferLeadership, state);
+        // No shortcut is shown, because it would look like another node's name.
+        const std::string name = node_name(node, style.catalog);
+        const bool chosen =
+            ImGui::MenuItem((name + "###successor_" + name).c_str(), nullptr, false, !outcome.actions.empty());
+        explain_disabled(style, outcome.why_not, actions);
+        if (chosen) append(actions, std::move(outcome));
+    }
+}
+
+// Returns the catalog key of the membership item. The item cancels a change that the leader has not started yet.
+std::string_view join_or_leave_key(const sim::World& world, raft::NodeId node) {
+    const auto leader = sim::current_leader(world); // receives the request, even if its term is stale
+    const raft::Configuration configuration =
+        leader ? world.servers[*leader].node.configuration : sim::configuration_of(world);
+    const bool is_member = configuration.members.contains(node);
+    if (includes_target_member(world, {node})) return is_member ? "menu.leave" : "menu.stay_out";
+    return is_member ? "menu.stay" : configuration.contains(node) ? "menu.join_again" : "menu.join";
+}
+
+void storage_fault_menu(const Style& style, const sim::World& world, raft::NodeId node, Actions& actions) {
+    const Submenu menu(style, node_item_label(style, "menu.restart_damaged", node));
+    if (!menu) return;
+    for (const sim::StorageFault fault : sim::kStorageFaults) {
+        const std::string_view id = sim::name_of(fault);
+        input_item(style, style.imgui_label("flaw." + std::string(id), id), world, sim::Restart{node, fault}, actions);
+    }
+}
+
+void node_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
+    const sim::World& world = context.world;
+    const sim::Server& server = world.servers[node];
+    const raft::NodeSet nodes{node};
+    const auto item = [&](Command command, std::string_view label_key) {
+        command_item(style, context, command, actions,
+                     {.label = node_item_label(style, label_key, node), .nodes = nodes});
+    };
+    const bool is_leader = server.up && server.node.role == raft::Role::Leader;
+    item(Command::KillOrRestart, server.up ? "menu.kill" : "menu.restart");
+    item(Command::PauseOrResume, server.paused ? "menu.resume" : "menu.pause");
+    item(Command::FireTimer, is_leader ? "menu.beat" : "menu.timeout");
+    menu_separator();
+    item(Command::IsolateOrRejoin, is_isolated(world, node) ? "menu.rejoin" : "menu.isolate");
+    menu_separator();
+    if (const Submenu menu(style, node_item_label(style, "menu.request", node)); menu) {
+        request_items(style, context.view_state, world, free_client(world), node, actions);
+    }
+    if (ImGui::MenuItem(style.imgui_label("menu.details", "details").c_str())) {
+        actions.emplace_back(Select{render::NodeTarget{node}});
+        actions.emplace_back(ShowTab{Tab::Node});
+    }
+    const Submenu more(style, style.imgui_label("menu.more", "more"), 18 * style.em);
+    if (!more) return;
+    item(Command::TakeSnapshot, "menu.snapshot");
+    item(Command::JoinOrLeave, join_or_leave_key(world, node));
+    if (sim::current_leader(world) == node) {
+        transferee_menu(style, context, node, actions);
+    } else {
+        item(Command::TransferLeadership, "menu.hand_over");
+    }
+    if (!server.up) storage_fault_menu(style, world, node, actions);
+    if (const Submenu menu(style, node_item_label(style, "menu.messages", node)); menu) {
+        messages_items(style, world, messages_of(world, node), actions);
+    }
+    clock_menu(style, world, node, actions);
+}
+
+void multi_selection_menu(const Style& style, const sim::World& world, raft::NodeSet nodes, Actions& actions) {
+    const auto item = [&](std::optional<Command> command, std::string_view id, const Inputs& inputs) {
+        std::string label = style.imgui_label("menu." + std::string(id), id);
+        // The label names the groups, as in the menu of faults.
+        const auto* partition = inputs.size() == 1 ? std::get_if<sim::Partition>(&inputs.front()) : nullptr;
+        if (partition != nullptr) {
+            label = input_text(*partition, world.node_count(), style.catalog) + "###" + std::string(id);
+        }
+        const char* keys = command ? visible_shortcut(style, info(*command).menu_key()) : nullptr;
+        const bool chosen = ImGui::MenuItem(label.c_str(), keys, false, !inputs.empty());
+        explain_disabled(style, read_only_reason(world), actions);
+        if (chosen) actions.emplace_back(ApplyInputs{inputs});
+    };
+    item(Command::SeparateOrReunite, "separate", separate(world, nodes));
+    item(Command::SeparateOrReunite, "reunite", reunite(world, nodes));
+    menu_separator();
+    item(Command::KillOrRestart, "kill_all", to_each<sim::Kill>(world, nodes));
+    item(Command::KillOrRestart, "restart_all", to_each<sim::Restart>(world, nodes));
+    item(Command::PauseOrResume, "pause_all", to_each<sim::Pause>(world, nodes));
+    item(Command::PauseOrResume, "resume_all", to_each<sim::Resume>(world, nodes));
+    item(Command::IsolateOrRejoin, "isolate_all", to_each<sim::Isolate>(world, nodes));
+    item(Command::IsolateOrRejoin, "rejoin_all", rejoin_all(world, nodes));
+    const Submenu more(style, style.imgui_label("menu.more", "more"), 26 * style.em);
+    if (!more) return;
+    item(Command::FireTimer, "timeout_all", to_each<sim::FireTimer>(world, nodes));
+    item(Command::TakeSnapshot, "snapshot_all", to_each<sim::TakeSnapshot>(world, nodes));
+    menu_separator();
+    item(Command::JoinOrLeave, includes_target_member(world, nodes) ? "leave_all" : "join_all",
+         join_or_leave(world, nodes));
+    item(std::nullopt, "only_members", set_members(world, nodes, false));
+    item(std::nullopt, "only_members_jointly", set_members(world, nodes, true));
+}
+
+// Shows the menu of a node, or that of all selected nodes if it is one of them.
+void node_or_selection_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
+    const raft::NodeSet selection = context.view_state.multi_selection;
+    if (selection.contains(node)) return multi_selection_menu(style, context.world, selection, actions);
+    node_menu(style, context, node, actions);
+}
+
+void link_menu(const Style& style, const sim::World& world, const render::LinkTarget& link, Actions& actions) {
+    const std::string a = node_name(link.from, style.catalog);
+    const std::string b = node_name(link.to, style.catalog);
+    const auto item = [&](std::string_view key, const std::string& arrow, const char* id, const sim::Input& input) {
+        input_item(style, style.catalog.fill(key, {{"link", arrow}}) + "###" + id, world, input, actions);
+    };
+    item("menu.cut", a + " – " + b, "cut_both", sim::Cut{link.from, link.to, true});
+    item("menu.cut", a + " → " + b, "cut_forth", sim::Cut{link.from, link.to, false});
+    item("menu.cut", b + " → " + a, "cut_back", sim::Cut{link.to, link.from, false});
+    menu_separator();
+    item("menu.mend", a + " – " + b, "mend_both", sim::RestoreLink{link.from, link.to, true});
+    item("menu.mend", a + " → " + b, "mend_forth", sim::RestoreLink{link.from, link.to, false});
+    item("menu.mend", b + " → " + a, "mend_back", sim::RestoreLink{link.to, link.from, false});
+    menu_separator();
+    messages_items(style, world, messages_between(world, link.from, link.to), actions);
+}
+
+void load_menu(const Style& style, const sim::World& world, const sim::Client& client, Actions& actions) {
+    constexpr std::array<std::uint16_t, 4> kRates{1, 5, 20, 100};
+    const Submenu menu(style, style.imgui_label("client.begin_load", "begin_load"), client.request > 0);
+    if (!menu) return;
+    for (const std::uint16_t rate : kRates) {
+        const std::string number = std::to_string(rate);
+        input_item(style, style.catalog.fill("client.load", {{"rate", number}}) + "###load_" + number, world,
+                   sim::Load{client.id, rate, client.pinned_node, client.command}, actions);
+    }
+}
+
+// The menu's requests come from this client, so a new request is queued while the client waits for a reply.
+void client_menu(const Style& style, const ViewState& view_state, const sim::World& world, raft::ClientId client,
+                 Actions& actions) {
+    if (const sim::Client* found = sim::find_client(world, client)) {
+        for (const ClientCommand& command : client_commands(style.catalog, view_state, world, *found)) {
+            if (ImGui::MenuItem(command.label.c_str(), nullptr, false, !command.actions.empty())) {
+                actions.insert(actions.end(), command.actions.begin(), command.actions.end());
+            }
+            if (!command.help.empty()) item_tooltip(style, command.help);
+        }
+        load_menu(style, world, *found, actions);
+        menu_separator();
+    }
+    text_colored(style.text("menu.ask_leader"), style.theme.muted_text);
+    request_items(style, view_state, world, client, std::nullopt, actions);
+}
+
+// Returns an empty string if the message can be delivered.
+std::string undeliverable_reason(const Style& style, const sim::World& world, const sim::InFlight& message) {
+    return can_arrive(world, message) ? std::string() : undeliverable_text(message, style.catalog);
+}
+
+void delay_menu(const Style& style, const sim::World& world, sim::MessageId message, Actions& actions) {
+    constexpr std::array<int, 5> kDelays{5, 20, 50, 200, 1000}; // ms
+    const bool possible = sim::has_effect(world, sim::Delay{message, sim::kMillisecond});
+    const Submenu menu(style, style.imgui_label("menu.delay", "delay"), possible);
+    if (!menu) return;
+    for (const int delay : kDelays) {
+        const std::string label = "+ " + std::to_string(delay) + " ms###delay" + std::to_string(delay);
+        input_item(style, label, world, sim::Delay{message, delay * sim::kMillisecond}, actions);
+    }
+}
+
+void message_menu(const Style& style, const sim::World& world, sim::MessageId message, Actions& actions) {
+    const sim::InFlight* found = world.network.find(message);
+    if (found == nullptr) return;
+    if (const std::string reason = undeliverable_reason(style, world, *found); !reason.empty()) {
+        ImGui::MenuItem((reason + "###deliver").c_str(), nullptr, false, false);
+    } else {
+        input_item(style, style.imgui_label("menu.deliver", "deliver"), world, sim::Deliver{message}, actions);
+    }
+    input_item(style, style.imgui_label("menu.drop", "drop"), world, sim::Drop{message}, actions);
+    delay_menu(style, world, message, actions);
+    input_item(style, style.imgui_label("menu.copy", "copy"), world, sim::Copy{message}, actions);
+}
+
+void menu_header(const Style& style, const ViewState& view_state, const render::Target& target,
+                 const sim::World& world) {
+    const auto* node = std::get_if<render::NodeTarget>(&target);
+    if (node == nullptr || !view_state.multi_selection.contains(node->node)) {
+        return fact_card(style, target, world, FactDetail::Meanings);
+    }
+    std::string names;
+    for (const raft::NodeId id : nodes_in(view_state.multi_selection))
+        names += (names.empty() ? "" : " ") + node_name(id, style.catalog);
+    const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+    text_colored(style.catalog.fill("menu.several", {{"nodes", names}}), style.theme.text);
+}
+
+} // namespace
+
+void context_menu(const Style& style, const PanelContext& context, Actions& actions) {
+    const ViewState& view_state = context.view_state;
+    const sim::World& world = context.world;
+    if (view_state.menu_requested) ImGui::OpenPopup("###menu");
+    push_popup_style(style, Popup::Menu);
+    const ImVec2 screen = ImGui::GetIO().DisplaySize;
+    ImGui::SetNextWindowSizeConstraints({0, 0}, screen);
+    if (ImGui::BeginPopup("###menu")) {
+        // On a phone the menu may not fit beside the clicked item.
+        const float max_y = std::max(0.0F, screen.y - ImGui::GetWindowHeight());
+        if (ImGui::GetWindowPos().y > max_y || ImGui::GetWindowPos().y < 0) {
+            ImGui::SetWindowPos({ImGui::GetWindowPos().x, std::clamp(ImGui::GetWindowPos().y, 0.0F, max_y)});
+        }
+        if (view_state.menu && !view_state.menu->target) {
+            stage_context_menu(style, context, actions);
+            menu_separator();
+            membership_items(style, context, actions);
+        }
+        if (view_state.menu && view_state.menu->target) {
+            const render::Target& target = *view_state.menu->target;
+            {
+                const CompactRows compact_rows;
+                menu_header(style, view_state, target, world);
+            }
+            menu_separator();
+            std::visit(
+                raft::Overloaded{
+                    [&](const render::NodeTarget& t) { node_or_selection_menu(style, context, t.node, actions); },
+                    [&](const render::EntryTarget& t) { node_menu(style, context, t.node, actions); },
+                    [&](const render::LinkTarget& t) { link_menu(style, world, t, actions); },
+                    [&](const render::MessageTarget& t) { message_menu(style, world, t.message, actions); },
+                    [&](const render::ClientTarget& t) { client_menu(style, view_state, world, t.client, actions); },
+                    [&](const render::TimeTarget& t) {
+                        time_context_menu(style, context, t.at, view_state.menu->node, actions);
+                    },
+                },
+                target);
+            why_items(style, context, target, actions);
+        }
+        ImGui::EndPopup();
+    }
+    pop_popup_style();
+}
+
+} // namespace app

@@ -1,0 +1,118 @@
+#include "app/play/ui/stage/corner_buttons.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <string>
+
+#include <imgui.h>
+
+#include "app/framework/ui/cards.h"
+#include "app/framework/ui/widgets.h"
+#include "render/draw.h"
+
+namespace app {
+namespace {
+
+// Buttons lie in a child window, so that the stage below them does not get their clicks.
+void begin_buttons(const char* id, const render::Rect& rect) {
+    ImGui::SetCursorPos({std::round(rect.x), std::round(rect.y)});
+    ImGui::BeginChild(id, {rect.width, rect.height}, ImGuiChildFlags_NavFlattened, ImGuiWindowFlags_NoScrollbar);
+}
+
+// Returns the first corner of the ring's area in which a button covers no node and no label. It depends on the layout
+// alone, so the button keeps its place whatever happens in the run.
+std::optional<render::Rect> free_corner(const render::StageLayout& layout, float left, ImVec2 size) {
+    const render::Rect ring = layout.ring_area;
+    for (const float x : {left, ring.right() - size.x}) {
+        for (const float y : {ring.bottom() - size.y, ring.y}) {
+            const render::Rect button{x, y, size.x, size.y};
+            const auto is_covered = [&](const render::NodeLayout& seat) {
+                const render::Point nearest{std::clamp(seat.center.x, button.x, button.right()),
+                                            std::clamp(seat.center.y, button.y, button.bottom())};
+                return render::overlap(button, seat.label) ||
+                       render::distance(nearest, seat.center) < layout.outer_radius();
+            };
+            if (size.x <= ring.width && std::ranges::none_of(layout.nodes, is_covered)) return button;
+        }
+    }
+    return std::nullopt;
+}
+
+// Scrolls by a number of columns, to the right if it is positive. Once the newest entries are visible, the table
+// follows new ones again.
+void scroll_logs(const render::LogWindow& logs, std::int64_t columns, Actions& actions) {
+    const auto first =
+        static_cast<raft::Index>(std::max<std::int64_t>(1, static_cast<std::int64_t>(logs.first) + columns));
+    actions.emplace_back(ShowLogsFrom{first + (logs.last - logs.first) >= logs.newest ? 0 : first});
+}
+
+// The wheel scrolls by single columns, and the buttons by half of the visible ones.
+void log_scrolling(const Style& style, const render::LogWindow& logs, Actions& actions) {
+    const ImGuiIO& io = ImGui::GetIO();
+    const ImVec2 window = ImGui::GetWindowPos();
+    const float wheel = io.KeyCtrl ? 0 : io.MouseWheel + io.MouseWheelH;
+    if (wheel != 0 && ImGui::IsWindowHovered() &&
+        logs.area.contains({io.MousePos.x - window.x, io.MousePos.y - window.y}))
+        scroll_logs(logs, static_cast<std::int64_t>(wheel < 0 ? std::ceil(-wheel) : -std::ceil(wheel)), actions);
+
+    const float gap = std::round(0.3F * style.em);
+    const ImVec2 size{ImGui::GetFrameHeight(), std::max(std::round(1.5F * style.em), style.touch_size)};
+    const float width = 2 * size.x + gap;
+    const auto half = static_cast<std::int64_t>((logs.last - logs.first) / 2 + 1);
+    // The bar of the committed entries may pass below the buttons, so they get a background.
+    ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(style.theme.sunken));
+    begin_buttons("###log_buttons", {logs.area.right() - width, logs.area.bottom() - size.y + gap, width, size.y});
+    ImGui::PopStyleColor();
+    if (icon_button(style, "###earlier_entries", Icon::Back, size, logs.first > 1)) scroll_logs(logs, -half, actions);
+    item_tooltip(style, style.text("logs.earlier"));
+    ImGui::SameLine(0, gap);
+    if (icon_button(style, "###later_entries", Icon::Forward, size, logs.last < logs.newest))
+        scroll_logs(logs, half, actions);
+    item_tooltip(style, style.text("logs.later"));
+    ImGui::EndChild();
+}
+
+} // namespace
+
+bool corner_buttons(const Style& style, const PanelContext& context, const render::Scene& stage,
+                    const render::StageLayout& layout, Actions& actions) {
+    if (stage.logs.hides_entries()) log_scrolling(style, stage.logs, actions);
+    const float height = ImGui::GetFrameHeight();
+    const float left = std::round(0.5F * style.em);
+
+    // The zoomed stage has no free corner, and the way back must always be there.
+    if (context.view_state.zoomed_node) {
+        const std::string label = style.imgui_label("menu.look_at_all", "show_all_nodes");
+        const ImVec2 size{button_width(style, label), height};
+        begin_buttons("###zoom_button", {left, layout.ring_area.y, size.x, size.y});
+        if (ImGui::Button(label.c_str(), size)) actions.emplace_back(ZoomToNode{});
+        ImGui::EndChild();
+        return false;
+    }
+
+    const bool offers_next = context.is_finished && context.next_item != nullptr;
+    if (context.lesson != nullptr || (style.presenting && !offers_next)) return false;
+    // If the title of the next item has no free corner, a shorter button may still have one. If that has none either,
+    // the menu has the same command.
+    const std::string next = offers_next ? next_item_text(style, context.course, *context.next_item) : "";
+    for (const std::string& text : {next, std::string(style.text(offers_next ? "course.next" : "break.title"))}) {
+        if (text.empty()) continue;
+        const ImVec2 size{button_width(style, text), height};
+        std::optional<render::Rect> corner = free_corner(layout, left, size);
+        // A very small stage has no free corner, so the button uses the clients' column until a client appears.
+        const render::Rect column = layout.client_column;
+        if (!corner && text != next && context.world.clients.empty())
+            corner = {column.right() - size.x, column.y, size.x, size.y};
+        if (!corner) continue;
+        begin_buttons("###break_button", *corner);
+        if (segment_button(style, text + (offers_next ? "###next_item" : "###break_it"), offers_next))
+            actions.push_back(offers_next ? Action(OpenNextItem{}) : ShowDialog{Dialog::BreakIt});
+        item_tooltip(style, offers_next ? next : style.text("help.break_it"));
+        ImGui::EndChild();
+        return offers_next;
+    }
+    return false;
+}
+
+} // namespace app

@@ -1,0 +1,23 @@
+// The place of a run's caption, at the bottom of the stage.
+#pragma once
+
+#include "app/framework/ui/style.h"
+#include "app/play/ui/shared/run_context.h"
+#include "app/play/ui/stage/stage_controls.h"
+#include "render/geometry.h"
+
+namespace app {
+
+struct RunCaptionPlan {
+    render::Rect card = {}; // relative to the stage's corner; empty if the nodes need all the space
+    float height = 0;       // that it takes from the stage, below the controls; 0 if it is beside them
+};
+
+// A short stage has no space for the note. If it is wide, the caption goes beside the request box, and leaves
+// `controls` space for one hint at a time.
+RunCaptionPlan plan_run_caption(const Style& style, ImVec2 stage_size, StageControlsPlan& controls);
+
+// Draws in the current ImGui window, which is the stage.
+void run_caption(const Style& style, const PanelContext& context, const RunCaptionPlan& plan);
+
+} // namespace app

@@ -1,0 +1,179 @@
+#include "app/play/ui/timeline/timeline_mouse.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "app/framework/ui/widgets.h"
+#include "app/play/ui/shared/scene_view.h"
+#include "render/scene.h"
+#include "render/timeline_scene.h"
+
+namespace app {
+namespace {
+
+constexpr double kZoomStep = 1.25;
+constexpr double kPanStep = 0.12;
+
+void pan(const ViewState& view_state, double fraction, Actions& actions) {
+    const sim::Time span = view_state.visible_to - view_state.visible_from;
+    const sim::Time from = std::max<sim::Time>(0, view_state.visible_from + fraction_of(span, fraction));
+    actions.emplace_back(ShowTimeRange{from, from + span});
+}
+
+// Zooms around the time under the mouse, which stays fixed. Does not zoom out beyond the whole run.
+void zoom(const PanelContext& context, sim::Time pivot, float wheel, Actions& actions) {
+    const ViewState& view_state = context.view_state;
+    const double factor = std::pow(kZoomStep, -static_cast<double>(wheel));
+    const sim::Time old_span = view_state.visible_to - view_state.visible_from;
+    sim::Time from = pivot - fraction_of(pivot - view_state.visible_from, factor);
+    sim::Time span = fraction_of(old_span, factor);
+    if (factor > 1) {
+        const ShowTimeRange full_range = full_time_range(context.session);
+        span = std::min(span, std::max(old_span, full_range.to));
+        const sim::Time end =
+            std::max(view_state.visible_to, context.session.end() + fraction_of(span, kTrailingMargin));
+        from = std::min(from, end - span);
+    }
+    from = std::max<sim::Time>(0, from);
+    actions.emplace_back(ShowTimeRange{from, from + span});
+}
+
+// Shows the whole run, or returns to the previously visible range.
+void toggle_whole_run(const PanelContext& context, TimelineState& state, Actions& actions) {
+    const ShowTimeRange current_range{context.view_state.visible_from, context.view_state.visible_to};
+    const ShowTimeRange full_range = full_time_range(context.session);
+    state.hovered.reset();
+    const bool shows_full_range = 10 * (current_range.to - current_range.from) >= 9 * full_range.to;
+    if (!shows_full_range) {
+        state.previous_range = current_range;
+        actions.emplace_back(full_range);
+    } else if (state.previous_range) {
+        actions.emplace_back(*std::exchange(state.previous_range, std::nullopt));
+    }
+}
+
+// The target under the mouse: an item in the lanes, or the name of a lane.
+struct MouseTarget {
+    std::optional<render::TimelineItem> item;
+    std::optional<render::Target> name;
+
+    std::optional<render::Target> target() const { return item ? std::optional(item->target) : name; }
+};
+
+MouseTarget target_at(const DrawnTimeline& drawn, render::Point mouse) {
+    if (mouse.x < render::lanes_area(drawn.scene.area, drawn.em).x) {
+        return {{}, render::hit_test(drawn.scene, mouse, drawn.touch_size)};
+    }
+    return {render::item_at(drawn.items, mouse, drawn.touch_size), {}};
+}
+
+void press_name(const render::Target& name, Actions& actions) {
+    const ImGuiIO& io = ImGui::GetIO();
+    const auto* node = std::get_if<render::NodeTarget>(&name);
+    if (node != nullptr && io.KeyCtrl) {
+        actions.emplace_back(FilterLane{node->node});
+    } else if (node != nullptr && io.KeyShift) {
+        actions.emplace_back(ToggleSelected{node->node});
+    } else {
+        actions.emplace_back(Select{name});
+    }
+}
+
+// Goes to the item's time and selects its target.
+void press_item(const render::TimelineItem& item, Actions& actions) {
+    actions.emplace_back(GoTo{item.at});
+    if (!std::holds_alternative<render::TimeTarget>(item.target)) actions.emplace_back(Select{item.target});
+}
+
+void handle_press(const PanelContext& context, const MouseTarget& under_pointer, bool on_names, TimelineState& state,
+                  Actions& actions) {
+    state.pressed_on_names = on_names;
+    state.pressed_on_item = under_pointer.item.has_value();
+    if (under_pointer.name) return press_name(*under_pointer.name, actions);
+    if (on_names || ImGui::GetIO().KeyShift) return;
+    if (ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) {
+        state.pressed_on_item = true;
+        if (context.session.now() != state.time_before_press) actions.emplace_back(GoTo{state.time_before_press});
+        return toggle_whole_run(context, state, actions);
+    }
+    state.time_before_press = context.session.now();
+    if (under_pointer.item) press_item(*under_pointer.item, actions);
+}
+
+// If items move under a stationary mouse, the hovered item stays the same and its data is updated.
+void update_hovered(const DrawnTimeline& drawn, const MouseTarget& under_pointer, TimelineState& state) {
+    const ImVec2 moved_by = ImGui::GetIO().MouseDelta;
+    if (moved_by.x != 0 || moved_by.y != 0) {
+        state.hovered =
+            under_pointer.item ? std::optional(HoveredItem{drawn.branch, *under_pointer.item}) : std::nullopt;
+        return;
+    }
+    if (!state.hovered || state.hovered->branch != drawn.branch) return;
+    const render::TimelineItem& old = state.hovered->item;
+    const auto current = std::ranges::find_if(drawn.items, [&](const render::TimelineItemArea& item_area) {
+        return item_area.item.kind == old.kind && item_area.item.at == old.at && item_area.item.target == old.target;
+    });
+    if (current == drawn.items.end()) return state.hovered.reset();
+    state.hovered->item = current->item;
+}
+
+// Zooming and scrolling move the items away from the mouse, so none stays hovered.
+void handle_wheel(const PanelContext& context, sim::Time at, TimelineState& state, Actions& actions) {
+    const ImGuiIO& io = ImGui::GetIO();
+    const float sideways = io.MouseWheelH + (io.KeyShift ? io.MouseWheel : 0);
+    if (sideways != 0 || io.MouseWheel != 0) state.hovered.reset();
+    if (sideways != 0) {
+        pan(context.view_state, -kPanStep * static_cast<double>(sideways), actions);
+    } else if (io.MouseWheel != 0) {
+        zoom(context, at, io.MouseWheel, actions);
+    }
+}
+
+} // namespace
+
+void handle_timeline_mouse(const PanelContext& context, const DrawnTimeline& drawn, TimelineState& state,
+                           Actions& actions) {
+    const ViewState& view_state = context.view_state;
+    const ImGuiIO& io = ImGui::GetIO();
+    const render::Rect area = drawn.scene.area;
+    const render::Rect lanes = render::lanes_area(area, drawn.em);
+    const render::Point mouse{io.MousePos.x - drawn.corner.x, io.MousePos.y - drawn.corner.y};
+    const sim::Time at = render::time_at(mouse.x, area, drawn.em, view_state.visible_from, view_state.visible_to);
+
+    const bool panning = is_dragged(ImGuiMouseButton_Middle) || is_dragged(ImGuiMouseButton_Right) ||
+                         (io.KeyShift && is_dragged(ImGuiMouseButton_Left));
+    if (panning && io.MouseDelta.x != 0) {
+        pan(view_state, -static_cast<double>(io.MouseDelta.x / std::max(1.0F, lanes.width)), actions);
+    }
+    const bool hovered = ImGui::IsItemHovered();
+    const MouseTarget under_pointer = hovered ? target_at(drawn, mouse) : MouseTarget{};
+    if (hovered && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
+        handle_press(context, under_pointer, mouse.x < lanes.x, state, actions);
+    }
+    if (ImGui::IsMouseDragging(ImGuiMouseButton_Left)) state.pressed_on_item = false;
+    const bool scrubbing =
+        is_dragged(ImGuiMouseButton_Left) && !io.KeyShift && !state.pressed_on_item && !state.pressed_on_names;
+    if (scrubbing && at != context.session.now()) actions.emplace_back(GoTo{at});
+
+    if (!hovered) {
+        if (state.under_mouse != drawn.branch) return;
+        state.under_mouse.reset();
+        state.hovered.reset();
+        return update_hover(view_state, Picture::Timeline, false, {}, actions);
+    }
+    state.under_mouse = drawn.branch;
+    update_hovered(drawn, under_pointer, state);
+    update_hover(view_state, Picture::Timeline, true, under_pointer.target(), actions);
+    // A right click opens the menu. If the mouse was moved with the right button, it has panned the timeline instead.
+    const bool not_moved =
+        io.MouseDragMaxDistanceSqr[ImGuiMouseButton_Right] < io.MouseDragThreshold * io.MouseDragThreshold;
+    if (ImGui::IsMouseReleased(ImGuiMouseButton_Right) && not_moved) {
+        const auto* node = under_pointer.name ? std::get_if<render::NodeTarget>(&*under_pointer.name) : nullptr;
+        actions.emplace_back(OpenMenu{render::TimeTarget{under_pointer.item ? under_pointer.item->at : at},
+                                      node != nullptr ? std::optional(node->node) : std::nullopt});
+    }
+    handle_wheel(context, at, state, actions);
+}
+
+} // namespace app

@@ -1,0 +1,198 @@
+#include "app/practice/challenge_text.h"
+
+#include <algorithm>
+#include <array>
+
+#include "app/framework/text/short_text.h"
+#include "app/play/text/decision_text.h"
+#include "app/play/text/event_text.h"
+#include "app/play/text/flaw_text.h"
+#include "render/format.h"
+
+namespace app {
+namespace {
+
+using render::Catalog;
+using std::to_string;
+
+std::string message_text(const raft::Message& message, const Catalog& catalog) {
+    const auto fill = [&](std::string_view key, raft::Index first = 0, raft::Index last = 0,
+                          raft::Term entry_term = 0) {
+        return catalog.fill(key, {{"from", render::node_name(message.from)},
+                                  {"to", render::node_name(message.to)},
+                                  {"entry_term", to_string(entry_term)},
+                                  {"first", to_string(first)},
+                                  {"last", to_string(last)},
+                                  {"type", raft::kBodyNames[message.body.index()]}});
+    };
+    return std::visit(raft::Overloaded{
+                          [&](const raft::RequestVoteReply& reply) {
+                              return fill(reply.vote_granted ? "move.vote" : "move.refusal");
+                          },
+                          [&](const raft::AppendEntries& request) {
+                              const raft::Index count = request.entries.size();
+                              if (count == 0) return fill("move.heartbeat");
+                              return fill(count == 1 ? "move.entry" : "move.entries", request.prev_log_index + 1,
+                                          request.prev_log_index + count, request.entries.entries()[0].term);
+                          },
+                          [&](const raft::AppendEntriesReply& reply) {
+                              return fill(reply.success ? "move.reply" : "move.rejection");
+                          },
+                          [&](const auto&) { return fill("move.message"); },
+                      },
+                      message.body);
+}
+
+// Messages in flight that would have the same text are numbered in the order in which they were sent.
+std::string distinct_message_text(const practice::PlayerMove& move, const practice::Attempt& attempt,
+                                  const Catalog& catalog) {
+    const raft::Message& message = attempt.message_of(move)->message;
+    std::string text = message_text(message, catalog);
+    int number = 1;
+    for (std::uint32_t earlier = 0; earlier < move.move.message; ++earlier) {
+        const sim::InFlight* other = attempt.message_of({{.message = earlier}});
+        if (other == nullptr || other->message.from != message.from || other->message.to != message.to) continue;
+        if (message_text(other->message, catalog) == text) ++number;
+    }
+    if (number > 1) text += " #" + to_string(number);
+    return text;
+}
+
+// These events are reported even if another one of their step is explained.
+bool is_worth_a_sentence(raft::NodeEventKind kind) {
+    using enum raft::NodeEventKind;
+    return kind == BecomesLeader || kind == StepsDown || kind == GrantsVote || kind == RefusesVote || kind == Commits;
+}
+
+std::string bold(const std::string& text) {
+    return "**" + text + "**";
+}
+
+// Explains a move in which no node decides anything. Of a reboot, the crash matters only if it loses state.
+MoveReason input_reason(const history::History& history, sim::Time at, const Catalog& catalog) {
+    const sim::World& world = history.newest_world();
+    MoveReason reason;
+    for (const auto& [page, record] : history.events(at, at)) {
+        if (record.kind != history::Record::Kind::Input) continue;
+        const Sentence sentence = sentence_of(page, record, world.node_count(), catalog);
+        reason.what = catalog.fill("story.sentence", {{"what", sentence.title}});
+        reason.sentence = catalog.fill(sentence.detail.empty() ? "story.sentence" : "story.because",
+                                       {{"what", bold(sentence.title)}, {"why", sentence.detail}});
+        if (record.is_input<sim::Kill>() || record.is_input<sim::Restart>())
+            reason.rule = catalog.get("story.persistent_state");
+        if (record.is_input<sim::Kill>() && page.unsaved_state_of(record).any()) {
+            reason.is_flawed =
+                world.config.timing.disk == 0 || world.config.options.mistakes.has(raft::MistakeInfo::SendsBeforeWrite);
+            break;
+        }
+    }
+    return reason;
+}
+
+} // namespace
+
+std::string move_text(const practice::PlayerMove& player_move, const practice::Attempt& attempt,
+                      const Catalog& catalog) {
+    using enum explore::Move::Kind;
+    const explore::Move& move = player_move.move;
+    if (move.kind == Deliver || move.kind == Drop) {
+        const std::string what = distinct_message_text(player_move, attempt, catalog);
+        if (move.kind == Drop) return catalog.fill("move.dropped", {{"what", what}});
+        return player_move.keeps_message ? catalog.fill("move.copied", {{"what", what}}) : what;
+    }
+    const raft::Node& node = attempt.world().servers[move.node].node;
+    const std::string name = render::node_name(move.node);
+    if (move.command)
+        return catalog.fill("move.write_command", {{"node", name}, {"command", command_text(*move.command)}});
+    if (move.kind == ChangeMembers) {
+        const raft::NodeSet added = move.members.without(node.configuration.members);
+        const raft::NodeSet changed = added.empty() ? node.configuration.members.without(move.members) : added;
+        return catalog.fill(added.empty() ? "move.remove" : "move.add",
+                            {{"node", name}, {"server", raft::names_of(changed)}});
+    }
+    const std::string written = practice::write_move(player_move);
+    const bool sends_heartbeats = move.kind == FireTimer && node.role == raft::Role::Leader;
+    return catalog.fill("move." + (sends_heartbeats ? "heartbeats" : written.substr(0, written.find(' '))),
+                        {{"node", name}});
+}
+
+std::string message_fields_text(const raft::Message& message, const Catalog& catalog) {
+    std::string text = catalog.fill("move.field_term", {{"term", to_string(message.term)}});
+    const auto add = [&](std::string_view key, raft::Index index, raft::Term term = 0) {
+        text += " · " + catalog.fill(key, {{"index", to_string(index)}, {"entry_term", to_string(term)}});
+    };
+    std::visit(raft::Overloaded{
+                   [&](const raft::RequestVote& request) {
+                       add(request.last_log_index == 0 ? "move.field_empty" : "move.field_last", request.last_log_index,
+                           request.last_log_term);
+                   },
+                   [&](const raft::AppendEntries& request) {
+                       if (request.prev_log_index > 0)
+                           add("move.field_previous", request.prev_log_index, request.prev_log_term);
+                       add("move.field_commit", request.leader_commit);
+                   },
+                   [&](const raft::AppendEntriesReply& reply) {
+                       if (reply.success && reply.match_index > 0) add("move.field_match", reply.match_index);
+                       if (!reply.success && !reply.refuses_term()) add("move.field_mismatch", reply.prev_log_index);
+                   },
+                   [](const auto&) {},
+               },
+               message.body);
+    return text;
+}
+
+std::string node_state_text(const sim::Server& server, const Catalog& catalog) {
+    if (!server.up) return std::string(catalog.get("facts.stopped"));
+    const raft::Node& node = server.node;
+    return catalog.fill("move.state",
+                        {{"role", role_name(node.role, catalog)},
+                         {"term", to_string(node.current_term)},
+                         {"vote", node.voted_for == raft::kNobody ? "–" : render::node_name(node.voted_for)},
+                         {"commit", to_string(node.commit_index)}});
+}
+
+MoveReason move_reason(const history::History& history, sim::Time at, std::span<const history::JudgedStep> steps,
+                       const Catalog& catalog) {
+    const sim::World& world = history.newest_world();
+    for (const history::JudgedStep& step : steps) {
+        const std::optional<history::Decision> decision = history::decision_of(step.events, step.judgements);
+        if (!decision) continue;
+        const history::RecordedEvent event = history.event(step.first_event + decision->position);
+        const std::string what = sentence_of(event.page, event.record, world.node_count(), catalog).title;
+        const std::optional<raft::Mistake> mistake = decision->event.mistakes.first();
+        MoveReason reason{catalog.fill("story.sentence", {{"what", what}}),
+                          decision_sentence(bold(what), *decision, event, world.node_count(), catalog),
+                          decision_rule(*decision, catalog), decision->broken_rule.has_value()};
+        if (mistake && !contradicts_judgement(*decision))
+            reason.mistake = catalog.fill("practice.code_does", {{"does", card_of(*mistake, catalog).does}});
+        for (std::size_t i = 0; i < step.events.size(); ++i) {
+            const auto [page, record] = history.event(step.first_event + i);
+            if (i == decision->position || !is_worth_a_sentence(step.events[i].kind)) continue;
+            const std::string change = catalog.fill(
+                "story.sentence", {{"what", sentence_of(page, record, world.node_count(), catalog).title}});
+            const std::string space(catalog.get("safety.then"));
+            for (std::string* text : {&reason.what, &reason.sentence})
+                i < decision->position ? text->insert(0, change + space) : text->append(space + change);
+        }
+        return reason;
+    }
+    const bool is_delivery = std::ranges::any_of(history.events(at, at), [](const history::RecordedEvent& event) {
+        return event.record.is(sim::MessageEvent::Kind::Delivered);
+    });
+    if (steps.empty() || !is_delivery) return input_reason(history, at, catalog);
+    const std::string text = catalog.fill("move.no_news", {{"node", render::node_name(steps.front().node)}});
+    return {text, text};
+}
+
+std::string dead_end_text(const practice::detail::DeadEnd& dead_end, const Catalog& catalog) {
+    // In the order of DeadEnd::Kind.
+    constexpr std::array kKeys{"move.dead_term",     "move.dead_entry",        "practice.dead_event",
+                               "practice.dead_logs", "practice.dead_searched", "move.dead_vote"};
+    const std::string why =
+        catalog.fill(kKeys[static_cast<std::size_t>(dead_end.kind)], {{"node", render::node_name(dead_end.node)},
+                                                                      {"index", to_string(dead_end.index)},
+                                                                      {"term", to_string(dead_end.term)}});
+    return catalog.fill("move.dead_end", {{"why", why}});
+}
+
+} // namespace app

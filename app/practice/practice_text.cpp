@@ -1,0 +1,275 @@
+#include "app/practice/practice_text.h"
+
+#include <algorithm>
+#include <array>
+
+#include "app/framework/text/languages.h"
+#include "app/framework/text/short_text.h"
+#include "app/play/text/rule_reason_text.h"
+#include "render/format.h"
+
+namespace app {
+namespace {
+
+using practice::label_of;
+using practice::Labels;
+using render::Catalog;
+using std::to_string;
+
+constexpr std::size_t kMaxQuoted = 120; // of the user's text
+
+void append(std::string& text, std::string_view sentence, const Catalog& catalog) {
+    if (!text.empty()) text += catalog.get("safety.then");
+    text += sentence;
+}
+
+std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& catalog, const Labels& labels) {
+    using enum practice::Obstacle::Kind;
+    // In the order of Obstacle::Kind.
+    constexpr std::array kKeys{"exam.terms_decrease", "exam.term_is_behind", "exam.log_matching",
+                               "exam.two_leaders",    "exam.no_election",    "exam.no_ending"};
+    const auto fill = [&](std::string_view key) {
+        return catalog.fill(key, {{"node", label_of(obstacle.node, labels)},
+                                  {"other", label_of(obstacle.other, labels)},
+                                  {"index", to_string(obstacle.index)},
+                                  {"term", to_string(obstacle.term)},
+                                  {"nodes", listed_names(obstacle.refusers, catalog, labels)}});
+    };
+    const bool begins_log = obstacle.kind == NoElection && obstacle.index == 0;
+    std::string text =
+        fill(begins_log ? "exam.no_election_when_empty" : kKeys[static_cast<std::size_t>(obstacle.kind)]);
+    if (obstacle.kind == NoElection)
+        append(text, fill(obstacle.refusers.empty() ? "exam.no_voters" : "exam.refusers"), catalog);
+    return text;
+}
+
+std::string election_text(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
+    const char* key = leadership.voters.empty()       ? "story.wins_alone"
+                      : leadership.voters.size() == 1 ? "story.wins_one"
+                                                      : "story.wins";
+    const std::string wins = catalog.fill(key, {{"node", label_of(leadership.leader, labels)},
+                                                {"term", to_string(leadership.term)},
+                                                {"voters", listed_names(leadership.voters, catalog, labels)}});
+    return catalog.fill("story.sentence", {{"what", wins}});
+}
+
+std::string leadership_sentence(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
+    std::string text = election_text(leadership, catalog, labels);
+    const auto appended = std::ranges::count(leadership.log, leadership.term);
+    append(text,
+           catalog.fill(appended == 0   ? "exam.appends_none"
+                        : appended == 1 ? "exam.appends_one"
+                                        : "exam.appends",
+                        {{"count", to_string(appended)}}),
+           catalog);
+    for (raft::Index length = leadership.log.size(); length > 0; --length) {
+        raft::NodeSet followers;
+        for (raft::NodeId node = 0; node < leadership.receives.size(); ++node) {
+            if (leadership.receives[node] == length) followers.insert(node);
+        }
+        if (!followers.empty()) {
+            append(text,
+                   catalog.fill("exam.reaches",
+                                {{"nodes", listed_names(followers, catalog, labels)}, {"index", to_string(length)}}),
+                   catalog);
+        }
+    }
+    return text;
+}
+
+} // namespace
+
+std::string logs_problem_text(const practice::LogsProblem& problem, const Catalog& catalog) {
+    // In the order of LogsProblem::Kind.
+    constexpr std::array kKeys{"exam.no_log",     "exam.too_many_logs", "exam.too_many_entries", "exam.not_a_term",
+                               "exam.hole",       "exam.two_readings",  "exam.other_notation",   "exam.other_columns",
+                               "exam.late_start", "exam.too_long",      "exam.several_logs"};
+    return catalog.fill(kKeys[static_cast<std::size_t>(problem.kind)],
+                        {{"row", to_string(problem.row)},
+                         {"word", file::printable(problem.word, kMaxQuoted)},
+                         {"other", file::printable(problem.other, kMaxQuoted)}});
+}
+
+std::string ignored_text(const practice::TypedLogs& typed, const Catalog& catalog) {
+    std::string parts;
+    for (const std::string& part : typed.ignored) {
+        parts +=
+            std::string(parts.empty() ? "" : catalog.get("exam.comma")) + "“" + file::printable(part, kMaxQuoted) + "”";
+    }
+    return parts.empty() ? "" : catalog.fill("exam.ignored", {{"parts", parts}});
+}
+
+std::string letters_text(const Labels& labels, const Catalog& catalog) {
+    std::string pairs;
+    for (raft::NodeId node = 0; node < labels.size(); ++node) {
+        if (labels[node].empty()) continue;
+        pairs += std::string(pairs.empty() ? "" : catalog.get("exam.comma")) + render::node_name(node) + " = " +
+                 labels[node];
+    }
+    return pairs;
+}
+
+std::string_view possibility_verdict(const practice::Possibility& possibility, const Catalog& catalog) {
+    return catalog.get(possibility.run ? "quiz.yes" : possibility.obstacle ? "quiz.no" : "exam.undecided");
+}
+
+std::string possibility_reason(const practice::Possibility& possibility, const practice::Caveats& caveats,
+                               const practice::Logs& logs, const Catalog& catalog, const Labels& labels) {
+    if (possibility.obstacle) {
+        std::string text = obstacle_text(*possibility.obstacle, catalog, labels);
+        if (caveats.enough_nodes)
+            append(text, catalog.fill("exam.more_nodes", {{"count", to_string(*caveats.enough_nodes)}}), catalog);
+        return text;
+    }
+    if (!possibility.run) return std::string(catalog.get("exam.gave_up"));
+    const std::vector<practice::Leadership>& leaderships = possibility.run->leaderships;
+    if (leaderships.empty()) return std::string(catalog.get("exam.needs_no_leader"));
+    std::string leaders;
+    std::string without_entries;
+    for (const practice::Leadership& leadership : leaderships) {
+        const auto fill = [&](std::string_view key) {
+            return catalog.fill(key,
+                                {{"node", label_of(leadership.leader, labels)}, {"term", to_string(leadership.term)}});
+        };
+        leaders += std::string(leaders.empty() ? "" : catalog.get("exam.comma")) + fill("exam.leads");
+        const auto has_term = [&](const practice::LogRow& row) {
+            return std::ranges::count(row.terms, leadership.term) > 0;
+        };
+        if (std::ranges::none_of(logs, has_term)) append(without_entries, fill("exam.left_no_entry"), catalog);
+    }
+    std::string text = catalog.fill("exam.for_example", {{"leaders", leaders}});
+    if (!without_entries.empty()) append(text, without_entries, catalog);
+    if (caveats.needs_hidden_term) append(text, catalog.get("exam.needs_hidden_term"), catalog);
+    return text;
+}
+
+std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const Catalog& catalog) {
+    std::vector<std::string> texts;
+    texts.reserve(run.leaderships.size() + 1);
+    for (const practice::Leadership& leadership : run.leaderships)
+        texts.push_back(leadership_sentence(leadership, catalog, {}));
+    texts.emplace_back(catalog.get("exam.reach_terms"));
+    return texts;
+}
+
+std::string election_ending(const practice::Logs& logs, const Catalog& catalog) {
+    std::string text =
+        catalog.fill("exam.end_elections", {{"nodes", listed_names(practice::electable_nodes(logs), catalog, {})}});
+    append(text, catalog.get("exam.up_to_date"), catalog);
+    return text;
+}
+
+std::string loss_ending(raft::Index index, raft::Term term, const Catalog& catalog) {
+    return catalog.fill("exam.end_loss", {{"index", to_string(index)}, {"term", to_string(term)}});
+}
+
+std::string repair_ending(raft::NodeId leader, raft::NodeId follower, raft::Index kept, const Catalog& catalog) {
+    return catalog.fill(
+        "exam.end_repair",
+        {{"leader", label_of(leader, {})}, {"follower", label_of(follower, {})}, {"kept", to_string(kept)}});
+}
+
+std::string electable_text(const practice::Logs& logs, const Catalog& catalog, const Labels& labels) {
+    std::string text;
+    for (raft::NodeId node = 0; node < logs.size(); ++node) {
+        const raft::NodeSet voters = practice::voters_of(logs, node);
+        if (practice::is_majority(logs, voters)) {
+            append(text,
+                   catalog.fill("exam.can_win",
+                                {{"node", label_of(node, labels)}, {"voters", listed_names(voters, catalog, labels)}}),
+                   catalog);
+        }
+    }
+    append(text, catalog.get("exam.up_to_date"), catalog);
+    return text;
+}
+
+std::string assumptions_text(const practice::Logs& logs, const Catalog& catalog) {
+    return catalog.fill("exam.assumes", {{"count", to_string(logs.size())}});
+}
+
+std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog,
+                            const Labels& labels) {
+    if (!caveats.old_leader) return {};
+    return catalog.fill("exam.old_leader", {{"node", label_of(*caveats.old_leader, labels)},
+                                            {"term", to_string(*logs[*caveats.old_leader].current_term)}});
+}
+
+std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog,
+                      const Labels& labels) {
+    const practice::Terms safe = practice::safe_entries(logs);
+    const auto fill = [&](std::string_view key, raft::NodeId node, raft::Index index) {
+        return catalog.fill(key, {{"node", label_of(node, labels)},
+                                  {"index", to_string(index)},
+                                  {"term", to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}});
+    };
+    std::string text = safe.empty()
+                           ? std::string(catalog.get("exam.none_safe"))
+                           : catalog.fill(safe.size() == 1 ? "exam.first_safe" : "exam.safe_up_to",
+                                          {{"index", to_string(safe.size())}, {"term", to_string(safe.back())}});
+    if (caveats.old_leader) append(text, old_leader_text(logs, caveats, catalog, labels), catalog);
+    for (raft::NodeId node = 0; node < logs.size(); ++node) {
+        const raft::Index common = practice::common_prefix_length(logs[node].terms, safe);
+        if (common < std::min(safe.size(), logs[node].terms.size()))
+            append(text, fill("exam.doomed", node, common + 1), catalog);
+    }
+    const std::optional<raft::NodeId> holder = practice::holder_of_next_entry(logs, safe);
+    if (!holder) return text;
+    const raft::NodeId node = *holder;
+    const auto loss = practice::run_that_loses(logs, node, safe.size() + 1);
+    if (!loss && safe.empty()) text.clear();
+    append(text, fill(loss ? "exam.can_lose" : "exam.loss_undecided", node, safe.size() + 1), catalog);
+    if (loss) append(text, loss_text(*loss, catalog, labels), catalog);
+    return text;
+}
+
+std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::Index index, const Catalog& catalog) {
+    const auto copies = std::ranges::count_if(logs, [&](const practice::LogRow& row) {
+        return practice::common_prefix_length(logs[node].terms, row.terms) >= index;
+    });
+    return catalog.fill(copies >= raft::majority_of(static_cast<int>(logs.size())) ? "exam.yes_although" : "quiz.yes",
+                        {{"copies", to_string(copies)}, {"count", to_string(logs.size())}});
+}
+
+std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog, const Labels& labels) {
+    std::string text;
+    for (const practice::Leadership& earlier : std::span(loss.leaderships).first(loss.leaderships.size() - 1))
+        append(text, leadership_sentence(earlier, catalog, labels), catalog);
+    append(text, election_text(loss.leaderships.back(), catalog, labels), catalog);
+    append(text, catalog.get("exam.overwrites"), catalog);
+    return text;
+}
+
+std::string repair_text(const practice::Repair& repair, raft::NodeId follower, const practice::Logs& logs,
+                        const Catalog& catalog, const Labels& labels) {
+    const raft::NodeId leader = repair.run.leaderships.front().leader;
+    std::string rejected;
+    for (const raft::Index index : repair.rejected)
+        rejected += std::string(rejected.empty() ? "" : catalog.get("exam.comma")) + to_string(index);
+    const auto fill = [&](std::string_view key) {
+        return catalog.fill(key, {{"leader", label_of(leader, labels)},
+                                  {"follower", label_of(follower, labels)},
+                                  {"rejected", rejected},
+                                  {"kept", to_string(repair.kept)},
+                                  {"next", to_string(repair.kept + 1)}});
+    };
+    std::string text = fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up");
+    if (logs[follower].terms.size() + 1 < logs[leader].terms.size()) append(text, fill("exam.skips"), catalog);
+    append(text, fill(repair.kept < logs[follower].terms.size() ? "exam.removes_from" : "exam.removes_nothing"),
+           catalog);
+    return text;
+}
+
+std::string exercise_title(const practice::Exercise& exercise, std::string_view language, const Catalog& catalog) {
+    const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
+    if (kind == nullptr || !exercise.task.title.empty())
+        return lesson::strip_markup(localized_text(exercise.task.title, language));
+    return std::string(
+        catalog.get("quiz.kind_" + std::string(lesson::kQuestionKinds[static_cast<std::size_t>(*kind)])));
+}
+
+std::string worth_text(int points, const Catalog& catalog) {
+    return catalog.fill(points == 1 ? "practice.one_point" : "practice.points", {{"count", std::to_string(points)}});
+}
+
+} // namespace app

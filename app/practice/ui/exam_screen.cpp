@@ -1,0 +1,318 @@
+#include "app/practice/ui/exam_screen.h"
+
+#include <imgui.h>
+
+#include <algorithm>
+
+#include "app/framework/ui/accessibility.h"
+#include "app/framework/ui/page_widgets.h"
+#include "app/framework/ui/rich_text.h"
+#include "app/framework/ui/widgets.h"
+#include "app/play/lesson/lesson_focus.h"
+#include "app/play/ui/shared/shortcuts.h"
+#include "app/practice/quiz_table.h"
+#include "app/practice/quiz_text.h"
+#include "app/practice/ui/quiz_widgets.h"
+
+namespace app {
+namespace {
+
+constexpr float kExamWidth = 44; // em
+
+struct BeginTry : ScreenAction {};
+struct AnswerExamQuestion : ScreenAction { // Answers the question that is shown.
+    std::string answer;
+};
+struct TurnToPage : ScreenAction {
+    std::size_t page = 0;
+};
+struct FinishTry : ScreenAction {};
+struct WatchExamAnswer : ScreenAction {
+    std::size_t question = 0;
+};
+
+float question_size(const Style& style) {
+    return is_stacked(style) ? kNormal : kTitle;
+}
+
+struct IdeaScore {
+    std::size_t right = 0;
+    std::size_t count = 0;
+};
+
+} // namespace
+
+// --- The state ---
+
+const ExamQuestion* ExamScreen::shown_question() const {
+    return !is_finished() && page_ < questions_.size() ? &questions_[page_] : nullptr;
+}
+
+bool ExamScreen::is_answered(const ExamQuestion& question) const {
+    return !current_try().answer_to(question.id).empty();
+}
+
+std::size_t ExamScreen::answered_count() const {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(questions_, [&](const ExamQuestion& question) { return is_answered(question); }));
+}
+
+std::string ExamScreen::answered_text(const render::Catalog& catalog) const {
+    return catalog.fill("practice_exam.answered",
+                        {{"number", std::to_string(answered_count())}, {"count", std::to_string(questions_.size())}});
+}
+
+std::string ExamScreen::total_text(const render::Catalog& catalog) const {
+    const auto right = std::ranges::count_if(reviews_, &ExamReview::is_right);
+    return right_answers_text(static_cast<std::size_t>(right), reviews_.size(), catalog);
+}
+
+std::string ExamScreen::spoken_text() const {
+    const Language& language = workspace().language();
+    if (const ExamQuestion* question = shown_question()) return question_as_text(*question, language);
+    if (questions_.empty() || offers_new_try_) return std::string(language.catalog.get("practice_exam.title.about"));
+    if (is_finished()) return total_text(language.catalog);
+    return answered_text(language.catalog);
+}
+
+ShareLink ExamScreen::link() const {
+    ShareLink link = Screen::link();
+    link.page = item()->key();
+    return link;
+}
+
+// Makes the questions and reviews match the stored try. That try may also have been begun or finished on another exam
+// screen, while this one was lower in the stack.
+void ExamScreen::follow_try() {
+    const ExamTry& exam = current_try();
+    if (std::exchange(try_number_, exam.number) != exam.number) {
+        questions_ = exam_questions(source_, exam.number);
+        reviews_.clear();
+        shows_right_answers_ = false;
+        offers_new_try_ = false;
+        const auto first_open =
+            std::ranges::find_if(questions_, [&](const ExamQuestion& question) { return !is_answered(question); });
+        page_ = static_cast<std::size_t>(first_open - questions_.begin());
+    }
+    if (!exam.is_finished || !reviews_.empty()) return;
+    for (const ExamQuestion& question : questions_)
+        reviews_.push_back(review_exam_answer(question, exam.answer_to(question.id), workspace().languages));
+}
+
+void ExamScreen::save(ExamTry changed, Actions& consequences) {
+    if (const auto problem = workspace().practice.save_exam_try(std::move(changed))) {
+        consequences.emplace_back(
+            ShowNotice{{.is_error = true, .key = "error.settings", .values = {{"what", problem->message}}}});
+    }
+    follow_try();
+}
+
+bool ExamScreen::apply(const Action& action, Actions& consequences) {
+    note_key(keys_, action);
+    if (action.get_if<BeginTry>() != nullptr) {
+        save(next_try(current_try()), consequences);
+    } else if (const auto* given = action.get_if<AnswerExamQuestion>()) {
+        ExamTry changed = current_try();
+        if (const ExamQuestion* question = shown_question()) changed.answers[question->id] = given->answer;
+        save(std::move(changed), consequences);
+    } else if (const auto* turn = action.get_if<TurnToPage>()) {
+        page_ = turn->page;
+    } else if (action.get_if<LessonBack>() != nullptr) {
+        if (page_ > 0) --page_;
+    } else if (action.get_if<FinishTry>() != nullptr) {
+        ExamTry changed = current_try();
+        changed.is_finished = true;
+        save(std::move(changed), consequences);
+    } else if (const auto* watch = action.get_if<WatchExamAnswer>()) {
+        consequences.emplace_back(
+            WatchLesson{answer_lesson(questions_[watch->question], reviews_[watch->question], workspace().languages)});
+    } else {
+        return false;
+    }
+    return true;
+}
+
+// --- During a try ---
+
+void ExamScreen::draw_introduction(const Style& style, Actions& actions) {
+    page_heading(style, "practice_exam.title");
+    prose(style, style.text("practice_exam.rules"), style.theme.text);
+    if (is_finished()) prose(style, style.text("practice_exam.replaces_result"), style.theme.text);
+    if (page_button(style, keys_, {.key = "practice_exam.begin", .is_primary = true, .begins_row = true}))
+        actions.emplace_back(BeginTry{});
+    if (is_finished() && page_button(style, keys_, {"practice_exam.to_result"})) offers_new_try_ = false;
+}
+
+void ExamScreen::draw_quiz_panel(const Style& style, const practice::Quiz& quiz, Actions& actions) {
+    if (is_stacked(style)) draw_quiz_facts(style, quiz);
+    prose(style, quiz_question(quiz, style.catalog), style.theme.text, question_size(style));
+    const QuizChoices choices{.chosen = current_try().answer_to(shown_question()->id),
+                              .digit = typed_digit(keys_, workspace().view_state)};
+    if (auto answer = quiz_choices(style, quiz, choices))
+        actions.emplace_back(AnswerExamQuestion{{}, std::move(*answer)});
+    if (is_stacked(style)) prose(style, quiz_legend(quiz, style.catalog), style.theme.muted_text, kSmall);
+}
+
+// The picture points at nothing, because that could give the answer away.
+void ExamScreen::draw_situation_picture(const Style& style, const ExamSituation& situation) {
+    render::View view = plain_view(style);
+    view.visible = focus_of(situation.lesson, 0, situation.world).layers;
+    const ImVec2 space = ImGui::GetContentRegionAvail();
+    scene_item(style, render::stage_scene(situation.world, view, {0, 0, space.x, space.y}, node_positions_));
+}
+
+void ExamScreen::draw_situation_panel(const Style& style, const ExamSituation& situation, Actions& actions) {
+    prose(style, localized_text(situation.text(), style.language), style.theme.text, question_size(style));
+    prose(style, "**" + lesson::strip_markup(localized_text(situation.question().text, style.language)) + "**",
+          style.theme.text, question_size(style));
+    const std::string given = current_try().answer_to(shown_question()->id);
+    for (std::size_t position = 0; position < situation.order.size(); ++position) {
+        const std::size_t choice = situation.order[position];
+        const std::string answer = ExamSituation::answer_of(choice);
+        const std::string text = localized_text(situation.question().choices[choice].text, style.language);
+        const bool is_pressed = list_row(
+            style, {.id = "choice_" + answer, .text = lesson::strip_markup(text), .is_highlighted = answer == given});
+        // For a screen reader the chosen answer is pressed, as the buttons of the other questions are.
+        if (AccessibleNode* node = accessible_item()) {
+            node->is_on = answer == given;
+            node->is_current = false;
+        }
+        if (is_pressed || keys_.choice == position) actions.emplace_back(AnswerExamQuestion{{}, answer});
+    }
+}
+
+void ExamScreen::draw_question(const Style& style, const ExamQuestion& question, Actions& actions) {
+    claim_remote_keys();
+    const SymbolScope symbols(style, raft::kMaxNodes);
+    const auto* quiz = std::get_if<practice::Quiz>(&question.what);
+    const auto* situation = std::get_if<ExamSituation>(&question.what);
+    const render::TermTable table = quiz != nullptr ? table_of(*quiz) : render::TermTable{};
+    const auto picture = [&] {
+        if (quiz != nullptr) return draw_quiz_picture(style, *quiz, table);
+        draw_situation_picture(style, *situation);
+    };
+    const auto panel = [&] {
+        section_heading(style, question_number_text(page_ + 1, questions_.size(), style.catalog));
+        if (quiz != nullptr) return draw_quiz_panel(style, *quiz, actions);
+        draw_situation_panel(style, *situation, actions);
+    };
+    const auto buttons = [&] {
+        if (page_button(style, keys_, {.key = "practice_exam.previous", .is_enabled = page_ > 0, .begins_row = true}))
+            actions.emplace_back(LessonBack{});
+        if (page_button(style, keys_, {"practice_exam.overview"}))
+            actions.emplace_back(TurnToPage{{}, questions_.size()});
+        // An unanswered question can be left for later, but Next is highlighted only after an answer.
+        if (page_button(style, keys_, {.key = "practice.next", .is_primary = is_answered(question)}))
+            actions.emplace_back(TurnToPage{{}, page_ + 1});
+    };
+    const float picture_height =
+        quiz != nullptr ? quiz_picture_height(style, *quiz, table) : ImGui::GetIO().DisplaySize.y * 0.33F;
+    draw_panes(style, question.id, {picture, panel, buttons, picture_height});
+}
+
+void ExamScreen::draw_overview(const Style& style, Actions& actions) {
+    title_text(style, answered_text(style.catalog));
+    prose(style, style.text("practice_exam.overview.about"), style.theme.muted_text);
+    // Enter presses a highlighted button, and must not finish the exam by accident while questions are open.
+    const bool is_complete = answered_count() == questions_.size();
+    if (page_button(style, keys_, {.key = "practice_exam.finish", .is_primary = is_complete, .begins_row = true}))
+        actions.emplace_back(FinishTry{});
+    ImGui::Spacing();
+    for (std::size_t index = 0; index < questions_.size(); ++index) {
+        const std::string remark(is_answered(questions_[index]) ? "" : style.text("practice_exam.unanswered"));
+        if (list_row(style, {.id = "question_" + std::to_string(index + 1),
+                             .text = question_number_text(index + 1, questions_.size(), style.catalog),
+                             .remark = remark}))
+            actions.emplace_back(TurnToPage{{}, index});
+    }
+}
+
+// --- The result ---
+
+void ExamScreen::draw_scores(const Style& style, Actions& actions) const {
+    const Course& course = workspace().course;
+    std::vector<std::string> ideas = item()->needs; // in the order in which the course lists them
+    std::map<std::string, IdeaScore> scores;
+    for (std::size_t index = 0; index < questions_.size(); ++index) {
+        const std::string& idea = questions_[index].idea;
+        if (std::ranges::count(ideas, idea) == 0) ideas.push_back(idea);
+        ++scores[idea].count;
+        if (reviews_[index].is_right) ++scores[idea].right;
+    }
+    section_heading(style, style.text("practice_exam.by_idea"), style.text("practice_exam.row_opens_lesson"));
+    for (const std::string& idea : ideas) {
+        const IdeaScore score = scores[idea];
+        if (score.count == 0) continue;
+        const bool is_pressed =
+            list_row(style, {.id = "idea_" + idea,
+                             .text = std::string(style.text("idea." + idea)),
+                             .remark = right_answers_text(score.right, score.count, style.catalog),
+                             .mark = score.right == score.count ? CheckMark::Done : CheckMark::Open});
+        if (const CourseItem* lesson = is_pressed ? course.lesson_about(idea) : nullptr)
+            actions.push_back(course.action_to_review(*lesson, idea));
+    }
+}
+
+void ExamScreen::draw_review(const Style& style, std::size_t index, Actions& actions) {
+    const ExamQuestion& question = questions_[index];
+    const Course& course = workspace().course;
+    ImGui::PushID(question.id.c_str());
+    ImGui::Dummy({0, style.em});
+    ImGui::Separator();
+    section_heading(style, question_number_text(index + 1, questions_.size(), style.catalog),
+                    style.text("idea." + question.idea));
+    {
+        const SymbolScope symbols(style, raft::kMaxNodes);
+        if (const auto* situation = std::get_if<ExamSituation>(&question.what)) {
+            prose(style, localized_text(situation->text(), style.language), style.theme.text);
+            prose(style, localized_text(situation->question().text, style.language), style.theme.text);
+        } else {
+            draw_asked_quiz(style, std::get<practice::Quiz>(question.what));
+        }
+        draw_answer_review(style, reviews_[index].by_language.at(workspace().language().code));
+    }
+    const std::string number = std::to_string(index + 1);
+    const bool has_run = has_answer_lesson(question, reviews_[index]);
+    if (has_run && list_row(style, {"show_" + number, std::string(style.text("quiz.show")), "▸"}))
+        actions.emplace_back(WatchExamAnswer{{}, index});
+    if (const CourseItem* lesson = course.lesson_about(question.idea)) {
+        const std::string text =
+            style.catalog.fill("practice_exam.lesson", {{"title", course.title(*lesson, workspace().language())}});
+        if (list_row(style, {"lesson_" + number, text, "▸"}))
+            actions.push_back(course.action_to_review(*lesson, question.idea));
+    }
+    ImGui::PopID();
+}
+
+void ExamScreen::draw_result(const Style& style, Actions& actions) {
+    title_text(style, total_text(style.catalog));
+    const bool is_perfect = std::ranges::all_of(reviews_, &ExamReview::is_right);
+    prose(style, style.text(is_perfect ? "practice_exam.all_right" : "practice_exam.wrong_below"),
+          style.theme.muted_text);
+    if (page_button(style, keys_, {.key = "practice_exam.again", .begins_row = true})) offers_new_try_ = true;
+    draw_scores(style, actions);
+    ImGui::Spacing();
+    checkbox(style, style.imgui_label("practice_exam.show_right", "show_right").c_str(), &shows_right_answers_);
+    for (std::size_t index = 0; index < questions_.size(); ++index) {
+        if (shows_right_answers_ || !reviews_[index].is_right) draw_review(style, index, actions);
+    }
+}
+
+ScreenLayout ExamScreen::draw(const Style& style, const PanelContext& /*context*/, Actions& actions) {
+    push_task_spacing(style);
+    if (const ExamQuestion* question = shown_question()) {
+        draw_question(style, *question, actions);
+    } else if (questions_.empty() || offers_new_try_) {
+        draw_column(style, "###exam_introduction", kExamWidth, [&] { draw_introduction(style, actions); });
+    } else if (is_finished()) {
+        const std::string id = "###exam_result" + std::to_string(try_number_);
+        draw_column(style, id.c_str(), kExamWidth, [&] { draw_result(style, actions); });
+    } else {
+        draw_column(style, "###exam_overview", kExamWidth, [&] { draw_overview(style, actions); });
+    }
+    ImGui::PopStyleVar();
+    keys_ = {};
+    return {};
+}
+
+} // namespace app

@@ -1,0 +1,137 @@
+#include "app/practice/ui/quiz_widgets.h"
+
+#include <fmt/format.h>
+#include <imgui.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/framework/ui/page_widgets.h"
+#include "app/framework/ui/widgets.h"
+#include "app/practice/quiz_table.h"
+#include "app/practice/quiz_text.h"
+
+namespace app {
+namespace {
+
+using practice::Quiz;
+
+constexpr float kFactsWidth = 40; // em
+
+float table_height(const Style& style, std::size_t rows, const Quiz& quiz) {
+    const bool is_crowded = quiz.is_about_message() && rows > 3;
+    const float pitch = is_stacked(style) ? (is_crowded ? 1.8F : 2.5F) : (is_crowded ? 3.2F : 4.0F);
+    return style.em * (1.3F + pitch * static_cast<float>(rows));
+}
+
+// It includes what the answer adds to the table, so that nothing else moves then.
+float reserved_height(const Style& style, const Quiz& quiz, const render::TermTable& table) {
+    std::size_t rows = table.rows.size();
+    if (quiz.is_about_rejection()) rows = 2;
+    if (std::holds_alternative<raft::AppendEntries>(quiz.message.body)) rows = 3;
+    return table_height(style, rows, quiz) + (quiz.kind == Quiz::Kind::Safe ? 1.8F * style.em : 0);
+}
+
+void draw_quiz_logs(const Style& style, const Quiz& quiz, const render::TermTable& table) {
+    const float top = ImGui::GetCursorPosY();
+    const float reserved = reserved_height(style, quiz, table);
+    const float height = table.safe ? reserved : table_height(style, table.rows.size(), quiz);
+    scene_item(style, render::term_table_scene(table, plain_view(style), {ImGui::GetContentRegionAvail().x, height}));
+    ImGui::SetCursorPosY(top);
+    ImGui::Dummy({1, std::round(reserved)});
+}
+
+// A digit picks the choice at that position, unless the choices are numbers themselves.
+bool is_chosen_by_digit(const Quiz& quiz, const std::string& choice, std::optional<std::size_t> digit) {
+    if (!digit) return false;
+    const auto is_number = [](const std::string& text) { return text.front() >= '0' && text.front() <= '9'; };
+    if (std::ranges::any_of(quiz.choices, is_number)) return choice == std::to_string(*digit);
+    return *digit >= 1 && *digit <= quiz.choices.size() && choice == quiz.choices[*digit - 1];
+}
+
+} // namespace
+
+std::string question_number_text(std::size_t number, std::size_t count, const render::Catalog& catalog) {
+    return catalog.fill("quiz.number", {{"number", std::to_string(number)}, {"count", std::to_string(count)}});
+}
+
+std::string right_answers_text(std::size_t right, std::size_t count, const render::Catalog& catalog) {
+    return catalog.fill("quiz.score", {{"right", std::to_string(right)}, {"count", std::to_string(count)}});
+}
+
+void draw_quiz_facts(const Style& style, const Quiz& quiz) {
+    const std::vector<std::string> facts = quiz_facts(quiz, style.catalog);
+    if (facts.empty()) return;
+    const float size = is_stacked(style) ? kSmall : kTitle;
+    prose(style, facts.front(), style.theme.text, size);
+    tinted_box(style, style.theme.accent, [&] { prose(style, facts.back(), style.theme.text, size); });
+}
+
+void draw_quiz_picture(const Style& style, const Quiz& quiz, const render::TermTable& table) {
+    if (is_stacked(style)) return draw_quiz_logs(style, quiz, table);
+    const ImVec2 space = ImGui::GetContentRegionAvail();
+    const float height = reserved_height(style, quiz, table) + style.em * (quiz.is_about_message() ? 13.0F : 2.0F);
+    ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), std::round((space.y - height) * 0.4F)));
+    draw_quiz_logs(style, quiz, table);
+    const float width = std::min(space.x, kFactsWidth * style.em);
+    ImGui::SetCursorPosX(ImGui::GetCursorPosX() + std::round((space.x - width) / 2));
+    ImGui::BeginChild("###facts", {width, 0}, ImGuiChildFlags_AutoResizeY);
+    draw_quiz_facts(style, quiz);
+    prose(style, quiz_legend(quiz, style.catalog), style.theme.muted_text, kSmall);
+    ImGui::EndChild();
+}
+
+float quiz_picture_height(const Style& style, const Quiz& quiz, const render::TermTable& table) {
+    return std::min(reserved_height(style, quiz, table) + 0.6F * style.em, ImGui::GetIO().DisplaySize.y * 0.42F);
+}
+
+std::optional<std::string> quiz_choices(const Style& style, const Quiz& quiz, const QuizChoices& state) {
+    const render::Theme& theme = style.theme;
+    const bool is_set = quiz.kind == Quiz::Kind::Electable;
+    const auto includes = [&](const std::string& answer, const std::string& choice) {
+        return is_set ? answer.find(choice) != std::string::npos : answer == choice;
+    };
+    const char* const padding = quiz.choices.size() <= 2 ? "     " : style.touch_size > 0 ? "" : " ";
+    std::optional<std::string> answer;
+    for (const std::string& choice : quiz.choices) {
+        const std::string label =
+            fmt::format("{0}{1}{0}###choice_{2}", padding, choice_text(quiz, choice, style.catalog), choice);
+        if (&choice != &quiz.choices.front()) continue_row(style, label);
+        const bool is_chosen = includes(state.chosen, choice);
+        const bool is_correct = includes(quiz.correct, choice);
+        const bool is_marked = state.is_final && (is_chosen || is_correct);
+        const render::Color marked_color = is_correct ? theme.leader_text : theme.trouble_text;
+        ImGui::BeginDisabled(state.is_final && !is_marked);
+        const bool is_pressed = segment_button(style, label, is_chosen, is_marked ? marked_color : theme.text);
+        ImGui::EndDisabled();
+        if (state.is_final || !(is_pressed || is_chosen_by_digit(quiz, choice, state.digit))) continue;
+        answer = is_set ? state.chosen + choice : choice;
+        if (is_set && is_chosen) std::erase(*answer, choice.front());
+        if (is_set) std::ranges::sort(*answer);
+    }
+    return answer;
+}
+
+void draw_asked_quiz(const Style& style, const Quiz& quiz) {
+    const render::TermTable table = table_of(quiz);
+    const float height = style.em * (1.3F + 2.5F * static_cast<float>(table.rows.size()));
+    scene_item(style, render::term_table_scene(table, plain_view(style), {ImGui::GetContentRegionAvail().x, height}));
+    for (const std::string& fact : quiz_facts(quiz, style.catalog))
+        prose(style, fact, style.theme.text);
+    prose(style, quiz_question(quiz, style.catalog), style.theme.text);
+}
+
+void draw_answer_review(const Style& style, const AnswerReview& review) {
+    const render::Color color = outcome_color(style.theme, review.outcome);
+    tinted_box(style, color, [&] { prose(style, review.verdict, color); });
+    prose(style, review.reason, style.theme.text);
+    prose(style, review.details, style.theme.muted_text, kSmall);
+}
+
+render::Color outcome_color(const render::Theme& theme, TaskOutcome outcome) {
+    // In the order of TaskOutcome.
+    return std::array{theme.leader_text,  theme.candidate_text, theme.trouble_text,
+                      theme.trouble_text, theme.muted_text,     theme.client_text}[static_cast<std::size_t>(outcome)];
+}
+
+} // namespace app

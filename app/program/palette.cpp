@@ -1,0 +1,160 @@
+#include "app/program/palette.h"
+
+#include <imgui_stdlib.h>
+#include <algorithm>
+#include <iterator>
+#include <sstream>
+
+#include "app/framework/ui/dialog_window.h"
+#include "app/framework/ui/widgets.h"
+#include "app/pages/teach_screen.h"
+#include "app/play/text/flaw_text.h"
+#include "app/play/text/input_group_text.h"
+#include "app/play/ui/run_menu.h"
+#include "app/play/ui/shared/faults_menu.h"
+#include "app/play/ui/shared/tab_bar.h"
+#include "app/program/features.h"
+
+namespace app {
+namespace {
+
+std::string folded(std::string text) {
+    std::ranges::transform(text, text.begin(),
+                           [](unsigned char c) { return c == '-' || c == '_' ? ' ' : std::tolower(c); });
+    return text;
+}
+
+void add_commands(const Style& style, const PanelContext& context, std::vector<PaletteEntry>& entries) {
+    CommandState state = command_state(context);
+    state.lesson = context.is_on_page ? nullptr : context.lesson;
+    state.why = context.is_on_page ? nullptr : context.data.why;
+    state.digit = 1;
+    for (const CommandInfo& command : all_commands()) {
+        const std::string key(command.menu.empty() ? command.help : command.menu);
+        const bool is_missing = command.command == Command::ShareRun && !context.can_share;
+        if (key.empty() || is_missing || command.command == Command::Palette || key == entries.back().id) continue;
+        entries.push_back({key, capitalized(std::string(style.text(key))),
+                           std::string(style.touch_size > 0 ? "" : command.keys.front()),
+                           outcome_of(command.command, state),
+                           std::string(command.help.empty() ? "" : style.text(command.help))});
+    }
+    std::vector<RowGroup> groups = network_menus(style, context.world);
+    groups.insert(groups.end(), {{"", process_rows(style, context.world)}, {"", situation_rows(style)}});
+    if (read_only_reason(context.world)) groups.clear();
+    groups.insert(groups.end(),
+                  {{"", tab_rows(style, TabSet::all())}, {"", lesson_option_rows(style, context.settings)}});
+    for (const RowGroup& group : groups) {
+        const std::string prefix = group.label.empty() ? "" : group.label.substr(0, group.label.find("###")) + " ";
+        for (const MenuRow& row : group.rows) {
+            const std::size_t id = row.label.find("###");
+            const bool is_setting = row.action.as<SettingsAction>().has_value();
+            const Outcome outcome{is_setting ? Actions{row.action} : Actions{ShowRun{}, row.action}};
+            if (row.enabled)
+                entries.push_back({row.label.substr(id + 3), prefix + row.label.substr(0, id), "", outcome});
+        }
+    }
+}
+
+// The entries and their order are the same in every language.
+std::vector<PaletteEntry> entries_in_language(const Style& style, const PanelContext& context) {
+    const Course& course = context.course;
+    std::vector<PaletteEntry> entries;
+    const auto add = [&](const Card& card) {
+        entries.push_back({card.id, card.title, "", {card.actions}, card.caption});
+    };
+    for (const Place& place : places())
+        add(tool_card(style, "place." + place.id, {ShowPlace{place.id}}));
+    std::ranges::for_each(homework_cards(style, context), add);
+    add(tool_card(style, "exam.title", {ShowPractice{PracticePage::Logs}}));
+    add_commands(style, context, entries);
+    for (const Topic& topic : course.topics()) {
+        if (!topic.sections.empty()) add(card_of(style, course, topic));
+        for (const CourseItem* item : topic.items()) {
+            if (course.topic_of(item) != &topic) continue;
+            const Card card = card_of(style, course, *item);
+            std::string keywords = localized_text(topic.section_of(item)->title, style.language);
+            if (const std::string key = "classic." + item->id; style.catalog.contains(key))
+                keywords.append(" ").append(style.text(key));
+            entries.push_back(
+                {card.id, card.title, card.caption.substr(0, card.caption.find(" · ")), {card.actions}, keywords});
+        }
+    }
+    for (const explore::Flaw& flaw : explore::all_flaws()) {
+        const std::string key = item_key(ItemKind::Counterexample, explore::id_of(flaw));
+        if (course.find(key) == nullptr)
+            entries.push_back({key, flaw_title(flaw, style.catalog), "", {{ShowWhatBreaks{{flaw}}}}});
+    }
+    return entries;
+}
+
+std::vector<PaletteEntry> palette_entries(const Style& style, const PanelContext& context) {
+    std::vector<PaletteEntry> entries = entries_in_language(style, context);
+    for (PaletteEntry& entry : entries)
+        entry.keywords = folded(entry.id);
+    for (const Language& language : style.languages.all()) {
+        const auto others =
+            entries_in_language({style.theme, style.languages, language.code, language.catalog, style.fonts}, context);
+        for (std::size_t i = 0; i < entries.size(); ++i)
+            entries[i].keywords += folded(' ' + others[i].title + ' ' + others[i].remark + ' ' + others[i].keywords);
+    }
+    return entries;
+}
+
+} // namespace
+
+// An entry matches if it has every word. Those whose titles have the whole query come first, the earlier the better.
+std::vector<const PaletteEntry*> Palette::matches() const {
+    const std::string query = folded(query_);
+    std::istringstream stream(query);
+    const std::vector<std::string> words{std::istream_iterator<std::string>(stream), {}};
+    std::vector<const PaletteEntry*> found;
+    for (const PaletteEntry& entry : entries_) {
+        const auto has = [&](const std::string& word) { return entry.keywords.find(word) != std::string::npos; };
+        if (std::ranges::all_of(words, has)) found.push_back(&entry);
+    }
+    std::ranges::stable_sort(found, {}, [&](const PaletteEntry* entry) {
+        return std::pair(folded(entry->title).find(query), entry->keywords.find(query) == std::string::npos);
+    });
+    return found;
+}
+
+void Palette::show(const Style& style, const PanelContext& context, Actions& actions) {
+    constexpr float kWidth = 46; // em
+    if (!begin_dialog(style, style.text("palette.title"), "palette_window", kWidth, actions)) return;
+    if (entries_.empty()) {
+        entries_ = palette_entries(style, context);
+        ImGui::SetKeyboardFocusHere();
+    }
+    ImGui::SetNextItemWidth(-FLT_MIN);
+    // With a history, the field keeps the focus when the up and down keys are pressed.
+    const bool is_edited =
+        ImGui::InputTextWithHint("###query", std::string(style.text("palette.hint")).c_str(), &query_,
+                                 ImGuiInputTextFlags_CallbackHistory, [](ImGuiInputTextCallbackData*) { return 0; });
+    describe_field(query_, style.text("palette.hint"));
+    const bool is_entered = ImGui::IsItemFocused() && enter_pressed();
+    const std::vector<const PaletteEntry*> found = matches();
+    if (is_entered && found.empty()) ImGui::SetKeyboardFocusHere(-1);
+    const int count = static_cast<int>(found.size());
+    const int move =
+        (ImGui::IsKeyPressed(ImGuiKey_DownArrow) ? 1 : 0) - (ImGui::IsKeyPressed(ImGuiKey_UpArrow) ? 1 : 0);
+    selected_ = is_edited || count == 0 ? 0 : (selected_ + move + count) % count;
+    {
+        const DialogBody body(style);
+        if (found.empty()) prose(style, style.text("palette.nothing"), style.theme.muted_text);
+        for (int row = 0; row < count; ++row) {
+            const PaletteEntry& entry = *found[static_cast<std::size_t>(row)];
+            const bool is_pressed = list_row(style, {.id = "found_" + entry.id,
+                                                     .text = entry.title,
+                                                     .remark = entry.remark,
+                                                     .is_highlighted = row == selected_});
+            if (row == selected_ && (move != 0 || is_edited)) ImGui::SetScrollHereY();
+            if (!is_pressed && !(is_entered && row == selected_)) continue;
+            actions.emplace_back(ShowDialog{Dialog::None});
+            append(actions, entry.outcome);
+        }
+    }
+    ImGui::Dummy({0, 0}); // so that the dialog ends below its body
+    end_dialog();
+}
+
+} // namespace app

@@ -1,0 +1,277 @@
+#include "app/program/top_bar.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numbers>
+
+#include "app/framework/ui/cards.h"
+#include "app/framework/ui/menu_items.h"
+#include "app/framework/ui/rich_text.h"
+#include "app/framework/ui/widgets.h"
+#include "app/play/ui/shared/tab_bar.h"
+#include "app/program/features.h"
+
+namespace app {
+namespace {
+
+constexpr float kPi = std::numbers::pi_v<float>;
+
+// --- Menus ---
+
+void view_items(const Style& style, const PanelContext& context, Actions& actions) {
+    const Settings& settings = context.settings;
+    const auto item = [&](Command command, std::optional<bool> checked = {}) {
+        command_item(style, context, command, actions, {.checked = checked.value_or(false)});
+        if (checked) mark_item_on(*checked);
+    };
+    if (context.has_full_screen) item(Command::FullScreen);
+    item(Command::Present, settings.presenting);
+    item(Command::TogglePanels, settings.panels_hidden);
+    item(Command::ShowTimeline, settings.timeline);
+    item(Command::LogTable, context.view_state.shows_log_table);
+    menu_separator();
+    command_item(style, context, Command::Theme, actions);
+    item(Command::PointerHalo, settings.pointer_halo);
+    item(Command::PressedKeys, settings.pressed_keys);
+    item(Command::ReducedMotion, settings.reduced_motion);
+    item_tooltip(style, style.text("help.reduced_motion"));
+    menu_separator();
+    for (const Command command : {Command::TextLarger, Command::TextSmaller, Command::TextNormal})
+        item(command);
+}
+
+void file_items(const Style& style, const PanelContext& context, Actions& actions) {
+    command_item(style, context, Command::Open, actions);
+    recent_submenu(style, context, actions);
+    for (const Command command : {Command::Save, Command::SaveAs, Command::CopyRun, Command::PasteRun})
+        command_item(style, context, command, actions);
+}
+
+void share_items(const Style& style, const PanelContext& context, Actions& actions) {
+    if (context.can_share) command_item(style, context, Command::ShareRun, actions);
+    for (const Command command : {Command::Export, Command::ExportStage, Command::Film})
+        command_item(style, context, command, actions);
+}
+
+std::string place_label(const Style& style, const Place& place) {
+    return style.imgui_label("place." + place.id, "place_" + place.id);
+}
+
+void main_menu_items(const Style& style, const PanelContext& context, const TopBarPlan& plan, Actions& actions) {
+    if (!plan.has_places) {
+        for (const Place& place : places())
+            menu_rows(style, {{place_label(style, place), ShowPlace{place.id}}}, actions);
+        menu_separator();
+    }
+    command_item(style, context, Command::Palette, actions);
+    if (const Submenu menu(style, style.imgui_label("menu.file", "file")); menu) file_items(style, context, actions);
+    if (const Submenu menu(style, style.imgui_label(context.can_share ? "menu.sharing" : "menu.exports", "sharing"));
+        menu)
+        share_items(style, context, actions);
+    if (const Submenu menu(style, style.imgui_label("menu.view", "view")); menu) view_items(style, context, actions);
+    const std::string language = std::string(style.languages.next_after(style.language).name()) + "###menu.language";
+    command_item(style, context, Command::Language, actions, {.label = language});
+    command_item(style, context, Command::Help, actions);
+}
+
+// Leads to the page that lists the screen, and to the other items on the same subject.
+void course_items(const Style& style, const PanelContext& context, const Screen& screen, Actions& actions) {
+    const Topic* topic = context.course.topic_of(screen.item());
+    if (topic == nullptr) {
+        if (screen.place() != "play") {
+            menu_rows(style, {{style.imgui_label("place." + screen.place(), "to_place"), ShowPlace{screen.place()}}},
+                      actions);
+        }
+        return;
+    }
+    std::vector<MenuRow> related;
+    for (const CourseItem* item : topic->section_of(screen.item())->items) {
+        const Card card = card_of(style, context.course, *item);
+        const std::string text = card.caption.substr(0, card.caption.find(" · ")) + " · " + card.title;
+        related.push_back({ellipsize(text, ImGui::GetIO().DisplaySize.x - 6 * style.em) + "###" + card.id,
+                           card.actions.front(), item == screen.item()});
+    }
+    const std::string label =
+        style.catalog.fill("course.to_topic", {{"topic", std::string(style.text("topic." + topic->id))}});
+    menu_rows(style, {{label + "###to_topic", ShowTopic{topic->id}}}, actions);
+    submenu_of_rows(style, style.imgui_label("course.related", "related"), related, actions);
+    if (context.next_item != nullptr)
+        menu_rows(style, {{style.imgui_label("course.skip", "skip_item"), OpenNextItem{}}}, actions);
+}
+
+// --- The bar ---
+
+float icon_width(const Style& style) {
+    return std::max(std::round(style.em * 2.5F), style.touch_size);
+}
+
+// Adds a flat button without text, and calls `draw(draw_list, center)` for its icon.
+template <class Draw>
+bool bar_button(const Style& style, const std::string& id, const Draw& draw) {
+    ImGui::PushStyleColor(ImGuiCol_Button, to_u32(render::kNone));
+    const bool is_pressed = ImGui::Button(("###" + id).c_str(), {icon_width(style), 0});
+    ImGui::PopStyleColor();
+    const ImVec2 min = ImGui::GetItemRectMin();
+    draw(*ImGui::GetWindowDrawList(),
+         ImVec2{std::round(min.x + icon_width(style) / 2), std::round(min.y + ImGui::GetFrameHeight() / 2)});
+    item_tooltip(style, style.text("help." + id));
+    return is_pressed;
+}
+
+// The arrow takes the place of the logo, so that nothing moves.
+void logo_or_back(const Style& style, bool can_go_back, Actions& actions) {
+    const float em = style.em;
+    const auto arrow = [&](ImDrawList& draw, ImVec2 at) {
+        for (const ImVec2 end : {ImVec2{0.55F, 0}, {0, -0.5F}, {0, 0.5F}}) {
+            draw.AddLine({at.x - em / 2, at.y}, {at.x + end.x * em, at.y + end.y * em}, to_u32(style.theme.text),
+                         em * 0.14F);
+        }
+    };
+    const auto logo = [&](ImDrawList& draw, ImVec2 at) {
+        for (int node = 0; node < 5; ++node) {
+            const float angle = 2 * kPi * static_cast<float>(node) / 5;
+            draw.AddCircleFilled({at.x + 0.68F * em * std::sin(angle), at.y - 0.68F * em * std::cos(angle)}, em * 0.26F,
+                                 to_u32(node == 0 ? style.theme.leader : style.theme.follower));
+        }
+    };
+    if (can_go_back ? bar_button(style, "back", arrow) : bar_button(style, "home", logo))
+        actions.push_back(can_go_back ? Action(GoBack{}) : ShowPlace{"learn"});
+}
+
+float name_width(const Style& style) {
+    const TextStyle text_style(style, kTitle, render::Weight::Bold);
+    return std::round(text_width(style.text("app.product")) + style.em * 1.5F);
+}
+
+float places_width(const Style& style) {
+    float width = 0;
+    for (const Place& place : places())
+        width += tab_width(style, place_label(style, place));
+    return width;
+}
+
+float bar_buttons_width(const Style& style) {
+    return button_width(style, style.languages.abbreviations()) + icon_width(style) + button_width(style, "?");
+}
+
+void bar_buttons(const Style& style, Actions& actions) {
+    if (flat_button(style, (style.languages.abbreviations() + "###language").c_str()))
+        actions.emplace_back(SwitchLanguage{});
+    name_item(style.languages.next_after(style.language).name());
+    item_tooltip(style,
+                 style.catalog.fill("help.language", {{"name", style.languages.next_after(style.language).name()}}));
+    ImGui::SameLine(0, 0);
+    const auto half_moon = [&](ImDrawList& draw, ImVec2 at) {
+        draw.PathArcTo(at, style.em * 0.42F, kPi * 0.5F, kPi * 1.5F);
+        draw.PathFillConvex(to_u32(style.theme.muted_text));
+        draw.AddCircle(at, style.em * 0.42F, to_u32(style.theme.muted_text), 0, style.em * 0.1F);
+    };
+    if (bar_button(style, "theme", half_moon)) actions.emplace_back(SwitchTheme{});
+    ImGui::SameLine(0, 0);
+    if (flat_button(style, "?###help")) actions.emplace_back(ShowDialog{Dialog::Help});
+    item_tooltip(style, style.text("help.help"));
+    ImGui::SameLine(0, 0);
+}
+
+// A title that is too long for one line takes two, in small text.
+void title_button(const Style& style, const std::string& title, const render::Rect& space, bool is_right_aligned) {
+    const float padding = ImGui::GetStyle().FramePadding.x;
+    const float width =
+        std::min(space.width, std::ceil(button_width(style, "") / 2 + text_width(title) + 2 * style.em));
+    const float wrap_width = width - padding - 1.6F * style.em;
+    const float frame_height = ImGui::GetFrameHeight();
+    const TextStyle text_style(style, text_width(title) <= wrap_width ? kNormal : kSmall);
+    const std::string text = wrapped_height(title, wrap_width) <= space.height ? title : ellipsize(title, wrap_width);
+    const float text_height = wrapped_height(text, wrap_width);
+    const float height = std::max(frame_height, text_height);
+    const float x = std::round(is_right_aligned ? space.right() - width : space.x);
+    ImGui::SetCursorPos({x, std::round((space.height - height) / 2)});
+    if (ImGui::Button("###title_menu", {width, height})) ImGui::OpenPopup("###title_popup");
+    name_item(title);
+    accessible_tooltip(style.text("help.title_menu"));
+    float y = std::round((space.height - text_height) / 2);
+    for (const std::string_view line : wrapped_lines(text, wrap_width)) {
+        ImGui::GetWindowDrawList()->AddText({x + padding, y}, to_u32(style.theme.text), line.data(),
+                                            line.data() + line.size());
+        y += ImGui::GetTextLineHeight();
+    }
+    draw_down_arrow(style, {x + width - style.em * 0.9F, space.height / 2}, to_u32(style.theme.text));
+}
+
+} // namespace
+
+TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_back, bool is_embedded) {
+    const std::string title = screen.title();
+    const bool is_plain = is_embedded || (style.presenting && !title.empty());
+    const float height =
+        std::round(ImGui::GetFrameHeight() + style.em * (is_plain || style.touch_size > 0 ? 0.25F : 1.3F));
+    TopBarPlan plan{height, height, !is_plain, !is_plain, !is_plain, can_go_back};
+    const auto fits = [&] {
+        const float parts = (plan.has_name ? name_width(style) : 0) +
+                            (plan.has_buttons ? bar_buttons_width(style) : 0) +
+                            (plan.has_places && plan.height == height ? places_width(style) : 0);
+        return parts + 2 * icon_width(style) + text_width(title) + style.em * (title.empty() ? 1 : 5) <=
+               ImGui::GetIO().DisplaySize.x;
+    };
+    if (fits()) return plan;
+    if (title.empty()) {
+        plan.height += ImGui::GetFrameHeight();
+        plan.has_buttons = fits();
+    }
+    for (bool* part : {&plan.has_name, &plan.has_buttons, &plan.has_places})
+        *part = *part && fits();
+    return plan;
+}
+
+void top_bar(const Style& style, const PanelContext& context, const Screen& screen, const TopBarPlan& plan,
+             Actions& actions) {
+    const float margin = std::round(style.em * (is_stacked(style) ? 0.2F : 0.8F));
+    const float y = std::round((plan.row_height - ImGui::GetFrameHeight()) / 2);
+    const float width = ImGui::GetWindowWidth();
+    ImGui::SetCursorPos({margin, y});
+    logo_or_back(style, plan.can_go_back, actions);
+    float left = margin + icon_width(style) + std::round(style.em * 0.3F);
+    if (plan.has_name) {
+        const TextStyle text_style(style, kTitle, render::Weight::Bold);
+        ImGui::SetCursorPos({left, std::round((plan.row_height - ImGui::GetTextLineHeight()) / 2)});
+        text_colored(style.text("app.product"), style.theme.text);
+        mark_text_as(AccessibleNode::Role::Text);
+        left += name_width(style);
+    }
+    if (plan.has_places) {
+        const float top = plan.height > plan.row_height ? plan.row_height : 0;
+        if (top > 0) left = 0;
+        for (const Place& place : places()) {
+            const std::string label = place_label(style, place);
+            const ImVec2 size{tab_width(style, label) * (top > 0 ? width / places_width(style) : 1), plan.height - top};
+            ImGui::SetCursorPos({std::exchange(left, left + size.x), top});
+            if (tab_button(style, label, size, place.id == screen.place())) actions.emplace_back(ShowPlace{place.id});
+        }
+    }
+    const float right = width - margin - icon_width(style) - (plan.has_buttons ? bar_buttons_width(style) : 0);
+    if (const std::string title = screen.title(); !title.empty()) {
+        title_button(style, title, {left, 0, right - left - margin, plan.row_height}, plan.has_places);
+        if (begin_menu_at_item(style, "###title_popup")) {
+            screen.menu_items(style, context, actions);
+            course_items(style, context, screen, actions);
+            ImGui::EndPopup();
+            pop_popup_style();
+        }
+    }
+    ImGui::SetCursorPos({right, y});
+    if (plan.has_buttons) bar_buttons(style, actions);
+    const auto three_lines = [&](ImDrawList& draw, ImVec2 at) {
+        for (const float line : {-1.0F, 0.0F, 1.0F}) {
+            const float line_y = at.y + line * std::round(style.em * 0.36F);
+            draw.AddLine({at.x - style.em * 0.55F, line_y}, {at.x + style.em * 0.55F, line_y}, to_u32(style.theme.text),
+                         style.em * 0.11F);
+        }
+    };
+    if (bar_button(style, "main_menu", three_lines)) ImGui::OpenPopup("###main_popup");
+    if (!begin_menu_at_item(style, "###main_popup")) return;
+    main_menu_items(style, context, plan, actions);
+    ImGui::EndPopup();
+    pop_popup_style();
+}
+
+} // namespace app

@@ -1,0 +1,24 @@
+// The bar at the top of the window: Back, the places, the title of the screen with its menu, and the main menu.
+#pragma once
+
+#include "app/framework/ui/screen.h"
+
+namespace app {
+
+// If not all parts fit, they go in this order: the name, the buttons, the places. The main menu has the last two.
+struct TopBarPlan {
+    float row_height = 0;
+    float height = 0; // a page in a narrow window has its places in a second row
+    bool has_name = true;
+    bool has_buttons = true; // for language, theme and help
+    bool has_places = true;
+    bool can_go_back = false;
+};
+
+// `is_embedded`: the program is in a frame of another web page.
+TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_back, bool is_embedded);
+// Fills the current ImGui window, which is at the top and has the planned height.
+void top_bar(const Style& style, const PanelContext& context, const Screen& screen, const TopBarPlan& plan,
+             Actions& actions);
+
+} // namespace app

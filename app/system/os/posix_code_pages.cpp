@@ -1,0 +1,23 @@
+// The code pages of system.h for Linux and macOS. The page uses the browser's tables instead of downloading those of
+// iconv.
+#include <iconv.h>
+
+#include "app/system/os/system.h"
+
+namespace app::os {
+
+std::optional<std::string> from_code_page(std::string bytes, int code_page) {
+    iconv_t converter = iconv_open("UTF-8", ("CP" + std::to_string(code_page)).c_str());
+    if (reinterpret_cast<std::intptr_t>(converter) == -1) return std::nullopt;
+    std::string text(3 * bytes.size(), '\0');
+    char* in = bytes.data();
+    char* out = text.data();
+    std::size_t in_left = bytes.size();
+    std::size_t out_left = text.size();
+    iconv(converter, &in, &in_left, &out, &out_left);
+    iconv_close(converter);
+    text.resize(text.size() - out_left);
+    return in_left == 0 ? std::optional(std::move(text)) : std::nullopt;
+}
+
+} // namespace app::os

@@ -1,0 +1,67 @@
+// Reads and writes zip archives with minizip. Nothing is unpacked to disk.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/system/os/system.h"
+
+namespace app {
+
+// What minizip reads and writes: `file` if it is open, otherwise `bytes`.
+struct ZipStream {
+    std::string bytes = {};
+    os::File file = {};
+    std::uint64_t position = 0;
+};
+
+bool has_zip_signature(std::string_view bytes);
+
+class ZipReader {
+  public:
+    struct Entry {
+        std::string name;       // UTF-8, with forward slashes; that of a folder ends in one
+        std::uint64_t size = 0; // unpacked, as the archive declares it
+        std::uint64_t directory_offset = 0;
+        std::uint64_t number = 0;
+    };
+
+    // Stops listing after `max_entries` + 1.
+    ZipReader(ZipStream stream, std::size_t max_entries);
+    ZipReader(const ZipReader&) = delete;
+    ZipReader& operator=(const ZipReader&) = delete;
+    ~ZipReader();
+
+    // If so, entries() has those that could be listed.
+    bool is_damaged() const { return is_damaged_; }
+    const std::vector<Entry>& entries() const { return entries_; }
+    // Returns nullopt if the entry is damaged or encrypted. It allocates the declared size, which the caller must
+    // check.
+    std::optional<std::string> read(const Entry& entry);
+
+  private:
+    ZipStream stream_;
+    void* archive_ = nullptr;
+    std::vector<Entry> entries_;
+    bool is_damaged_ = true;
+};
+
+class ZipWriter {
+  public:
+    ZipWriter();
+    ZipWriter(const ZipWriter&) = delete;
+    ZipWriter& operator=(const ZipWriter&) = delete;
+    ~ZipWriter() { finish(); }
+
+    void add(const std::string& name, std::string_view bytes);
+    // Returns the archive. Nothing may be added afterwards.
+    std::string finish();
+
+  private:
+    ZipStream stream_;
+    void* archive_ = nullptr;
+};
+
+} // namespace app

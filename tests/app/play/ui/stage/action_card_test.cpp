@@ -1,0 +1,114 @@
+// A click on a node, an entry or a message opens a card with the most common actions. An entry's card asks why it is
+// not committed; a message's card can drop it.
+#include <gtest/gtest.h>
+#include <imgui_internal.h>
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <vector>
+
+#include "app/framework/ui/style.h"
+#include "tests/app/interface.h"
+
+namespace {
+
+using app_tests::Interface;
+constexpr sim::Time kMs = sim::kMillisecond;
+
+// The leader has an entry that cannot be committed: a majority is stopped.
+raft::NodeId make_uncommitted_entry(Interface& ui) {
+    ui.pause_at(600 * kMs);
+    const raft::NodeId leader = sim::current_leader(ui.world()).value();
+    for (int i = 1; i <= 3; ++i)
+        ui.session().apply(app::ApplyInputs{sim::Kill{static_cast<raft::NodeId>((leader + i) % 5)}});
+    ui.session().apply(app::ApplyInputs{sim::Request{1, leader, {raft::Op::Set, 7}}});
+    ui.pause_at(700 * kMs);
+    return leader;
+}
+
+TEST(EntryCard, asks_why_the_entry_is_not_committed) {
+    Interface ui;
+    const raft::NodeId leader = make_uncommitted_entry(ui);
+    const render::Target entry = render::EntryTarget{leader, 1};
+    ui.click_at(ui.on_stage(entry));
+    EXPECT_EQ(ui.view_state().selected, entry);
+    ASSERT_TRUE(ui.exists("card.why_1"));
+    ui.click("card.why_1");
+    EXPECT_EQ(ui.view_state().tab, app::Tab::Why);
+    ASSERT_TRUE(ui.view_state().question);
+    EXPECT_TRUE(std::holds_alternative<why::Committed>(*ui.view_state().question));
+    EXPECT_FALSE(ui.exists("card.why_1"));
+}
+
+TEST(MessageCard, pauses_playback_and_drops_one_message) {
+    Interface ui;
+    const sim::InFlight* message = nullptr;
+    for (sim::Time at = 600 * kMs; message == nullptr; at += kMs) {
+        ui.pause_at(at);
+        for (const sim::InFlight* in_flight : ui.world().network.in_flight()) {
+            if (at - in_flight->sent > 4 * kMs) message = in_flight; // far enough from its sender
+        }
+    }
+    const sim::MessageId id = message->id;
+    const std::size_t count = ui.world().network.in_flight_count();
+    ui.apply(app::SetSpeed{0.0001});
+    ui.apply(app::PlayOrPause{});
+    ASSERT_TRUE(ui.session().playing());
+    ui.click_at(ui.on_stage(render::MessageTarget{id}));
+    EXPECT_FALSE(ui.session().playing()) << "it would arrive before the card is read";
+    ASSERT_TRUE(ui.exists("drop_this"));
+    ui.click("drop_this");
+    EXPECT_FALSE(ui.exists("drop_this"));
+    EXPECT_EQ(ui.world().network.find(id), nullptr);
+    EXPECT_EQ(ui.world().network.in_flight_count(), count - 1);
+}
+
+// Returns the distance from the card to the nearest node; negative if the card covers it.
+float card_clearance(Interface& ui) {
+    const ImGuiWindow* card = app_tests::window_of("###card of");
+    if (card == nullptr) return -1;
+    float min_distance = std::numeric_limits<float>::infinity();
+    for (raft::NodeId node = 0; node < ui.world().node_count(); ++node) {
+        const render::Point center = ui.on_stage(render::NodeTarget{node});
+        const float x = std::clamp(center.x, card->Pos.x, card->Pos.x + card->Size.x);
+        const float y = std::clamp(center.y, card->Pos.y, card->Pos.y + card->Size.y);
+        min_distance = std::min(min_distance, std::hypot(center.x - x, center.y - y));
+    }
+    return min_distance - 2 * ImGui::GetStyle().FontSizeBase / 1.21F; // the smallest radius
+}
+
+TEST(Card, covers_no_node) {
+    for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{1600, 1000}}) {
+        Interface ui({.scenario = app_tests::quiet_scenario(), .size = size});
+        const raft::NodeId leader = make_uncommitted_entry(ui);
+        for (raft::NodeId node = 0; node < ui.world().node_count(); ++node) {
+            ui.click_at(ui.on_stage(render::NodeTarget{node}));
+            EXPECT_GT(card_clearance(ui), 0) << "node " << int{node} << ", " << size.x;
+            ui.move_to({5, 5});
+        }
+        ui.click_at(ui.on_stage(render::EntryTarget{leader, 1}));
+        EXPECT_GT(card_clearance(ui), 0) << "entry, " << size.x;
+    }
+}
+
+TEST(Card, card_of_a_message_between_nodes_covers_no_node) {
+    Interface ui({.scenario = app_tests::quiet_scenario(), .size = {1280, 720}});
+    int checked = 0;
+    for (sim::Time at = 600 * kMs; at < 650 * kMs; at += 5 * kMs) {
+        ui.pause_at(at);
+        std::vector<sim::MessageId> midway;
+        for (const sim::InFlight* in_flight : ui.world().network.in_flight())
+            if (at - in_flight->sent > 4 * kMs) midway.push_back(in_flight->id);
+        for (const sim::MessageId id : midway) {
+            ui.click_at(ui.on_stage(render::MessageTarget{id}));
+            if (!ui.exists("drop_this")) continue; // the message is so near a node that the click hits the node
+            EXPECT_GT(card_clearance(ui), 0) << "message " << id << " at " << at;
+            ui.move_to({5, 5});
+            ++checked;
+        }
+    }
+    EXPECT_GT(checked, 3);
+}
+
+} // namespace

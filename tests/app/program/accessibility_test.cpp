@@ -1,0 +1,252 @@
+// What a screen reader gets: every control with a role, a name and its state, the texts, and a way to act.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "app/program/features.h"
+#include "tests/app/interface.h"
+#include "tests/app/practice/practice_helpers.h"
+
+namespace {
+
+using app::AccessibleNode;
+using app_tests::Interface;
+using namespace app_tests::practice_helpers;
+using Kind = app::AccessibleRequest::Kind;
+using Role = AccessibleNode::Role;
+
+std::vector<AccessibleNode> nodes_of(Interface& ui) {
+    ui.run_frames(4);
+    ui.program().accessibility().refresh();
+    ui.run_frames(1);
+    return ui.program().accessibility().nodes();
+}
+
+// Returns the first node of this role whose name contains the words.
+std::optional<AccessibleNode> find_node(Interface& ui, Role role, std::string_view words) {
+    for (const AccessibleNode& node : nodes_of(ui)) {
+        if (node.role == role && node.name.find(words) != std::string::npos) return node;
+    }
+    return std::nullopt;
+}
+
+void request(Interface& ui, Kind kind, Role role, std::string_view words, std::string text = {}) {
+    const auto node = find_node(ui, role, words);
+    ASSERT_TRUE(node) << words;
+    ui.program().accessibility().request({kind, node->key, std::move(text)});
+    ui.run_frames();
+}
+
+void press_button(Interface& ui, std::string_view words) {
+    request(ui, Kind::Press, Role::Button, words);
+}
+
+void expect_named_controls(Interface& ui, const std::string& where) {
+    SCOPED_TRACE(where);
+    const std::vector<AccessibleNode> nodes = nodes_of(ui);
+    EXPECT_TRUE(std::ranges::any_of(nodes, &AccessibleNode::is_control));
+    std::set<ImGuiID> keys;
+    std::string before;
+    for (const AccessibleNode& node : nodes) {
+        EXPECT_FALSE(node.name.empty()) << "after “" << before << "”";
+        EXPECT_TRUE(keys.insert(node.key).second) << node.name;
+        before = node.name;
+    }
+}
+
+class AccessibilityIn : public testing::TestWithParam<const char*> {
+  protected:
+    static app_tests::Setup setup(const std::string& page, bool is_phone) {
+        app_tests::Setup result = is_phone ? phone() : app_tests::Setup{.scenario = app_tests::quiet_scenario()};
+        result.settings.language = GetParam();
+        result.page = page;
+        return result;
+    }
+};
+
+INSTANTIATE_TEST_SUITE_P(Language, AccessibilityIn, testing::Values("en", "zh"),
+                         [](const auto& info) { return std::string(info.param); });
+
+TEST_P(AccessibilityIn, every_control_of_every_screen_and_its_menus_has_a_name) {
+    std::vector<std::string> pages{"topic=elections",  "lesson=walkthrough", "challenge=elect-a-leader",
+                                   "challenge=code-1", "question=electable", "question=reply",
+                                   "lab=failover",     "scenario=story",     "trace=etcd",
+                                   "topic=core",       "exam=practice"};
+    for (const app::Place& place : app::places())
+        pages.push_back("place=" + place.id);
+    for (const bool is_phone : {false, true}) {
+        for (const std::string& page : pages) {
+            Interface ui(setup(page, is_phone));
+            ASSERT_FALSE(ui.view_state().notice && ui.view_state().notice->is_error) << page;
+            expect_named_controls(ui, page);
+            for (const AccessibleNode& node : nodes_of(ui)) {
+                if (node.is_expanded != false) continue;
+                ui.program().accessibility().request({Kind::Press, node.key});
+                expect_named_controls(ui, page + ", " + node.name);
+            }
+        }
+    }
+}
+
+TEST_P(AccessibilityIn, every_control_of_the_exam_has_a_name) {
+    const app_tests::TempFolder folder;
+    store_exam_try(folder, 1);
+    app_tests::Setup exam = setup("exam=practice", false);
+    exam.folder = folder.path();
+    Interface ui(exam);
+    while (ui.exists("practice.next")) {
+        expect_named_controls(ui, ui.program().screen_reader_text());
+        ui.click("practice.next");
+    }
+    expect_named_controls(ui, "overview");
+    ui.click("practice_exam.finish");
+    expect_named_controls(ui, "result");
+}
+
+TEST_P(AccessibilityIn, every_control_of_the_dialogs_panels_and_tools_has_a_name) {
+    Interface ui(setup("", false));
+    ui.pause_at(900 * sim::kMillisecond);
+    ui.apply(app::Select{.target = render::NodeTarget{0}, .opens_card = true});
+    for (int tab = 0; tab < app::kTabCount; ++tab) {
+        ui.apply(app::ShowTab{static_cast<app::Tab>(tab)});
+        expect_named_controls(ui, "tab " + std::to_string(tab));
+    }
+    for (const char* key : {"F6", "Esc", "M"}) {
+        ui.press(key);
+        expect_named_controls(ui, key);
+    }
+    for (int dialog = 1; dialog <= static_cast<int>(app::Dialog::Palette); ++dialog) {
+        ui.apply(app::ShowDialog{static_cast<app::Dialog>(dialog)});
+        expect_named_controls(ui, "dialog " + std::to_string(dialog));
+        ui.apply(app::ShowDialog{app::Dialog::None});
+    }
+    using enum app::PracticePage;
+    for (const app::PracticePage page : {Logs, NewAssignment, NewChallenge, Marks}) {
+        ui.apply(app::ShowPractice{page});
+        expect_named_controls(ui, "practice page " + std::to_string(static_cast<int>(page)));
+    }
+    ui.apply(app::OpenLink{"#lab=failover&trials=5"});
+    expect_named_controls(ui, "the result of an experiment");
+    ASSERT_TRUE(find_node(ui, Role::Slider, ""));
+}
+
+TEST(Accessibility, a_card_that_is_scrolled_out_of_view_can_be_pressed) {
+    Interface ui({.size = {800, 400}, .page = "topic=elections"});
+    EXPECT_TRUE(find_node(ui, Role::Title, ui.program().catalog().get("topic.elections")));
+    EXPECT_TRUE(find_node(ui, Role::Heading, ""));
+    const std::vector<AccessibleNode> nodes = nodes_of(ui);
+    const auto card =
+        std::ranges::find_if(nodes, [](const auto& node) { return node.is_control() && node.rect.y > 400; });
+    ASSERT_NE(card, nodes.end());
+    ui.program().accessibility().request({Kind::Press, card->key});
+    ui.run_frames();
+    EXPECT_NE(ui.program().screen().item(), nullptr);
+}
+
+TEST(Accessibility, a_dialog_hides_the_controls_under_it) {
+    Interface ui({.page = "place=teach"});
+    const auto covered = find_node(ui, Role::Button, "Practice");
+    ASSERT_TRUE(covered);
+    ui.apply(app::ShowDialog{app::Dialog::Help});
+    for (const AccessibleNode& node : nodes_of(ui))
+        EXPECT_EQ(node.area, AccessibleNode::Area::Dialog) << node.name;
+    ui.program().accessibility().request({Kind::Press, covered->key});
+    press_button(ui, "Close");
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.program().screen().place(), "teach");
+}
+
+TEST(Accessibility, a_disabled_control_says_so_and_does_nothing) {
+    Interface ui({.page = "question=safe"});
+    EXPECT_TRUE(find_node(ui, Role::Button, "Next").value().is_disabled);
+    const std::string question = ui.program().screen_reader_text();
+    press_button(ui, "Next");
+    EXPECT_EQ(ui.program().screen_reader_text(), question);
+}
+
+TEST(Accessibility, the_text_and_buttons_of_a_lesson_keep_their_keys_from_step_to_step) {
+    Interface ui({.lesson = "walkthrough"});
+    const auto text = find_node(ui, Role::Text, "one computer");
+    const auto button = find_node(ui, Role::Button, "Continue");
+    ASSERT_TRUE(text && button);
+    press_button(ui, "Continue");
+    ASSERT_EQ(ui.program().lesson()->step(), 1U);
+    const std::vector<AccessibleNode> nodes = nodes_of(ui);
+    const auto next_text = std::ranges::find(nodes, text->key, &AccessibleNode::key);
+    ASSERT_NE(next_text, nodes.end());
+    EXPECT_NE(next_text->name, text->name);
+    EXPECT_NE(std::ranges::find(nodes, button->key, &AccessibleNode::key), nodes.end());
+}
+
+TEST(Accessibility, a_question_begins_with_its_title_and_has_its_logs_in_words) {
+    Interface ui({.page = "question=electable"});
+    const std::vector<AccessibleNode> nodes = nodes_of(ui);
+    EXPECT_EQ(nodes.at(0).role, Role::Title);
+    for (const render::TermTable::Row& row : quiz_of(ui).table().rows) {
+        std::string log(1, raft::name_of(row.node));
+        for (const raft::Term term : row.terms)
+            log += " " + std::to_string(term);
+        EXPECT_TRUE(find_node(ui, Role::Picture, log + ".")) << log;
+    }
+}
+
+TEST(Accessibility, the_code_of_a_challenge_can_be_chosen_and_then_read) {
+    Interface ui({.page = "challenge=code-1"});
+    press_button(ui, "currentTerm, role = m.term, follower");
+    EXPECT_TRUE(find_node(ui, Role::Code, "currentTerm, role = m.term, follower").value().is_current);
+    EXPECT_FALSE(find_node(ui, Role::Code, "return yes").value().is_current);
+}
+
+TEST(Accessibility, a_node_has_its_facts_and_opens_its_menu) {
+    Interface ui({.scenario = app_tests::quiet_scenario(), .at = 600 * sim::kMillisecond});
+    EXPECT_NE(find_node(ui, Role::Button, "Node A").value().description.find("term"), std::string::npos);
+    press_button(ui, "Node A");
+    press_button(ui, "Kill");
+    EXPECT_FALSE(ui.world().servers[0].up);
+}
+
+TEST(Accessibility, a_menu_button_opens_and_closes_its_menu) {
+    Interface ui({.page = "place=teach"});
+    for (const bool is_open : {true, false}) {
+        press_button(ui, "Menu");
+        EXPECT_EQ(find_node(ui, Role::Button, "Menu").value().is_expanded, is_open);
+    }
+}
+
+TEST(Accessibility, a_field_can_be_filled_and_emptied) {
+    Interface ui({.page = "place=practice"});
+    ui.apply(app::ShowPractice{app::PracticePage::Logs});
+    for (const std::string text : {"1 1 2\n1 1\n1 3", ""}) {
+        request(ui, Kind::Fill, Role::TextArea, "Logs", text);
+        EXPECT_EQ(practice_of(ui).logs().text(), text);
+        EXPECT_EQ(find_node(ui, Role::TextArea, "Logs").value().value, text);
+    }
+}
+
+TEST(Accessibility, a_slider_can_be_moved) {
+    Interface ui({.page = "lab=failover"});
+    ui.apply(app::OpenLink{"#lab=failover&trials=5"});
+    const AccessibleNode before = find_node(ui, Role::Slider, "").value();
+    request(ui, Kind::Increase, Role::Slider, before.name);
+    EXPECT_NE(find_node(ui, Role::Slider, before.name).value().value, before.value);
+}
+
+TEST(ReadingPage, is_offered_in_the_first_step_on_a_phone) {
+    app_tests::Setup setup = phone();
+    setup.lesson = "walkthrough";
+    Interface ui(setup);
+    ui.click("lesson_read");
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+}
+
+TEST(ReadingPage, is_saved_in_the_language_of_the_lesson) {
+    Interface ui({.settings = {.language = "zh"}, .lesson = "vote-refused"});
+    const std::filesystem::path path = ui.folder() / "lesson.html";
+    save_as(ui, "lesson_read", path);
+    const std::string page = app_tests::read_text_file(path);
+    EXPECT_NE(page.find("<html lang=\"zh\">"), std::string::npos);
+    EXPECT_NE(page.find("<figure id=\"" + ui.program().lesson()->content().id), std::string::npos);
+}
+
+} // namespace

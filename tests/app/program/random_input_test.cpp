@@ -1,0 +1,121 @@
+// Random keys and clicks: no assertion fails, and the run stays valid.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+#include <random>
+
+#include "app/play/commands/command_table.h"
+#include "tests/app/interface.h"
+
+namespace {
+
+using app_tests::Interface;
+
+constexpr std::string_view kCharacters = "123456789[]=?";
+
+class Monkey {
+  public:
+    Monkey(unsigned seed, Interface& ui) : random_(seed), ui_(ui) {}
+
+    void random_input() {
+        if (ui_.program().is_on_page() && random_below(8) == 0) ui_.apply(app::ShowRun{}); // most input is for the run
+        switch (random_below(12)) {
+            case 0:
+            case 1: return press_some_key();
+            case 2: return ui_.type(kCharacters.substr(random_below(kCharacters.size()), 1));
+            case 3: return ui_.click_at(random_point(), ImGuiMouseButton_Right);
+            case 4: return ui_.click_at(random_point(), ImGuiMouseButton_Left, 2);
+            case 5: return ui_.drag(random_point(), random_point());
+            case 6: return ui_.wheel(random_point(), random_below(2) == 0 ? 1.0F : -1.0F);
+            case 7: return ui_.click_at(random_target());
+            case 8: return ui_.click_at(random_target(), ImGuiMouseButton_Right);
+            default: return ui_.click_at(random_point());
+        }
+    }
+
+  private:
+    void press_some_key() {
+        const app::CommandInfo& command = app::all_commands()[random_below(app::all_commands().size())];
+        const std::string_view key = command.keys[random_below(2)];
+        ui_.press(key.empty() || command.command == app::Command::Quit ? "Esc" : key);
+    }
+
+    std::size_t random_below(std::size_t end) { return random_() % end; }
+
+    render::Point random_point() {
+        const ImVec2 size = ImGui::GetIO().DisplaySize;
+        return {static_cast<float>(random_below(static_cast<std::size_t>(size.x))),
+                static_cast<float>(random_below(static_cast<std::size_t>(size.y)))};
+    }
+
+    render::Point random_target() {
+        const auto& memory = ui_.program().memory();
+        if (memory.stage.hits.empty()) return random_point();
+        return ui_.on_stage(memory.stage.hits[random_below(memory.stage.hits.size())].target);
+    }
+
+    std::mt19937 random_;
+    Interface& ui_;
+};
+
+void expect_valid_run(Interface& ui) {
+    const sim::Time now = ui.session().now();
+    ASSERT_GE(now, 0);
+    ASSERT_EQ(ui.world().now, now);
+    const auto inputs = app_tests::inputs_of(ui.session());
+    ASSERT_TRUE(std::ranges::is_sorted(inputs, {}, &sim::TimedInput::at));
+    const auto written = file::write_scenario(ui.session().scenario());
+    const auto read = file::read_scenario(written);
+    ASSERT_TRUE(std::holds_alternative<file::Scenario>(read)) << written;
+    EXPECT_EQ(file::current_inputs(std::get<file::Scenario>(read)), inputs);
+    EXPECT_EQ(file::write_scenario(std::get<file::Scenario>(read)), written) << "including every branch";
+    history::Run replayed(ui.session().run().config(), inputs);
+    EXPECT_EQ(sim::digest(replayed.at(now)), sim::digest(ui.world()));
+}
+
+class RandomInput : public testing::TestWithParam<unsigned> {};
+
+TEST_P(RandomInput, leaves_the_run_valid) {
+    constexpr std::array kNodes{5, 1, 3, 9};
+    const unsigned seed = GetParam();
+    Interface ui({.scenario = app_tests::quiet_scenario(kNodes[seed % kNodes.size()]), .size = {1280, 720}});
+    Monkey monkey(seed, ui);
+    for (int i = 0; i < 600; ++i) {
+        // The file dialogs have their own tests, and a very long run would take too long to check.
+        if (ui.view_state().dialog != app::Dialog::None) ui.program().apply(app::ShowDialog{});
+        if (ui.session().now() > 30 * sim::kSecond) ui.program().apply(app::GoToStart{});
+        monkey.random_input();
+        if (HasFatalFailure()) return;
+    }
+    expect_valid_run(ui);
+}
+
+TEST_P(RandomInput, leaves_the_lesson_valid) {
+    constexpr std::array kLessons{"walkthrough", "log-repair", "old-term-commit", "nine-nodes"};
+    const unsigned seed = GetParam();
+    Interface ui({.scenario = {}, .size = {1280, 720}, .lesson = kLessons[seed % kLessons.size()]});
+    ui.program().apply(app::GoToStep{seed * 9});
+    Monkey monkey(seed, ui);
+    for (int i = 0; i < 400; ++i) {
+        if (ui.view_state().dialog != app::Dialog::None) ui.program().apply(app::ShowDialog{});
+        if (ui.session().now() > 30 * sim::kSecond) ui.program().apply(app::ReturnToLesson{});
+        if (ui.session().now() > 30 * sim::kSecond) ui.program().apply(app::GoToStart{});
+        monkey.random_input();
+        if (HasFatalFailure()) return;
+    }
+    expect_valid_run(ui);
+    const app::LessonPlayer* lesson = ui.program().lesson();
+    if (lesson == nullptr) return; // the random input left the lesson
+    ui.program().apply(app::ShowRun{});
+    ui.program().apply(app::ReturnToLesson{});
+    const lesson::CompiledStep& step = lesson->compiled_step();
+    EXPECT_GE(ui.session().now(), step.start);
+    EXPECT_LE(ui.session().now(), step.end);
+    history::Run run = lesson->lesson().episodes[step.episode].run();
+    EXPECT_EQ(sim::digest(run.at(ui.session().now())), sim::digest(ui.session().world()));
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, RandomInput, testing::Range(1U, 9U));
+
+} // namespace
