@@ -36,14 +36,14 @@ int check_files(const CheckOptions& options) {
     int code = kExitSuccess;
     for (std::size_t i = 0; i < scenarios.size(); ++i) {
         sim::StepChecks steps;
-        const sim::Time until = raftarium::detail::end_of(scenarios[i]);
+        const sim::Time until = raftarium::end_of(scenarios[i]);
         EventLimit limit(options.files[i] + ": until", options.max_events);
         const auto watch = [&](const sim::Cursor& cursor, const sim::InputSequence& inputs) {
             limit.check(cursor, inputs, until);
             show_playing(cursor.now(), until);
             return true;
         };
-        const auto run = raftarium::detail::run_checked(scenarios[i], until, sim::Listener().with(&steps), watch);
+        const auto run = raftarium::run_checked(scenarios[i], until, sim::Listener().with(&steps), watch);
         text += fmt::format("{}: {}\n", file::printable(options.files[i], 200), describe(run));
         if (failure_of(run)) code = kExitCheckFailed;
     }

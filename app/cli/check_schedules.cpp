@@ -34,8 +34,8 @@ int report_failure(const check::ScheduleSearch::Failure& failure, const std::opt
     const raft::Options& options = shrunk.schedule.config.options;
     std::string report =
         fmt::format("schedule with seed {}: violated: {}\nminimized: {} nodes, {} inputs, violated: {}\n", failure.seed,
-                    raftarium::detail::describe(failure.finding), options.nodes, shrunk.schedule.inputs.size(),
-                    raftarium::detail::describe(shrunk.finding));
+                    raftarium::describe(failure.finding), options.nodes, shrunk.schedule.inputs.size(),
+                    raftarium::describe(shrunk.finding));
     if (!failure.schedule.config.options.disabled_rules.empty()) {
         report += options.disabled_rules.empty() ? "it also fails with all rules enabled\n"
                                                  : "it passes with all rules enabled\n";

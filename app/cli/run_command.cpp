@@ -22,7 +22,7 @@
 namespace app {
 namespace {
 
-using raftarium::detail::CheckedRun;
+using raftarium::CheckedRun;
 
 struct RunOptions {
     std::string file;
@@ -115,8 +115,8 @@ std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scen
         text += fmt::format("{}  {}{}{}\n", raft::name_of(server.node.id), state_text(server, checked_run.world),
                             original.empty() ? "" : "  = ", original);
     }
-    if (checked_run.differs_at) text += raftarium::detail::describe_difference(*checked_run.differs_at) + '\n';
-    return text + raftarium::detail::describe(checked_run.verdict) + '\n';
+    if (checked_run.differs_at) text += raftarium::describe_difference(*checked_run.differs_at) + '\n';
+    return text + raftarium::describe(checked_run.verdict) + '\n';
 }
 
 // Flushes all files to disk before any of them is moved to its final name.
@@ -166,8 +166,8 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
         return std::ranges::none_of(outputs, [](const Output* output) { return output->file.failed(); });
     };
     const bool needs_events = events || shiviz;
-    const CheckedRun checked_run = raftarium::detail::run_checked(
-        scenario, until, needs_events ? sim::Listener(write) : sim::Listener(), should_continue);
+    const CheckedRun checked_run =
+        raftarium::run_checked(scenario, until, needs_events ? sim::Listener(write) : sim::Listener(), should_continue);
 
     if (shows_progress) show_progress("writing");
     const std::string final_state = state ? state_json_of(checked_run) : "";

@@ -9,7 +9,7 @@
 namespace app {
 namespace {
 
-using practice::detail::folded_name;
+using practice::folded_name;
 
 constexpr std::string_view kDigits = "0123456789";
 
@@ -92,7 +92,7 @@ std::set<std::string> trusted_folders(std::span<const MarkRow> rows, const std::
     std::map<std::string, std::string> names;
     for (const MarkRow& row : rows) {
         const auto is_typed = [&](const std::string& text) {
-            return row.has_hand_in() && !text.empty() && practice::detail::names_agree(row.hand_in.student, text);
+            return row.has_hand_in() && !text.empty() && practice::names_agree(row.hand_in.student, text);
         };
         for (const auto& [account, folder] : guesses_for(row)) {
             const std::string key = account.platform + std::string(folder);

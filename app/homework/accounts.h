@@ -8,10 +8,10 @@
 
 namespace app {
 
-using practice::detail::Account;
-using MarkRow = practice::detail::Row;
-using MarkStatus = practice::detail::Status;
-using MarkFlag = practice::detail::Flag;
+using practice::Account;
+using MarkRow = practice::HandInRow;
+using MarkStatus = practice::HandInStatus;
+using MarkFlag = practice::HandInFlag;
 
 // Maps the path of a folder to the students who have submitted it.
 using Submitters = std::map<std::string, std::vector<Account>, std::less<>>;

@@ -9,7 +9,7 @@
 namespace app {
 namespace {
 
-using practice::detail::add_rows;
+using practice::add_rows;
 
 // docs/homework.md states these limits.
 constexpr std::size_t kMaxFiles = 200'000;

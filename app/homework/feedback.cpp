@@ -29,7 +29,7 @@ ol { columns: 18em; font-size: .9em; }
 )";
 
 std::string class_of(TaskOutcome outcome) {
-    return std::string(practice::detail::kOutcomeNames[static_cast<std::size_t>(outcome)]);
+    return std::string(practice::kTaskOutcomeNames[static_cast<std::size_t>(outcome)]);
 }
 
 std::string reviewed_question_html(const TaskReview::Question& question, const render::Catalog& catalog) {
@@ -95,8 +95,8 @@ ExportedText feedback_page(const Marking& marking, std::size_t student, const La
                     escape_xml((file.empty() ? "" : file + ": ") + status_text(*row, language.catalog)) + "</p>\n";
         }
         if (const std::optional<int> total = total_points(assignment, *row)) {
-            body += paragraph_html(
-                "**" + score_text(*total, practice::detail::max_points(assignment), language.catalog) + "**");
+            body +=
+                paragraph_html("**" + score_text(*total, practice::max_points(assignment), language.catalog) + "**");
         }
         for (std::size_t task = 0; task < row->tasks.size(); ++task)
             body += reviewed_task_html(assignment, *row, task, language);

@@ -10,7 +10,7 @@
 namespace app {
 namespace {
 
-using practice::detail::folded_name;
+using practice::folded_name;
 
 std::optional<std::size_t> column_named(const Sheet& sheet, std::initializer_list<std::string_view> names) {
     const std::vector<std::string>& header = sheet.records.front().cells;

@@ -116,10 +116,10 @@ void Marking::compare() {
     }
     results_.attention_first = by_urgency(rows);
     for (std::size_t task = 0; task < assignment_->exercises.size(); ++task)
-        results_.tasks.push_back(practice::detail::summarize_task(rows, task));
-    const double maximum = practice::detail::max_points(*assignment_);
+        results_.tasks.push_back(practice::summarize_task(rows, task));
+    const double maximum = practice::max_points(*assignment_);
     for (std::size_t student = 0; can_fill_gradebook() && maximum > 0 && student < students.size(); ++student) {
-        const MarkRow* row = practice::detail::deciding_row(*assignment_, rows_of(student));
+        const MarkRow* row = practice::deciding_row(*assignment_, rows_of(student));
         if (row != nullptr && !row->flags.contains(MarkFlag::NotListed))
             results_.grades[row->account.id] = *total_points(*assignment_, *row) / maximum;
     }
@@ -143,7 +143,7 @@ std::string Marking::column() const {
 
 std::string Marking::filled_gradebook(std::string_view language) const {
     const std::string header = column().empty() ? lesson::strip_markup(assignment_->title.in(language)) : column();
-    return gradebook()->filled(results_.grades, header, practice::detail::max_points(*assignment_));
+    return gradebook()->filled(results_.grades, header, practice::max_points(*assignment_));
 }
 
 } // namespace app

@@ -33,12 +33,12 @@ class Marking {
 
     // The results are empty while it is busy, and without an assignment.
     struct Results {
-        std::vector<MarkRow> rows;                        // sorted by student
-        std::vector<std::vector<std::size_t>> students;   // the rows of each known student
-        std::vector<practice::detail::TaskSummary> tasks; // by exercise
-        std::map<std::string, double> grades;             // for Gradebook::filled
-        std::vector<std::size_t> attention_first;         // all rows; missing students follow the other cases
-        std::size_t attention_count = 0;                  // of rows
+        std::vector<MarkRow> rows;                      // sorted by student
+        std::vector<std::vector<std::size_t>> students; // the rows of each known student
+        std::vector<practice::TaskSummary> tasks;       // by exercise
+        std::map<std::string, double> grades;           // for Gradebook::filled
+        std::vector<std::size_t> attention_first;       // all rows; missing students follow the other cases
+        std::size_t attention_count = 0;                // of rows
     };
     const Results& results() const { return results_; }
     const std::vector<MarkRow>& rows() const { return results_.rows; }

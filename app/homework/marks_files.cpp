@@ -24,7 +24,7 @@ Json points_json(std::optional<int> hundredths) {
 Json row_json(const practice::Assignment& assignment, const MarkRow& row) {
     Json object{{"student", row.student().empty() ? Json() : Json(row.student())},
                 {"file", row.file},
-                {"status", practice::detail::kStatusNames[static_cast<std::size_t>(row.status)]},
+                {"status", practice::kHandInStatusNames[static_cast<std::size_t>(row.status)]},
                 {"tasks", nullptr},
                 {"total", points_json(total_points(assignment, row))}};
     for (std::size_t i = 0; i < row.tasks.size(); ++i) {
@@ -37,7 +37,7 @@ Json row_json(const practice::Assignment& assignment, const MarkRow& row) {
     if (row.has_hand_in() && row.hand_in.student != row.student()) object["typed"] = row.hand_in.student;
     if (row.line > 0) object["line"] = row.line;
     for (const MarkFlag flag : row.flags)
-        object["flags"].push_back(practice::detail::kFlagNames[static_cast<std::size_t>(flag)]);
+        object["flags"].push_back(practice::kHandInFlagNames[static_cast<std::size_t>(flag)]);
     return object;
 }
 
@@ -86,7 +86,7 @@ std::string gradescope_results(const Marking& marking, const Language& language)
     std::vector<const MarkRow*> rows;
     for (const MarkRow& row : marking.rows())
         rows.push_back(&row);
-    const MarkRow* marked = practice::detail::deciding_row(assignment, rows);
+    const MarkRow* marked = practice::deciding_row(assignment, rows);
     // Gradescope needs a score, so a changed task counts as 0 there, and the output says so.
     const auto outdated = std::ranges::find(rows, MarkStatus::TaskChanged, &MarkRow::status);
     const bool is_outdated = marked == nullptr && outdated != rows.end();

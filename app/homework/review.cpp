@@ -13,17 +13,17 @@
 namespace app {
 namespace {
 
-using practice::detail::WrongAnswer;
+using practice::WrongAnswer;
 using render::Catalog;
 
 constexpr std::size_t kMaxShownBytes = 300;
 
 std::string status_key(MarkStatus status) {
-    return "marks." + std::string(practice::detail::kStatusNames[static_cast<std::size_t>(status)]);
+    return "marks." + std::string(practice::kHandInStatusNames[static_cast<std::size_t>(status)]);
 }
 
 std::string status_key(MarkFlag flag) {
-    return "marks." + std::string(practice::detail::kFlagNames[static_cast<std::size_t>(flag)]);
+    return "marks." + std::string(practice::kHandInFlagNames[static_cast<std::size_t>(flag)]);
 }
 
 void review_questions(std::span<const practice::Quiz> quizzes, const practice::Answer& answer, const Catalog& catalog,
@@ -93,11 +93,10 @@ std::string score_text(int hundredths, int max_hundredths, const Catalog& catalo
 }
 
 std::string_view outcome_text(TaskOutcome outcome, const Catalog& catalog) {
-    return catalog.get("review.outcome_" +
-                       std::string(practice::detail::kOutcomeNames[static_cast<std::size_t>(outcome)]));
+    return catalog.get("review.outcome_" + std::string(practice::kTaskOutcomeNames[static_cast<std::size_t>(outcome)]));
 }
 
-std::string task_result_text(const practice::Exercise& exercise, const practice::detail::TaskMark& mark,
+std::string task_result_text(const practice::Exercise& exercise, const practice::TaskMark& mark,
                              const Catalog& catalog) {
     std::string outcome(outcome_text(mark.outcome, catalog));
     if (mark.outcome == TaskOutcome::Changed || exercise.points == 0) return outcome;
@@ -122,7 +121,7 @@ std::string numbered_title(const practice::Assignment& assignment, std::size_t t
 
 std::string row_title(const MarkRow& row) {
     std::string title = row.student().empty() ? row.place() : row.student();
-    if (!practice::detail::names_agree(title, row.account.name)) title += " · " + row.account.name;
+    if (!practice::names_agree(title, row.account.name)) title += " · " + row.account.name;
     return file::printable(title, kMaxShownBytes);
 }
 
@@ -162,7 +161,7 @@ std::string verdict_text(const std::string& given, const std::string& right, con
 }
 
 AnswerReview review_answer(const practice::Quiz& quiz, const std::string& given, const Catalog& catalog) {
-    const bool is_offered = practice::detail::is_offered(quiz, given);
+    const bool is_offered = practice::is_offered(quiz, given);
     const std::string shown = is_offered ? choice_text(quiz, given, catalog) : given.empty() ? "" : "?";
     return {given.empty()           ? TaskOutcome::Unanswered
             : given == quiz.correct ? TaskOutcome::Right

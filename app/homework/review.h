@@ -6,7 +6,7 @@
 
 namespace app {
 
-using practice::detail::TaskOutcome;
+using practice::TaskOutcome;
 
 // "0.5" for 50.
 std::string points_text(int hundredths);
@@ -14,9 +14,9 @@ std::string points_text(int hundredths);
 std::string score_text(int hundredths, int max_hundredths, const render::Catalog& catalog);
 std::string_view outcome_text(TaskOutcome outcome, const render::Catalog& catalog);
 // "partly right · 0.5 / 1".
-std::string task_result_text(const practice::Exercise& exercise, const practice::detail::TaskMark& mark,
+std::string task_result_text(const practice::Exercise& exercise, const practice::TaskMark& mark,
                              const render::Catalog& catalog);
-std::string wrong_answer_text(const practice::detail::WrongAnswer& wrong, const render::Catalog& catalog);
+std::string wrong_answer_text(const practice::WrongAnswer& wrong, const render::Catalog& catalog);
 // "3. Who can be elected?"
 std::string numbered_title(const practice::Assignment& assignment, std::size_t task, const Language& language);
 

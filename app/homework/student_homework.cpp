@@ -88,8 +88,7 @@ std::optional<FileProblem> Practice::resume(const practice::HandIn& hand_in) {
     practice::Answers added;
     for (const practice::Exercise& exercise : assignment_->exercises) {
         const auto answer = hand_in.answers.find(exercise.id);
-        if (answer == hand_in.answers.end() || !practice::detail::had_exercise(*assignment_, hand_in, exercise))
-            continue;
+        if (answer == hand_in.answers.end() || !practice::had_exercise(*assignment_, hand_in, exercise)) continue;
         if (!own.contains(exercise.id) || own.at(exercise.id).empty()) {
             added.insert(*answer);
         } else if (own.at(exercise.id) != answer->second) {

@@ -144,7 +144,7 @@ void ChallengePlayer::play(const PlayerMove& move) {
               .dead_end = turns_.back().dead_end};
     turn.attempt.play(turn.move);
     turn.menu = move_menu(turn.attempt, turns_.back().menu);
-    if (!turn.dead_end && !is_homework_) turn.dead_end = practice::detail::evident_dead_end(turn.attempt);
+    if (!turn.dead_end && !is_homework_) turn.dead_end = practice::evident_dead_end(turn.attempt);
     turns_.push_back(std::move(turn));
 }
 
@@ -267,7 +267,7 @@ void ChallengePlayer::update() {
             in_all_languages(*languages_, [&](const Catalog& catalog) { return breakage_text(breakage, catalog); });
     }
     if (is_homework_ || turns_.back().dead_end) return;
-    if (auto request = practice::detail::dead_end_request(attempt()))
+    if (auto request = practice::dead_end_request(attempt()))
         search_.emplace(std::move(*request), LiveSearch::kFramesForHint);
 }
 
@@ -309,7 +309,7 @@ void ChallengePlayer::continue_search() {
     const std::optional<explore::Finding>& finding = search_->explorer().finding();
     if (hint_ != Hint::Searching) {
         if (search_->explorer().status() == explore::Explorer::Status::Proved) {
-            turns_.back().dead_end = practice::detail::DeadEnd{};
+            turns_.back().dead_end = practice::DeadEnd{};
             hint_ = Hint::None; // the idea would hide the announcement
         }
         if (finding || search_->explorer().proof_gap() || !search_->is_running()) search_.reset();

@@ -34,7 +34,7 @@ class ChallengePlayer {
         bool is_crux = false;
         bool is_reply = false; // the same click has delivered its request
         std::optional<bool> was_predicted_right = {};
-        std::optional<practice::detail::DeadEnd> dead_end = {};
+        std::optional<practice::DeadEnd> dead_end = {};
     };
 
     // A delivery that waits until the student has predicted its effect.

@@ -184,7 +184,7 @@ MoveReason move_reason(const history::History& history, sim::Time at, std::span<
     return {text, text};
 }
 
-std::string dead_end_text(const practice::detail::DeadEnd& dead_end, const Catalog& catalog) {
+std::string dead_end_text(const practice::DeadEnd& dead_end, const Catalog& catalog) {
     // In the order of DeadEnd::Kind.
     constexpr std::array kKeys{"move.dead_term",     "move.dead_entry",        "practice.dead_event",
                                "practice.dead_logs", "practice.dead_searched", "move.dead_vote"};

@@ -31,6 +31,6 @@ struct MoveReason {
 MoveReason move_reason(const history::History& history, sim::Time at, std::span<const history::JudgedStep> steps,
                        const render::Catalog& catalog);
 
-std::string dead_end_text(const practice::detail::DeadEnd& dead_end, const render::Catalog& catalog);
+std::string dead_end_text(const practice::DeadEnd& dead_end, const render::Catalog& catalog);
 
 } // namespace app

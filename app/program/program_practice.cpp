@@ -184,7 +184,7 @@ bool Program::open_hand_ins(std::span<const std::string> paths) {
 
 void Program::paste_hand_ins(std::string_view text) {
     Download pasted;
-    practice::detail::add_rows(
+    practice::add_rows(
         {.file = std::string(catalog().get("marks.pasted")), .path = std::to_string(practice::hash_of_text(0, text))},
         text, pasted.rows);
     lone_hand_in_ = lone_hand_in(pasted);

@@ -31,7 +31,7 @@ std::string decoded_csv(const std::string& bytes) {
                                                                                  {"1253", 1253},
                                                                                  {"Big5", 950},
                                                                                  {"Shift-JIS", 932}});
-    const std::string likely = file::detail::guess_encodings(bytes);
+    const std::string likely = file::guess_encodings(bytes);
     for (const auto& [name, code_page] : kCodePages) {
         if (!likely.empty() && likely.find(name) == std::string::npos) continue;
         if (auto text = os::from_code_page(bytes, code_page)) return std::move(*text);
@@ -105,7 +105,7 @@ std::string unescaped(std::string_view xml) {
     constexpr std::string_view kCarriageReturn = "_x000D_";
     std::string text;
     while (!xml.empty()) {
-        raft::Character next = file::detail::first_entity(xml);
+        raft::Character next = file::first_entity(xml);
         if (xml.starts_with(kCarriageReturn)) next = {'\r', kCarriageReturn.size()};
         if (next.bytes == 0) next = raft::first_character(xml);
         raft::append_character(text, next.code);

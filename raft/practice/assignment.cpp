@@ -157,7 +157,7 @@ std::string normalized_student(std::string_view name) {
 }
 
 std::string variant_name(const Assignment& assignment, std::string_view student) {
-    return assignment.settings.id.empty() ? normalized_student(student) : detail::folded_name(student);
+    return assignment.settings.id.empty() ? normalized_student(student) : folded_name(student);
 }
 
 std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student) {
@@ -178,8 +178,8 @@ std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exerc
 }
 
 Mark mark(const Assignment& assignment, const Exercise& exercise, std::string_view student, const Answer& answer) {
-    const detail::TaskMark result = detail::mark_task(assignment, exercise, student, answer);
-    return {result.score, result.outcome == detail::TaskOutcome::Illegal, result.move_count};
+    const TaskMark result = mark_task(assignment, exercise, student, answer);
+    return {result.score, result.outcome == TaskOutcome::Illegal, result.move_count};
 }
 
 RAFTARIUM_ABI_END

@@ -7,7 +7,7 @@
 
 #include "raft/practice/student_names.h"
 
-namespace practice::detail {
+namespace practice {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
@@ -25,41 +25,42 @@ bool may_differ_only_in_title(const Assignment& assignment, const HandIn& hand_i
 }
 
 // The same for hand-ins with the same name and answers.
-std::string contents_of(const Row& row) {
+std::string contents_of(const HandInRow& row) {
     return write_hand_in({normalized_student(row.hand_in.student), "", row.hand_in.answers, row.hand_in.digests});
 }
 
 // Calls `visit` with the rows that have points, grouped by a key.
-void for_each_group(std::vector<Row>& rows, std::string (*key_of)(const Row&), void (*visit)(std::span<Row* const>)) {
-    std::map<std::string, std::vector<Row*>> groups;
-    for (Row& row : rows) {
+void for_each_group(std::vector<HandInRow>& rows, std::string (*key_of)(const HandInRow&),
+                    void (*visit)(std::span<HandInRow* const>)) {
+    std::map<std::string, std::vector<HandInRow*>> groups;
+    for (HandInRow& row : rows) {
         if (!row.tasks.empty()) groups[key_of(row)].push_back(&row);
     }
     for (const auto& [key, group] : groups)
         visit(group);
 }
 
-void compare_own_rows(std::span<Row* const> rows) {
+void compare_own_rows(std::span<HandInRow* const> rows) {
     std::set<std::string> seen;
-    for (Row* row : rows) {
+    for (HandInRow* row : rows) {
         if (seen.insert(contents_of(*row)).second) continue;
-        row->status = Status::Duplicate;
+        row->status = HandInStatus::Duplicate;
         row->tasks.clear();
     }
-    for (Row* row : rows) {
-        if (row->status == Status::Marked && seen.size() > 1) row->status = Status::Resubmitted;
+    for (HandInRow* row : rows) {
+        if (row->status == HandInStatus::Marked && seen.size() > 1) row->status = HandInStatus::Resubmitted;
     }
 }
 
-template <Flag kFlag>
-void flag_if_several_students(std::span<Row* const> rows) {
-    const Row& first = *rows.front();
-    const auto is_of_another = [&](const Row* row) {
+template <HandInFlag kFlag>
+void flag_if_several_students(std::span<HandInRow* const> rows) {
+    const HandInRow& first = *rows.front();
+    const auto is_of_another = [&](const HandInRow* row) {
         return row->identity() != first.identity() && !(row->is_group && row->path == first.path);
     };
     const auto other = std::ranges::find_if(rows, is_of_another);
     if (other == rows.end()) return;
-    for (Row* row : rows) {
+    for (HandInRow* row : rows) {
         if (!row->other_file.empty()) continue;
         row->flags.insert(kFlag);
         row->other_file = (is_of_another(row) ? first : **other).place();
@@ -67,20 +68,20 @@ void flag_if_several_students(std::span<Row* const> rows) {
 }
 
 // Beside an account's hand-in, a covering note or a second copy needs no row. Each response to a form keeps its own.
-std::vector<Row*> rows_to_keep(std::vector<Row>& rows) {
-    const auto is_optional = [](const Row& row) {
+std::vector<HandInRow*> rows_to_keep(std::vector<HandInRow>& rows) {
+    const auto is_optional = [](const HandInRow& row) {
         return !row.account.id.empty() && row.line == 0 &&
-               (row.status == Status::NoAnswers || row.status == Status::Duplicate);
+               (row.status == HandInStatus::NoAnswers || row.status == HandInStatus::Duplicate);
     };
-    std::vector<Row*> kept;
+    std::vector<HandInRow*> kept;
     std::set<std::string> students;
-    for (Row& row : rows) {
+    for (HandInRow& row : rows) {
         if (is_optional(row) || row.is_folder) continue;
         kept.push_back(&row);
         students.insert(row.identity());
     }
     for (const bool is_folder : {false, true}) {
-        for (Row& row : rows) {
+        for (HandInRow& row : rows) {
             if (row.is_folder == is_folder && is_optional(row) && students.insert(row.identity()).second)
                 kept.push_back(&row);
         }
@@ -90,32 +91,32 @@ std::vector<Row*> rows_to_keep(std::vector<Row>& rows) {
 
 } // namespace
 
-const std::string& Row::student() const {
-    if (has_hand_in() && !flags.contains(Flag::OtherName) && !is_group) return hand_in.student;
+const std::string& HandInRow::student() const {
+    if (has_hand_in() && !flags.contains(HandInFlag::OtherName) && !is_group) return hand_in.student;
     return account.name.empty() ? account.id : account.name;
 }
 
-std::string Row::identity() const {
+std::string HandInRow::identity() const {
     return account.id.empty() ? folded_name(student()) : account.key();
 }
 
-const Answer& Row::answer_to(const Exercise& exercise) const {
+const Answer& HandInRow::answer_to(const Exercise& exercise) const {
     static const Answer kNone;
     const auto answer = hand_in.answers.find(exercise.id);
     return answer == hand_in.answers.end() ? kNone : answer->second;
 }
 
-void add_rows(const Row& origin, std::string_view text, std::vector<Row>& rows) {
+void add_rows(const HandInRow& origin, std::string_view text, std::vector<HandInRow>& rows) {
     const std::vector<std::optional<HandIn>> hand_ins = read_hand_ins(text);
     for (const std::optional<HandIn>& hand_in : hand_ins) {
-        rows.emplace_back(origin).status = hand_in ? Status::Marked : Status::Damaged;
+        rows.emplace_back(origin).status = hand_in ? HandInStatus::Marked : HandInStatus::Damaged;
         if (hand_in) rows.back().hand_in = *hand_in;
     }
     if (!hand_ins.empty()) return;
     constexpr std::array kSignatures{"PK\3\4", "Rar!\x1A", "7z\xBC\xAF", "\x1F\x8B", "%PDF"};
     const bool is_archive =
         std::ranges::any_of(kSignatures, [&](const char* start) { return text.starts_with(start); });
-    rows.emplace_back(origin).status = is_archive ? Status::Archive : Status::NoAnswers;
+    rows.emplace_back(origin).status = is_archive ? HandInStatus::Archive : HandInStatus::NoAnswers;
 }
 
 bool had_exercise(const Assignment& assignment, const HandIn& hand_in, const Exercise& exercise) {
@@ -124,28 +125,28 @@ bool had_exercise(const Assignment& assignment, const HandIn& hand_in, const Exe
     return digests.empty() || std::ranges::count(digests, exercise.digest) > 0;
 }
 
-void mark_row(const Assignment& assignment, Row& row) {
+void mark_row(const Assignment& assignment, HandInRow& row) {
     if (!row.has_hand_in()) return;
     row.tasks.clear();
     row.flags.clear();
     if (row.hand_in.fingerprint != assignment.fingerprint) {
-        row.status = Status::Foreign;
-        if (may_differ_only_in_title(assignment, row.hand_in)) row.flags.insert(Flag::SameTasks);
+        row.status = HandInStatus::Foreign;
+        if (may_differ_only_in_title(assignment, row.hand_in)) row.flags.insert(HandInFlag::SameTasks);
         return;
     }
-    row.status = Status::Marked;
+    row.status = HandInStatus::Marked;
     for (const Exercise& exercise : assignment.exercises) {
         row.tasks.push_back(had_exercise(assignment, row.hand_in, exercise)
                                 ? mark_task(assignment, exercise, row.hand_in.student, row.answer_to(exercise))
                                 : TaskMark{TaskOutcome::Changed});
         if (exercise.points == 0) continue;
-        if (row.tasks.back().outcome == TaskOutcome::Changed) row.status = Status::TaskChanged;
-        if (row.tasks.back().outcome == TaskOutcome::Illegal && row.status == Status::Marked)
-            row.status = Status::IllegalMove;
+        if (row.tasks.back().outcome == TaskOutcome::Changed) row.status = HandInStatus::TaskChanged;
+        if (row.tasks.back().outcome == TaskOutcome::Illegal && row.status == HandInStatus::Marked)
+            row.status = HandInStatus::IllegalMove;
     }
 }
 
-bool has_other_name(const Row& row) {
+bool has_other_name(const HandInRow& row) {
     if (!row.has_hand_in() || row.is_group) return false;
     const Account& account = row.account;
     const std::string typed = folded_name(row.hand_in.student);
@@ -156,21 +157,21 @@ bool has_other_name(const Row& row) {
     return account.number.empty() ? has_digit(account.name) : !names_agree(typed, account.number);
 }
 
-void compare_rows(std::vector<Row>& rows) {
+void compare_rows(std::vector<HandInRow>& rows) {
     for_each_group(
-        rows, [](const Row& row) { return row.identity(); }, compare_own_rows);
-    for_each_group(rows, contents_of, flag_if_several_students<Flag::Alike>);
+        rows, [](const HandInRow& row) { return row.identity(); }, compare_own_rows);
+    for_each_group(rows, contents_of, flag_if_several_students<HandInFlag::Alike>);
     for_each_group(
-        rows, [](const Row& row) { return folded_name(row.hand_in.student); },
-        flag_if_several_students<Flag::SameName>);
+        rows, [](const HandInRow& row) { return folded_name(row.hand_in.student); },
+        flag_if_several_students<HandInFlag::SameName>);
     // Rows without a student come last, and those of one student keep their order.
-    std::set<std::tuple<bool, std::string, Row*>> order;
-    for (Row* row : rows_to_keep(rows))
+    std::set<std::tuple<bool, std::string, HandInRow*>> order;
+    for (HandInRow* row : rows_to_keep(rows))
         order.emplace(row->student().empty(), normalized_student(row->student()), row);
-    std::vector<Row> sorted;
+    std::vector<HandInRow> sorted;
     sorted.reserve(order.size());
     for (const auto& entry : order)
-        sorted.push_back(std::move(*std::get<Row*>(entry)));
+        sorted.push_back(std::move(*std::get<HandInRow*>(entry)));
     rows = std::move(sorted);
 }
 
@@ -178,8 +179,8 @@ int points_of(const Exercise& exercise, const TaskMark& mark) {
     return static_cast<int>(std::lround(100 * exercise.points * mark.score));
 }
 
-std::optional<int> total_points(const Assignment& assignment, const Row& row) {
-    if (row.tasks.empty() || row.status == Status::TaskChanged) return std::nullopt;
+std::optional<int> total_points(const Assignment& assignment, const HandInRow& row) {
+    if (row.tasks.empty() || row.status == HandInStatus::TaskChanged) return std::nullopt;
     int sum = 0;
     for (std::size_t i = 0; i < row.tasks.size(); ++i)
         sum += points_of(assignment.exercises[i], row.tasks[i]);
@@ -193,9 +194,9 @@ int max_points(const Assignment& assignment) {
     return sum;
 }
 
-const Row* deciding_row(const Assignment& assignment, std::span<const Row* const> rows) {
-    const Row* found = nullptr;
-    for (const Row* row : rows) {
+const HandInRow* deciding_row(const Assignment& assignment, std::span<const HandInRow* const> rows) {
+    const HandInRow* found = nullptr;
+    for (const HandInRow* row : rows) {
         if (!total_points(assignment, *row)) continue;
         if (found != nullptr && total_points(assignment, *found) != total_points(assignment, *row)) return nullptr;
         found = row;
@@ -203,7 +204,7 @@ const Row* deciding_row(const Assignment& assignment, std::span<const Row* const
     return found;
 }
 
-TaskSummary summarize_task(std::span<const Row> rows, std::size_t task) {
+TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task) {
     TaskSummary summary;
     std::map<WrongAnswer, std::vector<std::size_t>> rows_by_answer;
     for (std::size_t row = 0; row < rows.size(); ++row) {
@@ -222,4 +223,4 @@ TaskSummary summarize_task(std::span<const Row> rows, std::size_t task) {
 }
 
 RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice

@@ -7,7 +7,7 @@
 #include "raft/practice/hand_in.h"
 #include "raft/practice/task_mark.h"
 
-namespace practice::detail {
+namespace practice {
 RAFTARIUM_ABI_BEGIN
 
 // Who has handed in, according to a learning platform. Each text may be empty.
@@ -22,7 +22,7 @@ struct Account {
 };
 
 // The first eight are those of MarkRow::Status.
-enum class Status : std::uint8_t {
+enum class HandInStatus : std::uint8_t {
     Marked,
     IllegalMove,
     Resubmitted,
@@ -37,24 +37,24 @@ enum class Status : std::uint8_t {
     Missing,    // the gradebook lists the student, but nothing was handed in
     Superseded, // the teacher has chosen another of the student's hand-ins
 };
-// In the order of Status. JSON and translations use them.
-inline constexpr std::array<std::string_view, 13> kStatusNames{
+// In the order of HandInStatus. JSON and translations use them.
+inline constexpr std::array<std::string_view, 13> kHandInStatusNames{
     "marked",     "illegal_move", "resubmitted", "duplicate", "foreign", "damaged",   "archive",
     "no_answers", "task_changed", "unreadable",  "too_large", "missing", "superseded"};
 
 // A flag costs no points.
-enum class Flag : std::uint8_t {
+enum class HandInFlag : std::uint8_t {
     Alike,     // another account has handed in the same name and answers
     SameName,  // another account has handed in the same name, with other answers
     OtherName, // the typed name is not the account's
     NotListed, // in the gradebook
     SameTasks, // a foreign hand-in fits the tasks, so perhaps only the title was edited
 };
-// In the order of Flag.
-inline constexpr std::array<std::string_view, 5> kFlagNames{"alike", "same_name", "other_name", "not_listed",
-                                                            "same_tasks"};
+// In the order of HandInFlag.
+inline constexpr std::array<std::string_view, 5> kHandInFlagNames{"alike", "same_name", "other_name", "not_listed",
+                                                                  "same_tasks"};
 
-struct Row {
+struct HandInRow {
     std::string file = {};  // for display
     std::string path = {};  // the same with the folders above what the teacher has chosen
     std::size_t line = 0;   // from 1, for a response to a form
@@ -62,8 +62,8 @@ struct Row {
     bool is_group = false;  // the platform lists several students for the file
     Account account = {};
     HandIn hand_in = {};
-    Status status = Status::NoAnswers;
-    std::set<Flag> flags = {};
+    HandInStatus status = HandInStatus::NoAnswers;
+    std::set<HandInFlag> flags = {};
     std::string other_file = {};      // for Alike and SameName
     std::vector<TaskMark> tasks = {}; // by exercise; empty if the row has no points
 
@@ -75,42 +75,63 @@ struct Row {
     std::string identity() const;
     const Answer& answer_to(const Exercise& exercise) const;
     bool needs_attention() const {
-        return !flags.empty() ||
-               (status != Status::Marked && status != Status::Duplicate && status != Status::Superseded);
+        return !flags.empty() || (status != HandInStatus::Marked && status != HandInStatus::Duplicate &&
+                                  status != HandInStatus::Superseded);
     }
 };
 
 // Adds a copy of `origin` for each hand-in in the text, or one if it has none.
-void add_rows(const Row& origin, std::string_view text, std::vector<Row>& rows);
+void add_rows(const HandInRow& origin, std::string_view text, std::vector<HandInRow>& rows);
 
 // Returns whether the student's copy had the exercise as it is now. That is assumed if neither side records it.
 bool had_exercise(const Assignment& assignment, const HandIn& hand_in, const Exercise& exercise);
 
 // Marks the row's hand-in, if it has one, and replaces any earlier marks.
-void mark_row(const Assignment& assignment, Row& row);
+void mark_row(const Assignment& assignment, HandInRow& row);
 
 // Returns false also if the account has nothing to compare the typed name or number with.
-bool has_other_name(const Row& row);
+bool has_other_name(const HandInRow& row);
 
 // Finds duplicates and copies among marked rows, removes an account's superfluous files, and sorts by student.
-void compare_rows(std::vector<Row>& rows);
+void compare_rows(std::vector<HandInRow>& rows);
 
 // Points are counted in hundredths.
 int points_of(const Exercise& exercise, const TaskMark& mark);
 int max_points(const Assignment& assignment);
 // Returns nullopt if the row has no points, or a task that counts has changed.
-std::optional<int> total_points(const Assignment& assignment, const Row& row);
+std::optional<int> total_points(const Assignment& assignment, const HandInRow& row);
 
 // Returns the row that gives the grade, among those of one student. Returns nullptr if none has a total, or if their
 // totals differ.
-const Row* deciding_row(const Assignment& assignment, std::span<const Row* const> rows);
+const HandInRow* deciding_row(const Assignment& assignment, std::span<const HandInRow* const> rows);
 
 struct TaskSummary {
-    std::array<std::size_t, kOutcomeNames.size()> outcomes{}; // the number of rows with each
+    std::array<std::size_t, kTaskOutcomeNames.size()> outcomes{}; // the number of rows with each
     WrongAnswer commonest;
     std::vector<std::size_t> commonest_rows; // empty if no answer is wrong
 };
-TaskSummary summarize_task(std::span<const Row> rows, std::size_t task);
+TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task);
 
 RAFTARIUM_ABI_END
+} // namespace practice
+
+// Deprecated: the names that the first release used.
+namespace practice::detail {
+using Account [[deprecated]] = practice::Account;
+using Flag [[deprecated]] = practice::HandInFlag;
+using Row [[deprecated]] = practice::HandInRow;
+using Status [[deprecated]] = practice::HandInStatus;
+using TaskSummary [[deprecated]] = practice::TaskSummary;
+[[deprecated]] inline constexpr auto kFlagNames = practice::kHandInFlagNames;
+[[deprecated]] inline constexpr auto kStatusNames = practice::kHandInStatusNames;
+using practice::add_rows;
+using practice::compare_rows;
+using practice::deciding_row;
+using practice::had_exercise;
+using practice::has_other_name;
+using practice::mark_row;
+using practice::max_points;
+using practice::points_of;
+using practice::summarize_task;
+using practice::total_points;
 } // namespace practice::detail

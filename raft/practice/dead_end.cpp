@@ -5,7 +5,7 @@
 #include "raft/check/durability.h"
 #include "raft/sim/logs.h"
 
-namespace practice::detail {
+namespace practice {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
@@ -194,4 +194,4 @@ std::optional<explore::Request> dead_end_request(const Attempt& attempt) {
 }
 
 RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice

@@ -6,7 +6,7 @@
 
 #include "raft/practice/attempt.h"
 
-namespace practice::detail {
+namespace practice {
 RAFTARIUM_ABI_BEGIN
 
 struct DeadEnd {
@@ -32,4 +32,11 @@ std::optional<DeadEnd> evident_dead_end(const Attempt& attempt);
 std::optional<explore::Request> dead_end_request(const Attempt& attempt);
 
 RAFTARIUM_ABI_END
+} // namespace practice
+
+// Deprecated: the names that the first release used.
+namespace practice::detail {
+using DeadEnd [[deprecated]] = practice::DeadEnd;
+using practice::dead_end_request;
+using practice::evident_dead_end;
 } // namespace practice::detail

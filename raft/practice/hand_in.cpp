@@ -44,7 +44,7 @@ raft::Character next_character(std::string_view text) {
         if (tag.find("answers:") != std::string_view::npos) return {' ', 1};
         return {tag == "<w:noBreakHyphen/>" ? U'-' : U' ', tag.size()};
     }
-    if (const raft::Character entity = file::detail::first_entity(text); entity.bytes > 0) return entity;
+    if (const raft::Character entity = file::first_entity(text); entity.bytes > 0) return entity;
     if (text.front() == '\\' || text.front() == '%' || text.front() == '=') {
         // From JSON, RTF, URLs and quoted-printable mail.
         for (const std::string_view space :
@@ -159,18 +159,18 @@ std::vector<std::optional<HandIn>> read_hand_ins(std::string_view text) {
 }
 
 std::vector<MarkRow> mark_all(const Assignment& assignment, std::span<const Submission> submissions) {
-    std::vector<detail::Row> rows;
+    std::vector<HandInRow> rows;
     for (const auto& [file, text] : submissions)
-        detail::add_rows({.file = file}, text, rows);
-    for (detail::Row& row : rows)
-        detail::mark_row(assignment, row);
-    detail::compare_rows(rows);
+        add_rows({.file = file}, text, rows);
+    for (HandInRow& row : rows)
+        mark_row(assignment, row);
+    compare_rows(rows);
     std::vector<MarkRow> result;
-    for (const detail::Row& row : rows) {
+    for (const HandInRow& row : rows) {
         MarkRow& added = result.emplace_back(MarkRow{row.hand_in.student, row.file, MarkRow::Status::Foreign});
-        if (row.status == detail::Status::TaskChanged) continue;
+        if (row.status == HandInStatus::TaskChanged) continue;
         added.status = static_cast<MarkRow::Status>(row.status);
-        for (const detail::TaskMark& task : row.tasks)
+        for (const TaskMark& task : row.tasks)
             added.percents.push_back(static_cast<int>(std::lround(100 * task.score)));
     }
     return result;

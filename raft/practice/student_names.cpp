@@ -7,7 +7,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/assignment.h"
 
-namespace practice::detail {
+namespace practice {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
@@ -79,4 +79,4 @@ bool names_agree(std::string_view a, std::string_view b) {
 }
 
 RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice

@@ -6,7 +6,7 @@
 
 #include "raft/core/abi.h"
 
-namespace practice::detail {
+namespace practice {
 RAFTARIUM_ABI_BEGIN
 
 // Removes spaces, and folds the case of Latin, Greek, Cyrillic and Armenian letters. Variants depend on the result, so
@@ -17,4 +17,10 @@ std::string folded_name(std::string_view name);
 bool names_agree(std::string_view a, std::string_view b);
 
 RAFTARIUM_ABI_END
+} // namespace practice
+
+// Deprecated: the names that the first release used.
+namespace practice::detail {
+using practice::folded_name;
+using practice::names_agree;
 } // namespace practice::detail

@@ -5,7 +5,7 @@
 
 #include "raft/practice/attempt.h"
 
-namespace practice::detail {
+namespace practice {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
@@ -87,4 +87,4 @@ bool is_offered(const Quiz& quiz, const std::string& given) {
 }
 
 RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice

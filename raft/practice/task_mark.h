@@ -6,7 +6,7 @@
 
 #include "raft/practice/assignment.h"
 
-namespace practice::detail {
+namespace practice {
 RAFTARIUM_ABI_BEGIN
 
 enum class TaskOutcome : std::uint8_t {
@@ -18,8 +18,8 @@ enum class TaskOutcome : std::uint8_t {
     Changed, // the student's copy had another task, or lacked this one
 };
 // In the order of TaskOutcome. JSON and translations use them.
-inline constexpr std::array<std::string_view, 6> kOutcomeNames{"right",   "partial",    "wrong",
-                                                               "illegal", "unanswered", "changed"};
+inline constexpr std::array<std::string_view, 6> kTaskOutcomeNames{"right",   "partial",    "wrong",
+                                                                   "illegal", "unanswered", "changed"};
 
 // A wrong answer relative to the right one, so that students with different variants can be compared.
 struct WrongAnswer {
@@ -48,4 +48,14 @@ TaskMark mark_task(const Assignment& assignment, const Exercise& exercise, std::
 bool is_offered(const Quiz& quiz, const std::string& given);
 
 RAFTARIUM_ABI_END
+} // namespace practice
+
+// Deprecated: the names that the first release used.
+namespace practice::detail {
+using TaskMark [[deprecated]] = practice::TaskMark;
+using TaskOutcome [[deprecated]] = practice::TaskOutcome;
+using WrongAnswer [[deprecated]] = practice::WrongAnswer;
+[[deprecated]] inline constexpr auto kOutcomeNames = practice::kTaskOutcomeNames;
+using practice::is_offered;
+using practice::mark_task;
 } // namespace practice::detail

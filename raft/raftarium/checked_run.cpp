@@ -11,7 +11,7 @@
 #include "raft/file/text/splitter.h"
 #include "raft/sim/capabilities.h"
 
-namespace raftarium::detail {
+namespace raftarium {
 namespace {
 
 constexpr std::uint64_t kEventsPerSlice = 10'000;
@@ -171,4 +171,4 @@ void append_item(std::string& list, std::string_view item, std::string_view sepa
     list += item;
 }
 
-} // namespace raftarium::detail
+} // namespace raftarium

@@ -13,7 +13,7 @@
 #include "raft/file/scenario/scenario.h"
 #include "raft/sim/cursor.h"
 
-namespace raftarium::detail {
+namespace raftarium {
 
 // Parses the text of a scenario, a saved run, a file of events, a trace or a log.
 std::variant<file::Scenario, file::Problem> parse_run(std::string_view text);
@@ -56,4 +56,17 @@ std::string describe_difference(sim::Time at);
 // Appends an item to a list in a sentence.
 void append_item(std::string& list, std::string_view item, std::string_view separator = ", ");
 
+} // namespace raftarium
+
+// Deprecated: the names that the first release used.
+namespace raftarium::detail {
+using CheckedRun [[deprecated]] = raftarium::CheckedRun;
+using ShouldContinue [[deprecated]] = raftarium::ShouldContinue;
+using raftarium::append_item;
+using raftarium::describe;
+using raftarium::describe_difference;
+using raftarium::end_of;
+using raftarium::failure_of;
+using raftarium::parse_run;
+using raftarium::run_checked;
 } // namespace raftarium::detail

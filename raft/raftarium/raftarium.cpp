@@ -36,10 +36,10 @@ std::string describe_unknown_id(const std::string& id, const std::string& known)
 std::variant<file::Scenario, file::Problem> decode_run(std::string_view bytes) {
     const auto text = file::decode_text(std::string(bytes));
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
-    return detail::parse_run(std::get<std::string>(text));
+    return parse_run(std::get<std::string>(text));
 }
 
-std::vector<Violation> list_violations(const detail::CheckedRun& run) {
+std::vector<Violation> list_violations(const CheckedRun& run) {
     std::vector<Violation> all;
     const auto add = [&](std::string_view id, sim::Time at, raft::NodeId node, std::string text) {
         std::string name;
@@ -50,22 +50,22 @@ std::vector<Violation> list_violations(const detail::CheckedRun& run) {
         all.push_back({std::string(id), static_cast<double>(at) / sim::kMillisecond, std::move(name), std::move(text)});
     };
     for (const check::Violation& violation : run.verdict.violations)
-        add(check::id_of(violation.property), violation.at, violation.node, detail::describe(violation));
+        add(check::id_of(violation.property), violation.at, violation.node, describe(violation));
     if (const auto& wrong = run.verdict.wrong_answer)
-        add(check::kNotLinearizable, wrong->at, raft::kNobody, detail::describe(*wrong));
+        add(check::kNotLinearizable, wrong->at, raft::kNobody, describe(*wrong));
     if (all.empty() && run.step_failure) {
         const check::Finding finding = check::finding_of(*run.step_failure);
-        add(finding.failure_id, finding.at, finding.node, detail::describe(finding));
+        add(finding.failure_id, finding.at, finding.node, describe(finding));
     }
     std::ranges::stable_sort(all, {}, &Violation::at_ms);
     return all;
 }
 
-Verdict to_verdict(const detail::CheckedRun& run) {
+Verdict to_verdict(const CheckedRun& run) {
     Verdict verdict;
-    verdict.text = detail::describe(run);
+    verdict.text = describe(run);
     verdict.violations = list_violations(run);
-    const bool is_in_doubt = detail::failure_of(run) || !run.verdict.suspicions.empty();
+    const bool is_in_doubt = failure_of(run) || !run.verdict.suspicions.empty();
     verdict.outcome = !verdict.violations.empty() ? Verdict::Outcome::Violated
                       : is_in_doubt               ? Verdict::Outcome::Undecided
                                                   : Verdict::Outcome::Held;
@@ -78,8 +78,8 @@ Verdict to_verdict(const detail::CheckedRun& run) {
     return verdict;
 }
 
-detail::CheckedRun play_to_end(const file::Scenario& scenario) {
-    return detail::run_checked(scenario, detail::end_of(scenario), {}, [](const auto&, const auto&) { return true; });
+CheckedRun play_to_end(const file::Scenario& scenario) {
+    return run_checked(scenario, end_of(scenario), {}, [](const auto&, const auto&) { return true; });
 }
 
 // Explains the letters by which a verdict names the nodes: "; in the trace, A is n1, B is n2".
@@ -88,7 +88,7 @@ std::string describe_names(const sim::World& world) {
     for (const sim::Server& server : world.servers) {
         const std::string letter(1, raft::name_of(server.node.id));
         const std::string_view name = sim::Capabilities(world).original_name(server.node.id);
-        if (!name.empty() && name != letter) detail::append_item(names, letter + " is " + file::printable(name));
+        if (!name.empty() && name != letter) append_item(names, letter + " is " + file::printable(name));
     }
     return names.empty() ? names : "; in the trace, " + names;
 }
@@ -98,15 +98,15 @@ Verdict judge_imported(const file::Scenario& trace, const Properties& required) 
         if (std::ranges::count(check::kPropertyIds, std::string_view(id)) > 0) continue;
         std::string known;
         for (const std::string_view other : check::kPropertyIds)
-            detail::append_item(known, other);
+            append_item(known, other);
         return bad_input({"required", describe_unknown_id(id, known)});
     }
-    const detail::CheckedRun run = play_to_end(trace);
+    const CheckedRun run = play_to_end(trace);
     Verdict verdict = to_verdict(run);
     if (!run.verdict.violations.empty() || !run.verdict.suspicions.empty()) verdict.text += describe_names(run.world);
     std::string missing;
     for (const std::string& id : verdict.unjudged) {
-        if (std::ranges::count(required, id) > 0) detail::append_item(missing, id);
+        if (std::ranges::count(required, id) > 0) append_item(missing, id);
     }
     if (verdict.passed() && !missing.empty()) {
         verdict.outcome = Verdict::Outcome::Undecided;
@@ -150,7 +150,7 @@ std::variant<explore::Request, std::string> to_request(const SearchOptions& opti
         if (!flaw) {
             std::string known;
             for (const explore::Flaw& other : explore::all_flaws())
-                detail::append_item(known, explore::id_of(other));
+                append_item(known, explore::id_of(other));
             return "flaws: " + describe_unknown_id(id, known);
         }
         if (!explore::contains(request.flaws, *flaw)) explore::toggle(request.flaws, *flaw);
@@ -167,7 +167,7 @@ std::string describe_counterexample(const file::Scenario& scenario) {
             case explore::Stall::EndlessElections: return "stuck: the cluster keeps holding elections";
         }
     }
-    return detail::describe(play_to_end(scenario));
+    return describe(play_to_end(scenario));
 }
 
 std::string describe_proof(const explore::Coverage& coverage) {
@@ -187,14 +187,14 @@ Verdict judge_trace(std::string_view text, const Properties& required) {
     const auto decoding = file::decode_text(std::string(text));
     if (const auto* problem = std::get_if<file::Problem>(&decoding)) return bad_input(*problem);
     const auto& decoded = std::get<std::string>(decoding);
-    const auto parsed = detail::parse_run(decoded);
+    const auto parsed = parse_run(decoded);
     if (const auto* problem = std::get_if<file::Problem>(&parsed)) return bad_input(*problem);
     const auto& trace = std::get<file::Scenario>(parsed);
     // Playing it would judge Raftarium's Raft instead of the caller's.
     if (sim::Capabilities(trace.config).can_simulate())
         return bad_input({"line 1", "begins a run of Raftarium, expected a trace; play_scenario plays such runs"});
-    const auto problem = file::starts_trace(file::first_event(decoded)) ? file::detail::find_misspelt_key(decoded)
-                                                                        : file::detail::find_misspelt_key(trace.config);
+    const auto problem = file::starts_trace(file::first_event(decoded)) ? file::find_misspelt_key(decoded)
+                                                                        : file::find_misspelt_key(trace.config);
     return problem ? bad_input(*problem) : judge_imported(trace, required);
 }
 
@@ -208,7 +208,7 @@ Verdict judge_trace_files(const std::vector<TraceFile>& files, const Properties&
     if (const auto* failure = std::get_if<file::TraceFileProblem>(&run))
         return bad_input({failure->file + ": " + failure->problem.location, failure->problem.message});
     for (const file::TraceFile& trace : decoded) {
-        if (const auto problem = file::detail::find_misspelt_key(trace.text))
+        if (const auto problem = file::find_misspelt_key(trace.text))
             return bad_input({trace.name + ": " + problem->location, problem->message});
     }
     return judge_imported(std::get<file::ImportedRun>(run).scenario, required);
@@ -225,7 +225,7 @@ Run play_scenario(std::string_view text, const PlayOptions& options) {
         scenario.config.seed = *options.seed;
         scenario.checkpoints.clear(); // checkpoints are valid only for the original seed
     }
-    sim::Time until = detail::end_of(scenario);
+    sim::Time until = end_of(scenario);
     if (options.until_ms) {
         const double time = *options.until_ms * sim::kMillisecond;
         if (std::isnan(time) || time < 0 || time > static_cast<double>(sim::kLatest))
@@ -239,7 +239,7 @@ Run play_scenario(std::string_view text, const PlayOptions& options) {
         run.events += file::write_event(world, event);
     };
     sim::StepChecks steps;
-    const detail::CheckedRun checked = detail::run_checked(
+    const CheckedRun checked = run_checked(
         scenario, until, (options.keeps_events ? sim::Listener(keep) : sim::Listener()).with(&steps),
         [&](const sim::Cursor& cursor, const auto&) { return cursor.world().events <= options.max_events; });
     if (checked.world.events > options.max_events) {

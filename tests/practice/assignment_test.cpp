@@ -162,12 +162,12 @@ TEST(Marks, report_a_task_that_has_changed_but_not_a_new_text_or_par) {
         challenge(R"({"leader": "B"})", 3) + R"(, {"id": "who", "task": {"question": "electable"}})";
     const auto total_after = [&](std::string_view from, std::string_view to) {
         const Assignment given = homework();
-        detail::Row row{.hand_in = perfect_work(given, "1")};
+        HandInRow row{.hand_in = perfect_work(given, "1")};
         row.hand_in.digests = {given.exercises[0].digest, given.exercises[1].digest};
         row.hand_in = read_hand_ins(write_hand_in(row.hand_in)).at(0).value();
         const auto edited = std::get<Assignment>(read_assignment(replaced(steps, from, to)));
         mark_row(edited, row);
-        EXPECT_EQ(row.status, total_points(edited, row) ? detail::Status::Marked : detail::Status::TaskChanged);
+        EXPECT_EQ(row.status, total_points(edited, row) ? HandInStatus::Marked : HandInStatus::TaskChanged);
         return total_points(edited, row);
     };
     EXPECT_EQ(total_after("electable", "repair"), std::nullopt);
@@ -180,19 +180,19 @@ TEST(Marks, report_a_task_that_has_changed_but_not_a_new_text_or_par) {
 
 TEST(Marks, name_the_commonest_error_across_variants_and_leave_different_totals_to_the_teacher) {
     const Assignment assignment = homework();
-    std::vector<detail::Row> rows;
+    std::vector<HandInRow> rows;
     for (const char* student : {"1", "2", "3", "4"})
         rows.push_back({.hand_in = perfect_work(assignment, student)});
     rows[0].hand_in.answers["who"] = {""};
     rows[1].hand_in.answers["who"] = rows[2].hand_in.answers["who"] = {"ABCDE"};
-    for (detail::Row& row : rows)
+    for (HandInRow& row : rows)
         mark_row(assignment, row);
-    const detail::TaskSummary summary = detail::summarize_task(rows, 1);
-    EXPECT_EQ(summary.commonest.kind, detail::WrongAnswer::Kind::ExtraNode);
+    const TaskSummary summary = summarize_task(rows, 1);
+    EXPECT_EQ(summary.commonest.kind, WrongAnswer::Kind::ExtraNode);
     EXPECT_EQ(summary.commonest_rows, (std::vector<std::size_t>{1, 2}));
-    EXPECT_EQ(rows[0].tasks[1].outcome, detail::TaskOutcome::Unanswered);
-    EXPECT_NE(detail::deciding_row(assignment, std::vector<const detail::Row*>{&rows[1], &rows[2]}), nullptr);
-    EXPECT_EQ(detail::deciding_row(assignment, std::vector<const detail::Row*>{&rows[2], &rows[3]}), nullptr);
+    EXPECT_EQ(rows[0].tasks[1].outcome, TaskOutcome::Unanswered);
+    EXPECT_NE(deciding_row(assignment, std::vector<const HandInRow*>{&rows[1], &rows[2]}), nullptr);
+    EXPECT_EQ(deciding_row(assignment, std::vector<const HandInRow*>{&rows[2], &rows[3]}), nullptr);
 }
 
 TEST(Marks, come_from_playing_the_answers_again) {

@@ -114,7 +114,7 @@ class EditorPage {
     void draw_form() {
         draw_texts();
         section_heading(style_, style_.text("practice.tasks"),
-                        worth_text(practice::detail::max_points(assignment_) / 100, style_.catalog));
+                        worth_text(practice::max_points(assignment_) / 100, style_.catalog));
         std::optional<std::size_t> removed;
         for (std::size_t index = 0; index < assignment_.exercises.size(); ++index) {
             if (!draw_task(index)) removed = index;

@@ -152,7 +152,7 @@ class MarksPage {
     }
 
     // A click shows a student who gave the commonest wrong answer.
-    void draw_task(std::size_t task, const practice::detail::TaskSummary& summary) const {
+    void draw_task(std::size_t task, const practice::TaskSummary& summary) const {
         const std::vector<std::size_t>& examples = summary.commonest_rows;
         const std::string wrong =
             examples.empty() ? ""
@@ -200,13 +200,12 @@ class MarksPage {
 
     std::vector<std::size_t> listed_rows() const {
         std::vector<std::size_t> listed = marking_.results().attention_first;
-        const std::string wanted = practice::detail::folded_name(context_.memory.searched_student);
+        const std::string wanted = practice::folded_name(context_.memory.searched_student);
         if (wanted.empty()) return listed;
         std::erase_if(listed, [&](std::size_t index) {
             const MarkRow& row = marking_.rows()[index];
             const auto& [platform, id, name, number, email] = row.account;
-            return practice::detail::folded_name(row.hand_in.student + '/' + name + '/' + id + '/' + number + '/' +
-                                                 email)
+            return practice::folded_name(row.hand_in.student + '/' + name + '/' + id + '/' + number + '/' + email)
                        .find(wanted) == std::string::npos;
         });
         return listed;
@@ -241,7 +240,7 @@ class MarksPage {
 
     void draw_header(std::size_t tasks, float width) const {
         const std::string total =
-            style_.catalog.fill("marks.total_of", {{"count", points_text(practice::detail::max_points(*assignment_))}});
+            style_.catalog.fill("marks.total_of", {{"count", points_text(practice::max_points(*assignment_))}});
         const float task_width = std::max(std::round(text_width("0.00") + style_.em * 0.7F), style_.touch_size);
         const float total_width = std::round(text_width(total) + style_.em);
         const float rest = width - total_width - static_cast<float>(tasks) * (task_width + 2) - style_.em * 2;

@@ -48,7 +48,7 @@ void draw_student(const PracticeContext& context) {
     const MarkRow& row = teaching.reviewed_row();
     title_text(style, row_title(row));
     if (const std::optional<int> total = total_points(assignment, row))
-        text_wrapped(score_text(*total, practice::detail::max_points(assignment), style.catalog), style.theme.text);
+        text_wrapped(score_text(*total, practice::max_points(assignment), style.catalog), style.theme.text);
     {
         const TextStyle text_style(style, kSmall);
         if (!row.file.empty() && !row.student().empty()) text_wrapped(row.place(), style.theme.muted_text);

@@ -73,7 +73,7 @@ std::variant<file::Scenario, file::Problem> load_scenario(const std::string& pat
     if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt), path);
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
-    return raftarium::detail::parse_run(std::get<std::string>(text));
+    return raftarium::parse_run(std::get<std::string>(text));
 }
 
 std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
@@ -120,7 +120,7 @@ OpenedFile as_imported(Loaded loaded) {
 // `path` is needed because a lesson's translations are stored next to its file.
 OpenedFile open_contents(std::string_view text, const std::string& path) {
     if (lesson::is_lesson(text)) return open_lesson(text, path);
-    auto parsed = raftarium::detail::parse_run(text);
+    auto parsed = raftarium::parse_run(text);
     if (std::holds_alternative<file::Problem>(parsed) && lab::is_experiment(text))
         return std::visit([](auto result) -> OpenedFile { return result; }, lab::read_experiment(text));
     if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);

@@ -11,7 +11,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/imported_trace.h"
 
-namespace file::detail {
+namespace file {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
@@ -55,4 +55,4 @@ std::optional<Problem> find_misspelt_key(const sim::Config& config) {
 }
 
 RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file

@@ -8,7 +8,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/sim/config.h"
 
-namespace file::detail {
+namespace file {
 RAFTARIUM_ABI_BEGIN
 
 // Reports the first key that resembles a key such as "role" which its event lacks. Returns nullopt if there is none, or
@@ -19,4 +19,9 @@ std::optional<Problem> find_misspelt_key(std::string_view text);
 std::optional<Problem> find_misspelt_key(const sim::Config& config);
 
 RAFTARIUM_ABI_END
+} // namespace file
+
+// Deprecated: the names that the first release used.
+namespace file::detail {
+using file::find_misspelt_key;
 } // namespace file::detail

@@ -356,7 +356,7 @@ std::string location_at_end_of(std::string_view before) {
 }
 
 Problem encoding_problem(std::string_view text, std::size_t invalid_at) {
-    const std::string likely = detail::guess_encodings(text);
+    const std::string likely = guess_encodings(text);
     return {location_at_end_of(text.substr(0, invalid_at)),
             (likely.empty() ? "is not UTF-8" : "is not UTF-8 but probably " + likely) +
                 ", expected UTF-8: save the file again with the encoding UTF-8, which editors offer under \"Save as\""};
@@ -382,12 +382,6 @@ std::variant<std::string, Problem> decode_text(std::string bytes) {
     return bytes;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
-
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
-
 std::string guess_encodings(std::string_view bytes) {
     // A few lines are enough.
     constexpr std::size_t kSampleSize = 4096;
@@ -412,4 +406,4 @@ raft::Character first_entity(std::string_view text) {
 }
 
 RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file

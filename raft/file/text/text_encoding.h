@@ -16,12 +16,6 @@ RAFTARIUM_ABI_BEGIN
 // most likely one.
 std::variant<std::string, Problem> decode_text(std::string bytes);
 
-RAFTARIUM_ABI_END
-} // namespace file
-
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
-
 // Returns the likeliest encodings of a text that is not UTF-8, such as "GBK or EUC-KR", or an empty string.
 std::string guess_encodings(std::string_view bytes);
 
@@ -29,4 +23,10 @@ std::string guess_encodings(std::string_view bytes);
 raft::Character first_entity(std::string_view text);
 
 RAFTARIUM_ABI_END
+} // namespace file
+
+// Deprecated: the names that the first release used.
+namespace file::detail {
+using file::first_entity;
+using file::guess_encodings;
 } // namespace file::detail

@@ -172,7 +172,7 @@ TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
 TEST(Homework, keeps_its_hand_ins_when_the_editor_changes_title_order_and_points) {
     for (const std::string folder : {"practice", "assignment-id"}) {
         const practice::Assignment before = assignment_in(stored_file(folder + "/assignment.json"));
-        const int expected = practice::detail::max_points(before) - 100 * before.exercises[1].points + 100;
+        const int expected = practice::max_points(before) - 100 * before.exercises[1].points + 100;
         Interface ui;
         ui.apply(app::OpenDropped{{stored_file(folder + "/assignment.json"), stored_file(folder + "/hand-ins")}});
         ui.choose({"marks.edit", "title"});

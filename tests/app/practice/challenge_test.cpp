@@ -262,7 +262,7 @@ TEST(Challenges, a_cast_vote_is_no_dead_end_if_the_node_can_vote_again) {
     practice::Exercise exercise = challenge_named("code-1");
     exercise.setup.config.options.disabled_rules = {raft::Rule::VoteOncePerTerm};
     const ChallengePlayer player(exercise, answer_of(exercise, "timeout C, timeout C, C>A"), false, languages());
-    EXPECT_FALSE(practice::detail::evident_dead_end(player.attempt()));
+    EXPECT_FALSE(practice::evident_dead_end(player.attempt()));
 }
 
 TEST(Challenges, the_idea_says_to_start_again_once_a_move_is_made) {
@@ -307,9 +307,9 @@ TEST(Challenges, a_long_search_for_a_hint_soon_suggests_starting_again) {
 TEST(Challenges, a_safe_entry_is_no_dead_end_if_the_members_may_change) {
     practice::Exercise exercise = challenge_named("overwrite-an-entry");
     exercise.setup.config = practice::cluster_with({{{1}}, {{1}}, {}});
-    EXPECT_TRUE(practice::detail::evident_dead_end(start_of(exercise)));
+    EXPECT_TRUE(practice::evident_dead_end(start_of(exercise)));
     std::get<lesson::Challenge>(exercise.task.what).moves.changes = true;
-    EXPECT_FALSE(practice::detail::evident_dead_end(start_of(exercise)));
+    EXPECT_FALSE(practice::evident_dead_end(start_of(exercise)));
 }
 
 TEST(Challenges, a_counterexample_says_why_a_node_wins_after_a_commit) {

@@ -117,7 +117,7 @@ TEST(ImportedTraceWindow, lists_events_and_says_that_no_reason_was_given) {
 // An event is explained only if the trace names its rule and all the facts that the sentence needs.
 TEST(ImportedTraceWindow, explains_only_what_the_trace_explains) {
     const auto sentence_with = [](const std::string& rule) {
-        const auto parsed = raftarium::detail::parse_run(
+        const auto parsed = raftarium::parse_run(
             "{\"event\": \"cluster\", \"nodes\": 3}\n{\"at\": 5, \"node\": \"A\", "
             "\"event\": \"becomes_leader\", \"term\": 1" +
             rule + "}");
@@ -156,7 +156,7 @@ TEST(ImportedTraceWindow, shows_no_timer_value_or_vote_that_was_not_reported) {
 }
 
 TEST(ImportedTraceWindow, node_facts_are_only_the_reported_ones) {
-    const auto parsed = raftarium::detail::parse_run(
+    const auto parsed = raftarium::parse_run(
         "{\"event\": \"cluster\", \"nodes\": [\"n1\", \"n2\"]}\n"
         "{\"node\": \"n2\", \"role\": \"leader\", \"term\": 1}");
     const auto& scenario = std::get<file::Scenario>(parsed);
@@ -191,8 +191,8 @@ TEST(ImportedTraceWindow, parse_error_names_the_line) {
 
 TEST(ImportedTraceWindow, does_not_judge_a_property_without_enough_data) {
     const auto verdicts = [](const std::string& lines) {
-        Interface ui({.scenario = std::get<file::Scenario>(raftarium::detail::parse_run(
-                          "{\"event\": \"cluster\", \"nodes\": [\"n1\", \"n2\"]}\n" + lines))});
+        Interface ui({.scenario = std::get<file::Scenario>(
+                          raftarium::parse_run("{\"event\": \"cluster\", \"nodes\": [\"n1\", \"n2\"]}\n" + lines))});
         ui.key(ImGuiKey_End);
         ui.run_frames(3);
         std::string symbols;

@@ -69,7 +69,7 @@ void check_dead_ends(Moment& moment) {
     for (int count = 0; count < 60 && !attempt.is_solved(); ++count) {
         const std::vector<practice::PlayerMove> moves = attempt.possible_moves();
         attempt.play(practice::write_move(moves[random.chance(80) ? 0 : random.next() % moves.size()]));
-        if (const auto dead_end = practice::detail::evident_dead_end(attempt); dead_end && text.empty()) {
+        if (const auto dead_end = practice::evident_dead_end(attempt); dead_end && text.empty()) {
             text = app::dead_end_text(*dead_end, Moment::catalog());
             since = attempt.world().now;
         }

@@ -125,7 +125,7 @@ TEST(CommandTable, says_why_a_command_is_not_available) {
 
 TEST(CommandTable, commands_that_change_the_cluster_are_refused_for_an_imported_trace) {
     const auto parsed =
-        raftarium::detail::parse_run("{\"event\": \"cluster\", \"nodes\": 3}\n{\"node\": \"A\", \"role\": \"leader\"}");
+        raftarium::parse_run("{\"event\": \"cluster\", \"nodes\": 3}\n{\"node\": \"A\", \"role\": \"leader\"}");
     const auto& scenario = std::get<file::Scenario>(parsed);
     ASSERT_TRUE(scenario.config.imported);
     for (const app::CommandInfo& command : app::all_commands()) {

@@ -143,7 +143,7 @@ TEST(StageControls, added_server_is_saved_and_shared) {
     ui.pause_at(900 * kMs);
     ASSERT_EQ(ui.program().link().scenario, "story");
     ui.choose({"title_menu", "menu.add_server"});
-    EXPECT_EQ(std::get<file::Scenario>(raftarium::detail::parse_run(ui.program().link().run)).config.options.nodes, 6);
+    EXPECT_EQ(std::get<file::Scenario>(raftarium::parse_run(ui.program().link().run)).config.options.nodes, 6);
 
     ui.click("join");
     play_for(ui, 600 * kMs);
@@ -187,7 +187,7 @@ TEST(StageControls, lesson_and_imported_trace_refuse_a_server) {
         EXPECT_EQ(ui.world().node_count(), nodes + 1);
     }
     const auto trace =
-        raftarium::detail::parse_run("{\"event\": \"cluster\", \"nodes\": 3}\n{\"node\": \"A\", \"role\": \"leader\"}");
+        raftarium::parse_run("{\"event\": \"cluster\", \"nodes\": 3}\n{\"node\": \"A\", \"role\": \"leader\"}");
     Interface ui({.scenario = std::get<file::Scenario>(trace)});
     EXPECT_FALSE(offers_server(ui));
     ui.press("Shift J");
