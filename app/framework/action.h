@@ -15,7 +15,6 @@
 #include <variant>
 #include <vector>
 
-#include "app/play/session/request_form.h"
 #include "app/practice/practice_action.h"
 #include "raft/check/property.h"
 #include "raft/core/rules.h"
@@ -223,6 +222,8 @@ struct ToggleSelected { // adds the node to the selection, or removes it
 struct SelectNodes { // Adds the nodes to the selection.
     raft::NodeSet nodes;
 };
+// The seconds for which the mouse must rest on an item before its explanation appears.
+inline constexpr double kHoverDelay = 0.4;
 struct Hover { // The item under the mouse or with the keyboard focus, if any.
     std::optional<render::Target> target;
     Picture picture = Picture::Stage;
@@ -310,6 +311,18 @@ struct HideClients { // Hides the clients until they send a new request.
     std::vector<render::HiddenClient> clients;
 };
 struct ShowAllClients {};
+// The contents of the request box. As an action, it replaces them.
+struct RequestForm {
+    raft::Op op = raft::Op::Set;
+    std::string number = "5"; // as typed
+    std::optional<raft::NodeId> to;
+    std::optional<raft::ClientId> client; // nullopt: use idle clients
+    int client_count = 1;                 // the number of idle clients to use
+    int per_second = 0;                   // requests per second; 0 sends a single request
+    bool retries = false;                 // see sim::Request; a steady load always retries
+
+    friend bool operator==(const RequestForm&, const RequestForm&) = default;
+};
 struct HoldRequest { // Keeps a request to a node back while lacks_leader() is true of that node.
     RequestForm form;
 };

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "app/play/lesson/lesson_focus.h"
+#include "app/framework/lesson_parts.h"
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
 #include "raft/lesson/lesson_json.h"

@@ -153,23 +153,6 @@ std::string short_note_text(const MarkRow& row, const Catalog& catalog) {
     return note;
 }
 
-std::string verdict_text(const std::string& given, const std::string& right, const Catalog& catalog) {
-    return catalog.fill(given.empty()    ? "review.no_answer"
-                        : given == right ? "review.right_answer"
-                                         : "review.wrong_answer",
-                        {{"given", given}, {"right", right}});
-}
-
-AnswerReview review_answer(const practice::Quiz& quiz, const std::string& given, const Catalog& catalog) {
-    const bool is_offered = practice::is_offered(quiz, given);
-    const std::string shown = is_offered ? choice_text(quiz, given, catalog) : given.empty() ? "" : "?";
-    return {given.empty()           ? TaskOutcome::Unanswered
-            : given == quiz.correct ? TaskOutcome::Right
-                                    : TaskOutcome::Wrong,
-            verdict_text(shown, choice_text(quiz, quiz.correct, catalog), catalog),
-            quiz_reason(quiz, catalog, is_offered ? given : ""), quiz_details(quiz, catalog)};
-}
-
 TaskReview review_task(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
                        const Language& language) {
     const practice::Exercise& exercise = assignment.exercises[task];

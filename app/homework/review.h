@@ -3,10 +3,9 @@
 
 #include "app/framework/text/languages.h"
 #include "app/homework/accounts.h"
+#include "app/practice/answer_review.h"
 
 namespace app {
-
-using practice::TaskOutcome;
 
 // "0.5" for 50.
 std::string points_text(int hundredths);
@@ -29,19 +28,6 @@ std::string status_text(const MarkRow& row, const render::Catalog& catalog);
 // The status and the flags, in sentences and in a few words. They are for the teacher only.
 std::string note_text(const MarkRow& row, const render::Catalog& catalog);
 std::string short_note_text(const MarkRow& row, const render::Catalog& catalog);
-
-// The texts of a review have **bold** words.
-struct AnswerReview {
-    TaskOutcome outcome = TaskOutcome::Unanswered;
-    std::string verdict; // the given and the right answer
-    std::string reason;
-    std::string details;
-};
-
-// `given` is empty if there is no answer.
-std::string verdict_text(const std::string& given, const std::string& right, const render::Catalog& catalog);
-// It may run the engine.
-AnswerReview review_answer(const practice::Quiz& quiz, const std::string& given, const render::Catalog& catalog);
 
 struct TaskReview {
     struct Question : AnswerReview {

@@ -5,7 +5,7 @@
 #include <random>
 
 #include "app/framework/lesson_library.h"
-#include "app/play/lesson/counterexample.h"
+#include "app/practice/answer_lessons.h"
 #include "app/practice/quiz_table.h"
 
 namespace app {

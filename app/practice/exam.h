@@ -5,7 +5,8 @@
 #include <map>
 #include <variant>
 
-#include "app/homework/review.h"
+#include "app/framework/text/languages.h"
+#include "app/practice/answer_review.h"
 #include "app/practice/practice_progress.h"
 #include "raft/lesson/compile.h"
 

@@ -99,16 +99,6 @@ std::string ignored_text(const practice::TypedLogs& typed, const Catalog& catalo
     return parts.empty() ? "" : catalog.fill("exam.ignored", {{"parts", parts}});
 }
 
-std::string letters_text(const Labels& labels, const Catalog& catalog) {
-    std::string pairs;
-    for (raft::NodeId node = 0; node < labels.size(); ++node) {
-        if (labels[node].empty()) continue;
-        pairs += std::string(pairs.empty() ? "" : catalog.get("exam.comma")) + render::node_name(node) + " = " +
-                 labels[node];
-    }
-    return pairs;
-}
-
 std::string_view possibility_verdict(const practice::Possibility& possibility, const Catalog& catalog) {
     return catalog.get(possibility.run ? "quiz.yes" : possibility.obstacle ? "quiz.no" : "exam.undecided");
 }

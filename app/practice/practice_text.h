@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "app/play/text/node_letters.h"
 #include "raft/practice/assignment.h"
 #include "render/catalog.h"
 
@@ -13,8 +14,6 @@ namespace app {
 std::string logs_problem_text(const practice::LogsProblem& problem, const render::Catalog& catalog);
 // Returns an empty text if nothing was ignored.
 std::string ignored_text(const practice::TypedLogs& typed, const render::Catalog& catalog);
-// "A = leader, B = (a)", because a run calls its nodes by their letters. Empty labels are left out.
-std::string letters_text(const practice::Labels& labels, const render::Catalog& catalog);
 
 // What every answer about the logs assumes.
 std::string assumptions_text(const practice::Logs& logs, const render::Catalog& catalog);

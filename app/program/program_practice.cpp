@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "app/play/lesson/counterexample.h"
+#include "app/practice/answer_lessons.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/ui/practice_screen.h"
 #include "app/program/program.h"

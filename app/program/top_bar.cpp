@@ -8,7 +8,6 @@
 #include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "app/play/ui/shared/tab_bar.h"
 #include "app/program/features.h"
 
 namespace app {

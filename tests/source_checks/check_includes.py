@@ -57,7 +57,6 @@ SYSTEM = ["app/system/os", "app/platform/desktop/os"]
 UPWARD_INCLUDES = {("raft/file/scenario/scenario.cpp", "raft/file/import/trace_json.h")}
 # These hubs still know the features above them.
 UPWARD_INCLUDES |= {
-    ("app/framework/action.h", "app/play/session/request_form.h"),
     ("app/framework/action.h", "app/practice/practice_action.h"),
     ("app/framework/course.cpp", "app/lab/experiment_files.h"),
     ("app/framework/course.cpp", "app/play/files/open_document.h"),
@@ -66,7 +65,6 @@ UPWARD_INCLUDES |= {
     ("app/framework/course.cpp", "app/practice/practice_text.h"),
     ("app/framework/course.h", "app/play/files/scenario_library.h"),
     ("app/framework/course.h", "app/practice/practice.h"),
-    ("app/framework/lesson_library.cpp", "app/play/lesson/lesson_focus.h"),
     ("app/framework/share_link.cpp", "app/lab/lab_view.h"),
     ("app/framework/share_link.cpp", "app/play/lesson/counterexample.h"),
     ("app/framework/share_link.cpp", "app/practice/assignment_files.h"),
@@ -74,18 +72,11 @@ UPWARD_INCLUDES |= {
     ("app/framework/ui/menu_items.h", "app/play/commands/command_table.h"),
     ("app/framework/ui/menu_items.h", "app/play/ui/shared/run_context.h"),
     ("app/framework/ui/page_screen.h", "app/play/session/view_state.h"),
-    ("app/framework/ui/rich_text.cpp", "app/play/session/view_state.h"),
-    ("app/framework/ui/rich_text.cpp", "app/play/ui/shared/fact_table.h"),
     ("app/framework/ui/screen.h", "app/play/ui/shared/run_context.h"),
     ("app/play/commands/command_table.cpp", "app/lab/experiment_files.h"),
     ("app/play/commands/command_table.cpp", "app/lab/lab_view.h"),
-    ("app/play/lesson/counterexample.cpp", "app/practice/practice_text.h"),
-    ("app/play/lesson/counterexample.cpp", "app/practice/quiz_text.h"),
-    ("app/play/text/trace_text.cpp", "app/practice/practice_text.h"),
-    ("app/practice/exam.h", "app/homework/review.h"),
     ("app/practice/practice.h", "app/homework/challenge_maker.h"),
     ("app/practice/practice.h", "app/homework/teaching.h"),
-    ("app/practice/ui/quiz_widgets.h", "app/homework/review.h"),
     ("app/program/features.cpp", "app/lab/ui/lab_screen.h"),
     ("app/program/features.cpp", "app/pages/learn_screen.h"),
     ("app/program/features.cpp", "app/pages/teach_screen.h"),
@@ -98,6 +89,7 @@ UPWARD_INCLUDES |= {
     ("app/program/program_navigation.cpp", "app/pages/topic_screen.h"),
     ("app/program/program_navigation.cpp", "app/practice/ui/exam_screen.h"),
     ("app/program/program_practice.cpp", "app/practice/practice_text.h"),
+    ("app/program/program_practice.cpp", "app/practice/answer_lessons.h"),
     ("app/program/program_practice.cpp", "app/practice/ui/practice_screen.h"),
     ("app/program/startup.cpp", "app/homework/download_reader.h"),
 }

@@ -6,11 +6,10 @@
 #include <limits>
 #include <string>
 
+#include "app/framework/action.h"
 #include "app/framework/text/text_analysis.h"
 #include "app/framework/ui/style.h"
 #include "app/framework/ui/widgets.h"
-#include "app/play/session/view_state.h"
-#include "app/play/ui/shared/fact_table.h"
 #include "render/sentence.h"
 #include "render/text_layout.h"
 #include "third_party/fonts/font_metrics.h"

@@ -341,4 +341,45 @@ void key_cap(const Style& style, std::string_view label) {
     accessible_text(label, item_rect());
 }
 
+void set_next_window_beside(const Style& style, const render::Rect& item) {
+    constexpr float kPhoneWidth = 36;   // em; width of a phone in portrait orientation
+    constexpr float kMaxMenuWidth = 26; // em
+    const ImVec2 screen = ImGui::GetIO().DisplaySize;
+    const float gap = 0.6F * style.em;
+    const bool upwards = item.center().y > 0.5F * screen.y;
+    if (screen.x < kPhoneWidth * style.em) { // no space beside the item, so use the space above or below
+        const float y = upwards ? item.y - gap : item.bottom() + gap;
+        return ImGui::SetNextWindowPos({screen.x / 2, y}, ImGuiCond_Always, {0.5F, upwards ? 1.0F : 0.0F});
+    }
+    // Prefer the left side, where the window does not cover the side panel, but only if it fits: otherwise ImGui would
+    // move it onto the item.
+    const float left = item.x - gap;
+    const float right = screen.x - item.right() - gap;
+    const bool leftwards = left > right || (item.center().x > 0.4F * screen.x && left > kMaxMenuWidth * style.em);
+    const float x = leftwards ? left : item.right() + gap;
+    const float y = upwards ? item.bottom() : item.y;
+    ImGui::SetNextWindowPos({x, y}, ImGuiCond_Always, {leftwards ? 1.0F : 0.0F, upwards ? 1.0F : 0.0F});
+}
+
+float tab_width(const Style& style, std::string_view label) {
+    const TextStyle text_style(style, kNormal, render::Weight::Bold);
+    return std::round(button_width(style, label) + style.em * 0.3F);
+}
+
+bool tab_button(const Style& style, const std::string& label, ImVec2 size, bool is_current) {
+    const TextStyle text_style(style, kNormal, is_current ? render::Weight::Bold : render::Weight::Regular);
+    const std::string text = label.substr(0, label.find("###"));
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const bool is_pressed = ImGui::InvisibleButton(label.c_str(), size, ImGuiButtonFlags_EnableNav);
+    if (AccessibleNode* node = accessible_item()) node->is_current = is_current;
+    const ImU32 color = to_u32(is_current || ImGui::IsItemHovered() ? style.theme.text : style.theme.muted_text);
+    const float x = std::round(corner.x + (size.x - text_width(text)) / 2);
+    const float bottom = corner.y + size.y - 1;
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddText({x, std::round(corner.y + (size.y - ImGui::GetTextLineHeight()) / 2)}, color, text.c_str());
+    if (is_current)
+        draw.AddRectFilled({x, bottom - std::round(style.em * 0.2F)}, {x + text_width(text), bottom}, color);
+    return is_pressed;
+}
+
 } // namespace app

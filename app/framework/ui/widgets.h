@@ -92,4 +92,12 @@ float key_cap_width(const Style& style, std::string_view label);
 // Draws a key of the keyboard.
 void key_cap(const Style& style, std::string_view label);
 
+// Positions the next window beside `item` (in screen coordinates), toward the middle of the screen, so that it covers
+// neither the item nor its label.
+void set_next_window_beside(const Style& style, const render::Rect& item);
+
+// A tab is a flat button that is underlined while it is the current one.
+float tab_width(const Style& style, std::string_view label);
+bool tab_button(const Style& style, const std::string& label, ImVec2 size, bool is_current);
+
 } // namespace app

@@ -12,7 +12,6 @@
 #include "app/lab/lab_text.h"
 #include "app/lab/ui/setting_controls.h"
 #include "app/play/ui/shared/shortcuts.h"
-#include "app/play/ui/shared/tab_bar.h"
 #include "raft/lab/trials_csv.h"
 #include "render/draw.h"
 #include "render/timeline_scene.h"

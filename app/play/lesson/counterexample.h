@@ -9,8 +9,6 @@
 #include "app/play/panel_data/branch_data.h"
 #include "raft/explore/explorer.h"
 #include "raft/lesson/compile.h"
-#include "raft/practice/leaderships.h"
-#include "raft/practice/quiz.h"
 
 namespace app {
 
@@ -24,16 +22,6 @@ std::string counterexample_id(const std::filesystem::path& assets, const std::st
 // cluster, beside the flawed one. `explorer`, if given, has found the run, and the lesson begins with its verdict.
 lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, const Languages& languages,
                                              const explore::Explorer* explorer = nullptr);
-
-// Tells the run with a step for each leader, in the log view. The last step has the `ending`, which answers the
-// question that the run was played for.
-lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
-                                         const lesson::Texts& ending, const Languages& languages,
-                                         const practice::Labels& labels = {});
-
-// Plays the answer to a question. Requires its `run` (practice::run_of) or its Quiz::scenario.
-lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::optional<practice::PlayedRun>& run,
-                                     const Languages& languages);
 
 // Compares the session's run with the one that the lesson shows beside it.
 const Comparison& compare_in_lesson(ComparisonCache& cache, const Session& session, const LessonPlayer& lesson,

@@ -7,19 +7,13 @@
 #include <vector>
 
 #include "app/framework/action.h"
+#include "app/framework/lesson_parts.h"
 #include "app/play/lesson/lesson_player.h"
 #include "raft/lesson/lesson.h"
 #include "raft/sim/world.h"
 #include "render/view.h"
 
 namespace app {
-
-enum class Panel { Timeline, Inspector, Events, TopBar, Request, LogTable };
-
-// The names by which a lesson hides or points at parts of the window: the layers of the stage, and the panels.
-lesson::PartNames lesson_parts();
-
-std::string_view name_of(Panel panel);
 
 // Which parts of the stage and of the window a lesson shows, and what it points at.
 struct LessonFocus {

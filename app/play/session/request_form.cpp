@@ -102,4 +102,17 @@ bool lacks_leader(const sim::World& world, raft::NodeId node) {
     return !world.servers[leader].up || groups.by_node[leader] != groups.by_node[node];
 }
 
+bool can_side_elect_leader(const sim::World& world, raft::NodeId node) {
+    const sim::Groups groups = sim::groups_of(world);
+    raft::NodeSet side;
+    for (raft::NodeId other = 0; other < world.node_count(); ++other) {
+        if (groups.by_node[other] == groups.by_node[node]) side.insert(other);
+    }
+    // During a membership change, another node of the side may need fewer votes than this one.
+    const auto can_win = [&](const sim::Server& server) {
+        return side.contains(server.node.id) && server.node.configuration.quorum(side).is_reached();
+    };
+    return !world.config.options.is_correct_raft() || std::ranges::any_of(world.servers, can_win);
+}
+
 } // namespace app

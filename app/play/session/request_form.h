@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/framework/action.h"
 #include "raft/sim/world.h"
 
 namespace app {
@@ -16,18 +17,6 @@ namespace app {
 // The operations in the order of raft::Op, as they are shown and typed.
 constexpr std::array<std::pair<raft::Op, std::string_view>, 3> kOperations{
     {{raft::Op::Set, "SET"}, {raft::Op::Add, "ADD"}, {raft::Op::Get, "GET"}}};
-
-struct RequestForm {
-    raft::Op op = raft::Op::Set;
-    std::string number = "5"; // as typed
-    std::optional<raft::NodeId> to;
-    std::optional<raft::ClientId> client; // nullopt: use idle clients
-    int client_count = 1;                 // the number of idle clients to use
-    int per_second = 0;                   // requests per second; 0 sends a single request
-    bool retries = false;                 // see sim::Request; a steady load always retries
-
-    friend bool operator==(const RequestForm&, const RequestForm&) = default;
-};
 
 enum class NumberError : std::uint8_t { None, Missing, NotANumber, TooLarge };
 
@@ -60,5 +49,9 @@ void increment_value(RequestForm& form);
 
 // Moves an operation that was typed into the number field ("ADD 2", "get") to the operation field.
 void extract_typed_op(RequestForm& form);
+
+// Returns false if no node on this node's side of a partition can get enough votes. A flawed cluster may need fewer, so
+// the result is always true for one.
+bool can_side_elect_leader(const sim::World& world, raft::NodeId node);
 
 } // namespace app

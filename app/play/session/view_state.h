@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/framework/action.h"
+#include "app/play/session/request_form.h"
 #include "app/play/session/session.h"
 #include "raft/sim/world.h"
 #include "render/timeline/canvas.h"
@@ -117,9 +118,6 @@ void show_error(ViewState& view_state, std::string_view key, const std::string& 
 
 // The seconds after which a seek shows its progress. Most seeks finish sooner.
 inline constexpr double kSeekProgressDelay = 0.25;
-
-// The seconds for which the mouse must rest on an item before its explanation appears.
-inline constexpr double kHoverDelay = 0.4;
 
 // Advances real time, which shows hover explanations and expires notices.
 void tick(ViewState& view_state, double seconds);

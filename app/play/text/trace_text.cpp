@@ -5,7 +5,7 @@
 #include <chrono>
 
 #include "app/framework/text/short_text.h"
-#include "app/practice/practice_text.h"
+#include "app/play/text/node_letters.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/capabilities.h"
 #include "render/format.h"
@@ -38,7 +38,7 @@ std::string name_in_trace(const sim::World& world, raft::NodeId node) {
 }
 
 std::string trace_names_text(const sim::World& world, const render::Catalog& catalog) {
-    practice::Labels names(world.servers.size());
+    std::vector<std::string> names(world.servers.size());
     for (raft::NodeId node = 0; node < world.node_count(); ++node)
         names[node] = name_in_trace(world, node);
     return letters_text(names, catalog);

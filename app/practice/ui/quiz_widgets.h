@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/framework/ui/style.h"
-#include "app/homework/review.h"
+#include "app/practice/answer_review.h"
 #include "render/term_table.h"
 
 namespace app {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "app/play/lesson/counterexample.h"
+#include "app/practice/answer_lessons.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
 #include "raft/practice/question_cases.h"

@@ -47,29 +47,4 @@ void fact_tooltip(const Style& style, const render::Target& target, const sim::W
     pop_popup_style();
 }
 
-namespace {
-
-constexpr float kPhoneWidth = 36;   // em; width of a phone in portrait orientation
-constexpr float kMaxMenuWidth = 26; // em
-
-} // namespace
-
-void set_next_window_beside(const Style& style, const render::Rect& item) {
-    const ImVec2 screen = ImGui::GetIO().DisplaySize;
-    const float gap = 0.6F * style.em;
-    const bool upwards = item.center().y > 0.5F * screen.y;
-    if (screen.x < kPhoneWidth * style.em) { // no space beside the item, so use the space above or below
-        const float y = upwards ? item.y - gap : item.bottom() + gap;
-        return ImGui::SetNextWindowPos({screen.x / 2, y}, ImGuiCond_Always, {0.5F, upwards ? 1.0F : 0.0F});
-    }
-    // Prefer the left side, where the window does not cover the side panel, but only if it fits: otherwise ImGui would
-    // move it onto the item.
-    const float left = item.x - gap;
-    const float right = screen.x - item.right() - gap;
-    const bool leftwards = left > right || (item.center().x > 0.4F * screen.x && left > kMaxMenuWidth * style.em);
-    const float x = leftwards ? left : item.right() + gap;
-    const float y = upwards ? item.bottom() : item.y;
-    ImGui::SetNextWindowPos({x, y}, ImGuiCond_Always, {leftwards ? 1.0F : 0.0F, upwards ? 1.0F : 0.0F});
-}
-
 } // namespace app

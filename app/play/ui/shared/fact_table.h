@@ -16,10 +16,6 @@ void fact_card(const Style& style, const render::Target& target, const sim::Worl
 // Shows the same card as a tooltip. Call set_next_window_beside first to position it beside the item.
 void fact_tooltip(const Style& style, const render::Target& target, const sim::World& world);
 
-// Positions the next window beside `item` (in screen coordinates), toward the middle of the screen, so that it covers
-// neither the item nor its label.
-void set_next_window_beside(const Style& style, const render::Rect& item);
-
 void fact_table(const Style& style, std::span<const FactLine> lines);
 void fact_table(const Style& style, std::span<const FactLine> lines, FactDetail detail);
 

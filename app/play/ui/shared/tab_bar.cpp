@@ -27,27 +27,6 @@ std::vector<Tab> views_in(TabSet tabs, std::optional<Tab> holder) {
 
 } // namespace
 
-float tab_width(const Style& style, std::string_view label) {
-    const TextStyle text_style(style, kNormal, render::Weight::Bold);
-    return std::round(button_width(style, label) + style.em * 0.3F);
-}
-
-bool tab_button(const Style& style, const std::string& label, ImVec2 size, bool is_current) {
-    const TextStyle text_style(style, kNormal, is_current ? render::Weight::Bold : render::Weight::Regular);
-    const std::string text = label.substr(0, label.find("###"));
-    const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const bool is_pressed = ImGui::InvisibleButton(label.c_str(), size, ImGuiButtonFlags_EnableNav);
-    if (AccessibleNode* node = accessible_item()) node->is_current = is_current;
-    const ImU32 color = to_u32(is_current || ImGui::IsItemHovered() ? style.theme.text : style.theme.muted_text);
-    const float x = std::round(corner.x + (size.x - text_width(text)) / 2);
-    const float bottom = corner.y + size.y - 1;
-    ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.AddText({x, std::round(corner.y + (size.y - ImGui::GetTextLineHeight()) / 2)}, color, text.c_str());
-    if (is_current)
-        draw.AddRectFilled({x, bottom - std::round(style.em * 0.2F)}, {x + text_width(text), bottom}, color);
-    return is_pressed;
-}
-
 std::vector<MenuRow> tab_rows(const Style& style, TabSet tabs) {
     std::vector<MenuRow> rows;
     for (const Tab view : views_in(tabs, {}))

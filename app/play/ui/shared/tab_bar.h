@@ -5,9 +5,6 @@
 
 namespace app {
 
-float tab_width(const Style& style, std::string_view label);
-bool tab_button(const Style& style, const std::string& label, ImVec2 size, bool is_current);
-
 // Returns a menu row for each view.
 std::vector<MenuRow> tab_rows(const Style& style, TabSet tabs);
 // Draws at ImGui's cursor, and leaves that below the bar.

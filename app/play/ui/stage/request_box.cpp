@@ -319,17 +319,7 @@ float frame_width(const Style& style) {
 } // namespace
 
 std::string_view held_request_key(const sim::World& world, raft::NodeId node) {
-    const sim::Groups groups = sim::groups_of(world);
-    raft::NodeSet side;
-    for (raft::NodeId other = 0; other < world.node_count(); ++other) {
-        if (groups.by_node[other] == groups.by_node[node]) side.insert(other);
-    }
-    // During a membership change, another node of the side may need fewer votes than this one.
-    const auto can_win = [&](const sim::Server& server) {
-        return side.contains(server.node.id) && server.node.configuration.quorum(side).is_reached();
-    };
-    const bool can_elect = !world.config.options.is_correct_raft() || std::ranges::any_of(world.servers, can_win);
-    return can_elect ? "gesture.held" : "gesture.held_in_minority";
+    return can_side_elect_leader(world, node) ? "gesture.held" : "gesture.held_in_minority";
 }
 
 void draw_held_requests(const Style& style, const sim::World& world, std::span<const RequestForm> requests,

@@ -1,0 +1,91 @@
+#include "app/practice/answer_lessons.h"
+
+#include <algorithm>
+
+#include "app/play/lesson/lesson_builder.h"
+#include "app/practice/practice_text.h"
+#include "app/practice/quiz_text.h"
+#include "raft/explore/story.h"
+
+namespace app {
+namespace {
+
+using render::Catalog;
+
+bool has_stale_leader(const sim::World& world) {
+    const auto leads = [](const sim::Server& server) { return server.up && server.node.role == raft::Role::Leader; };
+    return std::ranges::count_if(world.servers, leads) > 1;
+}
+
+std::string answer_ending(const practice::Quiz& quiz, const Catalog& catalog) {
+    using enum practice::Quiz::Kind;
+    const std::string answer = choice_text(quiz, quiz.correct, catalog);
+    switch (quiz.kind) {
+        case Possible: return std::string(catalog.get("exam.end_origin"));
+        case Electable: return election_ending(quiz.logs, catalog);
+        case Repair: return repair_ending(quiz.leader, quiz.follower, std::stoull(quiz.correct), catalog);
+        case Safe: {
+            const practice::Terms safe = practice::safe_entries(quiz.logs);
+            const raft::NodeId holder = *practice::holder_of_next_entry(quiz.logs, safe);
+            std::string text = loss_ending(safe.size() + 1, quiz.logs[holder].terms[safe.size()], catalog);
+            append_sentence(text, catalog.fill("quiz.highest_safe", {{"answer", answer}}), catalog);
+            return text;
+        }
+        default: return catalog.fill("quiz.answered", {{"question", quiz_question(quiz, catalog)}, {"answer", answer}});
+    }
+}
+
+} // namespace
+
+lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
+                                         const lesson::Texts& ending, const Languages& languages,
+                                         const practice::Labels& labels) {
+    constexpr sim::Time kSecondsPerStep = 4;
+    const explore::Story story = explore::story_of(run.scenario);
+    LessonBuilder builder(languages);
+    builder.lesson().lesson.title = builder.texts_of(title_key);
+    builder.lesson().lesson.log_view = true;
+    builder.begin_chapter("run", builder.lesson().lesson.title, run.scenario, story.begin);
+    const auto introduction = [&](const Catalog& catalog) {
+        const std::string start(
+            catalog.get(run.scenario.config.disks.empty() ? "exam.starts_empty" : "exam.starts_with_logs"));
+        return labels.empty()
+                   ? start
+                   : catalog.fill("exam.with_letters", {{"text", start}, {"letters", letters_text(labels, catalog)}});
+    };
+    builder.add_step(builder.texts(introduction), story.begin, kMoveSpeed);
+    sim::Time begin = story.begin;
+    for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
+        const sim::Time duration = story.step_ends[i] - std::exchange(begin, story.step_ends[i]);
+        const auto text = [&](const Catalog& catalog) { return played_run_texts(run, catalog)[i]; };
+        builder.add_step(builder.texts(text), story.step_ends[i],
+                         std::max(kMoveSpeed, duration / sim::kMillisecond / kSecondsPerStep));
+    }
+    if (has_stale_leader(story.run.history(0).newest_world()))
+        builder.add_step(builder.texts_of("exam.stale_leader"), begin, kMoveSpeed);
+    builder.add_step(ending, begin, kMoveSpeed);
+    return std::move(builder.lesson());
+}
+
+lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::optional<practice::PlayedRun>& run,
+                                     const Languages& languages) {
+    // In the order of Quiz::Kind.
+    constexpr std::array kTitleKeys{"exam.origin_title", "quiz.kind_electable", "exam.loss_title", "exam.repair_title"};
+    const lesson::Texts ending =
+        in_all_languages(languages, [&](const Catalog& catalog) { return answer_ending(quiz, catalog); });
+    if (run) return played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(quiz.kind)], ending, languages);
+    const file::Scenario& scenario = *quiz.scenario;
+    LessonBuilder builder(languages);
+    builder.lesson().lesson.title = builder.texts_of(quiz.is_about_reply() ? "quiz.kind_lead" : "quiz.kind_reply");
+    builder.begin_chapter("run", builder.lesson().lesson.title, scenario, *scenario.now);
+    builder.lesson().lesson.log_view =
+        quiz.kind != practice::Quiz::Kind::Vote && quiz.kind != practice::Quiz::Kind::Read;
+    builder.add_step(builder.texts([&](const Catalog& catalog) { return quiz_facts(quiz, catalog).back(); }),
+                     *scenario.now, kMoveSpeed);
+    builder.add_step(builder.texts([&](const Catalog& catalog) { return quiz_reason(quiz, catalog); }), *scenario.until,
+                     kMoveSpeed);
+    builder.add_step(ending, *scenario.until, kMoveSpeed);
+    return std::move(builder.lesson());
+}
+
+} // namespace app
