@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/framework/lesson_parts.h"
+#include "app/framework/user_json.h"
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
 #include "raft/lesson/lesson_json.h"
@@ -42,17 +43,14 @@ constexpr std::size_t kMaxStoredSteps = 100'000; // a higher count means that th
 
 LessonPosition parse_position(const nlohmann::json& json) {
     LessonPosition position;
-    if (!json.is_object()) return position;
-    if (const auto step = json.find("beat"); step != json.end() && step->is_string()) position.step = *step;
-    const auto seen = json.find("seen");
-    if (seen == json.end() || !seen->is_object()) return position;
-    for (const auto& [chapter, count] : seen->items()) {
+    if (const nlohmann::json& step = member_of(json, "beat"); step.is_string()) position.step = step;
+    const nlohmann::json& seen = member_of(json, "seen");
+    if (!seen.is_object()) return position;
+    for (const auto& [chapter, count] : seen.items()) {
         if (count.is_number_unsigned()) position.seen[chapter] = std::min(count.get<std::size_t>(), kMaxStoredSteps);
     }
     return position;
 }
-
-constexpr std::size_t kMaxProgressFileBytes = std::size_t{1} << 20U;
 
 std::filesystem::path file_of_lesson(const std::filesystem::path& assets, std::string_view name) {
     return assets / "lessons" / (std::string(name) + ".json");
@@ -120,15 +118,13 @@ bool LessonProgress::record_step(std::string_view lesson, const lesson::Compiled
 
 LessonProgress LessonProgress::read(std::string_view json) {
     LessonProgress progress;
-    const auto root = nlohmann::json::parse(json, nullptr, false);
-    if (!root.is_object()) return progress;
-    if (root.contains("last") && root["last"].is_string()) progress.last_item = root["last"];
-    for (const nlohmann::json& key : root.value("done", nlohmann::json())) {
-        if (key.is_string()) progress.done_items.insert(key.get<std::string>());
-    }
-    const auto lessons = root.find("lessons");
-    if (lessons == root.end() || !lessons->is_object()) return progress;
-    for (const auto& [lesson, position] : lessons->items())
+    const nlohmann::json root = parse_user_json(json);
+    if (const nlohmann::json& last = member_of(root, "last"); last.is_string()) progress.last_item = last;
+    for (const std::string& key : strings_in(member_of(root, "done")))
+        progress.done_items.insert(key);
+    const nlohmann::json& lessons = member_of(root, "lessons");
+    if (!lessons.is_object()) return progress;
+    for (const auto& [lesson, position] : lessons.items())
         progress.positions_[lesson] = parse_position(position);
     return progress;
 }
@@ -148,9 +144,7 @@ std::string LessonProgress::write() const {
 
 LessonLibrary::LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file)
     : assets_(assets), file_(std::move(progress_file)) {
-    if (file_.empty()) return;
-    const auto text = read_whole_file(file_.string(), kMaxProgressFileBytes);
-    if (const auto* bytes = std::get_if<std::string>(&text)) progress_ = LessonProgress::read(*bytes);
+    if (const auto text = read_user_file(file_)) progress_ = LessonProgress::read(*text);
 }
 
 std::vector<std::string> LessonLibrary::names() const {

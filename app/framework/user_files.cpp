@@ -5,11 +5,12 @@
 
 #include <nlohmann/json.hpp>
 
+#include "app/framework/user_json.h"
+
 namespace app {
 namespace {
 
 constexpr const char* kFiles = "files";
-constexpr std::size_t kMaxListBytes = std::size_t{1} << 20U;
 
 } // namespace
 
@@ -30,17 +31,12 @@ RecentFiles::RecentFiles(std::filesystem::path file) : file_(std::move(file)) {
     refresh();
 }
 
-// Ignores anything in the file that it does not understand.
+// If the file has no list, the one in memory stays.
 void RecentFiles::read() {
-    if (file_.empty()) return;
-    const auto text = read_whole_file(file_.string(), kMaxListBytes);
-    if (!std::holds_alternative<std::string>(text)) return;
-    const auto root = nlohmann::json::parse(std::get<std::string>(text), nullptr, false);
-    if (!root.is_object() || !root.contains(kFiles) || !root[kFiles].is_array()) return;
-    paths_.clear();
-    for (const auto& path : root[kFiles]) {
-        if (path.is_string() && paths_.size() < kMaxRecentFiles) paths_.push_back(path.get<std::string>());
-    }
+    const nlohmann::json root = read_user_json(file_);
+    if (!member_of(root, kFiles).is_array()) return;
+    paths_ = strings_in(member_of(root, kFiles));
+    if (paths_.size() > kMaxRecentFiles) paths_.resize(kMaxRecentFiles);
 }
 
 void RecentFiles::refresh() {

@@ -5,8 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "app/framework/user_json.h"
 #include "raft/core/reflection.h"
-#include "raft/file/text/json_value.h"
 
 namespace app {
 namespace {
@@ -146,11 +146,6 @@ nlohmann::ordered_json json_of(const Settings& settings) {
     return root;
 }
 
-// Returns a value without members if the text is not a JSON object.
-nlohmann::json parse_settings(std::string_view text) {
-    return nlohmann::json::parse(file::tidy_json(text), nullptr, false, true);
-}
-
 std::string settings_file_text(const nlohmann::ordered_json& root) {
     return root.dump(2) + "\n";
 }
@@ -197,7 +192,7 @@ void apply(Settings& settings, const SettingsAction& action, const Languages& la
 
 Settings read_settings(std::string_view json, const Settings& defaults, const Languages& languages) {
     Settings settings = defaults;
-    const nlohmann::json root = parse_settings(json);
+    const nlohmann::json root = parse_user_json(json);
     for_each_setting([&](const char* name, auto member) {
         if (root.contains(name)) read_member(settings, member, root[name], languages);
     });
@@ -209,9 +204,7 @@ std::string write_settings(const Settings& settings) {
 }
 
 std::string SettingsFile::text_to_save() const {
-    const auto text = read_text_file(file_.string());
-    const auto* old_text = std::get_if<std::string>(&text);
-    const nlohmann::json old = old_text == nullptr ? nlohmann::json() : parse_settings(*old_text);
+    const nlohmann::json old = read_user_json(file_);
     nlohmann::ordered_json root = json_of(saved_);
     for (const char* name : kSystemSettings) {
         if (chosen_.contains(name)) continue;

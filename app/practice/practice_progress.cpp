@@ -2,43 +2,21 @@
 
 #include <nlohmann/json.hpp>
 
+#include "app/framework/user_json.h"
+
 namespace app {
 namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t kMaxFileBytes = std::size_t{4} << 20U;
-
-// Returns null if `object` is not an object or lacks the key.
-json member_of(const json& object, const char* key) {
-    return object.is_object() ? object.value(key, json()) : json();
-}
-
-json read_json(const std::filesystem::path& file) {
-    if (file.empty()) return {};
-    const auto bytes = read_whole_file(file.string(), kMaxFileBytes);
-    return std::holds_alternative<std::string>(bytes) ? json::parse(std::get<std::string>(bytes), nullptr, false)
-                                                      : json();
-}
-
 std::uint32_t count_in(const json& value) {
     return value.is_number_unsigned() ? value.get<std::uint32_t>() : 0;
 }
 
-std::vector<std::string> strings_in(const json& list) {
-    std::vector<std::string> strings;
-    for (const json& element : list) {
-        if (element.is_string()) strings.push_back(element.get<std::string>());
-    }
-    return strings;
-}
-
 void read_questions(const json& object, Work& work) {
-    const json restarts = member_of(object, "restarts");
-    for (const auto& [id, count] : restarts.items())
+    for (const auto& [id, count] : member_of(object, "restarts").items())
         work.restarts[id] = count_in(count);
-    const json scores = member_of(object, "scores");
-    for (const auto& [id, score] : scores.items()) {
+    for (const auto& [id, score] : member_of(object, "scores").items()) {
         work.scores[id] = {count_in(member_of(score, "asked")), count_in(member_of(score, "right")),
                            count_in(member_of(score, "last_asked")), member_of(score, "was_wrong") == json(true)};
     }
@@ -57,21 +35,17 @@ void write_questions(const Work& work, json& object) {
 Work read_work(const json& object) {
     Work work;
     read_questions(object, work);
-    const json answers = member_of(object, "answers");
-    for (const auto& [id, words] : answers.items())
+    for (const auto& [id, words] : member_of(object, "answers").items())
         work.answers[id] = strings_in(words);
-    const json finished = member_of(object, "finished");
-    for (const auto& [id, moves] : finished.items()) {
+    for (const auto& [id, moves] : member_of(object, "finished").items()) {
         if (moves.is_number_unsigned()) work.finished[id] = moves.get<std::size_t>();
     }
-    const json ratings = member_of(object, "ratings");
-    for (const auto& [id, rating] : ratings.items()) {
+    for (const auto& [id, rating] : member_of(object, "ratings").items()) {
         if (rating.is_number_unsigned() && rating <= json(Rating::AtPar)) work.ratings[id] = rating.get<Rating>();
     }
     for (const std::string& id : strings_in(member_of(object, "helped")))
         work.helped.insert(id);
-    const json digests = member_of(object, "tasks");
-    for (const auto& [id, digest] : digests.items()) {
+    for (const auto& [id, digest] : member_of(object, "tasks").items()) {
         if (digest.is_string()) work.digests[id] = digest.get<std::string>();
     }
     work.is_unfinished = member_of(object, "unfinished") == json(true);
@@ -80,8 +54,7 @@ Work read_work(const json& object) {
 
 ExamTry read_exam(const json& object) {
     ExamTry exam{count_in(member_of(object, "number")), member_of(object, "finished") == json(true)};
-    const json answers = member_of(object, "answers");
-    for (const auto& [id, answer] : answers.items()) {
+    for (const auto& [id, answer] : member_of(object, "answers").items()) {
         if (answer.is_string()) exam.answers[id] = answer.get<std::string>();
     }
     return exam;
@@ -107,11 +80,10 @@ Rating Work::rating_of(const practice::Exercise& exercise) const {
 }
 
 PracticeProgress::PracticeProgress(std::filesystem::path file) : file_(std::move(file)) {
-    const json root = read_json(file_);
+    const json root = read_user_json(file_);
     homework_ = strings_in(member_of(root, "homework"));
     exam_ = read_exam(member_of(root, "exam"));
-    const json all = member_of(root, "work");
-    for (const auto& [key, work] : all.items())
+    for (const auto& [key, work] : member_of(root, "work").items())
         work_[key] = read_work(work);
 }
 
@@ -147,7 +119,7 @@ bool PracticeProgress::is_handed_in(const std::string& key_prefix) const {
 
 std::optional<FileProblem> PracticeProgress::save() {
     if (file_.empty()) return std::nullopt;
-    const json stored = read_json(file_);
+    const json stored = read_user_json(file_);
     json all = member_of(stored, "work");
     if (!all.is_object()) all = json::object();
     for (const auto& [key, work] : work_) {

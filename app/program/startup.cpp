@@ -4,6 +4,7 @@
 
 #include "app/framework/lesson_library.h"
 #include "app/framework/share_link.h"
+#include "app/framework/user_json.h"
 #include "app/homework/download_reader.h"
 #include "app/play/files/open_document.h"
 #include "app/system/assets.h"
@@ -23,12 +24,9 @@ Settings stored_settings(const UserFolders& folders, const Languages& languages,
         break;
     }
     if (folders.config.empty()) return settings;
-    const auto text = read_text_file(folders.settings_file().string());
-    if (!std::holds_alternative<std::string>(text)) {
-        apply_first_run_layout(settings);
-        return settings;
-    }
-    return read_settings(std::get<std::string>(text), settings, languages);
+    if (const auto text = read_user_file(folders.settings_file())) return read_settings(*text, settings, languages);
+    apply_first_run_layout(settings);
+    return settings;
 }
 
 std::string error_line(const std::string& name, const file::Problem& problem) {

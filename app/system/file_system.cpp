@@ -137,8 +137,8 @@ std::optional<FileProblem> write_user_file(const std::filesystem::path& path, st
     return write_whole_file(path.string(), bytes);
 }
 
-std::variant<std::string, file::Problem> read_text_file(const std::string& path) {
-    return decoded_text(read_whole_file(path));
+std::variant<std::string, file::Problem> read_text_file(const std::string& path, std::size_t max_size) {
+    return decoded_text(read_whole_file(path, max_size));
 }
 
 std::variant<std::string, file::Problem> read_text_file_or_line(const std::string& path,

@@ -74,7 +74,7 @@ std::optional<FileProblem> write_user_file(const std::filesystem::path& path, st
 
 // Returns the whole text as UTF-8, whichever encoding it was saved in; "-" is standard input. If the file cannot be
 // read, the problem's `location` is "reading".
-std::variant<std::string, file::Problem> read_text_file(const std::string& path);
+std::variant<std::string, file::Problem> read_text_file(const std::string& path, std::size_t max_size = kMaxFileSize);
 
 // Reads the first line, and the rest of the file only if `suffices` returns false for that line.
 std::variant<std::string, file::Problem> read_text_file_or_line(const std::string& path,
