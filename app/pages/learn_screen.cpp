@@ -10,6 +10,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/pages/core_path_card.h"
 #include "app/play/commands/cluster_commands.h"
+#include "app/play/ui/play_state.h"
 #include "app/play/ui/stage/stage_gesture.h"
 
 namespace app {
@@ -46,7 +47,7 @@ std::vector<std::pair<std::string, Action>> ways_to_continue(const Style& style,
         ways.emplace_back(continue_text(style, workspace, *item) + " ▸###continue_detour",
                           workspace.course.action_to_open(*item));
     }
-    if (workspace.autosave.offered() != nullptr)
+    if (play_state(workspace).autosave.offered() != nullptr)
         ways.emplace_back(style.imgui_label("course.last_run", "continue_last"), ContinueLastRun{});
     return ways;
 }
@@ -85,7 +86,7 @@ bool LearnScreen::is_resting() const {
 // With less motion, the cluster waits for the first click.
 bool LearnScreen::is_running() const {
     const bool is_wanted = !workspace().settings.reduced_motion || cluster_.undo_history().can_undo();
-    return is_wanted && !is_resting() && workspace().view_state.dialog == Dialog::None;
+    return is_wanted && !is_resting() && play_state(workspace()).view_state.dialog == Dialog::None;
 }
 
 void LearnScreen::tick(const Style& /*style*/, double seconds) {
@@ -163,10 +164,11 @@ void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
     draw_cluster(style, {ImGui::GetContentRegionAvail().x, std::max(height, text_height) + style.em}, actions);
 }
 
-ScreenLayout LearnScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
+ScreenLayout LearnScreen::draw(const Style& style, const WindowContext& context, Actions& actions) {
     draw_column(style, "###learn", kPageWidth, [&] {
-        unfinished_homework_rows(style, workspace().practice, 1, actions);
-        if (!workspace().practice.unfinished_homework().empty()) ImGui::Dummy({0, style.em}); // the cluster reaches up
+        unfinished_homework_rows(style, workspace().shared.get<Practice>(), 1, actions);
+        if (!workspace().shared.get<Practice>().unfinished_homework().empty())
+            ImGui::Dummy({0, style.em}); // the cluster reaches up
         draw_introduction(style, actions);
         core_path_card(style, context.course, actions);
         topics_heading(style, workspace(), actions);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/framework/ui/screen.h"
+#include "app/play/session/session.h"
 #include "render/stage_scene.h"
 
 namespace app {
@@ -14,7 +15,7 @@ class LearnScreen final : public Screen {
     void enter() override { seconds_without_input_ = 0; }
     void tick(const Style& style, double seconds) override;
     double seconds_until_change() const override { return is_running() ? 0 : Screen::seconds_until_change(); }
-    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
     bool apply(const Action& action, Actions& consequences) override;
 
     const Session& cluster() const { return cluster_; }

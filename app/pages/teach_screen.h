@@ -10,10 +10,10 @@ class TeachScreen final : public Screen {
   public:
     using Screen::Screen;
     std::string place() const override { return "teach"; }
-    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
 };
 
 // The palette finds these too.
-std::vector<Card> homework_cards(const Style& style, const PanelContext& context);
+std::vector<Card> homework_cards(const Style& style, const sim::World& world);
 
 } // namespace app

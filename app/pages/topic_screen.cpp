@@ -51,7 +51,7 @@ void draw_subject(const Style& style, const Course& course, const Topic& topic, 
 
 } // namespace
 
-ScreenLayout TopicScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
+ScreenLayout TopicScreen::draw(const Style& style, const WindowContext& context, Actions& actions) {
     draw_column(style, ("###topic_" + topic_.id).c_str(), kPageWidth, [&] {
         page_heading(style, "topic." + topic_.id);
         if (&topic_ == &context.course.core_path()) {

@@ -17,7 +17,7 @@ class TopicScreen final : public Screen {
         return {.page = "topic=" + topic_.id, .language = workspace().settings.language};
     }
     const Topic* topic() const override { return &topic_; }
-    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
 
   private:
     const Topic& topic_;

@@ -3,6 +3,7 @@
 #include <imgui_stdlib.h>
 
 #include "app/framework/ui/cards.h"
+#include "app/play/ui/play_state.h"
 #include "raft/sim/capabilities.h"
 
 namespace app {
@@ -13,13 +14,13 @@ YourRaftScreen::YourRaftScreen(const Workspace& workspace) : Screen(workspace) {
     if (const auto* lines = std::get_if<std::string>(&text)) example_ = *lines;
 }
 
-ScreenLayout YourRaftScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
+ScreenLayout YourRaftScreen::draw(const Style& style, const WindowContext& context, Actions& actions) {
     draw_column(style, "###your_raft", kPageWidth, [&] {
         page_heading(style, "place.your-raft");
         topic_sections(style, context.course, topic(), actions);
         std::vector ways{tool_card(style, "trace.open", {ShowDialog{Dialog::Open}}),
                          tool_card(style, "trace.paste", {PasteRun{}})};
-        if (!sim::Capabilities(context.world).can_simulate())
+        if (!sim::Capabilities(last_session(workspace()).world()).can_simulate())
             ways.push_back(tool_card(style, "trace.last", {ShowRun{}}));
         card_grid(style, context.course, style.text("trace.yours"), ways, actions);
         card_grid(style, context.course, style.text("trace.recipe"), {}, actions);

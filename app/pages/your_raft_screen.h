@@ -10,7 +10,7 @@ class YourRaftScreen final : public Screen {
     explicit YourRaftScreen(const Workspace& workspace);
     std::string place() const override { return "your-raft"; }
     const Topic* topic() const override { return workspace().course.topic("traces"); }
-    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
 
   private:
     std::string example_; // the text of a short trace

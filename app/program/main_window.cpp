@@ -2,7 +2,6 @@
 
 #include <imgui_internal.h>
 
-#include "app/play/ui/notices.h"
 #include "app/play/ui/responsive_layout.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "app/play/ui/status_bars.h"
@@ -19,7 +18,8 @@ void close_menus_on_escape(const ViewState& view_state) {
 
 } // namespace
 
-void MainWindow::draw_dialog(const Style& style, const PanelContext& context, Actions& actions) {
+void MainWindow::draw_dialog(const Style& style, const FrameContext& frame, Actions& actions) {
+    const DialogContext& context = frame.dialogs;
     const Dialog dialog = context.view_state.dialog;
     if (std::exchange(last_dialog_, dialog) != dialog) {
         file_dialog_.reset();
@@ -32,28 +32,30 @@ void MainWindow::draw_dialog(const Style& style, const PanelContext& context, Ac
     switch (dialog) {
         case Dialog::None:
         case Dialog::ShowOfHands: return; // it takes the place of the lesson card
-        case Dialog::Help: return help_dialog(style, context.view_state.help_page, context.lessons, actions);
+        case Dialog::Help: return help_dialog(style, context.view_state.help_page, context.window.lessons, actions);
         case Dialog::NewCluster:
         case Dialog::Timing: return cluster_dialog_.show(style, context, dialog, actions);
         case Dialog::RunUntil: return until_dialog_.show(style, context, actions);
         case Dialog::BreakIt: return break_dialog_.show(style, context, actions);
         case Dialog::Film: return film_dialog_.show(style, context, actions);
-        case Dialog::Palette: return palette_.show(style, context, actions);
-        default: file_dialog_.show(style, dialog, std::string(context.suggested_path), context.saved_file, actions);
+        case Dialog::Palette: return palette_.show(style, frame.menus, actions);
+        default: file_dialog_.show(style, dialog, context.suggested_path, context.saved_file, actions);
     }
 }
 
-void MainWindow::draw(const Style& style, const PanelContext& context, Screen& screen, const TopBarPlan& bar,
+void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& screen, const TopBarPlan& bar,
                       Actions& actions) {
     constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoScrollWithMouse;
     const ImVec2 size = ImGui::GetIO().DisplaySize;
-    close_menus_on_escape(context.view_state);
+    const WindowContext& window = frame.menus.window;
+    const CommandState& state = frame.menus.commands;
+    close_menus_on_escape(state.view_state);
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(size);
     ImGui::Begin("###raftarium", nullptr, kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus);
     ImGui::SetCursorPos({0, bar.height});
-    if (context.is_on_page) claim_arrow_keys(context.view_state);
-    const ScreenLayout layout = screen.draw(style, context, actions);
+    if (state.is_on_page) claim_arrow_keys(state.view_state);
+    const ScreenLayout layout = screen.draw(style, window, actions);
 
     ImGui::SetCursorPos({0, 0});
     ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(style.theme.surface));
@@ -62,18 +64,18 @@ void MainWindow::draw(const Style& style, const PanelContext& context, Screen& s
     draw_edge(style, Edge::Bottom);
     if (layout.focuses_top_bar) ImGui::SetKeyboardFocusHere();
     set_accessible_area(AccessibleNode::Area::TopBar);
-    top_bar(style, context, screen, bar, actions);
+    top_bar(style, frame.menus, screen, bar, actions);
     set_accessible_area(AccessibleNode::Area::Screen);
     ImGui::EndChild();
-    draw_dialog(style, context, actions);
+    draw_dialog(style, frame, actions);
     ImGui::End();
 
     const float width = layout.notice_area ? layout.notice_area->width : size.x;
-    if (const auto notice = plan_notice(style, context, width)) {
+    if (const auto notice = plan_notice(style, frame.notices, width)) {
         const float top = layout.notice_area ? layout.notice_area->y : size.y - notice->card_height - style.em;
-        notice_card(style, context, *notice, {width / 2, top}, actions);
+        notice_card(style, frame.notices, *notice, {width / 2, top}, actions);
     }
-    if (context.settings.pointer_halo) pointer_halo(style);
+    if (window.settings.pointer_halo) pointer_halo(style);
 }
 
 } // namespace app

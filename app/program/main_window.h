@@ -5,19 +5,27 @@
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/play/ui/dialogs/film_dialog.h"
 #include "app/play/ui/dialogs/run_until_dialog.h"
+#include "app/play/ui/notices.h"
 #include "app/program/file_dialog.h"
 #include "app/program/palette.h"
 #include "app/program/top_bar.h"
 
 namespace app {
 
+// The contexts of the parts around the screen, for one frame.
+struct FrameContext {
+    MenuContext menus;
+    DialogContext dialogs;
+    NoticeContext notices;
+};
+
 class MainWindow {
   public:
     // Call between ImGui::NewFrame and ImGui::Render.
-    void draw(const Style& style, const PanelContext& context, Screen& screen, const TopBarPlan& bar, Actions& actions);
+    void draw(const Style& style, const FrameContext& context, Screen& screen, const TopBarPlan& bar, Actions& actions);
 
   private:
-    void draw_dialog(const Style& style, const PanelContext& context, Actions& actions);
+    void draw_dialog(const Style& style, const FrameContext& context, Actions& actions);
 
     Dialog last_dialog_ = Dialog::None;
     FileDialog file_dialog_;

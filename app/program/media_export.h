@@ -12,6 +12,7 @@
 #include "app/play/panel_data/violation_cache.h"
 #include "app/play/session/film_plan.h"
 #include "app/play/session/view_state.h"
+#include "app/play/ui/dialogs/dialog_context.h"
 #include "app/play/ui/shared/run_context.h"
 #include "app/system/media_writer.h"
 #include "raft/history/run.h"

@@ -24,25 +24,23 @@ std::string folded(std::string text) {
     return text;
 }
 
-void add_commands(const Style& style, const PanelContext& context, std::vector<PaletteEntry>& entries) {
-    CommandState state = command_state(context);
-    state.lesson = context.is_on_page ? nullptr : context.lesson;
-    state.why = context.is_on_page ? nullptr : context.data.why;
+void add_commands(const Style& style, const MenuContext& context, std::vector<PaletteEntry>& entries) {
+    CommandState state = context.commands;
     state.digit = 1;
     for (const CommandInfo& command : all_commands()) {
         const std::string key(command.menu.empty() ? command.help : command.menu);
-        const bool is_missing = command.command == Command::ShareRun && !context.can_share;
+        const bool is_missing = command.command == Command::ShareRun && !context.window.can_share;
         if (key.empty() || is_missing || command.command == Command::Palette || key == entries.back().id) continue;
         entries.push_back({key, capitalized(std::string(style.text(key))),
                            std::string(style.touch_size > 0 ? "" : command.keys.front()),
                            outcome_of(command.command, state),
                            std::string(command.help.empty() ? "" : style.text(command.help))});
     }
-    std::vector<RowGroup> groups = network_menus(style, context.world);
-    groups.insert(groups.end(), {{"", process_rows(style, context.world)}, {"", situation_rows(style)}});
-    if (read_only_reason(context.world)) groups.clear();
+    std::vector<RowGroup> groups = network_menus(style, context.commands.world);
+    groups.insert(groups.end(), {{"", process_rows(style, context.commands.world)}, {"", situation_rows(style)}});
+    if (read_only_reason(context.commands.world)) groups.clear();
     groups.insert(groups.end(),
-                  {{"", tab_rows(style, TabSet::all())}, {"", lesson_option_rows(style, context.settings)}});
+                  {{"", tab_rows(style, TabSet::all())}, {"", lesson_option_rows(style, context.window.settings)}});
     for (const RowGroup& group : groups) {
         const std::string prefix = group.label.empty() ? "" : group.label.substr(0, group.label.find("###")) + " ";
         for (const MenuRow& row : group.rows) {
@@ -56,15 +54,15 @@ void add_commands(const Style& style, const PanelContext& context, std::vector<P
 }
 
 // The entries and their order are the same in every language.
-std::vector<PaletteEntry> entries_in_language(const Style& style, const PanelContext& context) {
-    const Course& course = context.course;
+std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuContext& context) {
+    const Course& course = context.window.course;
     std::vector<PaletteEntry> entries;
     const auto add = [&](const Card& card) {
         entries.push_back({card.id, card.title, "", {card.actions}, card.caption});
     };
     for (const Place& place : places())
         add(tool_card(style, "place." + place.id, {ShowPlace{place.id}}));
-    std::ranges::for_each(homework_cards(style, context), add);
+    std::ranges::for_each(homework_cards(style, context.commands.world), add);
     add(tool_card(style, "exam.title", {ShowPractice{PracticePage::Logs}}));
     add_commands(style, context, entries);
     for (const Topic& topic : course.topics()) {
@@ -87,7 +85,7 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const PanelCon
     return entries;
 }
 
-std::vector<PaletteEntry> palette_entries(const Style& style, const PanelContext& context) {
+std::vector<PaletteEntry> palette_entries(const Style& style, const MenuContext& context) {
     std::vector<PaletteEntry> entries = entries_in_language(style, context);
     for (PaletteEntry& entry : entries)
         entry.keywords = folded(entry.id);
@@ -118,7 +116,7 @@ std::vector<const PaletteEntry*> Palette::matches() const {
     return found;
 }
 
-void Palette::show(const Style& style, const PanelContext& context, Actions& actions) {
+void Palette::show(const Style& style, const MenuContext& context, Actions& actions) {
     constexpr float kWidth = 46; // em
     if (!begin_dialog(style, style.text("palette.title"), "palette_window", kWidth, actions)) return;
     if (entries_.empty()) {

@@ -3,7 +3,7 @@
 
 #include "app/framework/ui/style.h"
 #include "app/play/commands/command_table.h"
-#include "app/play/ui/shared/run_context.h"
+#include "app/program/menu_context.h"
 
 namespace app {
 
@@ -17,7 +17,7 @@ struct PaletteEntry {
 
 class Palette {
   public:
-    void show(const Style& style, const PanelContext& context, Actions& actions);
+    void show(const Style& style, const MenuContext& context, Actions& actions);
 
   private:
     std::vector<const PaletteEntry*> matches() const;

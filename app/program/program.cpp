@@ -38,8 +38,7 @@ double seconds_until_tooltip() {
 } // namespace
 
 Program::Program(Startup startup)
-    : assets_(startup.assets),
-      languages_(std::move(startup.languages)),
+    : languages_(std::move(startup.languages)),
       paint_png_(std::move(startup.paint_png)),
       film_writer_factory_(std::move(startup.film_writer_factory)),
       film_kinds_(std::move(startup.film_kinds)),
@@ -51,14 +50,16 @@ Program::Program(Startup startup)
       has_reading_pages_(startup.has_reading_pages),
       is_embedded_(startup.is_embedded),
       settings_(startup.settings, startup.saved_settings.value_or(startup.settings), startup.folders.settings_file()),
-      scenarios_(startup.assets),
       lessons_(startup.assets, startup.folders.progress_file()),
-      autosave_(startup.folders.autosave_file(), startup.offers_last_run),
       recent_files_(startup.folders.recent_file()),
-      practice_(shipped_challenges(assets_, startup.notice), startup.folders.practice_file(), languages_) {
+      workspace_{startup.assets, startup.folders, languages_, settings(), lessons_, course_, shared_},
+      play_(shared_.emplace<PlayState>(workspace_, startup.offers_last_run)),
+      practice_(shared_.emplace<Practice>(shipped_challenges(workspace_.assets, startup.notice),
+                                          startup.folders.practice_file(), languages_)) {
+    play_.run = std::make_shared<RunScreen>(workspace_);
     view_state_.tab = settings().tab;
-    autosave_.refresh_earlier(session());
-    if (startup.page == "place=play" && autosave_.offered() != nullptr) {
+    play_.autosave.refresh_earlier(session());
+    if (startup.page == "place=play" && play_.autosave.offered() != nullptr) {
         apply(ContinueLastRun{}); // as after a reload of the web page
     } else if (!startup.page.empty()) {
         open_page(startup.page);
@@ -86,7 +87,7 @@ Program::Program(Startup startup)
     if (startup.question) apply(AskWhyNot{startup.question});
     if (const auto& problem = course_.problem()) {
         show_error(view_state_, "error.open",
-                   (assets_ / "course.json").string() + ": " + problem->location + ": " + problem->message);
+                   (workspace_.assets / "course.json").string() + ": " + problem->location + ": " + problem->message);
     }
     if (startup.notice) show_notice(view_state_, std::move(*startup.notice));
 }
@@ -153,35 +154,44 @@ void Program::prepare_frame(const render::PaintFonts& fonts, float content_scale
     input_queue_.before_new_frame();
 }
 
-PanelContext Program::panel_context(const std::string& suggested_path, double seconds) const {
-    return {.session = document().session(),
-            .world = document().session().world(),
-            .view_state = view_state_,
-            .data = data(),
-            .scenario_hint = run_->scenario_hint(),
-            .earlier_runs = autosave_.earlier(),
-            .lesson = lesson(),
-            .card_languages = run_->lesson_languages(),
+WindowContext Program::window_context(double seconds) const {
+    return {.settings = settings(),
+            .course = course_,
             .lessons = lessons_,
-            .seconds_to_answer = lesson() == nullptr ? std::numeric_limits<double>::infinity()
-                                                     : lesson()->seconds_to_answer(run_->lesson_options()),
-            .settings = settings(),
-            .suggested_path = suggested_path,
-            .saved_file = view_state_.dialog == Dialog::Save ? document().replaceable_file() : std::string(),
             .recent_files = recent_files_.existing(),
+            .next_item = next_item(),
+            .dialog = view_state_.dialog,
+            .seconds = seconds,
             .can_share = share_ != nullptr,
             .has_full_screen = has_full_screen_,
-            .is_in_browser = downloads_files_,
-            .film_kinds = view_state_.dialog == Dialog::Film ? film_kinds_() : std::nullopt,
+            .is_in_browser = downloads_files_};
+}
+
+DialogContext Program::dialog_context(const WindowContext& window) const {
+    return {.window = window,
+            .session = document().session(),
+            .view_state = view_state_,
+            .lesson_in_control = document().lesson_in_control(),
+            .suggested_path = suggested_path(window.dialog),
+            .saved_file = window.dialog == Dialog::Save ? document().replaceable_file() : std::string(),
+            .film_kinds = window.dialog == Dialog::Film ? film_kinds_() : std::nullopt,
             .film = film_ ? std::optional(film_->progress()) : std::nullopt,
-            .search = search_ ? &*search_ : nullptr,
-            .course = course_,
-            .next_item = next_item(),
-            .is_finished = screen().is_finished(),
-            .is_on_page = is_on_page(),
-            .has_own_picture = !screen().picture_name().empty(),
-            .seconds = seconds,
-            .speed = run_->speed()};
+            .search = search_ ? &*search_ : nullptr};
+}
+
+CommandState Program::command_state() const {
+    CommandState state{.session = document().session(),
+                       .world = document().session().world(),
+                       .view_state = view_state_,
+                       .has_lesson = lesson() != nullptr,
+                       .is_on_page = is_on_page(),
+                       .has_own_picture = !screen().picture_name().empty()};
+    if (!is_on_page()) {
+        state.lesson = lesson();
+        state.why = data().why;
+        state.offers_next_item = memory().offers_next_item;
+    }
+    return state;
 }
 
 void Program::frame(double seconds) {
@@ -200,14 +210,7 @@ void Program::frame(double seconds) {
             show_error(view_state_, "error.settings", problem->message);
     }
 
-    Actions actions = actions_of_keys({.session = session(),
-                                       .world = session().world(),
-                                       .view_state = view_state_,
-                                       .lesson = lesson(),
-                                       .why = data().why,
-                                       .is_on_page = is_on_page(),
-                                       .has_own_picture = !top.picture_name().empty(),
-                                       .offers_next_item = memory().offers_next_item});
+    Actions actions = actions_of_keys(command_state());
     draw_window(elapsed, actions);
     text_.glossary.show(style());
     // Dialogs are ImGui popups too, but do not count as menus.
@@ -223,9 +226,12 @@ void Program::draw_window(double seconds, Actions& actions) {
     Screen& top = *stack_.back().screen;
     const FocusWatch focus_watch;
     accessibility_.begin_frame(style(), !input_queue_.is_busy());
-    const std::string path = suggested_path(view_state_.dialog);
-    window_.draw(style(), panel_context(path, seconds), top, plan_top_bar(style(), top, can_go_back(), is_embedded_),
-                 actions);
+    const WindowContext window = window_context(seconds);
+    const std::optional<RunContext> run = is_on_page() ? std::nullopt : std::optional(play_.run->context(window));
+    const FrameContext context{.menus = {window, workspace_, command_state()},
+                               .dialogs = dialog_context(window),
+                               .notices = {view_state_, run ? &*run : nullptr}};
+    window_.draw(style(), context, top, plan_top_bar(style(), top, can_go_back(), is_embedded_), actions);
     accessibility_.end_frame(visit());
     // The buttons of a lesson change with its steps. The focus then goes to the one that leads on.
     const bool is_in_lesson = view_state_.keyboard_focus && !is_on_page() && document().lesson_in_control();

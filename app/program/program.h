@@ -63,7 +63,7 @@ class Program {
     const Settings& settings() const { return settings_.current(); }
     const Screen& screen() const { return *stack_.back().screen; }
     const Course& course() const { return course_; }
-    bool is_on_page() const { return &screen() != run_.get(); }
+    bool is_on_page() const { return &screen() != play_.run.get(); }
     bool can_go_back() const { return stack_.size() > 1; }
     // Each entry of the stack has a number that is never used again. A browser keeps it in its history.
     int visit() const { return stack_.back().number; }
@@ -72,10 +72,10 @@ class Program {
 
     // These belong to the run that is shown, or was shown last.
     Session& session() { return document().session(); }
-    const FrameMemory& memory() const { return run_->memory(); }
-    const PanelData& data() const { return run_->data(); }
-    const Autosave& autosave() const { return autosave_; }
-    const LessonPlayer* lesson() const { return run_->lesson(); }
+    const FrameMemory& memory() const { return play_.run->memory(); }
+    const PanelData& data() const { return play_.run->data(); }
+    const Autosave& autosave() const { return play_.autosave; }
+    const LessonPlayer* lesson() const { return play_.run->lesson(); }
     // Returns nullptr unless the practice screen is shown.
     const Practice* practice() const;
     const render::Theme& theme() const;
@@ -84,7 +84,7 @@ class Program {
     // A text for screen readers: the lesson's text with its question, or the last event.
     std::string screen_reader_text() const { return screen().spoken_text(); }
     // Describes what the user has just selected, asked, or focused with the keyboard.
-    std::string screen_reader_focus() const { return is_on_page() ? "" : run_->spoken_focus(); }
+    std::string screen_reader_focus() const { return is_on_page() ? "" : play_.run->spoken_focus(); }
     // The controls and texts of the window. They are collected only for a platform that asks for them.
     AccessibilityTree& accessibility() { return accessibility_; }
     // A link that opens the current view.
@@ -106,8 +106,10 @@ class Program {
     void open_page(const std::string& parameter);
     void open_exam();
     const CourseItem* next_item() const;
-    Document& document() const { return run_->document(); }
-    PanelContext panel_context(const std::string& suggested_path, double seconds) const;
+    Document& document() const { return play_.run->document(); }
+    WindowContext window_context(double seconds) const;
+    DialogContext dialog_context(const WindowContext& window) const;
+    CommandState command_state() const;
 
     // Opens a file, and returns false on failure. The second overload takes a document that has already been read; its
     // `path` is empty for a text, and `error_key` is the catalog key of the error message.
@@ -160,7 +162,6 @@ class Program {
     std::string suggested_path(Dialog dialog) const;
     Style style() const;
 
-    std::filesystem::path assets_;
     Languages languages_;
     PngPainter paint_png_;
     FilmWriterFactory film_writer_factory_;
@@ -174,18 +175,18 @@ class Program {
     bool has_reading_pages_;
     bool is_embedded_;
     SettingsFile settings_;
-    ScenarioLibrary scenarios_;
     LessonLibrary lessons_;
-    Autosave autosave_;
     RecentFiles recent_files_;
     std::optional<LiveSearch> search_; // for a counterexample, while its dialog is open
     OfferTextFile offered_file_;       // waits for its file dialog
-    ViewState view_state_;
-    Practice practice_;
+    SharedState shared_;
+    Workspace workspace_;
+    PlayState& play_; // is a part of shared_
+    ViewState& view_state_ = play_.view_state;
+    Practice& practice_;
     std::optional<practice::HandIn>
         lone_hand_in_; // that was opened last; the students' copy of its assignment resumes it
-    Course course_{assets_, languages_, lessons_, scenarios_, practice_};
-    Workspace workspace_{languages_, settings(), scenarios_, lessons_, practice_, course_, autosave_, view_state_};
+    Course course_{workspace_.assets, languages_, lessons_, play_.scenarios, practice_};
 
     struct Visit {
         std::shared_ptr<Screen> screen;
@@ -193,8 +194,7 @@ class Program {
     };
     std::vector<Visit> stack_; // the last one is shown; a place may be in it several times
     int visit_count_ = 0;
-    std::map<std::string, std::shared_ptr<Screen>> places_;                    // those that were opened, by id
-    std::shared_ptr<RunScreen> run_ = std::make_shared<RunScreen>(workspace_); // the one that was shown last
+    std::map<std::string, std::shared_ptr<Screen>> places_; // those that were opened, by id
     std::vector<WindowAction> window_actions_;
 
     render::PaintFonts fonts_;

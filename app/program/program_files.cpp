@@ -45,17 +45,17 @@ void Program::handle(const FileAction& action) {
                    [&](StopFilm) { film_.reset(); },
                    [&](const FileDialogAnswer& answer) { on_dialog_answer(answer); },
                    [&](ContinueLastRun) {
-                       const auto last = autosave_.release_offered();
+                       const auto last = play_.autosave.release_offered();
                        if (!last) return;
                        continue_run(*last);
-                       const auto problem = autosave_.resume(document().session());
+                       const auto problem = play_.autosave.resume(document().session());
                        if (problem) show_error(view_state_, "error.recording", problem->message);
                    },
                    [&](const ContinueEarlierRun& run) {
                        const auto earlier = AutosaveFile(run.path).load_last();
                        if (!earlier) return show_error(view_state_, "error.open", run.path);
                        continue_run(*earlier);
-                       const auto problem = autosave_.resume_earlier({run.path, {}}, document().session());
+                       const auto problem = play_.autosave.resume_earlier({run.path, {}}, document().session());
                        if (problem) show_error(view_state_, "error.recording", problem->message);
                    },
                    [&](const CreateCluster& cluster) { begin_run(cluster); },
@@ -102,7 +102,7 @@ void Program::on_dialog_answer(const FileDialogAnswer& answer) {
 
 bool Program::open(const std::string& path, std::optional<std::size_t> chapter) {
     OpenedFile opened = open_file(path);
-    if (!counterexample_id(assets_, path).empty()) tell_as_lesson(opened, languages_);
+    if (!counterexample_id(workspace_.assets, path).empty()) tell_as_lesson(opened, languages_);
     if (!open(std::move(opened), path, chapter, "error.open")) return false;
     add_recent_file(path);
     return true;
@@ -127,7 +127,7 @@ bool Program::open(OpenedFile opened, const std::string& path, std::optional<std
 }
 
 void Program::open(const file::Scenario& scenario, const std::string& file, const CourseItem* item) {
-    const std::string id = scenarios_.id_of(file);
+    const std::string id = play_.scenarios.id_of(file);
     Document opened(scenario, {file, id}, document().speed_of_next_run());
     if (scenario.now) opened.session().show_as_saved(*scenario.now);
     push(std::make_shared<RunScreen>(workspace_, std::move(opened),
@@ -184,7 +184,7 @@ void Program::continue_run(const file::Scenario& saved) {
 void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter) {
     if (practice::has_tasks(lesson.lesson)) return open_assignment(lesson.lesson, file);
     // A counterexample has no name, so it leaves no progress.
-    const std::string name = counterexample_id(assets_, file).empty() ? lessons_.name_of(file) : "";
+    const std::string name = counterexample_id(workspace_.assets, file).empty() ? lessons_.name_of(file) : "";
     const std::size_t steps = lesson.steps.size();
     const std::size_t saved_step = lessons_.resume_step(name, lesson);
     // A finished lesson restarts from the beginning.
@@ -209,8 +209,8 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
 // Adds the file to the recent files, unless it is bundled: bundled files are in the course.
 void Program::add_recent_file(const std::string& path) {
     const CourseItem* item = course_.item_at(path);
-    const bool bundled = !scenarios_.id_of(path).empty() || lessons_.name_of(path) != path ||
-                         path == challenges_path(assets_).string() ||
+    const bool bundled = !play_.scenarios.id_of(path).empty() || lessons_.name_of(path) != path ||
+                         path == challenges_path(workspace_.assets).string() ||
                          (item != nullptr && item->kind != ItemKind::Lesson);
     if (path.empty() || path == "-" || bundled) return;
     if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
@@ -279,7 +279,7 @@ void Program::paste_run() {
 }
 
 void Program::open_link(std::string_view text) {
-    auto result = app::open_link(text, assets_, languages_);
+    auto result = app::open_link(text, workspace_.assets, languages_);
     if (const auto* problem = std::get_if<file::Problem>(&result)) {
         return show_error(view_state_, "error.link", problem->location + ": " + problem->message);
     }
@@ -307,8 +307,8 @@ void Program::open_link(std::string_view text) {
 }
 
 PictureContents Program::picture_contents() const {
-    return {.title = run_->name(),
-            .narration = document().lesson_in_control() ? run_->lesson_text() : std::string(),
+    return {.title = play_.run->name(),
+            .narration = document().lesson_in_control() ? play_.run->lesson_text() : std::string(),
             .lesson = lesson()};
 }
 

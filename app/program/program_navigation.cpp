@@ -17,8 +17,8 @@ void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     if (added) stack_.push_back({std::move(added), ++visit_count_});
     if (stack_.size() > kMaxDepth) stack_.erase(stack_.begin());
 
-    if (run_->place() == "play") places_["play"] = run_;
-    if (auto run = std::dynamic_pointer_cast<RunScreen>(stack_.back().screen)) run_ = std::move(run);
+    if (play_.run->place() == "play") places_["play"] = play_.run;
+    if (auto run = std::dynamic_pointer_cast<RunScreen>(stack_.back().screen)) play_.run = std::move(run);
     if (is_on_page()) view_state_.keyboard_focus = false;
     stack_.back().screen->enter();
     if (problem) show_error(view_state_, "error.recording", problem->message);
@@ -38,7 +38,7 @@ bool Program::return_to(int visit) {
 std::shared_ptr<Screen> Program::screen_of_place(const std::string& id) {
     const auto place = std::ranges::find(places(), id, &Place::id);
     if (place == places().end()) return nullptr;
-    if (id == "play" && run_->place() == id) return run_;
+    if (id == "play" && play_.run->place() == id) return play_.run;
     if (!places_.contains(id)) places_[id] = place->make_screen(workspace_);
     return places_[id];
 }
@@ -54,7 +54,7 @@ void Program::open_page(const std::string& parameter) {
 }
 
 void Program::open_exam() {
-    auto source = load_exam_source(assets_);
+    auto source = load_exam_source(workspace_.assets);
     if (const auto* problem = std::get_if<file::Problem>(&source))
         return show_error(view_state_, "error.open", problem->location + ": " + problem->message);
     push(std::make_shared<ExamScreen>(workspace_, std::get<ExamSource>(std::move(source))));
@@ -78,7 +78,7 @@ void Program::handle(const NavigationAction& action) {
                    },
                    [&](const ShowPlace& place) { open_page("place=" + place.id); },
                    [&](const ShowTopic& topic) { open_page("topic=" + topic.id); },
-                   [&](ShowRun) { push(run_); },
+                   [&](ShowRun) { push(play_.run); },
                    [&](OpenExam) { open_exam(); },
                    [&](OpenNextItem) {
                        if (const CourseItem* next = next_item()) return apply(course_.action_to_open(*next, 0));

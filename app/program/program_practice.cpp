@@ -83,7 +83,7 @@ void Program::handle(const PracticeAction& action) {
 }
 
 void Program::open_assignment(const lesson::Lesson& lesson, const std::string& file) {
-    if (os::same_file(file, challenges_path(assets_).string()))
+    if (os::same_file(file, challenges_path(workspace_.assets).string()))
         return handle(PracticeAction(ShowPractice{PracticePage::Home}));
     auto assignment = practice::assignment_of(lesson, practice_.shipped().exercises);
     if (const auto* problem = std::get_if<file::Problem>(&assignment)) {

@@ -5,9 +5,10 @@
 #include <numbers>
 
 #include "app/framework/ui/cards.h"
-#include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/ui/play_state.h"
+#include "app/play/ui/shared/command_items.h"
 #include "app/program/features.h"
 
 namespace app {
@@ -17,19 +18,19 @@ constexpr float kPi = std::numbers::pi_v<float>;
 
 // --- Menus ---
 
-void view_items(const Style& style, const PanelContext& context, Actions& actions) {
-    const Settings& settings = context.settings;
+void view_items(const Style& style, const MenuContext& context, Actions& actions) {
+    const Settings& settings = context.window.settings;
     const auto item = [&](Command command, std::optional<bool> checked = {}) {
-        command_item(style, context, command, actions, {.checked = checked.value_or(false)});
+        command_item(style, context.commands, command, actions, {.checked = checked.value_or(false)});
         if (checked) mark_item_on(*checked);
     };
-    if (context.has_full_screen) item(Command::FullScreen);
+    if (context.window.has_full_screen) item(Command::FullScreen);
     item(Command::Present, settings.presenting);
     item(Command::TogglePanels, settings.panels_hidden);
     item(Command::ShowTimeline, settings.timeline);
-    item(Command::LogTable, context.view_state.shows_log_table);
+    item(Command::LogTable, context.commands.view_state.shows_log_table);
     menu_separator();
-    command_item(style, context, Command::Theme, actions);
+    command_item(style, context.commands, Command::Theme, actions);
     item(Command::PointerHalo, settings.pointer_halo);
     item(Command::PressedKeys, settings.pressed_keys);
     item(Command::ReducedMotion, settings.reduced_motion);
@@ -39,43 +40,44 @@ void view_items(const Style& style, const PanelContext& context, Actions& action
         item(command);
 }
 
-void file_items(const Style& style, const PanelContext& context, Actions& actions) {
-    command_item(style, context, Command::Open, actions);
-    recent_submenu(style, context, actions);
+void file_items(const Style& style, const MenuContext& context, Actions& actions) {
+    command_item(style, context.commands, Command::Open, actions);
+    recent_submenu(style, context.window.recent_files, play_state(context.workspace).autosave.earlier(), actions);
     for (const Command command : {Command::Save, Command::SaveAs, Command::CopyRun, Command::PasteRun})
-        command_item(style, context, command, actions);
+        command_item(style, context.commands, command, actions);
 }
 
-void share_items(const Style& style, const PanelContext& context, Actions& actions) {
-    if (context.can_share) command_item(style, context, Command::ShareRun, actions);
+void share_items(const Style& style, const MenuContext& context, Actions& actions) {
+    if (context.window.can_share) command_item(style, context.commands, Command::ShareRun, actions);
     for (const Command command : {Command::Export, Command::ExportStage, Command::Film})
-        command_item(style, context, command, actions);
+        command_item(style, context.commands, command, actions);
 }
 
 std::string place_label(const Style& style, const Place& place) {
     return style.imgui_label("place." + place.id, "place_" + place.id);
 }
 
-void main_menu_items(const Style& style, const PanelContext& context, const TopBarPlan& plan, Actions& actions) {
+void main_menu_items(const Style& style, const MenuContext& context, const TopBarPlan& plan, Actions& actions) {
     if (!plan.has_places) {
         for (const Place& place : places())
             menu_rows(style, {{place_label(style, place), ShowPlace{place.id}}}, actions);
         menu_separator();
     }
-    command_item(style, context, Command::Palette, actions);
+    command_item(style, context.commands, Command::Palette, actions);
     if (const Submenu menu(style, style.imgui_label("menu.file", "file")); menu) file_items(style, context, actions);
-    if (const Submenu menu(style, style.imgui_label(context.can_share ? "menu.sharing" : "menu.exports", "sharing"));
+    if (const Submenu menu(style,
+                           style.imgui_label(context.window.can_share ? "menu.sharing" : "menu.exports", "sharing"));
         menu)
         share_items(style, context, actions);
     if (const Submenu menu(style, style.imgui_label("menu.view", "view")); menu) view_items(style, context, actions);
     const std::string language = std::string(style.languages.next_after(style.language).name()) + "###menu.language";
-    command_item(style, context, Command::Language, actions, {.label = language});
-    command_item(style, context, Command::Help, actions);
+    command_item(style, context.commands, Command::Language, actions, {.label = language});
+    command_item(style, context.commands, Command::Help, actions);
 }
 
 // Leads to the page that lists the screen, and to the other items on the same subject.
-void course_items(const Style& style, const PanelContext& context, const Screen& screen, Actions& actions) {
-    const Topic* topic = context.course.topic_of(screen.item());
+void course_items(const Style& style, const MenuContext& context, const Screen& screen, Actions& actions) {
+    const Topic* topic = context.window.course.topic_of(screen.item());
     if (topic == nullptr) {
         if (screen.place() != "play") {
             menu_rows(style, {{style.imgui_label("place." + screen.place(), "to_place"), ShowPlace{screen.place()}}},
@@ -85,7 +87,7 @@ void course_items(const Style& style, const PanelContext& context, const Screen&
     }
     std::vector<MenuRow> related;
     for (const CourseItem* item : topic->section_of(screen.item())->items) {
-        const Card card = card_of(style, context.course, *item);
+        const Card card = card_of(style, context.window.course, *item);
         const std::string text = card.caption.substr(0, card.caption.find(" · ")) + " · " + card.title;
         related.push_back({ellipsize(text, ImGui::GetIO().DisplaySize.x - 6 * style.em) + "###" + card.id,
                            card.actions.front(), item == screen.item()});
@@ -94,7 +96,7 @@ void course_items(const Style& style, const PanelContext& context, const Screen&
         style.catalog.fill("course.to_topic", {{"topic", std::string(style.text("topic." + topic->id))}});
     menu_rows(style, {{label + "###to_topic", ShowTopic{topic->id}}}, actions);
     submenu_of_rows(style, style.imgui_label("course.related", "related"), related, actions);
-    if (context.next_item != nullptr)
+    if (context.window.next_item != nullptr)
         menu_rows(style, {{style.imgui_label("course.skip", "skip_item"), OpenNextItem{}}}, actions);
 }
 
@@ -222,7 +224,7 @@ TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_ba
     return plan;
 }
 
-void top_bar(const Style& style, const PanelContext& context, const Screen& screen, const TopBarPlan& plan,
+void top_bar(const Style& style, const MenuContext& context, const Screen& screen, const TopBarPlan& plan,
              Actions& actions) {
     const float margin = std::round(style.em * (is_stacked(style) ? 0.2F : 0.8F));
     const float y = std::round((plan.row_height - ImGui::GetFrameHeight()) / 2);
@@ -251,7 +253,7 @@ void top_bar(const Style& style, const PanelContext& context, const Screen& scre
     if (const std::string title = screen.title(); !title.empty()) {
         title_button(style, title, {left, 0, right - left - margin, plan.row_height}, plan.has_places);
         if (begin_menu_at_item(style, "###title_popup")) {
-            screen.menu_items(style, context, actions);
+            screen.menu_items(style, context.window, actions);
             course_items(style, context, screen, actions);
             ImGui::EndPopup();
             pop_popup_style();

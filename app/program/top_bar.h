@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/framework/ui/screen.h"
+#include "app/program/menu_context.h"
 
 namespace app {
 
@@ -18,7 +19,7 @@ struct TopBarPlan {
 // `is_embedded`: the program is in a frame of another web page.
 TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_back, bool is_embedded);
 // Fills the current ImGui window, which is at the top and has the planned height.
-void top_bar(const Style& style, const PanelContext& context, const Screen& screen, const TopBarPlan& plan,
+void top_bar(const Style& style, const MenuContext& context, const Screen& screen, const TopBarPlan& plan,
              Actions& actions);
 
 } // namespace app

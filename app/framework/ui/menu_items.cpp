@@ -8,38 +8,6 @@
 
 namespace app {
 
-CommandState command_state(const PanelContext& context) {
-    return {.session = context.session,
-            .world = context.world,
-            .view_state = context.view_state,
-            .has_lesson = context.lesson != nullptr,
-            .is_on_page = context.is_on_page,
-            .has_own_picture = context.has_own_picture};
-}
-
-void command_item(const Style& style, const PanelContext& context, Command command, Actions& actions,
-                  const CommandItem& item) {
-    const CommandInfo& command_info = info(command);
-    const std::string label = item.label.empty()
-                                  ? style.imgui_label(command_info.menu, item.id.empty() ? command_info.menu : item.id)
-                                  : item.label;
-    CommandState state = command_state(context);
-    state.nodes = item.nodes;
-    Outcome outcome = outcome_of(command, state);
-    const bool available = !outcome.why_not;
-    const bool clicked =
-        ImGui::MenuItem(label.c_str(), visible_shortcut(style, command_info.menu_key()), item.checked, available);
-    explain_disabled(style, outcome.why_not, actions);
-    if (clicked) append(actions, std::move(outcome));
-}
-
-void input_item(const Style& style, const std::string& label, const sim::World& world, const sim::Input& input,
-                Actions& actions, const char* shortcut) {
-    const bool enabled = sim::valid(world, input) && sim::has_effect(world, input);
-    if (ImGui::MenuItem(label.c_str(), shortcut, false, enabled)) actions.emplace_back(ApplyInputs{input});
-    explain_disabled(style, read_only_reason(world), actions);
-}
-
 const char* visible_shortcut(const Style& style, const char* keys) {
     return style.touch_size > 0 ? nullptr : keys;
 }
@@ -115,16 +83,6 @@ void submenu_of_rows(const Style& style, const std::string& label, const std::ve
         max_item_width = std::max(max_item_width, text_width(row.label.substr(0, row.label.find("###"))));
     const Submenu menu(style, label, max_item_width);
     if (menu) menu_rows(style, rows, actions);
-}
-
-void recent_submenu(const Style& style, const PanelContext& context, Actions& actions) {
-    std::vector<MenuRow> rows;
-    for (const RecentFile& file : context.recent_files)
-        rows.push_back({file.name + "###" + file.path, OpenScenario{file.path}, false, file.path});
-    const std::string run_prefix = std::string(style.text("menu.earlier_run")) + " · ";
-    for (const EarlierRun& run : context.earlier_runs)
-        rows.push_back({run_prefix + run.modified + "###" + run.path, ContinueEarlierRun{run.path}});
-    submenu_of_rows(style, style.imgui_label("menu.recent", "recent_files"), rows, actions);
 }
 
 void menu_heading(const Style& style, std::string_view text) {

@@ -1,5 +1,4 @@
-// The building blocks of menus: items for commands and inputs, submenus and headings. An unavailable item is disabled,
-// and its tooltip says why.
+// The building blocks of menus: rows, submenus and headings.
 #pragma once
 
 #include <string>
@@ -7,24 +6,8 @@
 
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
-#include "app/play/commands/command_table.h"
-#include "app/play/ui/shared/run_context.h"
 
 namespace app {
-
-CommandState command_state(const PanelContext& context);
-
-struct CommandItem {
-    std::string_view id = {}; // defaults to the catalog key of the label
-    std::string label = {};   // replaces the command's own label; must contain the id
-    bool checked = false;
-    raft::NodeSet nodes = {}; // the nodes that the menu was opened for
-};
-void command_item(const Style& style, const PanelContext& context, Command command, Actions& actions,
-                  const CommandItem& item = {});
-
-void input_item(const Style& style, const std::string& label, const sim::World& world, const sim::Input& input,
-                Actions& actions, const char* shortcut = nullptr);
 
 // Returns the shortcut to show at the right end of a menu item, or nullptr on a touch screen.
 const char* visible_shortcut(const Style& style, const char* keys);
@@ -67,9 +50,6 @@ inline constexpr std::size_t kMaxMenuRows = 12;
 void menu_rows(const Style& style, const std::vector<MenuRow>& rows, Actions& actions);
 // Draws nothing if there are no rows.
 void submenu_of_rows(const Style& style, const std::string& label, const std::vector<MenuRow>& rows, Actions& actions);
-
-// Adds the submenu of recent files and earlier runs.
-void recent_submenu(const Style& style, const PanelContext& context, Actions& actions);
 
 void menu_heading(const Style& style, std::string_view text);
 

@@ -17,10 +17,10 @@ void note_key(PageKeys& keys, const Action& action) {
     if (const auto* answer = action.get_if<ChooseAnswer>()) keys = {.choice = answer->choice};
 }
 
-std::optional<std::size_t> typed_digit(const PageKeys& keys, const ViewState& view_state) {
+std::optional<std::size_t> typed_digit(const PageKeys& keys, Dialog dialog) {
     if (keys.choice) return *keys.choice + 1;
     // The table of commands has no key 0, because no node has that number.
-    if (view_state.dialog == Dialog::None && ImGui::GetIO().InputQueueCharacters.contains('0')) return 0;
+    if (dialog == Dialog::None && ImGui::GetIO().InputQueueCharacters.contains('0')) return 0;
     return std::nullopt;
 }
 

@@ -1,8 +1,8 @@
 // The buttons of a page that keys can press.
 #pragma once
 
+#include "app/framework/action.h"
 #include "app/framework/ui/style.h"
-#include "app/play/session/view_state.h"
 
 namespace app {
 
@@ -17,7 +17,7 @@ struct PageKeys {
 // Notes the key if the action is that of one.
 void note_key(PageKeys& keys, const Action& action);
 // Returns the digit that the user has just typed, from 0 to 9.
-std::optional<std::size_t> typed_digit(const PageKeys& keys, const ViewState& view_state);
+std::optional<std::size_t> typed_digit(const PageKeys& keys, Dialog dialog);
 
 // A button continues the row of the last item, unless `begins_row`.
 struct ActionButton {

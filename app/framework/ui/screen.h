@@ -5,23 +5,10 @@
 
 #include "app/framework/share_link.h"
 #include "app/framework/ui/style.h"
-#include "app/play/ui/shared/run_context.h"
+#include "app/framework/ui/window_context.h"
+#include "app/framework/workspace.h"
 
 namespace app {
-
-// The parts of the program that screens share. They outlive all screens.
-struct Workspace {
-    const Languages& languages;
-    const Settings& settings;
-    const ScenarioLibrary& scenarios;
-    LessonLibrary& lessons;
-    Practice& practice;
-    const Course& course;
-    Autosave& autosave;
-    ViewState& view_state;
-
-    const Language& language() const { return languages.get(settings.language); }
-};
 
 // What the window needs to know after a screen was drawn.
 struct ScreenLayout {
@@ -68,9 +55,9 @@ class Screen {
     // See Program::seconds_until_change().
     virtual double seconds_until_change() const { return std::numeric_limits<double>::infinity(); }
     // Fills the current ImGui window from its cursor down.
-    virtual ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) = 0;
+    virtual ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) = 0;
     // Adds rows to the menu under the title.
-    virtual void menu_items(const Style& /*style*/, const PanelContext& /*context*/, Actions& /*actions*/) const {}
+    virtual void menu_items(const Style& /*style*/, const WindowContext& /*context*/, Actions& /*actions*/) const {}
     // The top screen sees each action first. It returns false to leave the action to the program, which afterwards
     // applies the `consequences`.
     virtual bool apply(const Action& /*action*/, Actions& /*consequences*/) { return false; }
@@ -79,7 +66,7 @@ class Screen {
     const Workspace& workspace() const { return workspace_; }
 
   private:
-    Workspace workspace_;
+    const Workspace& workspace_;
 };
 
 } // namespace app

@@ -184,7 +184,7 @@ void ExperimentScreen::select(const TrialId& trial, Actions& actions) const {
     actions.emplace_back(ShowPart{{}, Part::Trial});
 }
 
-void ExperimentScreen::menu_items(const Style& style, const PanelContext& context, Actions& actions) const {
+void ExperimentScreen::menu_items(const Style& style, const WindowContext& context, Actions& actions) const {
     const lab::Experiment& experiment = lab_.experiment();
     menu_rows(
         style,
@@ -245,7 +245,7 @@ void ExperimentScreen::draw_settings(const Style& style, Actions& actions) const
 }
 
 // The files wait for all trials, so that they are the same every time.
-void ExperimentScreen::draw_save_buttons(const Style& style, const PanelContext& context, Actions& actions) const {
+void ExperimentScreen::draw_save_buttons(const Style& style, const WindowContext& context, Actions& actions) const {
     ImGui::BeginDisabled(!has_plot() || lab_.progress() < 1);
     if (ImGui::Button(style.imgui_label("lab.save_plot", "save_plot").c_str()))
         actions.emplace_back(ShowDialog{Dialog::Export});
@@ -358,7 +358,7 @@ void ExperimentScreen::draw_trial(const Style& style, bool is_compact, Actions& 
     draw_preview(style, *preview, std::clamp(std::floor(ImGui::GetContentRegionAvail().y), min_height, 2 * min_height));
 }
 
-void ExperimentScreen::draw_conclusion(const Style& style, const PanelContext& context, Actions& actions) const {
+void ExperimentScreen::draw_conclusion(const Style& style, const WindowContext& context, Actions& actions) const {
     prose(style, text_of(lab_.experiment().conclusion), style.theme.text);
     if (context.next_item != nullptr &&
         list_row(style, {"next_item", next_item_text(style, context.course, *context.next_item)}))
@@ -367,7 +367,7 @@ void ExperimentScreen::draw_conclusion(const Style& style, const PanelContext& c
 
 // --- Layouts ---
 
-void ExperimentScreen::draw_wide(const Style& style, const PanelContext& context, Actions& actions) {
+void ExperimentScreen::draw_wide(const Style& style, const WindowContext& context, Actions& actions) {
     const auto results = [&] {
         draw_verdict(style);
         draw_heading(style, false, actions);
@@ -399,7 +399,7 @@ void ExperimentScreen::draw_wide(const Style& style, const PanelContext& context
 }
 
 // The plot stays in sight, and tabs choose what is beside or below it.
-void ExperimentScreen::draw_compact(const Style& style, const PanelContext& context, Actions& actions) {
+void ExperimentScreen::draw_compact(const Style& style, const WindowContext& context, Actions& actions) {
     const auto results = [&] {
         draw_heading(style, true, actions);
         if (has_plot()) draw_plot(style, ImGui::GetContentRegionAvail().y, actions);
@@ -426,7 +426,7 @@ void ExperimentScreen::draw_compact(const Style& style, const PanelContext& cont
                {results, panel, tabs, 0.54F * ImGui::GetContentRegionAvail().y, kSettingsWidth});
 }
 
-ScreenLayout ExperimentScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
+ScreenLayout ExperimentScreen::draw(const Style& style, const WindowContext& context, Actions& actions) {
     const SymbolScope plain(style, 0); // the texts are about many runs, so a letter is not one run's node
     claim_remote_keys();
     const ImVec2 space = ImGui::GetContentRegionAvail();

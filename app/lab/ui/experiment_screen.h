@@ -26,8 +26,8 @@ class ExperimentScreen final : public Screen {
     bool is_finished() const override { return part_ == Part::Conclusion; }
     void tick(const Style& style, double seconds) override;
     double seconds_until_change() const override;
-    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
-    void menu_items(const Style& style, const PanelContext& context, Actions& actions) const override;
+    ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
+    void menu_items(const Style& style, const WindowContext& context, Actions& actions) const override;
     bool apply(const Action& action, Actions& consequences) override;
     std::string picture_name() const override { return has_plot() ? lab_.experiment().id : ""; }
     render::Scene picture(const Style& style, render::Rect area) const override;
@@ -62,15 +62,15 @@ class ExperimentScreen final : public Screen {
 
     void draw_prediction(const Style& style, Actions& actions) const;
     void draw_settings(const Style& style, Actions& actions) const;
-    void draw_save_buttons(const Style& style, const PanelContext& context, Actions& actions) const;
+    void draw_save_buttons(const Style& style, const WindowContext& context, Actions& actions) const;
     void draw_verdict(const Style& style) const;
     void draw_confidence(const Style& style) const;
     void draw_heading(const Style& style, bool is_compact, Actions& actions) const;
     void draw_plot(const Style& style, float height, Actions& actions);
     void draw_trial(const Style& style, bool is_compact, Actions& actions) const;
-    void draw_conclusion(const Style& style, const PanelContext& context, Actions& actions) const;
-    void draw_wide(const Style& style, const PanelContext& context, Actions& actions);
-    void draw_compact(const Style& style, const PanelContext& context, Actions& actions);
+    void draw_conclusion(const Style& style, const WindowContext& context, Actions& actions) const;
+    void draw_wide(const Style& style, const WindowContext& context, Actions& actions);
+    void draw_compact(const Style& style, const WindowContext& context, Actions& actions);
 
     Laboratory lab_;
     const CourseItem* item_;

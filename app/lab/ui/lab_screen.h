@@ -11,7 +11,7 @@ class LabScreen final : public Screen {
 
     std::string place() const override { return "lab"; }
     const Topic* topic() const override { return workspace().course.topic("experiments"); }
-    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
 };
 
 } // namespace app

@@ -103,7 +103,7 @@ struct CommandState {
     const Session& session;
     const sim::World& world; // at the session's current time
     const ViewState& view_state;
-    // The open lesson, set only for key presses. Menus and buttons leave it null: they control the run, and the
+    // The open lesson, if it is shown. The run's own menus and buttons leave it null: they control the run, and the
     // lesson's card has its own buttons.
     const LessonPlayer* lesson = nullptr;
     const WhyData* why = nullptr;        // nullptr while its tab is not open

@@ -27,20 +27,21 @@ constexpr float kMinTextWidthOnPhone = 11;
 constexpr float kProgressBarHeight = 0.22F;
 
 // During a long seek, the progress is shown instead of the notice.
-bool shows_progress(const PanelContext& context) {
-    return !context.is_on_page && context.session.progress() && context.view_state.seeking_for >= kSeekProgressDelay;
+bool shows_progress(const NoticeContext& context) {
+    return context.run != nullptr && context.run->session.progress() &&
+           context.view_state.seeking_for >= kSeekProgressDelay;
 }
 
-std::string notice_text(const Style& style, const PanelContext& context) {
+std::string notice_text(const Style& style, const NoticeContext& context) {
     if (!shows_progress(context))
         return context.view_state.notice ? text_of(*context.view_state.notice, style.catalog) : std::string();
-    const Session::Progress progress = *context.session.progress();
+    const Session::Progress progress = *context.run->session.progress();
     return style.catalog.fill(progress.is_search ? "app.looks_ahead" : "app.way",
                               {{"now", seconds_text(progress.now)}, {"goal", seconds_text(progress.to)}});
 }
 
 // Returns the catalog key of the button's label, or an empty string if there is no button.
-std::string_view button_key(const PanelContext& context) {
+std::string_view button_key(const NoticeContext& context) {
     if (shows_progress(context)) return "app.stop_here";
     switch (context.view_state.notice ? context.view_state.notice->offer : Notice::Offer::None) {
         case Notice::Offer::ReplacedBranch: return "app.bring_back";
@@ -52,14 +53,14 @@ std::string_view button_key(const PanelContext& context) {
 
 // Returns the abandoned branch if the card offers to compare it with the new one. On a phone a second button would make
 // the card taller than the bar that it covers, so only the menu offers the comparison there.
-std::optional<history::BranchId> branch_to_compare(const Style& style, const PanelContext& context) {
-    const bool offers_comparison =
-        button_key(context) == "app.bring_back" && !context.lesson_in_control() && !notice_covers_bar(style);
-    return offers_comparison ? default_comparison_branch(context.session) : std::nullopt;
+std::optional<history::BranchId> branch_to_compare(const Style& style, const NoticeContext& context) {
+    const bool offers_comparison = context.run != nullptr && button_key(context) == "app.bring_back" &&
+                                   !context.run->lesson_in_control() && !notice_covers_bar(style);
+    return offers_comparison ? default_comparison_branch(context.run->session) : std::nullopt;
 }
 
 // Returns the total width of the card's one or two buttons.
-float buttons_width(const Style& style, const PanelContext& context) {
+float buttons_width(const Style& style, const NoticeContext& context) {
     const std::string_view key = button_key(context);
     if (key.empty()) return 0;
     const float first = button_width(style, style.text(key));
@@ -85,7 +86,7 @@ void draw_progress(const Style& style, float fraction) {
                        radius);
 }
 
-void handle_button(const PanelContext& context, Actions& actions) {
+void handle_button(const NoticeContext& context, Actions& actions) {
     if (shows_progress(context)) return actions.push_back(CancelSeek{});
     actions.emplace_back(RestoreBranch{});
     actions.emplace_back(DismissNotice{});
@@ -97,7 +98,7 @@ float notice_row_height(const Style& style, float text_height) {
 }
 
 // Computes the layout for `plan.text_scale`.
-void compute_layout(NoticePlan& plan, const Style& style, const PanelContext& context, float width) {
+void compute_layout(NoticePlan& plan, const Style& style, const NoticeContext& context, float width) {
     const TextStyle text_style(style, plan.text_scale);
     const float em = style.em;
     const float frame = ImGui::GetFrameHeight();
@@ -129,13 +130,13 @@ bool notice_covers_bar(const Style& style) {
     return style.touch_size > 0 && std::min(screen.x, screen.y) < kPhoneSize * style.em;
 }
 
-float reserved_notice_height(const Style& style, const PanelContext& context) {
+float reserved_notice_height(const Style& style, const RunContext& context) {
     if (context.lesson_in_control() || context.data.comparison != nullptr || style.touch_size > 0) return 0;
     const TextStyle text_style(style, kSmall);
     return std::round(ImGui::GetFrameHeight() + style.em * (2 * kNoticePaddingY + kMargin - kSpaceAboveNodes));
 }
 
-std::optional<NoticePlan> plan_notice(const Style& style, const PanelContext& context, float width) {
+std::optional<NoticePlan> plan_notice(const Style& style, const NoticeContext& context, float width) {
     // A long notice in very large text would fill the window, so the text shrinks until the card fits this limit.
     constexpr float kMaxHeightFraction = 0.3F; // of the window's height
     NoticePlan plan{.text = notice_text(style, context)};
@@ -148,7 +149,7 @@ std::optional<NoticePlan> plan_notice(const Style& style, const PanelContext& co
     return plan;
 }
 
-void notice_card(const Style& style, const PanelContext& context, const NoticePlan& plan, ImVec2 anchor,
+void notice_card(const Style& style, const NoticeContext& context, const NoticePlan& plan, ImVec2 anchor,
                  Actions& actions) {
     const float em = style.em;
     const bool is_error = !shows_progress(context) && context.view_state.notice && context.view_state.notice->is_error;
@@ -192,7 +193,7 @@ void notice_card(const Style& style, const PanelContext& context, const NoticePl
             }
             ImGui::PopStyleColor();
         }
-        if (shows_progress(context)) draw_progress(style, progress_of(*context.session.progress()));
+        if (shows_progress(context)) draw_progress(style, progress_of(*context.run->session.progress()));
         // Draw the notice above an open dialog, which dims the rest of the window, but below menus.
         const auto& popups = ImGui::GetCurrentContext()->OpenPopupStack;
         if (!context.view_state.menu_open) {

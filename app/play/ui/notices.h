@@ -12,6 +12,11 @@
 
 namespace app {
 
+struct NoticeContext {
+    const ViewState& view_state;
+    const RunContext* run = nullptr; // null on a page
+};
+
 // The layout of a notice, or of the progress display during a long seek.
 struct NoticePlan {
     std::string text;
@@ -28,13 +33,13 @@ bool notice_covers_bar(const Style& style);
 
 // Returns the height that the stage reserves at its top, so that a one-line notice covers no node. It is 0 on touch
 // screens, in a lesson (which rarely has notices) and in a comparison (whose titles are there).
-float reserved_notice_height(const Style& style, const PanelContext& context);
+float reserved_notice_height(const Style& style, const RunContext& context);
 
 // Returns nullopt if there is no notice. `width` is the width of the stage.
-std::optional<NoticePlan> plan_notice(const Style& style, const PanelContext& context, float width);
+std::optional<NoticePlan> plan_notice(const Style& style, const NoticeContext& context, float width);
 
 // Draws the card, which disappears after a while. It is centered horizontally below the point `anchor`.
-void notice_card(const Style& style, const PanelContext& context, const NoticePlan& plan, ImVec2 anchor,
+void notice_card(const Style& style, const NoticeContext& context, const NoticePlan& plan, ImVec2 anchor,
                  Actions& actions);
 
 } // namespace app

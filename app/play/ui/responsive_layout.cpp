@@ -54,7 +54,7 @@ float min_stage_height(int nodes) {
 }
 
 // Adds the Why tab if the user has asked a question in a step that does not show it. Returns whether it did.
-bool add_requested_why_tab(LessonFocus& focus, const PanelContext& context) {
+bool add_requested_why_tab(LessonFocus& focus, const RunContext& context) {
     const bool shows_two_runs = context.lesson_in_control() && context.lesson->run_beside() != nullptr;
     if (!context.view_state.is_why_revealed() || (focus.tabs.contains(Tab::Why) && !shows_two_runs)) return false;
     focus.tabs.insert(Tab::Why);
@@ -66,7 +66,7 @@ bool add_requested_why_tab(LessonFocus& focus, const PanelContext& context) {
 
 } // namespace
 
-ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const PanelContext& context, ImVec2 window,
+ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const RunContext& context, ImVec2 window,
                                    float used_height) {
     ResponsiveLayout result{.focus = std::move(focus)};
     result.panel_collapsible = add_requested_why_tab(result.focus, context);
@@ -77,7 +77,7 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     const bool timeline_highlighted = visible.points_at(Panel::Timeline);
 
     const bool small = window.x < kMinWidth * em || window.y < kMinHeight * em;
-    const bool collapsed = context.settings.panels_hidden; // by the user's setting
+    const bool collapsed = context.window.settings.panels_hidden; // by the user's setting
     if (!style.presenting && style.text_scale <= 1 && !small && !collapsed) return result;
     if (visible.side_panel() && (collapsed || style.presenting || window.x < kMinWidthForSidePanel * em))
         result.panel_collapsible = true;

@@ -57,7 +57,7 @@ struct ResponsiveLayout {
 // Decides which panels a small window shows. The stage, the playback controls and the lesson card are always visible.
 // The other panels are hidden one by one, except those that a lesson highlights or that the user has opened.
 // `used_height` is the height of the bars and the lesson card.
-ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const PanelContext& context, ImVec2 window,
+ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const RunContext& context, ImVec2 window,
                                    float used_height);
 
 } // namespace app

@@ -52,7 +52,7 @@ const sim::World& world_of_choices(const Session& session) {
 
 class RunLayout {
   public:
-    RunLayout(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions)
+    RunLayout(const Style& style, const RunContext& context, FrameMemory& memory, Actions& actions)
         : style_(style), context_(context), memory_(memory), actions_(actions), size_(ImGui::GetIO().DisplaySize) {}
 
     ScreenLayout draw();
@@ -85,7 +85,7 @@ class RunLayout {
     void draw_side_panel(const render::Rect& rect);
 
     const Style& style_;
-    const PanelContext& context_;
+    const RunContext& context_;
     FrameMemory& memory_;
     Actions& actions_;
     ImVec2 size_;
@@ -115,7 +115,7 @@ void RunLayout::lay_out_above() {
             "###hand_bar", plan_manual_mode_bar(style_, *manual_mode_, world_of_choices(context_.session), width),
             theme.accent, Edge::None, [this](const auto& plan) { manual_mode_bar(style_, plan); }));
     }
-    if (context_.settings.pressed_keys) {
+    if (context_.window.settings.pressed_keys) {
         above_.push_back(make_strip("###pressed", plan_key_display(style_), theme.surface, Edge::Bottom,
                                     [this](const auto& plan) { key_display(style_, plan, context_.view_state); }));
     }
@@ -138,7 +138,8 @@ std::optional<TimelinePlan> RunLayout::timeline_plan(float available_height) con
     const int nodes = context_.world.node_count();
     if ((!comparison_ || context_.lesson_in_control()) && !focus_.timeline) return std::nullopt;
     constexpr float kPhoneSize = 42; // em; on a phone, two stages need all the space
-    if (comparison_ && (context_.settings.panels_hidden || size_.x < kPhoneSize * style_.em)) return std::nullopt;
+    if (comparison_ && (context_.window.settings.panels_hidden || size_.x < kPhoneSize * style_.em))
+        return std::nullopt;
     TimelinePlan plan = comparison_ ? plan_comparison_timelines(style_, nodes, available_height)
                                     : plan_timeline(style_, nodes, size_.y);
     if (plan.height <= 0) return std::nullopt;
@@ -227,7 +228,8 @@ void RunLayout::lay_out() {
     focus_.layers.log_table = context_.view_state.log_table.value_or(focus_.layers.log_table);
     memory_.shows_log_table = focus_.layers.log_table;
     if (context_.view_state.zoomed_node) focus_.camera = camera_at_node(*context_.view_state.zoomed_node);
-    if (!style_.reduced_motion) focus_.camera = advance_camera(memory_.camera, focus_.camera.to, context_.seconds);
+    if (!style_.reduced_motion)
+        focus_.camera = advance_camera(memory_.camera, focus_.camera.to, context_.window.seconds);
     memory_.camera = focus_.camera;
     // A lesson makes the moves itself.
     if (!context_.lesson_in_control())
@@ -237,7 +239,7 @@ void RunLayout::lay_out() {
     }
     ResponsiveLayout layout = responsive_layout(focus_, style_, context_, size_, used_height());
     // In a lesson, the lesson decides whether the timeline is visible.
-    timeline_closed_ = layout.focus.timeline && !context_.lesson_in_control() && !context_.settings.timeline;
+    timeline_closed_ = layout.focus.timeline && !context_.lesson_in_control() && !context_.window.settings.timeline;
     if (timeline_closed_) {
         focus_.timeline = false;
         layout = responsive_layout(focus_, style_, context_, size_, used_height());
@@ -388,7 +390,7 @@ float RunLayout::draw_unusual_settings(float width) {
     if (context_.lesson_in_control()) return reserved_height;
     auto labels = unusual_settings(context_.world, style_.catalog);
     if (manual_mode_) std::erase(labels, style_.text("conditions.by_hand")); // the manual mode bar shows this
-    const bool hidden = !notice_covers_bar(style_) && plan_notice(style_, context_, width);
+    const bool hidden = !notice_covers_bar(style_) && plan_notice(style_, {context_.view_state, &context_}, width);
     if (hidden) labels.clear();
     return std::max(reserved_height, unusual_settings_line(style_, labels, width));
 }
@@ -451,7 +453,7 @@ ScreenLayout RunLayout::draw() {
 
 } // namespace
 
-ScreenLayout draw_run(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions) {
+ScreenLayout draw_run(const Style& style, const RunContext& context, FrameMemory& memory, Actions& actions) {
     const history::Identity& run = context.session.run().identity(0);
     if (std::exchange(memory.run, run) != run) memory.gesture = {};
     memory.value.rect = {};

@@ -51,6 +51,6 @@ struct FrameMemory {
 };
 
 // See Screen::draw().
-ScreenLayout draw_run(const Style& style, const PanelContext& context, FrameMemory& memory, Actions& actions);
+ScreenLayout draw_run(const Style& style, const RunContext& context, FrameMemory& memory, Actions& actions);
 
 } // namespace app

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::array kReadingSpeeds{0, 120, 160, 200, 260, 340}; // words per minute
 
-void branch_submenus(const Style& style, const PanelContext& context, Actions& actions) {
+void branch_submenus(const Style& style, const RunContext& context, Actions& actions) {
     std::vector<MenuRow> branches;
     for (const NamedBranch& other : other_branches(context.session, context.lesson != nullptr, style.catalog))
         branches.push_back({other.name + "###future" + std::to_string(other.branch), ShowBranch{other.branch}});
@@ -28,7 +28,7 @@ void branch_submenus(const Style& style, const PanelContext& context, Actions& a
     submenu_of_rows(style, style.imgui_label("menu.compare", "compare"), comparisons, actions);
 }
 
-void lesson_items(const Style& style, const PanelContext& context, Actions& actions) {
+void lesson_items(const Style& style, const RunContext& context, Actions& actions) {
     const lesson::CompiledLesson& compiled = context.lesson->lesson();
     std::vector<MenuRow> chapters;
     for (std::size_t i = 0; i < compiled.lesson.chapters.size(); ++i) {
@@ -40,7 +40,7 @@ void lesson_items(const Style& style, const PanelContext& context, Actions& acti
     menu_rows(style, {{style.imgui_label("lesson.read", "read_lesson"), ReadLesson{}}}, actions);
     if (chapters.size() > 1) submenu_of_rows(style, style.imgui_label("menu.chapters", "chapters"), chapters, actions);
     submenu_of_rows(style, style.imgui_label("menu.lesson_options", "lesson_options"),
-                    lesson_option_rows(style, context.settings), actions);
+                    lesson_option_rows(style, context.window.settings), actions);
     if (!context.lesson_in_control()) return;
     if (const Submenu menu(style, style.imgui_label("menu.playback", "playback")); menu)
         playback_items(style, context, actions);
@@ -65,7 +65,7 @@ std::vector<MenuRow> lesson_option_rows(const Style& style, const Settings& sett
     return rows;
 }
 
-void run_menu_items(const Style& style, const PanelContext& context, Actions& actions) {
+void run_menu_items(const Style& style, const RunContext& context, Actions& actions) {
     if (context.lesson != nullptr) {
         lesson_items(style, context, actions);
     } else {
@@ -73,7 +73,7 @@ void run_menu_items(const Style& style, const PanelContext& context, Actions& ac
         command_item(style, context, Command::AddServer, actions);
         command_item(style, context, Command::MeasureCluster, actions);
         menu_rows(style, {{style.imgui_label("topic.scenarios", "scenarios"), ShowTopic{"scenarios"}}}, actions);
-        recent_submenu(style, context, actions);
+        recent_submenu(style, context.window.recent_files, context.earlier_runs, actions);
     }
     if (const Submenu menu(style, style.imgui_label("menu.faults", "faults"), 22 * style.em); menu)
         faults_menu_items(style, context, actions);

@@ -47,7 +47,7 @@ void discard_requests_of_healed_sides(ViewState& view_state, const sim::Groups& 
 
 RunScreen::RunScreen(const Workspace& workspace, Document document, const CourseItem* item)
     : Screen(workspace),
-      view_state_(workspace.view_state),
+      view_state_(play_state(workspace).view_state),
       document_(std::move(document)),
       item_(item),
       end_(document_.session().end()),
@@ -62,7 +62,7 @@ void RunScreen::enter() {
     static_cast<RunView&>(view_state_) = kept_view_;
     view_state_.notice.reset();
     app::apply(view_state_, kept_range_);
-    workspace().autosave.refresh_earlier(document_.session());
+    play_state(workspace()).autosave.refresh_earlier(document_.session());
     sync_with_session(view_state_, document_.session());
 }
 
@@ -72,7 +72,7 @@ std::optional<FileProblem> RunScreen::leave() {
     kept_view_ = static_cast<const RunView&>(view_state_);
     kept_range_ = {view_state_.visible_from, view_state_.visible_to};
     memory_.gesture = {};
-    return document_.lesson_in_control() ? std::nullopt : workspace().autosave.close(document_.session());
+    return document_.lesson_in_control() ? std::nullopt : play_state(workspace()).autosave.close(document_.session());
 }
 
 bool RunScreen::is_finished() const {
@@ -88,9 +88,9 @@ std::string RunScreen::name() const {
     const std::string& id = document_.origin().name;
     if (id.empty() && session.name().empty())
         return catalog().fill("setup.name", {{"nodes", std::to_string(session.world().node_count())}});
-    return scenario_title(catalog(),
-                          id.empty() ? find_scenario_id(workspace().scenarios.scenarios(), session.name()) : id,
-                          session.name());
+    return scenario_title(
+        catalog(), id.empty() ? find_scenario_id(play_state(workspace()).scenarios.scenarios(), session.name()) : id,
+        session.name());
 }
 
 bool RunScreen::is_unchanged() const {
@@ -233,8 +233,24 @@ const Caption& RunScreen::advance_captions(const Style& style, double seconds) {
                                               style.catalog);
 }
 
-ScreenLayout RunScreen::draw(const Style& style, const PanelContext& context, Actions& actions) {
-    const ScreenLayout layout = draw_run(style, context, memory_, actions);
+RunContext RunScreen::context(const WindowContext& window) const {
+    return {.window = window,
+            .session = document_.session(),
+            .world = document_.session().world(),
+            .view_state = view_state_,
+            .data = data_,
+            .scenario_hint = scenario_hint(),
+            .earlier_runs = play_state(workspace()).autosave.earlier(),
+            .speed = speed(),
+            .is_finished = is_finished(),
+            .lesson = lesson(),
+            .card_languages = lesson_languages(),
+            .seconds_to_answer = lesson() == nullptr ? std::numeric_limits<double>::infinity()
+                                                     : lesson()->seconds_to_answer(lesson_options())};
+}
+
+ScreenLayout RunScreen::draw(const Style& style, const WindowContext& window, Actions& actions) {
+    const ScreenLayout layout = draw_run(style, context(window), memory_, actions);
     view_state_.menu_requested = false;
     data_outdated_ = memory_.tabs != view_state_.tabs || memory_.panel_collapsible != view_state_.panel_collapsed;
     view_state_.tabs = memory_.tabs;
@@ -357,7 +373,7 @@ void RunScreen::handle(const SessionAction& action) {
     const bool edits_inputs = std::holds_alternative<ApplyInputs>(action) || std::holds_alternative<Undo>(action);
     if (session.position().branch != branch && !edits_inputs) view_state_.held_requests.clear();
     discard_requests_of_healed_sides(view_state_, groups, session.world());
-    if (std::holds_alternative<AddServer>(action)) workspace().autosave.follow(run, session.run());
+    if (std::holds_alternative<AddServer>(action)) play_state(workspace()).autosave.follow(run, session.run());
     sync_with_session(view_state_, session);
     // In presentation mode the branch tree may be hidden, so announce the current branch.
     if (std::holds_alternative<ShowBranch>(action) && settings().presenting && !document_.lesson_in_control()) {
@@ -366,7 +382,7 @@ void RunScreen::handle(const SessionAction& action) {
     }
     // The runs of a lesson are not saved: the lesson can show them again at any time.
     if (document_.lesson_in_control() || session.version() == version) return;
-    if (const auto error = workspace().autosave.save(session))
+    if (const auto error = play_state(workspace()).autosave.save(session))
         show_error(view_state_, "error.recording", error->message);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/play/files/document.h"
+#include "app/play/ui/play_state.h"
 #include "app/play/ui/run_layout.h"
 #include "app/play/ui/run_menu.h"
 
@@ -29,24 +30,21 @@ class RunScreen final : public Screen {
     void tick(const Style& style, double seconds) override;
     void idle(double seconds) override;
     double seconds_until_change() const override;
-    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
-    void menu_items(const Style& style, const PanelContext& context, Actions& actions) const override {
-        run_menu_items(style, context, actions);
+    ScreenLayout draw(const Style& style, const WindowContext& window, Actions& actions) override;
+    void menu_items(const Style& style, const WindowContext& window, Actions& actions) const override {
+        run_menu_items(style, context(window), actions);
     }
     bool apply(const Action& action, Actions& consequences) override;
 
+    RunContext context(const WindowContext& window) const;
     Document& document() { return document_; }
     const LessonPlayer* lesson() const { return document_.lesson(); }
     const FrameMemory& memory() const { return memory_; }
     const PanelData& data() const { return data_; }
     std::string name() const; // the title without the dot that marks unsaved changes
     std::string spoken_focus() const;
-    std::string_view scenario_hint() const;
-    double speed() const; // the effective playback speed, including slow motion
-    CardLanguages lesson_languages() const;
-    // These two require a lesson.
+    // Requires a lesson.
     std::string lesson_text() const { return card_text(*lesson(), catalog(), lesson_languages()); }
-    LessonOptions lesson_options() const;
 
   private:
     void handle(const SessionAction& action);
@@ -54,6 +52,10 @@ class RunScreen final : public Screen {
     void handle(const LessonAction& action);
     void handle_after_lesson(const LessonAction& action, Actions& consequences);
     std::optional<ShareLink> link_to_step() const;
+    std::string_view scenario_hint() const;
+    double speed() const; // the effective playback speed, including slow motion
+    CardLanguages lesson_languages() const;
+    LessonOptions lesson_options() const; // requires a lesson
     bool is_unchanged() const;
     bool frozen() const;
     void advance(double seconds);

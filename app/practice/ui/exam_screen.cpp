@@ -9,6 +9,7 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_focus.h"
+#include "app/play/ui/play_state.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
@@ -100,7 +101,7 @@ void ExamScreen::follow_try() {
 }
 
 void ExamScreen::save(ExamTry changed, Actions& consequences) {
-    if (const auto problem = workspace().practice.save_exam_try(std::move(changed))) {
+    if (const auto problem = workspace().shared.get<Practice>().save_exam_try(std::move(changed))) {
         consequences.emplace_back(
             ShowNotice{{.is_error = true, .key = "error.settings", .values = {{"what", problem->message}}}});
     }
@@ -147,7 +148,7 @@ void ExamScreen::draw_quiz_panel(const Style& style, const practice::Quiz& quiz,
     if (is_stacked(style)) draw_quiz_facts(style, quiz);
     prose(style, quiz_question(quiz, style.catalog), style.theme.text, question_size(style));
     const QuizChoices choices{.chosen = current_try().answer_to(shown_question()->id),
-                              .digit = typed_digit(keys_, workspace().view_state)};
+                              .digit = typed_digit(keys_, play_state(workspace()).view_state.dialog)};
     if (auto answer = quiz_choices(style, quiz, choices))
         actions.emplace_back(AnswerExamQuestion{{}, std::move(*answer)});
     if (is_stacked(style)) prose(style, quiz_legend(quiz, style.catalog), style.theme.muted_text, kSmall);
@@ -298,7 +299,7 @@ void ExamScreen::draw_result(const Style& style, Actions& actions) {
     }
 }
 
-ScreenLayout ExamScreen::draw(const Style& style, const PanelContext& /*context*/, Actions& actions) {
+ScreenLayout ExamScreen::draw(const Style& style, const WindowContext& /*context*/, Actions& actions) {
     push_task_spacing(style);
     if (const ExamQuestion* question = shown_question()) {
         draw_question(style, *question, actions);

@@ -21,7 +21,7 @@ class ExamScreen final : public Screen {
     const CourseItem* item() const override { return workspace().course.exam(); }
     bool is_finished() const override { return !questions_.empty() && current_try().is_finished; }
     void enter() override { follow_try(); }
-    ScreenLayout draw(const Style& style, const PanelContext& context, Actions& actions) override;
+    ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
     bool apply(const Action& action, Actions& consequences) override;
 
     // Empty before the first try.
@@ -30,7 +30,7 @@ class ExamScreen final : public Screen {
     const ExamQuestion* shown_question() const;
 
   private:
-    const ExamTry& current_try() const { return workspace().practice.exam_try(); }
+    const ExamTry& current_try() const { return workspace().shared.get<Practice>().exam_try(); }
     bool is_answered(const ExamQuestion& question) const;
     std::size_t answered_count() const;
     std::string answered_text(const render::Catalog& catalog) const;

@@ -57,7 +57,7 @@ void action_button(const PracticeContext& context, const ActionButton& button, c
 }
 
 void next_item_row(const PracticeContext& context, bool is_over) {
-    const PanelContext& window = context.window;
+    const WindowContext& window = context.window;
     if (!is_over || window.next_item == nullptr) return;
     if (list_row(context.style, {"next_item", next_item_text(context.style, window.course, *window.next_item), "▸"}))
         context.actions.emplace_back(OpenNextItem{});
@@ -154,8 +154,8 @@ bool PracticeScreen::apply(const Action& action, Actions& consequences) {
     return true;
 }
 
-ScreenLayout PracticeScreen::draw(const Style& style, const PanelContext& window, Actions& actions) {
-    const PracticeContext context{style, practice_, memory_, actions, window};
+ScreenLayout PracticeScreen::draw(const Style& style, const WindowContext& window, Actions& actions) {
+    const PracticeContext context{style, practice_, memory_, actions, window, is_finished()};
     push_task_spacing(style);
     switch (context.practice.page()) {
         case PracticePage::Home: draw_column(style, "###home", kPageWidth, [&] { home_page(context); }); break;

@@ -42,7 +42,8 @@ struct PracticeContext {
     const Practice& practice;
     PracticeMemory& memory;
     Actions& actions;
-    const PanelContext& window;
+    const WindowContext& window;
+    bool is_finished;
 
     std::string text(const lesson::Texts& texts) const { return localized_text(texts, style.language); }
 };
@@ -52,7 +53,7 @@ class PracticeScreen final : public Screen {
   public:
     // `opening` is ShowPractice, OpenTask, OpenRandomQuestion or ReviewWork.
     explicit PracticeScreen(const Workspace& workspace, PracticeAction opening = ShowPractice{})
-        : Screen(workspace), practice_(workspace.practice), opening_(std::move(opening)) {}
+        : Screen(workspace), practice_(workspace.shared.get<Practice>()), opening_(std::move(opening)) {}
 
     std::string place() const override {
         return practice_.page() >= PracticePage::NewAssignment ? "teach" : "practice";
@@ -73,7 +74,7 @@ class PracticeScreen final : public Screen {
             (memory_.challenge.picture && memory_.challenge.picture->is_moving()) || memory_.challenge.replay_seconds;
         return practice_.is_busy() || is_moving ? 0 : Screen::seconds_until_change();
     }
-    ScreenLayout draw(const Style& style, const PanelContext& window, Actions& actions) override;
+    ScreenLayout draw(const Style& style, const WindowContext& window, Actions& actions) override;
     bool apply(const Action& action, Actions& consequences) override;
 
     const PracticeMemory& memory() const { return memory_; }

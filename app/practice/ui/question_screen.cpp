@@ -24,7 +24,7 @@ void draw_choices(const PracticeContext& context, const QuizPlayer& player) {
         quiz_choices(context.style, player.quiz(),
                      {.chosen = player.given() != nullptr ? *player.given() : draft,
                       .is_final = player.given() != nullptr && !is_homework,
-                      .digit = typed_digit(context.memory.keys, context.window.view_state)});
+                      .digit = typed_digit(context.memory.keys, context.window.dialog)});
     if (!answer) return;
     if (needs_check) {
         draft = *answer;
@@ -114,7 +114,7 @@ void draw_quiz_buttons(const PracticeContext& context, const QuizPlayer& player)
                              GiveAnswer{nodes});
     }
     // The answer that completes a kind of random questions leads on in the course, unless the student wants more.
-    const bool leads_on = task.source == OpenExercise::Source::Random && context.window.is_finished &&
+    const bool leads_on = task.source == OpenExercise::Source::Random && context.is_finished &&
                           context.window.next_item != nullptr && !context.memory.wants_more_questions;
     if (leads_on && page_button(context, {"quiz.another"})) {
         context.memory.wants_more_questions = true;
@@ -135,8 +135,7 @@ void quiz_page(const PracticeContext& context, const QuizPlayer& player) {
                 [&] {
                     draw_quiz_panel(context, player);
                     const bool is_random = context.practice.task().source == OpenExercise::Source::Random;
-                    next_item_row(context,
-                                  is_random ? context.window.is_finished : player.answer().size() == player.count());
+                    next_item_row(context, is_random ? context.is_finished : player.answer().size() == player.count());
                 },
                 [&] { draw_quiz_buttons(context, player); },
                 quiz_picture_height(context.style, player.quiz(), player.table())});

@@ -135,7 +135,7 @@ void BreakDialog::flaw_list(const Style& style, const Course& course, Actions& a
     ImGui::EndTable();
 }
 
-void BreakDialog::buttons(const Style& style, const PanelContext& context, Actions& actions) const {
+void BreakDialog::buttons(const Style& style, const DialogContext& context, Actions& actions) const {
     const explore::Flaws& flaws = *ticked_;
     const sim::Config& config = context.session.run().config();
     const bool can_simulate = sim::Capabilities(config).can_simulate();
@@ -174,19 +174,19 @@ void BreakDialog::classics(const Style& style, const Course& course, Actions& ac
     shows_all_ = ImGui::Button(style.imgui_label("break.all", "all_flaws").c_str());
 }
 
-void BreakDialog::show(const Style& style, const PanelContext& context, Actions& actions) {
+void BreakDialog::show(const Style& style, const DialogContext& context, Actions& actions) {
     if (!ticked_) ticked_ = explore::flaws_of(context.session.run().config());
     const bool searches = context.search != nullptr;
     if (!begin_dialog(style, style.text("break.title"), "break_window", searches ? kSearchWidth : kListWidth, actions))
         return;
     if (searches) {
         search_status(style, *context.search, actions);
-    } else if (!shows_all_ && context.course.topic("classics") != nullptr) {
-        classics(style, context.course, actions);
+    } else if (!shows_all_ && context.window.course.topic("classics") != nullptr) {
+        classics(style, context.window.course, actions);
     } else {
         {
             const DialogBody body(style);
-            flaw_list(style, context.course, actions);
+            flaw_list(style, context.window.course, actions);
         }
         buttons(style, context, actions);
     }

@@ -4,20 +4,20 @@
 #include <optional>
 
 #include "app/framework/ui/style.h"
-#include "app/play/ui/shared/run_context.h"
+#include "app/play/ui/dialogs/dialog_context.h"
 
 namespace app {
 
 class BreakDialog {
   public:
-    void show(const Style& style, const PanelContext& context, Actions& actions);
+    void show(const Style& style, const DialogContext& context, Actions& actions);
     void reset() { *this = {}; }
 
   private:
     void classics(const Style& style, const Course& course, Actions& actions);
     void flaw_row(const Style& style, const Course& course, const explore::Flaw& flaw, Actions& actions);
     void flaw_list(const Style& style, const Course& course, Actions& actions);
-    void buttons(const Style& style, const PanelContext& context, Actions& actions) const;
+    void buttons(const Style& style, const DialogContext& context, Actions& actions) const;
 
     bool shows_all_ = false;
     std::optional<explore::Flaws> ticked_;  // nullopt until the dialog opens

@@ -210,11 +210,11 @@ void show_warnings(const Style& style, const std::vector<sim::TimingWarning>& wa
 
 } // namespace
 
-void ClusterDialog::init(const PanelContext& context, Dialog dialog) {
+void ClusterDialog::init(const DialogContext& context, Dialog dialog) {
     open_dialog_ = dialog;
     focus_requested_ = true;
     if (dialog == Dialog::Timing) {
-        base_config_ = context.world.config;
+        base_config_ = context.session.world().config;
         form_ = cluster_form_of({.config = base_config_});
     } else {
         base_config_ = {};
@@ -296,7 +296,7 @@ bool ClusterDialog::draw_fields(const Style& style) {
     return entered;
 }
 
-void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog dialog, Actions& actions) {
+void ClusterDialog::show(const Style& style, const DialogContext& context, Dialog dialog, Actions& actions) {
     if (open_dialog_ != dialog) init(context, dialog);
     const bool is_new = dialog == Dialog::NewCluster;
     const char* id = shows_all_ ? "cluster_window_all" : "cluster_window"; // the long form gets a position of its own
@@ -329,11 +329,11 @@ void ClusterDialog::show(const Style& style, const PanelContext& context, Dialog
     if (cluster != nullptr) {
         const sim::Config& config = cluster->config;
         show_warnings(style, is_new ? sim::timing_warnings(config.timing, raft::initial_members(config.options).size())
-                                    : timing_warnings(context.world, config.timing));
+                                    : timing_warnings(context.session.world(), config.timing));
         const raft::RuleSet extensions = config.options.extensions;
         if (is_new && extensions.contains(raft::Rule::PreVote) && !extensions.contains(raft::Rule::CheckQuorum))
             text_wrapped(style.text("setup.pre_vote_alone"), style.theme.muted_text);
-        if (!is_new && has_link_latencies(context.world))
+        if (!is_new && has_link_latencies(context.session.world()))
             text_wrapped(style.text("setup.own_latencies"), style.theme.muted_text);
     } else {
         const auto& problem = std::get<ClusterFormProblem>(result);

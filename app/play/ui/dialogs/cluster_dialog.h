@@ -5,20 +5,20 @@
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
 #include "app/play/session/cluster_form.h"
-#include "app/play/ui/shared/run_context.h"
+#include "app/play/ui/dialogs/dialog_context.h"
 
 namespace app {
 
 class ClusterDialog {
   public:
     // Draws the dialog. `dialog` is NewCluster or Timing.
-    void show(const Style& style, const PanelContext& context, Dialog dialog, Actions& actions);
+    void show(const Style& style, const DialogContext& context, Dialog dialog, Actions& actions);
 
     // Call when the dialog has closed, so that it is initialized again the next time.
     void reset() { open_dialog_ = Dialog::None; }
 
   private:
-    void init(const PanelContext& context, Dialog dialog);
+    void init(const DialogContext& context, Dialog dialog);
     std::variant<Cluster, ClusterFormProblem> parse() const;
     bool draw_fields(const Style& style); // returns whether the user pressed Enter in a field
 

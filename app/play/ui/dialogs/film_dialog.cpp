@@ -50,7 +50,7 @@ std::string listed_endings(const FilmKinds& kinds, const render::Catalog& catalo
 
 } // namespace
 
-void FilmDialog::init(const PanelContext& context) {
+void FilmDialog::init(const DialogContext& context) {
     const sim::Time end = context.session.end();
     const sim::Time from = std::min(context.view_state.visible_from, end);
     std::filesystem::path path = context.suggested_path;
@@ -60,7 +60,7 @@ void FilmDialog::init(const PanelContext& context) {
              .to = render::seconds(std::max(from + sim::kMillisecond, std::min(context.view_state.visible_to, end)), 3),
              .speed = context.session.speed(),
              .path = path.string(),
-             .has_captions = !context.lesson_in_control()};
+             .has_captions = !context.lesson_in_control};
 }
 
 void FilmDialog::draw_fields(const Style& style) {
@@ -105,7 +105,7 @@ bool FilmDialog::would_overwrite(const RecordFilm& film) {
     return exists_;
 }
 
-void FilmDialog::show(const Style& style, const PanelContext& context, Actions& actions) {
+void FilmDialog::show(const Style& style, const DialogContext& context, Actions& actions) {
     if (!context.film_kinds) return show_waiting(style, actions);
     if (!std::exchange(open_, true)) init(context);
     if (!begin_dialog(style, style.text("film.title"), "film_window", 42, actions)) return;
@@ -114,7 +114,7 @@ void FilmDialog::show(const Style& style, const PanelContext& context, Actions& 
         return end_dialog();
     }
     form_.kinds = *context.film_kinds;
-    bool slow = context.settings.slow_motion;
+    bool slow = context.window.settings.slow_motion;
     {
         const DialogBody body(style);
         draw_fields(style);
@@ -122,7 +122,7 @@ void FilmDialog::show(const Style& style, const PanelContext& context, Actions& 
             actions.emplace_back(ToggleSlowMotion{});
         }
         // The film of a lesson has the text of its card.
-        if (!context.lesson_in_control())
+        if (!context.lesson_in_control)
             checkbox(style, style.imgui_label("film.captions", "film_captions").c_str(), &form_.has_captions);
     }
     const auto parsed = read_film_form(form_);
@@ -134,7 +134,7 @@ void FilmDialog::show(const Style& style, const PanelContext& context, Actions& 
     } else {
         const FilmTimes times{.from = film->from, .to = film->to, .speed = film->speed};
         const double seconds = static_cast<double>(times.frame_count()) / kFilmFrameRate;
-        const bool longer = slow && has_slow_motion(film->speed) && !context.lesson_in_control();
+        const bool longer = slow && has_slow_motion(film->speed) && !context.lesson_in_control;
         const std::string_view key = longer ? "film.lasts_longer" : "film.lasts";
         text_wrapped(style.catalog.fill(key, {{"seconds", fmt::format("{:.1f}", seconds)}}), style.theme.text);
     }

@@ -6,19 +6,19 @@
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
 #include "app/play/session/film_plan.h"
-#include "app/play/ui/shared/run_context.h"
+#include "app/play/ui/dialogs/dialog_context.h"
 
 namespace app {
 
 class FilmDialog {
   public:
-    void show(const Style& style, const PanelContext& context, Actions& actions);
+    void show(const Style& style, const DialogContext& context, Actions& actions);
 
     // Call when the dialog has closed. The next time it suggests the time range that is visible in the timeline.
     void reset() { open_ = false; }
 
   private:
-    void init(const PanelContext& context);
+    void init(const DialogContext& context);
     void draw_fields(const Style& style);
     bool would_overwrite(const RecordFilm& film);
 

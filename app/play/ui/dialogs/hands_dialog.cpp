@@ -47,7 +47,7 @@ void HandsDialog::draw_bar(const Style& style, std::size_t round, std::size_t ch
     text_colored(total == 0 ? "" : std::to_string(std::lround(100 * share)) + " %", style.theme.text);
 }
 
-HandsDialog::Plan HandsDialog::plan(const Style& style, const PanelContext& context, ImVec2 space, bool is_column) {
+HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContext& context, ImVec2 space, bool is_column) {
     const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
     const std::string question =
         context.lesson->content().id + std::string(context.lesson->content().question->text.in({}));

@@ -28,7 +28,7 @@ class HandsDialog {
 
     // The lesson must be asking. The counts stay until the dialog is planned for another question.
     // A column beside the stage uses all of `space`, and a strip below it only part of its height.
-    Plan plan(const Style& style, const PanelContext& context, ImVec2 space, bool is_column);
+    Plan plan(const Style& style, const RunContext& context, ImVec2 space, bool is_column);
     // Fills the current ImGui window, which must have the planned size.
     void show(const Style& style, const Plan& plan, Actions& actions);
 

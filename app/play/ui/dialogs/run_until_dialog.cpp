@@ -82,7 +82,7 @@ bool RunUntilDialog::custom_condition(const Style& style) {
     return entered;
 }
 
-void RunUntilDialog::show(const Style& style, const PanelContext& context, Actions& actions) {
+void RunUntilDialog::show(const Style& style, const DialogContext& context, Actions& actions) {
     if (!begin_dialog(style, style.text("until.title"), "until_window", 42, actions)) return;
     just_opened_ = !std::exchange(open_, true);
     choice_focused_ = false;
@@ -101,7 +101,7 @@ void RunUntilDialog::show(const Style& style, const PanelContext& context, Actio
     }
     ImGui::Dummy({0, style.em * 0.2F});
 
-    const auto result = read_run_until_form(form_, context.world.node_count());
+    const auto result = read_run_until_form(form_, context.session.world().node_count());
     const auto* target = std::get_if<SearchTarget>(&result);
     if (target == nullptr) {
         text_wrapped(text_of(std::get<Notice>(result), style.catalog), style.theme.trouble_text);

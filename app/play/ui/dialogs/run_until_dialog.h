@@ -4,13 +4,13 @@
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
 #include "app/play/session/event_search.h"
-#include "app/play/ui/shared/run_context.h"
+#include "app/play/ui/dialogs/dialog_context.h"
 
 namespace app {
 
 class RunUntilDialog {
   public:
-    void show(const Style& style, const PanelContext& context, Actions& actions);
+    void show(const Style& style, const DialogContext& context, Actions& actions);
 
     // Call when the dialog has closed. The fields keep their contents.
     void reset() { open_ = false; }

@@ -92,7 +92,7 @@ struct ExtraButton {
     Action action;
 };
 
-std::optional<ExtraButton> extra_button(const Style& style, const PanelContext& context, float available_width) {
+std::optional<ExtraButton> extra_button(const Style& style, const RunContext& context, float available_width) {
     constexpr float kMinWidthForClass = 30; // em; a phone has no use for a show of hands
     ExtraButton button{"###lesson_why", "why.title",
                        context.view_state.is_why_revealed() ? Action(ClosePanel{}) : AskWhyNot{}};
@@ -110,7 +110,7 @@ std::optional<ExtraButton> extra_button(const Style& style, const PanelContext& 
 
 } // namespace
 
-float width_for_dots(const Style& style, const PanelContext& context, const LessonButtonsPlan& plan, float row_width) {
+float width_for_dots(const Style& style, const RunContext& context, const LessonButtonsPlan& plan, float row_width) {
     const float width = row_width - plan.total_width() - plan.gap;
     const auto extra = extra_button(style, context, width);
     return width - plan.gap - (extra ? row_button_width(style, extra->key) : 0);
@@ -132,7 +132,7 @@ LessonButtonsPlan plan_lesson_buttons(const Style& style, float row_width) {
     return plan;
 }
 
-void lesson_buttons(const Style& style, const PanelContext& context, const LessonButtonsPlan& plan,
+void lesson_buttons(const Style& style, const RunContext& context, const LessonButtonsPlan& plan,
                     const render::Rect& row, bool focus, Actions& actions) {
     const LessonPlayer& lesson = *context.lesson;
     const auto extra = extra_button(style, context, row.width - plan.total_width() - plan.gap);
@@ -171,7 +171,7 @@ void lesson_buttons(const Style& style, const PanelContext& context, const Lesso
     const bool asking = lesson.is_asking();
     if (focus && !asking) ImGui::SetKeyboardFocusHere();
     if (context.is_finished) {
-        const std::string_view text = style.text(context.next_item != nullptr ? "course.next" : "lesson.done");
+        const std::string_view text = style.text(context.window.next_item != nullptr ? "course.next" : "lesson.done");
         if (row_button(style, {"###lesson_next", text, size, Arrow::After, true})) actions.emplace_back(OpenNextItem{});
         return;
     }

@@ -23,11 +23,11 @@ struct LessonButtonsPlan {
 LessonButtonsPlan plan_lesson_buttons(const Style& style, float row_width);
 
 // Returns the width that the buttons leave for the chapter's step dots.
-float width_for_dots(const Style& style, const PanelContext& context, const LessonButtonsPlan& plan, float row_width);
+float width_for_dots(const Style& style, const RunContext& context, const LessonButtonsPlan& plan, float row_width);
 
 // `row` is in screen coordinates and has the planned height. If `focus` is true, the button that continues gets the
 // keyboard focus.
-void lesson_buttons(const Style& style, const PanelContext& context, const LessonButtonsPlan& plan,
+void lesson_buttons(const Style& style, const RunContext& context, const LessonButtonsPlan& plan,
                     const render::Rect& row, bool focus, Actions& actions);
 
 // Draws the row while the user explores a branch of their own: a remark, and a button that returns to the lesson.

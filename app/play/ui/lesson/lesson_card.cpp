@@ -68,7 +68,7 @@ float text_size_of(const Style& style, const CardBody& body, float size) {
     return style.touch_size > 0 && !body.choices.empty() ? std::max(size, kNormalText) : size;
 }
 
-SymbolScope card_symbols(const Style& style, const PanelContext& context) {
+SymbolScope card_symbols(const Style& style, const RunContext& context) {
     if (!context.lesson->lesson().lesson.has_symbols) return {style, 0};
     if (context.lesson->compiled_step().hidden.contains("roles")) return {style, context.world.node_count()};
     return {style, context.world};
@@ -172,7 +172,7 @@ void progress_ring(const Style& style, ImVec2 center, float fraction) {
 }
 
 // Describes what the lesson is waiting for while a step plays.
-std::string waiting_text(const Style& style, const PanelContext& context) {
+std::string waiting_text(const Style& style, const RunContext& context) {
     constexpr double kMinExplainedDuration = 1.5; // seconds; shorter steps need no explanation
     const LessonPlayer& lesson = *context.lesson;
     const lesson::CompiledStep& step = lesson.compiled_step();
@@ -201,7 +201,7 @@ void lesson_progress_bar(const Style& style, const LessonPlayer& lesson, const r
 }
 
 // If the step has a question, the tooltip shows the question, because the text of the step would reveal the answer.
-std::string dot_tooltip_text(const Style& style, const PanelContext& context, std::size_t step) {
+std::string dot_tooltip_text(const Style& style, const RunContext& context, std::size_t step) {
     const lesson::Step& content = context.lesson->lesson().step(step);
     const lesson::Texts& texts = content.question ? content.question->text : content.text;
     return style.catalog.fill("act.part",
@@ -244,14 +244,15 @@ void reading_button(const Style& style, const LessonPlayer& lesson, Actions& act
     if (ImGui::Button(style.imgui_label("lesson.read", "lesson_read").c_str())) actions.emplace_back(ReadLesson{});
 }
 
-void chapter_row(const Style& style, const PanelContext& context, float width) {
+void chapter_row(const Style& style, const RunContext& context, float width) {
     const LessonPlayer& lesson = *context.lesson;
     const std::string_view language = context.card_languages.first;
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float line = ImGui::GetTextLineHeight();
-    if (context.is_finished && context.next_item != nullptr) {
-        const std::string next = ellipsize(next_item_text(style, context.course, *context.next_item), width);
+    if (context.is_finished && context.window.next_item != nullptr) {
+        const std::string next =
+            ellipsize(next_item_text(style, context.window.course, *context.window.next_item), width);
         ImGui::SetCursorScreenPos({std::round(corner.x + width - text_width(next)), corner.y});
         return text_colored(next, style.theme.text);
     }
@@ -292,7 +293,7 @@ void chapter_row(const Style& style, const PanelContext& context, float width) {
 }
 
 // Draws a dot for each step of the chapter. A click on a dot goes to that step.
-void step_dots(const Style& style, const PanelContext& context, ImVec2 size, Actions& actions) {
+void step_dots(const Style& style, const RunContext& context, ImVec2 size, Actions& actions) {
     const LessonPlayer& lesson = *context.lesson;
     const float em = style.em;
     const std::size_t first = lesson.lesson().first_step(lesson.compiled_step().chapter);
@@ -389,7 +390,7 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
 
 } // namespace
 
-void LessonCard::measure(const Style& style, const PanelContext& context, const CardSpace& space) {
+void LessonCard::measure(const Style& style, const RunContext& context, const CardSpace& space) {
     const CardLanguages& languages = context.card_languages;
     const bool up_to_date = measurement_.em == style.em && measurement_.presenting == style.presenting &&
                             measurement_.space == space && measurement_.languages == languages;
@@ -431,7 +432,7 @@ float LessonCard::fitting_text_size(const Style& style, const CardBody& body, fl
     return measurement_.text_size;
 }
 
-LessonCardPlan LessonCard::plan(const Style& style, const PanelContext& context, const CardSpace& space) {
+LessonCardPlan LessonCard::plan(const Style& style, const RunContext& context, const CardSpace& space) {
     if (context.lesson->taken_over()) return layout_card(style, space.width, std::nullopt);
     measure(style, context, space);
     const SymbolScope symbols = card_symbols(style, context);
@@ -445,7 +446,7 @@ LessonCardPlan LessonCard::plan(const Style& style, const PanelContext& context,
     return plan;
 }
 
-void lesson_card(const Style& style, const PanelContext& context, const LessonCardPlan& plan, bool focus,
+void lesson_card(const Style& style, const RunContext& context, const LessonCardPlan& plan, bool focus,
                  Actions& actions) {
     const float em = style.em;
     const LessonPlayer& lesson = *context.lesson;

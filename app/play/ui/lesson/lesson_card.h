@@ -36,7 +36,7 @@ struct CardSpace {
 // buttons move.
 class LessonCard {
   public:
-    LessonCardPlan plan(const Style& style, const PanelContext& context, const CardSpace& space);
+    LessonCardPlan plan(const Style& style, const RunContext& context, const CardSpace& space);
 
   private:
     struct Measurement {
@@ -48,14 +48,14 @@ class LessonCard {
         float body_height = 0; // of the longest step, in pixels
     };
     float fitting_text_size(const Style& style, const CardBody& body, float width, float reserved_height) const;
-    void measure(const Style& style, const PanelContext& context, const CardSpace& space);
+    void measure(const Style& style, const RunContext& context, const CardSpace& space);
 
     Measurement measurement_;
 };
 
 // Fills the current ImGui window, which must have the planned size. If `focus` is true, the first choice or the Next
 // button gets the keyboard focus.
-void lesson_card(const Style& style, const PanelContext& context, const LessonCardPlan& plan, bool focus,
+void lesson_card(const Style& style, const RunContext& context, const LessonCardPlan& plan, bool focus,
                  Actions& actions);
 
 } // namespace app

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "app/framework/text/short_text.h"
-#include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/ui/shared/command_items.h"
 #include "app/play/ui/shared/faults_menu.h"
 #include "app/play/ui/shared/shortcuts.h"
 
@@ -14,7 +14,7 @@ namespace app {
 namespace {
 
 // Menu items that select the messages that the timeline shows.
-void message_filter_items(const Style& style, const PanelContext& context, std::optional<raft::NodeId> node,
+void message_filter_items(const Style& style, const RunContext& context, std::optional<raft::NodeId> node,
                           Actions& actions) {
     const render::MessageFilter& messages = context.view_state.message_filter;
     if (ImGui::MenuItem(style.imgui_label("menu.heartbeats", "heartbeats").c_str(), nullptr,
@@ -39,7 +39,7 @@ std::string name_or_time(const sim::Bookmark& bookmark) {
 }
 
 // Menu items that set or remove a bookmark at this time, and that go to the other bookmarks.
-void bookmark_items(const Style& style, const PanelContext& context, sim::Time at, Actions& actions) {
+void bookmark_items(const Style& style, const RunContext& context, sim::Time at, Actions& actions) {
     const std::vector<sim::Bookmark>& bookmarks = context.session.bookmarks();
     const auto existing = std::ranges::find(bookmarks, at, &sim::Bookmark::at);
     if (const Submenu menu(style, style.imgui_label("menu.bookmark", "bookmark")); menu) {
@@ -71,7 +71,7 @@ void bookmark_items(const Style& style, const PanelContext& context, sim::Time a
 
 } // namespace
 
-void stage_context_menu(const Style& style, const PanelContext& context, Actions& actions) {
+void stage_context_menu(const Style& style, const RunContext& context, Actions& actions) {
     if (const Submenu menu(style, style.imgui_label("menu.faults", "stage_faults")); menu) {
         faults_menu_items(style, context, actions);
     }
@@ -88,7 +88,7 @@ void stage_context_menu(const Style& style, const PanelContext& context, Actions
     command_item(style, context, Command::NewCluster, actions, {.id = "stage_new_cluster"});
 }
 
-void time_context_menu(const Style& style, const PanelContext& context, sim::Time at, std::optional<raft::NodeId> node,
+void time_context_menu(const Style& style, const RunContext& context, sim::Time at, std::optional<raft::NodeId> node,
                        Actions& actions) {
     if (ImGui::MenuItem(style.imgui_label("menu.go_here", "go_here").c_str())) actions.emplace_back(GoTo{at});
     if (ImGui::MenuItem(style.imgui_label("menu.play_from_here", "play_from_here").c_str())) {

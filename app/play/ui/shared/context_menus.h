@@ -8,9 +8,9 @@
 namespace app {
 
 // Both menu functions add their items to the open menu.
-void stage_context_menu(const Style& style, const PanelContext& context, Actions& actions);
+void stage_context_menu(const Style& style, const RunContext& context, Actions& actions);
 // `node` is the node of the clicked event, if an event was clicked.
-void time_context_menu(const Style& style, const PanelContext& context, sim::Time at, std::optional<raft::NodeId> node,
+void time_context_menu(const Style& style, const RunContext& context, sim::Time at, std::optional<raft::NodeId> node,
                        Actions& actions);
 
 // Returns whether the key that opens the focused item's context menu was pressed.

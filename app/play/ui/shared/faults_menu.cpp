@@ -8,10 +8,10 @@
 #include <fmt/format.h>
 
 #include "app/framework/text/short_text.h"
-#include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/commands/cluster_commands.h"
 #include "app/play/text/cluster_text.h"
+#include "app/play/ui/shared/command_items.h"
 #include "raft/sim/cuts.h"
 #include "render/format.h"
 
@@ -25,7 +25,7 @@ constexpr float kChipRadius = 0.7F;
 
 // Returns the initial partition: the selected nodes against the others, or else the two existing groups, or else a
 // minority against the rest.
-sim::Partition suggested_partition(const PanelContext& context) {
+sim::Partition suggested_partition(const RunContext& context) {
     const int nodes = context.world.node_count();
     const raft::NodeSet selected = context.view_state.multi_selection;
     const sim::Groups groups = sim::groups_of(context.world);
@@ -66,7 +66,7 @@ void draw_link_column(const Style& style, ImVec2 corner, ImVec2 size, std::strin
 // Lets the user choose the two groups of a network partition: the nodes are in two rows, and a click moves a node to
 // the other row. Call inside a menu, which keeps the choice while it is open. The initial groups are those of
 // suggested_partition().
-void partition_chooser(const Style& style, const PanelContext& context, Actions& actions) {
+void partition_chooser(const Style& style, const RunContext& context, Actions& actions) {
     const sim::World& world = context.world;
     const int nodes = world.node_count();
     if (nodes < 2) return;
@@ -122,7 +122,7 @@ constexpr std::array<sim::Range, 4> kLatencies{{{1 * sim::kMillisecond, 3 * sim:
                                                 {30 * sim::kMillisecond, 60 * sim::kMillisecond},
                                                 {100 * sim::kMillisecond, 200 * sim::kMillisecond}}};
 
-void partition_items(const Style& style, const PanelContext& context, Actions& actions) {
+void partition_items(const Style& style, const RunContext& context, Actions& actions) {
     const sim::World& world = context.world;
     partition_chooser(style, context, actions);
     for (const PartitionPreset& preset : partition_presets(world)) {
@@ -191,7 +191,7 @@ std::vector<MenuRow> situation_rows(const Style& style) {
     return rows;
 }
 
-void faults_menu_items(const Style& style, const PanelContext& context, Actions& actions) {
+void faults_menu_items(const Style& style, const RunContext& context, Actions& actions) {
     const auto reason = read_only_reason(context.world);
     if (reason) menu_heading(style, style.text(reason->key));
     ImGui::BeginDisabled(reason.has_value());

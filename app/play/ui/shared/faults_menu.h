@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/framework/action.h"
-#include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/style.h"
+#include "app/play/ui/shared/command_items.h"
 #include "app/play/ui/shared/run_context.h"
 
 namespace app {
@@ -14,7 +14,7 @@ std::vector<RowGroup> network_menus(const Style& style, const sim::World& world)
 std::vector<MenuRow> situation_rows(const Style& style);
 
 // Adds the items to the open menu.
-void faults_menu_items(const Style& style, const PanelContext& context, Actions& actions);
+void faults_menu_items(const Style& style, const RunContext& context, Actions& actions);
 
 // A menu item that makes the next drag on the stage use `tool`. With a mouse, holding the modifier `keys` selects that
 // tool; the item makes the modifier unnecessary, so that the tool works on a touch screen.

@@ -23,7 +23,7 @@ render::Color color_of(const Style& style, check::Status status) {
     return style.theme.muted_text;
 }
 
-void safety_summary(const Style& style, const PanelContext& context, ImVec2 size, Actions& actions) {
+void safety_summary(const Style& style, const RunContext& context, ImVec2 size, Actions& actions) {
     using enum check::Status;
     const check::Verdict verdict = context.session.history().verdict(context.session.now());
     check::Status status = verdict.is_broken() ? Violated : Holds;

@@ -10,6 +10,6 @@ std::string_view icon_of(check::Status status);
 render::Color color_of(const Style& style, check::Status status);
 
 // Draws at ImGui's cursor. If the run is broken, a click opens the Safety view.
-void safety_summary(const Style& style, const PanelContext& context, ImVec2 size, Actions& actions);
+void safety_summary(const Style& style, const RunContext& context, ImVec2 size, Actions& actions);
 
 } // namespace app

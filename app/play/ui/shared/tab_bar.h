@@ -1,7 +1,7 @@
 // A bar of underlined tabs, and the table that says which views each tab of the side panel holds.
 #pragma once
 
-#include "app/framework/ui/menu_items.h"
+#include "app/play/ui/shared/command_items.h"
 
 namespace app {
 

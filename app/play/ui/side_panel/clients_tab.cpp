@@ -25,14 +25,14 @@ std::string answer_text(State state, std::int64_t result) {
 }
 
 // `request` is a sim::Client or one of its past requests.
-ClientStateLabel label_of(const Style& style, const PanelContext& context, raft::ClientId client, const auto& request) {
+ClientStateLabel label_of(const Style& style, const RunContext& context, raft::ClientId client, const auto& request) {
     const history::LogOrder& answers = context.session.history().operations().log_order();
     if (request.state == State::Done && answers.is_wrong(client, request.ended))
         return {std::string(style.text("client.wrong")), style.theme.trouble_text};
     return client_state_label(style, request.state);
 }
 
-void current_request(const Style& style, const PanelContext& context, const sim::Client& client) {
+void current_request(const Style& style, const RunContext& context, const sim::Client& client) {
     const ClientStateLabel state = label_of(style, context, client.id, client);
     text_colored(request_text(client, style.catalog), style.theme.client_text);
     ImGui::SameLine(0, style.em);
@@ -43,7 +43,7 @@ void current_request(const Style& style, const PanelContext& context, const sim:
     text_colored(retries, style.theme.muted_text);
 }
 
-void past_requests(const Style& style, const PanelContext& context, const sim::Client& client) {
+void past_requests(const Style& style, const RunContext& context, const sim::Client& client) {
     if (client.recent.past.front().request == 0) return;
     const TextStyle text_style(style, kSmall);
     text_colored(style.text("client.before"), style.theme.muted_text);
@@ -66,7 +66,7 @@ void past_requests(const Style& style, const PanelContext& context, const sim::C
 }
 
 // Fills lines from left to right with as many buttons as fit.
-void command_buttons(const Style& style, const PanelContext& context, const sim::Client& client, Actions& actions) {
+void command_buttons(const Style& style, const RunContext& context, const sim::Client& client, Actions& actions) {
     const float right = ImGui::GetCursorScreenPos().x + ImGui::GetContentRegionAvail().x;
     const float gap = style.em * 0.4F;
     bool first = true;
@@ -84,7 +84,7 @@ void command_buttons(const Style& style, const PanelContext& context, const sim:
 }
 
 // The details of a client: its current request, the queued and the past requests, and buttons for its commands.
-void client_card(const Style& style, const PanelContext& context, const sim::Client& client, Actions& actions) {
+void client_card(const Style& style, const RunContext& context, const sim::Client& client, Actions& actions) {
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
         text_colored(client_name(client.id, style.catalog), style.theme.text);
@@ -99,7 +99,7 @@ void client_card(const Style& style, const PanelContext& context, const sim::Cli
     command_buttons(style, context, client, actions);
 }
 
-Clients visible_clients(const PanelContext& context) {
+Clients visible_clients(const RunContext& context) {
     Clients clients;
     for (const sim::Client& client : context.world.clients) {
         if (!render::is_hidden(context.view_state.hidden_clients, client)) clients.push_back(&client);
@@ -107,7 +107,7 @@ Clients visible_clients(const PanelContext& context) {
     return clients;
 }
 
-const sim::Client* find_selected_client(const PanelContext& context) {
+const sim::Client* find_selected_client(const RunContext& context) {
     const auto* target =
         context.view_state.selected ? std::get_if<render::ClientTarget>(&*context.view_state.selected) : nullptr;
     return target == nullptr ? nullptr : sim::find_client(context.world, target->client);
@@ -128,7 +128,7 @@ void clients_header(const Style& style, bool wide) {
     cell("client.since");
 }
 
-void client_row(const Style& style, const PanelContext& context, const sim::Client& client, bool wide, bool is_selected,
+void client_row(const Style& style, const RunContext& context, const sim::Client& client, bool wide, bool is_selected,
                 Actions& actions) {
     const float padding_y = row_padding_y(style, 0);
     ImGui::TableNextRow();
@@ -163,7 +163,7 @@ void client_row(const Style& style, const PanelContext& context, const sim::Clie
 }
 
 // The clipper draws only the visible rows, however many clients there are.
-void clients_table(const Style& style, const PanelContext& context, const Clients& clients, Actions& actions) {
+void clients_table(const Style& style, const RunContext& context, const Clients& clients, Actions& actions) {
     const bool wide = ImGui::GetContentRegionAvail().x >= kAllColumnsWidth * style.em;
     constexpr ImGuiTableFlags kFlags = ImGuiTableFlags_SizingStretchSame | ImGuiTableFlags_BordersInnerH;
     if (!ImGui::BeginTable("###clients_table", wide ? 5 : 4, kFlags)) return;
@@ -186,7 +186,7 @@ void clients_table(const Style& style, const PanelContext& context, const Client
 }
 
 // Buttons that affect many clients at once.
-void bulk_buttons(const Style& style, const PanelContext& context, const Clients& clients, Actions& actions) {
+void bulk_buttons(const Style& style, const RunContext& context, const Clients& clients, Actions& actions) {
     std::vector<sim::Input> end_loads;
     HideClients hide_finished;
     for (const sim::Client* client : clients) {
@@ -207,7 +207,7 @@ void bulk_buttons(const Style& style, const PanelContext& context, const Clients
 
 } // namespace
 
-void clients_tab(const Style& style, const PanelContext& context, Actions& actions) {
+void clients_tab(const Style& style, const RunContext& context, Actions& actions) {
     if (context.world.clients.empty()) {
         text_wrapped(style.text("client.none"), style.theme.muted_text);
         return text_wrapped(style.text("help.try_request"), style.theme.muted_text);

@@ -267,7 +267,7 @@ RowTime row_time_of(std::size_t line, const EventListData& events) {
 
 } // namespace
 
-void EventList::layout_rows(const Style& style, const PanelContext& context) {
+void EventList::layout_rows(const Style& style, const RunContext& context) {
     const EventListData& events = *context.data.events;
     if (version_ == context.data.events_version && width_ == painter_.width() && em_ == style.em) return;
     version_ = context.data.events_version;
@@ -288,7 +288,7 @@ void EventList::layout_rows(const Style& style, const PanelContext& context) {
 // Updates the scroll position. The visible rows stay in position on the screen when rows are added or removed above
 // them. If the time moves to another row, the list scrolls as little as necessary to show that row. If the current row
 // grows or the list shrinks, it scrolls to keep the whole row visible.
-void EventList::follow_current_row(const PanelContext& context, float available_height) {
+void EventList::follow_current_row(const RunContext& context, float available_height) {
     const EventListData& events = *context.data.events;
     const std::vector<ListedEvent>& rows = events.lines;
     float scroll = scroll_;
@@ -344,7 +344,7 @@ void EventList::update_scroll_state(const EventListData& events, float available
     first_visible_end_ = first->end_y - scroll_;
 }
 
-void EventList::show(const Style& style, const PanelContext& context, Actions& actions) {
+void EventList::show(const Style& style, const RunContext& context, Actions& actions) {
     const EventListData& events = *context.data.events;
     // The time bar's menu turns this on.
     if (bool is_on = context.view_state.minor_events;
@@ -372,7 +372,7 @@ void EventList::show(const Style& style, const PanelContext& context, Actions& a
     ImGui::PopStyleVar();
 }
 
-float EventList::show_latest(const Style& style, const PanelContext& context, const render::Rect& space,
+float EventList::show_latest(const Style& style, const RunContext& context, const render::Rect& space,
                              Actions& actions) {
     const auto past = std::span(context.data.events->rows).first(context.data.events->past_count);
     if (past.empty()) return 0;
@@ -399,7 +399,7 @@ float EventList::show_latest(const Style& style, const PanelContext& context, co
     return reserved_height + std::round(style.em * kRowPadding);
 }
 
-void EventList::draw_row(const Style& style, const PanelContext& context, std::size_t i, Actions& actions) {
+void EventList::draw_row(const Style& style, const RunContext& context, std::size_t i, Actions& actions) {
     const EventListData& events = *context.data.events;
     const ListedEvent& event = events.lines[i];
     const RowLayout& layout = row_layouts_[i];

@@ -81,10 +81,10 @@ class EventRowPainter {
 class EventList {
   public:
     // Fills the rest of the current ImGui window.
-    void show(const Style& style, const PanelContext& context, Actions& actions);
+    void show(const Style& style, const RunContext& context, Actions& actions);
 
     // Draws the current row, and those before it that fit in `space`, above an answer. Returns the height used.
-    float show_latest(const Style& style, const PanelContext& context, const render::Rect& space, Actions& actions);
+    float show_latest(const Style& style, const RunContext& context, const render::Rect& space, Actions& actions);
 
     // Returns how many rows to load before and after the current time. The numbers grow when an end of the list
     // comes near, and shrink again when the time changes.
@@ -98,10 +98,10 @@ class EventList {
         float end_y = 0;
     };
 
-    void layout_rows(const Style& style, const PanelContext& context);
-    void follow_current_row(const PanelContext& context, float available_height);
+    void layout_rows(const Style& style, const RunContext& context);
+    void follow_current_row(const RunContext& context, float available_height);
     void update_scroll_state(const EventListData& events, float available_height);
-    void draw_row(const Style& style, const PanelContext& context, std::size_t i, Actions& actions);
+    void draw_row(const Style& style, const RunContext& context, std::size_t i, Actions& actions);
 
     EventRowPainter painter_;
     std::vector<RowLayout> row_layouts_;

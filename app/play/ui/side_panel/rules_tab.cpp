@@ -48,7 +48,7 @@ void handle_diagram_keys(const Style& style, const ViewState& view_state, const 
 }
 
 // Shows a tooltip beside the token.
-void show_token_tooltip(const Style& style, const PanelContext& context, const render::Scene& scene, ImVec2 corner) {
+void show_token_tooltip(const Style& style, const RunContext& context, const render::Scene& scene, ImVec2 corner) {
     const ViewState& view_state = context.view_state;
     const bool hovered_long_enough =
         view_state.hovered && view_state.hovered_in == Picture::Roles && view_state.hovered_for >= kHoverDelay;
@@ -63,7 +63,7 @@ void show_token_tooltip(const Style& style, const PanelContext& context, const r
 
 // Draws the diagram of the roles at ImGui's cursor, in the available width. Its tokens react to the mouse and the
 // keyboard like the nodes on the stage. A text below it explains the latest role change.
-void role_diagram_widget(const Style& style, const PanelContext& context, Actions& actions) {
+void role_diagram_widget(const Style& style, const RunContext& context, Actions& actions) {
     const RolesData& roles = *context.data.roles;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float width = ImGui::GetContentRegionAvail().x;
@@ -102,8 +102,8 @@ constexpr std::array<RuleLesson, 5> kLessons{{{raft::Rule::VoteOncePerTerm, "wha
 
 // Buttons that go to the previous and the next use of the rule. If the next use is not known yet, the run continues
 // until it occurs.
-void previous_next_buttons(const Style& style, const PanelContext& context, raft::Rule rule,
-                           const history::RuleUse& use, Actions& actions) {
+void previous_next_buttons(const Style& style, const RunContext& context, raft::Rule rule, const history::RuleUse& use,
+                           Actions& actions) {
     const auto node = context.view_state.selected_node();
     const float side = std::round(style.em * 1.7F);
     if (icon_button(style, "###rule_previous", Icon::Back, {side, side}, use.count() > 0)) {
@@ -117,7 +117,7 @@ void previous_next_buttons(const Style& style, const PanelContext& context, raft
     item_tooltip(style, style.text("rules.next"));
 }
 
-std::string never_applied_text(const Style& style, const PanelContext& context) {
+std::string never_applied_text(const Style& style, const RunContext& context) {
     if (const auto node = context.view_state.selected_node()) {
         return style.catalog.fill("rules.never_at_node", {{"node", node_name(*node, style.catalog)}});
     }
@@ -133,9 +133,9 @@ void latest_use(const Style& style, const RulesData::LatestUse& use, float avail
     text_wrapped(use.decided ? std::string_view(sentence.detail) : fallback, style.theme.muted_text, available_width);
 }
 
-void lesson_button(const Style& style, const PanelContext& context, raft::Rule rule, Actions& actions) {
+void lesson_button(const Style& style, const RunContext& context, raft::Rule rule, Actions& actions) {
     const RuleLesson rule_lesson = lesson_without(rule);
-    const LibraryLesson* lesson = context.lessons.find(rule_lesson.lesson);
+    const LibraryLesson* lesson = context.window.lessons.find(rule_lesson.lesson);
     if (lesson == nullptr) return;
     const std::string label =
         style.catalog.fill("rules.watch", {{"lesson", localized_text(lesson->title, style.language)}}) +
@@ -189,7 +189,7 @@ namespace {
 
 // Draws the details of a rule of Figure 2 at ImGui's cursor, below the rule's row: what it says, when and why it was
 // last applied, and what would go wrong without it.
-void rule_card(const Style& style, const PanelContext& context, raft::Rule rule, const history::RuleUse& use,
+void rule_card(const Style& style, const RunContext& context, raft::Rule rule, const history::RuleUse& use,
                const std::optional<RulesData::LatestUse>& latest, Actions& actions) {
     const float em = style.em;
     const render::Theme& theme = style.theme;
@@ -262,7 +262,7 @@ bool is_notable(raft::Rule rule, const history::RuleUse& use) {
     return use.last() >= 0 && !is_routine(rule, use.last_held >= use.last_failed);
 }
 
-Highlight highlight_of(const PanelContext& context, const RulesData& rules) {
+Highlight highlight_of(const RunContext& context, const RulesData& rules) {
     Highlight highlight{.duration = static_cast<sim::Time>(kHighlightSeconds * context.session.speed() * sim::kSecond),
                         .paused = !context.session.playing()};
     for (const raft::RuleInfo& rule : raft::kAllRules) {
@@ -298,7 +298,7 @@ void draw_count(const Style& style, bool held, std::uint32_t count, float right,
     draw_result_circle(style, held, {x - style.em * 0.5F, middle}, color);
 }
 
-void counts_legend(const Style& style, const PanelContext& context) {
+void counts_legend(const Style& style, const RunContext& context) {
     const TextStyle text_style(style, kSmall);
     const auto node = context.view_state.selected_node();
     const std::string caption = node ? style.catalog.fill("rules.at_node", {{"node", node_name(*node, style.catalog)}})
@@ -339,7 +339,7 @@ void scroll_into_view(const RowExtent& rows) {
     if (min_scroll > ImGui::GetScrollY()) ImGui::SetScrollY(min_scroll);
 }
 
-RowExtent rule_row(const Style& style, const PanelContext& context, raft::Rule rule, const history::RuleUse& use,
+RowExtent rule_row(const Style& style, const RunContext& context, raft::Rule rule, const history::RuleUse& use,
                    bool highlighted, Actions& actions) {
     const float em = style.em;
     const render::Theme& theme = style.theme;
@@ -403,7 +403,7 @@ bool is_relevant(raft::Rule rule, const raft::Options& options, const RulesData&
 
 } // namespace
 
-void RulesTab::show(const Style& style, const PanelContext& context, Actions& actions) {
+void RulesTab::show(const Style& style, const RunContext& context, Actions& actions) {
     const RulesData& rules = *context.data.rules;
     role_diagram_widget(style, context, actions);
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.12F});

@@ -22,7 +22,7 @@ RuleLesson lesson_without(raft::Rule rule);
 // The Rules tab. It remembers the last frame's time and expanded rule, so that it can scroll when either changes.
 class RulesTab {
   public:
-    void show(const Style& style, const PanelContext& context, Actions& actions);
+    void show(const Style& style, const RunContext& context, Actions& actions);
 
   private:
     sim::Time now_ = -1;

@@ -105,7 +105,7 @@ void contradiction_view(const Style& style, const why::WrongAnswer& wrong, Actio
 
 // Shows whether the clients' history is linearizable. The five properties are about the nodes; together they provide
 // this guarantee.
-void linearizability_section(const Style& style, const PanelContext& context, check::Status status, Actions& actions) {
+void linearizability_section(const Style& style, const RunContext& context, check::Status status, Actions& actions) {
     const why::ClientsVerdict& clients = context.data.safety->clients;
     const bool knows_clients = sim::Capabilities(context.world).knows_clients();
     {
@@ -134,7 +134,7 @@ void linearizability_section(const Style& style, const PanelContext& context, ch
 }
 
 // Shows the voters and the nodes that had stored the committed entry: two majorities always have a node in common.
-void quorum_picture(const Style& style, const PanelContext& context, Property property, const why::Win& win) {
+void quorum_picture(const Style& style, const RunContext& context, Property property, const why::Win& win) {
     if (win.voters.empty() || context.world.node_count() == 1) return;
     std::vector<render::QuorumRow> rows;
     if (property == Property::LeaderCompleteness && win.commit_index > 0) {
@@ -153,7 +153,7 @@ void quorum_picture(const Style& style, const PanelContext& context, Property pr
 }
 
 // Buttons for the rules that guarantee the property. A click shows the rule in the Rules tab.
-void rule_buttons(const Style& style, const PanelContext& context, Property property, Actions& actions) {
+void rule_buttons(const Style& style, const RunContext& context, Property property, Actions& actions) {
     const raft::RuleSet rules = why::guards_of(property, context.world);
     const TextStyle text_style(style, kSmall);
     if (rules.empty()) return;
@@ -175,7 +175,7 @@ void rule_buttons(const Style& style, const PanelContext& context, Property prop
 }
 
 // An imported trace is checked against more invariants than those of Figure 3. Only the violated ones are shown.
-void other_violations(const Style& style, const PanelContext& context, Actions& actions) {
+void other_violations(const Style& style, const RunContext& context, Actions& actions) {
     for (const check::Violation* violation : context.session.history().first_violations()) {
         if (check::is_in_figure_3(violation->property) || violation->at > context.session.now()) continue;
         {
@@ -193,7 +193,7 @@ void other_violations(const Style& style, const PanelContext& context, Actions& 
 }
 
 // Draws one of the five properties of Figure 3.
-void property_section(const Style& style, const PanelContext& context, const check::Verdict& verdict, Property property,
+void property_section(const Style& style, const RunContext& context, const check::Verdict& verdict, Property property,
                       Actions& actions) {
     const SafetyData& data = *context.data.safety;
     const check::Status status = verdict.status_of(property);
@@ -230,7 +230,7 @@ void property_section(const Style& style, const PanelContext& context, const che
 
 } // namespace
 
-void safety_tab(const Style& style, const PanelContext& context, Actions& actions) {
+void safety_tab(const Style& style, const RunContext& context, Actions& actions) {
     const check::Verdict verdict = context.session.history().verdict(context.session.now());
     const check::Status clients = verdict.linearizability;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.2F});

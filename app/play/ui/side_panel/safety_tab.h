@@ -8,6 +8,6 @@
 
 namespace app {
 
-void safety_tab(const Style& style, const PanelContext& context, Actions& actions);
+void safety_tab(const Style& style, const RunContext& context, Actions& actions);
 
 } // namespace app

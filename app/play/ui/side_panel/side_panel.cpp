@@ -20,7 +20,7 @@ constexpr float kMinWindowWidthBeside = 42;
 
 // A lesson that highlights this tab is about the leader's knowledge of its followers, so the tab shows the leader if no
 // node is selected.
-void node_tab(const Style& style, const PanelContext& context, bool highlighted, Actions& actions) {
+void node_tab(const Style& style, const RunContext& context, bool highlighted, Actions& actions) {
     const auto node = context.view_state.selected_node();
     const auto leader = highlighted ? sim::leader_even_if_paused(context.world) : std::nullopt;
     if (node && *node < context.world.node_count()) {
@@ -41,7 +41,7 @@ float side_panel_width(const Style& style, float window_width, bool has_log_tabl
     return std::round(std::clamp(window_width * 0.294F, style.em * 21, style.em * 34));
 }
 
-SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const PanelContext& context, float width,
+SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const RunContext& context, float width,
                               bool only_content) {
     const ViewState& view_state = context.view_state;
     const float em = style.em;
@@ -59,13 +59,13 @@ SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const PanelContex
     const bool violated = context.session.history().verdict(context.session.now()).is_broken();
     // So does a user on a phone, where the summary would take the space of an event.
     const bool is_phone = width >= ImGui::GetIO().DisplaySize.x;
-    const bool show_summary =
-        plan.current_tab != Tab::Safety && ((context.settings.tabs.contains(Tab::Safety) && !is_phone) || violated);
+    const bool show_summary = plan.current_tab != Tab::Safety &&
+                              ((context.window.settings.tabs.contains(Tab::Safety) && !is_phone) || violated);
     plan.footer_height = !show_summary ? 0 : plan.tabs_height;
     return plan;
 }
 
-void side_panel(const Style& style, const PanelContext& context, const SidePanelPlan& plan, SidePanelMemory& memory,
+void side_panel(const Style& style, const RunContext& context, const SidePanelPlan& plan, SidePanelMemory& memory,
                 bool highlighted, Actions& actions) {
     ImGui::SetCursorPos({plan.margin, plan.tabs_top});
     if (plan.tabs_height > 0) tab_bar(style, plan.tabs, plan.current_tab, plan.tabs_height, actions);

@@ -29,7 +29,7 @@ float side_panel_width(const Style& style, float window_width, bool has_log_tabl
 
 // `tabs` must not be empty. If the selected tab is not among them, another one is shown. `width` is the width of the
 // panel. `only_content` omits the tab bar and the summary.
-SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const PanelContext& context, float width,
+SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const RunContext& context, float width,
                               bool only_content);
 
 // State of the tabs that is kept between frames.
@@ -40,7 +40,7 @@ struct SidePanelMemory {
 
 // Fills the current ImGui window, which must have the planned width. Set `highlighted` if a lesson points at the panel;
 // the Node tab then shows the leader by default.
-void side_panel(const Style& style, const PanelContext& context, const SidePanelPlan& plan, SidePanelMemory& memory,
+void side_panel(const Style& style, const RunContext& context, const SidePanelPlan& plan, SidePanelMemory& memory,
                 bool highlighted, Actions& actions);
 
 } // namespace app

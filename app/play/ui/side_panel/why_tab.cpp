@@ -46,7 +46,7 @@ void highlight(const RowState& row_state, const sim::Target& target, const ViewS
     actions.emplace_back(Hover{target, Picture::Side});
 }
 
-void reason_rows(const Style& style, const PanelContext& context, const AnswerText& answer, Actions& actions) {
+void reason_rows(const Style& style, const RunContext& context, const AnswerText& answer, Actions& actions) {
     for (std::size_t i = 0; i < answer.reasons.size(); ++i) {
         const ReasonText& reason = answer.reasons[i];
         const std::string id = "###reason_" + std::to_string(i + 1);
@@ -99,7 +99,7 @@ void what_if_section(const Style& style, const PanelData& data, Actions& actions
         what_if_row(style, (*data.trials)[i], i + 1, actions);
 }
 
-void answer_view(const Style& style, const PanelContext& context, const AnswerText& answer, Actions& actions) {
+void answer_view(const Style& style, const RunContext& context, const AnswerText& answer, Actions& actions) {
     title(style, answer.title);
     std::istringstream details(answer.details);
     for (std::string line; std::getline(details, line);)
@@ -163,7 +163,7 @@ void event_view(const Style& style, const ViewState& view_state, const Explained
     event_section(style, view_state, "why.effects", event.effects, clock, actions);
 }
 
-void question_buttons(const Style& style, const PanelContext& context, Actions& actions) {
+void question_buttons(const Style& style, const RunContext& context, Actions& actions) {
     const auto& open_questions = context.data.why->suggestions;
     if (open_questions.empty() && !context.view_state.question) return;
     heading(style, style.text("why.ask"));
@@ -179,7 +179,7 @@ void question_buttons(const Style& style, const PanelContext& context, Actions& 
 
 } // namespace
 
-void why_tab(const Style& style, const PanelContext& context, Actions& actions) {
+void why_tab(const Style& style, const RunContext& context, Actions& actions) {
     const WhyData& why = *context.data.why;
     // Scroll to the top if the question has changed.
     const auto question_count = context.view_state.question_count;

@@ -7,6 +7,6 @@
 
 namespace app {
 
-void why_tab(const Style& style, const PanelContext& context, Actions& actions);
+void why_tab(const Style& style, const RunContext& context, Actions& actions);
 
 } // namespace app

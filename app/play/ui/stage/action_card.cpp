@@ -12,10 +12,10 @@
 
 #include <imgui_internal.h>
 
-#include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/commands/cluster_commands.h"
 #include "app/play/text/why_not_text.h"
+#include "app/play/ui/shared/command_items.h"
 #include "app/play/ui/shared/fact_table.h"
 #include "render/text_layout.h"
 
@@ -126,7 +126,7 @@ bool card_button(const Style& style, std::string_view key) {
     return ImGui::Button(label.c_str());
 }
 
-void command_button(const Style& style, const PanelContext& context, Command command, std::string_view key,
+void command_button(const Style& style, const RunContext& context, Command command, std::string_view key,
                     raft::NodeId node, Actions& actions) {
     CommandState state = command_state(context);
     state.nodes.insert(node);
@@ -141,7 +141,7 @@ void command_button(const Style& style, const PanelContext& context, Command com
     append(actions, std::move(outcome));
 }
 
-void node_buttons(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
+void node_buttons(const Style& style, const RunContext& context, raft::NodeId node, Actions& actions) {
     const sim::World& world = context.world;
     const bool up = world.servers[node].up;
     if (!includes_target_member(world, {node}))
@@ -170,7 +170,7 @@ void message_buttons(const Style& style, const sim::World& world, sim::MessageId
 }
 
 // With a mouse, the facts are in a tooltip. A touch screen has no hovering, so the card shows them.
-void card_title(const Style& style, const PanelContext& context, const render::Target& target) {
+void card_title(const Style& style, const RunContext& context, const render::Target& target) {
     if (style.touch_size > 0) {
         fact_card(style, target, context.world);
         return ImGui::Dummy({0, style.em * 0.2F});
@@ -182,7 +182,7 @@ void card_title(const Style& style, const PanelContext& context, const render::T
 }
 
 // Adds buttons with questions such as "Why is SET 5 not committed?"
-void target_question_buttons(const Style& style, const PanelContext& context, const render::Target& target,
+void target_question_buttons(const Style& style, const RunContext& context, const render::Target& target,
                              Actions& actions) {
     const sim::World& world = context.world;
     const std::vector<why::Claim> claims = why::false_claims(target, world);
@@ -197,7 +197,7 @@ void target_question_buttons(const Style& style, const PanelContext& context, co
 
 } // namespace
 
-void action_card(const Style& style, const PanelContext& context, const render::Target& target,
+void action_card(const Style& style, const RunContext& context, const render::Target& target,
                  const StageOnScreen& stage, const render::Rect& anchor, Actions& actions) {
     // Each target has its own window, so that a new card does not inherit the previous card's position.
     const std::string name = "###card of " + title_of(target, context.world, style.catalog);

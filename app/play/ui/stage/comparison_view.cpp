@@ -60,7 +60,7 @@ void close_button(const Style& style, ImVec2 corner, ImVec2 size, Actions& actio
 }
 
 // The stage of the other branch can be inspected but not changed: actions always apply to the current branch.
-void other_stage(const Style& style, const PanelContext& context, render::View view, ImVec2 size,
+void other_stage(const Style& style, const RunContext& context, render::View view, ImVec2 size,
                  render::LayoutCache& layout_cache, Actions& actions) {
     const Comparison& other = *context.data.comparison;
     const ViewState& view_state = context.view_state;
@@ -168,7 +168,7 @@ ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison,
     return plan;
 }
 
-render::Scene comparison(const Style& style, const PanelContext& context, const LessonFocus& focus,
+render::Scene comparison(const Style& style, const RunContext& context, const LessonFocus& focus,
                          const ComparisonPlan& plan, ImVec2 size, const StageMemory& memory,
                          render::LayoutCache& other_layout_cache, Actions& actions) {
     const Comparison& compared = *context.data.comparison;

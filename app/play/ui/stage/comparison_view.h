@@ -31,7 +31,7 @@ ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison,
 
 // Draws at ImGui's cursor in this size. Returns the scene of the current branch, like stage(); its upper left corner is
 // `plan.header_height` below the cursor.
-render::Scene comparison(const Style& style, const PanelContext& context, const LessonFocus& focus,
+render::Scene comparison(const Style& style, const RunContext& context, const LessonFocus& focus,
                          const ComparisonPlan& plan, ImVec2 size, const StageMemory& memory,
                          render::LayoutCache& other_layout_cache, Actions& actions);
 

@@ -3,11 +3,11 @@
 #include <array>
 
 #include "app/framework/text/short_text.h"
-#include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/commands/cluster_commands.h"
 #include "app/play/text/cluster_text.h"
 #include "app/play/text/why_not_text.h"
+#include "app/play/ui/shared/command_items.h"
 #include "app/play/ui/shared/context_menus.h"
 #include "app/play/ui/shared/fact_table.h"
 #include "app/play/ui/stage/members_bar.h"
@@ -33,7 +33,7 @@ void request_items(const Style& style, const ViewState& view_state, const sim::W
 }
 
 // Adds the "Why not?" questions about the target.
-void why_items(const Style& style, const PanelContext& context, const render::Target& target, Actions& actions) {
+void why_items(const Style& style, const RunContext& context, const render::Target& target, Actions& actions) {
     const sim::World& world = context.world;
     const std::vector<why::Claim> claims = why::false_claims(target, world);
     if (claims.empty()) return;
@@ -71,7 +71,7 @@ void clock_menu(const Style& style, const sim::World& world, raft::NodeId node, 
 }
 
 // Lists the nodes to which this leader can transfer leadership.
-void transferee_menu(const Style& style, const PanelContext& context, raft::NodeId leader, Actions& actions) {
+void transferee_menu(const Style& style, const RunContext& context, raft::NodeId leader, Actions& actions) {
     const int nodes = context.world.node_count();
     const Submenu menu(style, node_item_label(style, "menu.hand_over_from", leader), nodes > 1);
     if (!menu) return;
@@ -108,7 +108,7 @@ void storage_fault_menu(const Style& style, const sim::World& world, raft::NodeI
     }
 }
 
-void node_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
+void node_menu(const Style& style, const RunContext& context, raft::NodeId node, Actions& actions) {
     const sim::World& world = context.world;
     const sim::Server& server = world.servers[node];
     const raft::NodeSet nodes{node};
@@ -180,7 +180,7 @@ void multi_selection_menu(const Style& style, const sim::World& world, raft::Nod
 }
 
 // Shows the menu of a node, or that of all selected nodes if it is one of them.
-void node_or_selection_menu(const Style& style, const PanelContext& context, raft::NodeId node, Actions& actions) {
+void node_or_selection_menu(const Style& style, const RunContext& context, raft::NodeId node, Actions& actions) {
     const raft::NodeSet selection = context.view_state.multi_selection;
     if (selection.contains(node)) return multi_selection_menu(style, context.world, selection, actions);
     node_menu(style, context, node, actions);
@@ -275,7 +275,7 @@ void menu_header(const Style& style, const ViewState& view_state, const render::
 
 } // namespace
 
-void context_menu(const Style& style, const PanelContext& context, Actions& actions) {
+void context_menu(const Style& style, const RunContext& context, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const sim::World& world = context.world;
     if (view_state.menu_requested) ImGui::OpenPopup("###menu");

@@ -8,6 +8,6 @@
 namespace app {
 
 // Draws the menu that ViewState says is open.
-void context_menu(const Style& style, const PanelContext& context, Actions& actions);
+void context_menu(const Style& style, const RunContext& context, Actions& actions);
 
 } // namespace app

@@ -75,7 +75,7 @@ void log_scrolling(const Style& style, const render::LogWindow& logs, Actions& a
 
 } // namespace
 
-bool corner_buttons(const Style& style, const PanelContext& context, const render::Scene& stage,
+bool corner_buttons(const Style& style, const RunContext& context, const render::Scene& stage,
                     const render::StageLayout& layout, Actions& actions) {
     if (stage.logs.hides_entries()) log_scrolling(style, stage.logs, actions);
     const float height = ImGui::GetFrameHeight();
@@ -91,11 +91,11 @@ bool corner_buttons(const Style& style, const PanelContext& context, const rende
         return false;
     }
 
-    const bool offers_next = context.is_finished && context.next_item != nullptr;
+    const bool offers_next = context.is_finished && context.window.next_item != nullptr;
     if (context.lesson != nullptr || (style.presenting && !offers_next)) return false;
     // If the title of the next item has no free corner, a shorter button may still have one. If that has none either,
     // the menu has the same command.
-    const std::string next = offers_next ? next_item_text(style, context.course, *context.next_item) : "";
+    const std::string next = offers_next ? next_item_text(style, context.window.course, *context.window.next_item) : "";
     for (const std::string& text : {next, std::string(style.text(offers_next ? "course.next" : "break.title"))}) {
         if (text.empty()) continue;
         const ImVec2 size{button_width(style, text), height};

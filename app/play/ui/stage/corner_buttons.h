@@ -12,7 +12,7 @@ namespace app {
 
 // Call after the stage has been drawn in the current window, with its scene and its layout. Returns whether a button
 // leads to the next item of the course.
-bool corner_buttons(const Style& style, const PanelContext& context, const render::Scene& stage,
+bool corner_buttons(const Style& style, const RunContext& context, const render::Scene& stage,
                     const render::StageLayout& layout, Actions& actions);
 
 } // namespace app

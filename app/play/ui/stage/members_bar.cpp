@@ -10,11 +10,11 @@
 #include <imgui_internal.h>
 
 #include "app/framework/text/short_text.h"
-#include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/commands/cluster_commands.h"
 #include "app/play/text/membership_text.h"
+#include "app/play/ui/shared/command_items.h"
 
 namespace app {
 namespace {
@@ -112,11 +112,11 @@ raft::NodeId next_to_join(raft::NodeSet outside, const ViewState& view_state) {
     return selected && outside.contains(*selected) ? *selected : nodes_in(outside).front();
 }
 
-float add_server_button_width(const Style& style, const PanelContext& context) {
+float add_server_button_width(const Style& style, const RunContext& context) {
     return context.lesson == nullptr ? button_width(style, add_server_label(style)) : 0;
 }
 
-void add_server_button(const Style& style, const PanelContext& context, Actions& actions) {
+void add_server_button(const Style& style, const RunContext& context, Actions& actions) {
     Outcome outcome = outcome_of(Command::AddServer, command_state(context));
     ImGui::BeginDisabled(outcome.why_not.has_value());
     const bool pressed = flat_button(style, add_server_label(style).c_str());
@@ -145,7 +145,7 @@ MembersBarPlan plan_members_bar(const Style& style, float width) {
     return {std::round(text_height + ImGui::GetFrameHeight() + kGap * style.em), width, text_above};
 }
 
-void members_bar(const Style& style, const PanelContext& context, const MembersBarPlan& plan, Actions& actions) {
+void members_bar(const Style& style, const RunContext& context, const MembersBarPlan& plan, Actions& actions) {
     const sim::World& world = context.world;
     const float gap = kGap * style.em;
     const float available_width = plan.width - 2 * kBarMargin * style.em;
@@ -204,7 +204,7 @@ void members_bar(const Style& style, const PanelContext& context, const MembersB
     ImGui::NewLine();
 }
 
-void membership_items(const Style& style, const PanelContext& context, Actions& actions) {
+void membership_items(const Style& style, const RunContext& context, Actions& actions) {
     const sim::World& world = context.world;
     command_item(style, context, Command::AddServer, actions, {.id = "stage_add_server"});
     const std::string label = style.imgui_label("menu.joint_change", "stage_joint_change");

@@ -22,9 +22,9 @@ struct MembersBarPlan {
 MembersBarPlan plan_members_bar(const Style& style, float width);
 
 // Draws at ImGui's cursor.
-void members_bar(const Style& style, const PanelContext& context, const MembersBarPlan& plan, Actions& actions);
+void members_bar(const Style& style, const RunContext& context, const MembersBarPlan& plan, Actions& actions);
 
 // The items for the menu of the stage: add a server, change the members jointly, and cancel a change.
-void membership_items(const Style& style, const PanelContext& context, Actions& actions);
+void membership_items(const Style& style, const RunContext& context, Actions& actions);
 
 } // namespace app

@@ -175,7 +175,7 @@ void draw_chip(const Style& style, const RequestForm& form, render::Point center
 
 // A click on the value edits it, and a drag picks it up. The field accepts any text: an invalid number is marked but
 // not changed, and an operation may precede the number ("add 5"). Returns whether the user pressed Enter in the field.
-bool value_field(const Style& style, const PanelContext& context, RequestForm& form, ValueChip& chip) {
+bool value_field(const Style& style, const RunContext& context, RequestForm& form, ValueChip& chip) {
     const float em = style.em;
     const RequestForm effective = as_typed(form);
     const bool is_invalid = effective.op != raft::Op::Get && parse_number(effective.number).error != NumberError::None;
@@ -338,7 +338,7 @@ float min_request_box_width(const Style& style) {
     return frame_width(style) + 2 * kFrameMargin * style.em;
 }
 
-RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context, float width) {
+RequestBoxPlan plan_request_box(const Style& style, const RunContext& context, float width) {
     const float em = style.em;
     RequestBoxPlan plan;
     plan.frame = {std::round(kFrameMargin * em), std::round(em * 0.2F), frame_width(style),
@@ -355,7 +355,7 @@ RequestBoxPlan plan_request_box(const Style& style, const PanelContext& context,
     return plan;
 }
 
-void request_box(const Style& style, const PanelContext& context, const RequestBoxPlan& plan,
+void request_box(const Style& style, const RunContext& context, const RequestBoxPlan& plan,
                  const RequestBoxMemory& memory, Actions& actions) {
     const sim::World& world = context.world;
     const float em = style.em;

@@ -48,7 +48,7 @@ RunCaptionPlan plan_run_caption(const Style& style, ImVec2 stage_size, StageCont
     return below_controls(kWithoutNote);
 }
 
-void run_caption(const Style& style, const PanelContext& context, const RunCaptionPlan& plan) {
+void run_caption(const Style& style, const RunContext& context, const RunCaptionPlan& plan) {
     if (plan.card.height <= 0) return;
     const SymbolScope symbols(style, context.world);
     ImGui::SetCursorPos({plan.card.x, plan.card.y});

@@ -60,7 +60,7 @@ void position_tooltip(const Style& style, const StageOnScreen& stage, const Keyb
 
 // With keyboard navigation, the focused item counts as hovered. Enter opens its menu, or chooses it if it answers a
 // lesson's question.
-void handle_stage_keys(const KeyboardTargets& keys, const PanelContext& context, Actions& actions) {
+void handle_stage_keys(const KeyboardTargets& keys, const RunContext& context, Actions& actions) {
     if (keys.focused && keys.focused != context.view_state.hovered) actions.emplace_back(Hover{keys.focused});
     if (keys.focused && menu_key_pressed()) actions.emplace_back(OpenMenu{keys.focused});
     if (!keys.pressed) return;
@@ -75,8 +75,8 @@ void handle_stage_keys(const KeyboardTargets& keys, const PanelContext& context,
 
 // Returns what a click is meant for. Heartbeats pass all the time, so they yield to their link unless they hardly move
 // and are hit directly.
-std::optional<render::Target> stage_target_at(const Style& style, const PanelContext& context,
-                                              const render::Scene& scene, render::Point mouse) {
+std::optional<render::Target> stage_target_at(const Style& style, const RunContext& context, const render::Scene& scene,
+                                              render::Point mouse) {
     const auto target = render::hit_test(scene, mouse, style.touch_size);
     if (!target || !std::holds_alternative<render::MessageTarget>(*target)) return target;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return target;
@@ -105,8 +105,8 @@ struct Pointer {
     bool only_closes_card = false; // unless it is a double click
 };
 
-Pointer pointer_at(const Style& style, const PanelContext& context, const render::View& view,
-                   const render::Scene& scene, render::Point mouse) {
+Pointer pointer_at(const Style& style, const RunContext& context, const render::View& view, const render::Scene& scene,
+                   render::Point mouse) {
     const bool is_asking = context.lesson_in_control() && context.lesson->is_asking();
     const bool is_in_table = scene.logs.area.contains(mouse) || view.log_panel.contains(mouse);
     if (!sim::Capabilities(context.world).accepts_inputs() || is_asking || !view.visible.links || is_in_table)
@@ -156,8 +156,8 @@ bool deliver_clicked(const std::optional<render::Target>& target, const ManualMo
     return false;
 }
 
-void handle_stage_mouse(const Pointer& pointer, const PanelContext& context, bool has_key_focus,
-                        const ManualMode* manual, Actions& actions) {
+void handle_stage_mouse(const Pointer& pointer, const RunContext& context, bool has_key_focus, const ManualMode* manual,
+                        Actions& actions) {
     const ViewState& view_state = context.view_state;
     const std::optional<render::Target>& target = pointer.target;
     // If the world moves under a resting mouse, the item that appears there is not hovered until the mouse moves.
@@ -212,7 +212,7 @@ void zoom_with_wheel(const render::Scene& scene, render::Point mouse, const View
 }
 
 // Draws the card of the clicked item if it is open, and returns whether it did.
-bool draw_card_if_open(const Style& style, const PanelContext& context, const StageOnScreen& stage, Actions& actions) {
+bool draw_card_if_open(const Style& style, const RunContext& context, const StageOnScreen& stage, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const bool open = view_state.card_open && !view_state.menu_open && view_state.dialog == Dialog::None;
     if (!view_state.selected || !open) return false;
@@ -224,7 +224,7 @@ bool draw_card_if_open(const Style& style, const PanelContext& context, const St
 
 } // namespace
 
-render::Scene stage(const Style& style, const PanelContext& context, const LessonFocus& focus, const StageSpace& space,
+render::Scene stage(const Style& style, const RunContext& context, const LessonFocus& focus, const StageSpace& space,
                     const StageMemory& memory, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const sim::World& world = context.world;

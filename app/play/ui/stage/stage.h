@@ -27,7 +27,7 @@ struct StageSpace {
 };
 
 // Draws at ImGui's cursor. Returns the painted scene, with its origin at the upper left corner of the stage.
-render::Scene stage(const Style& style, const PanelContext& context, const LessonFocus& focus, const StageSpace& space,
+render::Scene stage(const Style& style, const RunContext& context, const LessonFocus& focus, const StageSpace& space,
                     const StageMemory& memory, Actions& actions);
 
 } // namespace app

@@ -76,7 +76,7 @@ void draw_hints(const Style& style, const Settings& settings, render::Rect area,
 
 } // namespace
 
-StageControlsPlan plan_stage_controls(const Style& style, const PanelContext& context, ImVec2 size,
+StageControlsPlan plan_stage_controls(const Style& style, const RunContext& context, ImVec2 size,
                                       bool has_request_box) {
     const sim::World& world = context.world;
     if (!sim::Capabilities(world).accepts_inputs()) return {};
@@ -91,7 +91,7 @@ StageControlsPlan plan_stage_controls(const Style& style, const PanelContext& co
     plan.request = plan_request_box(style, context, size.x);
     const render::Rect& frame = plan.request->frame;
     const bool has_hints =
-        std::ranges::any_of(kHints, [&](const Hint& hint) { return !(context.settings.*hint.is_used); });
+        std::ranges::any_of(kHints, [&](const Hint& hint) { return !(context.window.settings.*hint.is_used); });
     if (has_hints && context.lesson == nullptr && !style.presenting) {
         const float left = frame.right() + em / 2;
         plan.hint_area = {left, plan.height + frame.y, size.x - left, frame.height};
@@ -100,9 +100,9 @@ StageControlsPlan plan_stage_controls(const Style& style, const PanelContext& co
     return plan;
 }
 
-void stage_controls(const Style& style, const PanelContext& context, const StageControlsPlan& plan,
+void stage_controls(const Style& style, const RunContext& context, const StageControlsPlan& plan,
                     const RequestBoxMemory& memory, Actions& actions) {
-    draw_hints(style, context.settings, plan.hint_area, ImGui::GetCursorScreenPos());
+    draw_hints(style, context.window.settings, plan.hint_area, ImGui::GetCursorScreenPos());
     const ImVec2 corner = ImGui::GetCursorPos();
     if (plan.members) members_bar(style, context, *plan.members, actions);
     if (plan.request) {

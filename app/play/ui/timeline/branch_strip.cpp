@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "app/framework/text/short_text.h"
-#include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/text/cluster_text.h"
+#include "app/play/ui/shared/command_items.h"
 #include "app/play/ui/shared/context_menus.h"
 #include "app/play/ui/shared/scene_view.h"
 #include "render/branch_diagram.h"
@@ -38,7 +38,7 @@ std::string outcome_text(const Style& style, const history::Run& run, history::B
     return cluster_outcome_text(history->newest_world(), style.catalog);
 }
 
-std::vector<render::BranchLine> lines_of(const Style& style, const PanelContext& context, const BranchStripPlan& plan) {
+std::vector<render::BranchLine> lines_of(const Style& style, const RunContext& context, const BranchStripPlan& plan) {
     const history::Run& run = context.session.run();
     const TextStyle text_style(style, kSmall, render::Weight::Bold);
     std::vector<render::BranchLine> lines;
@@ -55,7 +55,7 @@ std::vector<render::BranchLine> lines_of(const Style& style, const PanelContext&
 }
 
 // A menu with the names of all branches.
-void all_branches_menu(const Style& style, const PanelContext& context, const std::string& caption, Actions& actions) {
+void all_branches_menu(const Style& style, const RunContext& context, const std::string& caption, Actions& actions) {
     if (!begin_menu_button(style, (caption + "###more_futures").c_str(), "###all_futures")) {
         return item_tooltip(style, style.text("help.futures_more"));
     }
@@ -72,7 +72,7 @@ void all_branches_menu(const Style& style, const PanelContext& context, const st
 }
 
 // While two branches are being compared, the same button ends the comparison.
-void compare_button(const Style& style, const PanelContext& context, Actions& actions) {
+void compare_button(const Style& style, const RunContext& context, Actions& actions) {
     const bool is_comparing = context.view_state.compared_branch.has_value();
     const std::string label =
         style.imgui_label(is_comparing ? "compared.end" : "futures.compare_button", "compare_futures");
@@ -82,7 +82,7 @@ void compare_button(const Style& style, const PanelContext& context, Actions& ac
     if (!is_comparing) item_tooltip(style, style.text("help.compare"));
 }
 
-void branch_buttons(const Style& style, const PanelContext& context, Actions& actions) {
+void branch_buttons(const Style& style, const RunContext& context, Actions& actions) {
     const std::vector<BranchRow> tree = branch_tree(context.session, context.lesson != nullptr);
     if (tree.empty()) return;
     const std::string caption = style.catalog.fill("futures.title_count", {{"count", std::to_string(tree.size())}});
@@ -97,7 +97,7 @@ float branch_buttons_height(const Style& style) {
     return std::round(ImGui::GetFrameHeight() + 2 * kButtonMargin * style.em);
 }
 
-std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const PanelContext& context,
+std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const RunContext& context,
                                                  float available_height) {
     const std::vector<BranchRow> tree = branch_tree(context.session, context.lesson != nullptr);
     if (tree.empty()) return std::nullopt;
@@ -121,7 +121,7 @@ std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const Panel
     return plan;
 }
 
-void BranchStrip::show(const Style& style, const PanelContext& context, const BranchStripPlan& plan, Actions& actions) {
+void BranchStrip::show(const Style& style, const RunContext& context, const BranchStripPlan& plan, Actions& actions) {
     if (plan.rows.empty()) {
         ImGui::SetCursorPos({style.em, std::round(kButtonMargin * style.em)});
         branch_buttons(style, context, actions);
@@ -165,8 +165,8 @@ void BranchStrip::show(const Style& style, const PanelContext& context, const Br
     menu(style, context, actions);
 }
 
-void BranchStrip::row(const Style& style, const PanelContext& context, history::BranchId branch,
-                      const render::Rect& rect, Actions& actions) {
+void BranchStrip::row(const Style& style, const RunContext& context, history::BranchId branch, const render::Rect& rect,
+                      Actions& actions) {
     ImGui::SetCursorPos({rect.x, rect.y});
     const std::string id = "###future_row" + std::to_string(branch);
     if (ImGui::InvisibleButton(id.c_str(), {rect.width, rect.height}, ImGuiButtonFlags_EnableNav)) {
@@ -183,7 +183,7 @@ void BranchStrip::row(const Style& style, const PanelContext& context, history::
 }
 
 // A button with the name of the current branch. It opens the same menu as a row of the strip.
-void BranchStrip::current_branch_button(const Style& style, const PanelContext& context) {
+void BranchStrip::current_branch_button(const Style& style, const RunContext& context) {
     const history::BranchId current = context.session.position().branch;
     const float available_width = ImGui::GetContentRegionAvail().x - ImGui::GetStyle().FramePadding.x * 2;
     if (available_width < kMinNameWidth * style.em) return;
@@ -191,13 +191,13 @@ void BranchStrip::current_branch_button(const Style& style, const PanelContext& 
     if (flat_button(style, (name + "###shown_future").c_str())) open_menu(context, current);
 }
 
-void BranchStrip::open_menu(const PanelContext& context, history::BranchId branch) {
+void BranchStrip::open_menu(const RunContext& context, history::BranchId branch) {
     menu_branch_ = branch;
     menu_requested_ = true;
     new_name_ = context.session.run().branch(branch).name;
 }
 
-void BranchStrip::menu(const Style& style, const PanelContext& context, Actions& actions) {
+void BranchStrip::menu(const Style& style, const RunContext& context, Actions& actions) {
     constexpr const char* kMenu = "###future_menu";
     const history::Run& run = context.session.run();
     if (!menu_branch_) return;

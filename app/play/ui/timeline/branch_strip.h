@@ -25,20 +25,19 @@ struct BranchStripPlan {
 float branch_buttons_height(const Style& style);
 
 // Returns nullopt if there is only one branch or no space. `available_height`: the height that the timeline can spare.
-std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const PanelContext& context,
-                                                 float available_height);
+std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const RunContext& context, float available_height);
 
 class BranchStrip {
   public:
     // Fills the current ImGui window, which must be as wide as the timeline.
-    void show(const Style& style, const PanelContext& context, const BranchStripPlan& plan, Actions& actions);
+    void show(const Style& style, const RunContext& context, const BranchStripPlan& plan, Actions& actions);
 
   private:
-    void row(const Style& style, const PanelContext& context, history::BranchId branch, const render::Rect& rect,
+    void row(const Style& style, const RunContext& context, history::BranchId branch, const render::Rect& rect,
              Actions& actions);
-    void current_branch_button(const Style& style, const PanelContext& context);
-    void open_menu(const PanelContext& context, history::BranchId branch);
-    void menu(const Style& style, const PanelContext& context, Actions& actions);
+    void current_branch_button(const Style& style, const RunContext& context);
+    void open_menu(const RunContext& context, history::BranchId branch);
+    void menu(const Style& style, const RunContext& context, Actions& actions);
 
     std::optional<history::BranchId> menu_branch_;
     bool menu_requested_ = false;

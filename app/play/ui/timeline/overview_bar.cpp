@@ -12,8 +12,7 @@ namespace app {
 namespace {
 
 // Moves the playhead to the mouse and centres the timeline there.
-void handle_mouse(const PanelContext& context, const render::Rect& axis, ImVec2 corner, sim::Time end,
-                  Actions& actions) {
+void handle_mouse(const RunContext& context, const render::Rect& axis, ImVec2 corner, sim::Time end, Actions& actions) {
     if (!is_dragged(ImGuiMouseButton_Left)) return;
     const float fraction = std::clamp((ImGui::GetIO().MousePos.x - corner.x - axis.x) / axis.width, 0.0F, 1.0F);
     const auto at = static_cast<sim::Time>(std::llround(static_cast<double>(fraction) * static_cast<double>(end)));
@@ -26,7 +25,7 @@ void handle_mouse(const PanelContext& context, const render::Rect& axis, ImVec2 
 
 } // namespace
 
-void overview_strip(const Style& style, const PanelContext& context, ImVec2 size, bool shows_timeline,
+void overview_strip(const Style& style, const RunContext& context, ImVec2 size, bool shows_timeline,
                     render::PaintCache<OverviewKey>& cache, Actions& actions) {
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const render::Rect area{0, 0, size.x, size.y};

@@ -23,7 +23,7 @@ struct OverviewKey {
 };
 
 // Draws at ImGui's cursor. If the timeline is open, the strip marks the part that it shows.
-void overview_strip(const Style& style, const PanelContext& context, ImVec2 size, bool shows_timeline,
+void overview_strip(const Style& style, const RunContext& context, ImVec2 size, bool shows_timeline,
                     render::PaintCache<OverviewKey>& cache, Actions& actions);
 
 } // namespace app

@@ -4,10 +4,10 @@
 #include <cmath>
 
 #include "app/framework/text/short_text.h"
-#include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/commands/step_commands.h"
 #include "app/play/session/playback_speed.h"
+#include "app/play/ui/shared/command_items.h"
 
 namespace app {
 namespace {
@@ -58,7 +58,7 @@ constexpr std::array<std::pair<StepKind, std::string_view>, 5> kStepKinds{{{Step
                                                                            {StepKind::Fault, "fault"},
                                                                            {StepKind::Message, "message"}}};
 
-void step_buttons(const Style& style, const PanelContext& context, StepKind kind, const std::string& id,
+void step_buttons(const Style& style, const RunContext& context, StepKind kind, const std::string& id,
                   Actions& actions) {
     const ImVec2 size{ImGui::GetFrameHeight() * 1.2F, ImGui::GetFrameHeight()};
     for (const bool forward : {false, true}) {
@@ -77,7 +77,7 @@ void step_buttons(const Style& style, const PanelContext& context, StepKind kind
     }
 }
 
-void step_items(const Style& style, const PanelContext& context, Actions& actions) {
+void step_items(const Style& style, const RunContext& context, Actions& actions) {
     for (const auto& [kind, name] : kStepKinds) {
         const std::string id(name);
         const auto node = context.view_state.selected_node();
@@ -94,7 +94,7 @@ void step_items(const Style& style, const PanelContext& context, Actions& action
     }
 }
 
-void playback_buttons(const Style& style, const PanelContext& context, float gap, Actions& actions) {
+void playback_buttons(const Style& style, const RunContext& context, float gap, Actions& actions) {
     const auto manual = manual_mode_of(context.session, context.world, context.view_state);
     const auto button = [&](const char* id, Icon icon, Command command, std::string_view help_key) {
         Outcome outcome = outcome_of(command, command_state(context));
@@ -114,7 +114,7 @@ void playback_buttons(const Style& style, const PanelContext& context, float gap
 
 } // namespace
 
-void playback_items(const Style& style, const PanelContext& context, Actions& actions) {
+void playback_items(const Style& style, const RunContext& context, Actions& actions) {
     {
         const CompactRows compact;
         speed_slider(style, context.session.speed(), style.em * kSliderWidth, actions);
@@ -122,7 +122,7 @@ void playback_items(const Style& style, const PanelContext& context, Actions& ac
         ImGui::AlignTextToFramePadding();
         text_colored(speed_name(context.session.speed()), style.theme.text);
     }
-    command_item(style, context, Command::SlowMotion, actions, {.checked = context.settings.slow_motion});
+    command_item(style, context, Command::SlowMotion, actions, {.checked = context.window.settings.slow_motion});
     command_item(style, context, Command::ManualMode, actions,
                  {.id = "by_hand", .checked = context.world.config.time_mode == sim::TimeMode::Manual});
     item_tooltip(style, style.text("help.by_hand"));
@@ -140,7 +140,7 @@ TimeBarPlan plan_time_bar(const Style& style, bool offers_timeline, bool shows_t
     return {std::round(ImGui::GetFrameHeight() + style.em * padding), offers_timeline, shows_timeline};
 }
 
-void time_bar(const Style& style, const PanelContext& context, const TimeBarPlan& plan,
+void time_bar(const Style& style, const RunContext& context, const TimeBarPlan& plan,
               render::PaintCache<OverviewKey>& cache, Actions& actions) {
     const bool is_narrow = ImGui::GetWindowWidth() < style.em * 44;
     const float gap = std::round(style.em * (is_narrow ? 0.2F : 0.5F));

@@ -14,9 +14,9 @@ struct TimeBarPlan {
 
 TimeBarPlan plan_time_bar(const Style& style, bool offers_timeline, bool shows_timeline);
 // Fills the current ImGui window.
-void time_bar(const Style& style, const PanelContext& context, const TimeBarPlan& plan,
+void time_bar(const Style& style, const RunContext& context, const TimeBarPlan& plan,
               render::PaintCache<OverviewKey>& cache, Actions& actions);
 // Adds the rows of the menu under the speed.
-void playback_items(const Style& style, const PanelContext& context, Actions& actions);
+void playback_items(const Style& style, const RunContext& context, Actions& actions);
 
 } // namespace app

@@ -22,7 +22,7 @@ void pan(const ViewState& view_state, double fraction, Actions& actions) {
 }
 
 // Zooms around the time under the mouse, which stays fixed. Does not zoom out beyond the whole run.
-void zoom(const PanelContext& context, sim::Time pivot, float wheel, Actions& actions) {
+void zoom(const RunContext& context, sim::Time pivot, float wheel, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const double factor = std::pow(kZoomStep, -static_cast<double>(wheel));
     const sim::Time old_span = view_state.visible_to - view_state.visible_from;
@@ -40,7 +40,7 @@ void zoom(const PanelContext& context, sim::Time pivot, float wheel, Actions& ac
 }
 
 // Shows the whole run, or returns to the previously visible range.
-void toggle_whole_run(const PanelContext& context, TimelineState& state, Actions& actions) {
+void toggle_whole_run(const RunContext& context, TimelineState& state, Actions& actions) {
     const ShowTimeRange current_range{context.view_state.visible_from, context.view_state.visible_to};
     const ShowTimeRange full_range = full_time_range(context.session);
     state.hovered.reset();
@@ -86,7 +86,7 @@ void press_item(const render::TimelineItem& item, Actions& actions) {
     if (!std::holds_alternative<render::TimeTarget>(item.target)) actions.emplace_back(Select{item.target});
 }
 
-void handle_press(const PanelContext& context, const MouseTarget& under_pointer, bool on_names, TimelineState& state,
+void handle_press(const RunContext& context, const MouseTarget& under_pointer, bool on_names, TimelineState& state,
                   Actions& actions) {
     state.pressed_on_names = on_names;
     state.pressed_on_item = under_pointer.item.has_value();
@@ -119,7 +119,7 @@ void update_hovered(const DrawnTimeline& drawn, const MouseTarget& under_pointer
 }
 
 // Zooming and scrolling move the items away from the mouse, so none stays hovered.
-void handle_wheel(const PanelContext& context, sim::Time at, TimelineState& state, Actions& actions) {
+void handle_wheel(const RunContext& context, sim::Time at, TimelineState& state, Actions& actions) {
     const ImGuiIO& io = ImGui::GetIO();
     const float sideways = io.MouseWheelH + (io.KeyShift ? io.MouseWheel : 0);
     if (sideways != 0 || io.MouseWheel != 0) state.hovered.reset();
@@ -132,7 +132,7 @@ void handle_wheel(const PanelContext& context, sim::Time at, TimelineState& stat
 
 } // namespace
 
-void handle_timeline_mouse(const PanelContext& context, const DrawnTimeline& drawn, TimelineState& state,
+void handle_timeline_mouse(const RunContext& context, const DrawnTimeline& drawn, TimelineState& state,
                            Actions& actions) {
     const ViewState& view_state = context.view_state;
     const ImGuiIO& io = ImGui::GetIO();

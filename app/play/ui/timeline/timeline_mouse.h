@@ -39,7 +39,7 @@ struct DrawnTimeline {
 };
 
 // Call this directly after the ImGui item that covers the timeline.
-void handle_timeline_mouse(const PanelContext& context, const DrawnTimeline& drawn, TimelineState& state,
+void handle_timeline_mouse(const RunContext& context, const DrawnTimeline& drawn, TimelineState& state,
                            Actions& actions);
 
 } // namespace app

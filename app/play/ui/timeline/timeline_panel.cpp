@@ -59,7 +59,7 @@ void draw_card(const Style& style, const TimelineCard& card, const render::Rect&
 }
 
 // A hint in the empty part of the timeline, after the playhead.
-void draw_empty_hint(const Style& style, const PanelContext& context, const render::Rect& lanes, ImVec2 corner) {
+void draw_empty_hint(const Style& style, const RunContext& context, const render::Rect& lanes, ImVec2 corner) {
     const ViewState& view_state = context.view_state;
     const sim::Time now = context.session.now();
     if (now < view_state.visible_from || now >= view_state.visible_to) return;
@@ -120,7 +120,7 @@ std::optional<render::TimelineItem> mark_at(std::span<const render::TimelineItem
 }
 
 // With keyboard navigation, the focused mark counts as hovered. Returns its rectangle on the screen.
-std::optional<render::Rect> handle_keys(const Style& style, const PanelContext& context, const DrawnTimeline& drawn,
+std::optional<render::Rect> handle_keys(const Style& style, const RunContext& context, const DrawnTimeline& drawn,
                                         TimelineState& state, Actions& actions) {
     const KeyboardTargets keys =
         context.view_state.keyboard_focus
@@ -140,7 +140,7 @@ std::optional<render::Rect> handle_keys(const Style& style, const PanelContext& 
 }
 
 // The times at which the rule selected in the Rules tab was applied; empty if there is none.
-std::span<const render::Occurrence> occurrences_of(const PanelContext& context) {
+std::span<const render::Occurrence> occurrences_of(const RunContext& context) {
     return context.data.rules ? std::span<const render::Occurrence>(context.data.rules->occurrences)
                               : std::span<const render::Occurrence>();
 }
@@ -162,7 +162,7 @@ std::vector<render::Alarm> alarms_of(const Style& style, const Session& session)
 }
 
 // Draws one timeline at ImGui's cursor, in this size.
-void draw_timeline(const Style& style, const PanelContext& context, const TimelineSource& source, ImVec2 size,
+void draw_timeline(const Style& style, const RunContext& context, const TimelineSource& source, ImVec2 size,
                    TimelineState& state, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const Session& session = context.session;
@@ -213,7 +213,7 @@ void draw_timeline(const Style& style, const PanelContext& context, const Timeli
 }
 
 // Dims the part of the timeline that both branches have in common, and draws a dashed line where they diverge.
-void dim_common_part(const Style& style, const PanelContext& context, const Comparison& comparison, ImVec2 corner,
+void dim_common_part(const Style& style, const RunContext& context, const Comparison& comparison, ImVec2 corner,
                      ImVec2 size) {
     const ViewState& view_state = context.view_state;
     // Nothing is known until the comparison is ready.
@@ -257,7 +257,7 @@ TimelinePlan plan_timeline(const Style& style, int nodes, float window_height) {
     return {.height = std::round(std::min(preferred, std::max(min_height, max_height)))};
 }
 
-void timeline(const Style& style, const PanelContext& context, TimelineState& state, Actions& actions) {
+void timeline(const Style& style, const RunContext& context, TimelineState& state, Actions& actions) {
     filter_line(style, context.view_state, actions);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const ImVec2 size = ImGui::GetContentRegionAvail();
@@ -284,8 +284,8 @@ TimelinePlan plan_comparison_timelines(const Style& style, int nodes, float heig
     return {};
 }
 
-void comparison_timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan,
-                          TimelineState& state, Actions& actions) {
+void comparison_timelines(const Style& style, const RunContext& context, const TimelinePlan& plan, TimelineState& state,
+                          Actions& actions) {
     const Comparison& comparison = *context.data.comparison;
     filter_line(style, context.view_state, actions);
     const ImVec2 corner = ImGui::GetCursorScreenPos();

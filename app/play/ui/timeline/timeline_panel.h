@@ -23,14 +23,14 @@ TimelinePlan plan_timeline(const Style& style, int nodes, float window_height);
 float filter_height(const Style& style, const ViewState& view_state);
 
 // Fills the current ImGui window. Shows a hint until the first event.
-void timeline(const Style& style, const PanelContext& context, TimelineState& state, Actions& actions);
+void timeline(const Style& style, const RunContext& context, TimelineState& state, Actions& actions);
 
 // Plans two stacked timelines, or only the first one if both would make the stages too small. The height is 0 if there
 // is not enough space for even one.
 TimelinePlan plan_comparison_timelines(const Style& style, int nodes, float height);
 // Draws the timeline of the current branch, and below it that of the other branch. The part that both have in common is
 // dimmed.
-void comparison_timelines(const Style& style, const PanelContext& context, const TimelinePlan& plan,
-                          TimelineState& state, Actions& actions);
+void comparison_timelines(const Style& style, const RunContext& context, const TimelinePlan& plan, TimelineState& state,
+                          Actions& actions);
 
 } // namespace app

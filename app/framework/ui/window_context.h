@@ -1,0 +1,28 @@
+// What the window offers to every screen for drawing one frame.
+#pragma once
+
+#include <span>
+
+#include "app/framework/course.h"
+#include "app/framework/lesson_library.h"
+#include "app/framework/user_files.h"
+#include "app/framework/user_settings.h"
+
+namespace app {
+
+struct WindowContext {
+    const Settings& settings;
+    const Course& course;
+    const LessonLibrary& lessons;
+    std::span<const RecentFile> recent_files;
+    const CourseItem* next_item = nullptr; // follows the item that the screen plays; may be null
+    Dialog dialog = Dialog::None;          // is open in front of the screen
+    double seconds = 0;                    // since the last frame
+
+    // What the platform can do.
+    bool can_share = false; // it can pack a file into a link
+    bool has_full_screen = true;
+    bool is_in_browser = false;
+};
+
+} // namespace app

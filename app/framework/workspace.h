@@ -1,0 +1,49 @@
+// What the program shares with its features and their screens.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <typeindex>
+
+#include "app/framework/lesson_library.h"
+#include "app/framework/text/languages.h"
+#include "app/framework/user_settings.h"
+
+namespace app {
+
+class Course;
+
+// Holds one object of each type. A feature keeps here what its screens share, so that the program need not know it.
+class SharedState {
+  public:
+    template <class T, class... Arguments>
+    T& emplace(Arguments&&... arguments) {
+        objects_[typeid(T)] = std::make_shared<T>(std::forward<Arguments>(arguments)...);
+        return get<T>();
+    }
+
+    // Requires an earlier call of emplace<T>().
+    template <class T>
+    T& get() {
+        return *static_cast<T*>(objects_.at(typeid(T)).get());
+    }
+
+  private:
+    std::map<std::type_index, std::shared_ptr<void>> objects_;
+};
+
+// The workspace and everything in it outlive all screens.
+struct Workspace {
+    std::filesystem::path assets;
+    UserFolders folders;
+    const Languages& languages;
+    const Settings& settings;
+    LessonLibrary& lessons;
+    const Course& course;
+    SharedState& shared;
+
+    const Language& language() const { return languages.get(settings.language); }
+};
+
+} // namespace app

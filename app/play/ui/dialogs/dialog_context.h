@@ -1,0 +1,33 @@
+// What the program offers to its dialogs. A dialog may open in front of any screen, so it concerns the run that was
+// shown last.
+#pragma once
+
+#include "app/framework/ui/window_context.h"
+#include "app/play/session/session.h"
+#include "app/play/session/view_state.h"
+#include "app/system/media_writer.h"
+
+namespace app {
+
+class LiveSearch;
+
+struct FilmProgress {
+    int frames_done = 0;
+    int frame_count = 0;
+};
+
+struct DialogContext {
+    const WindowContext& window;
+    const Session& session;
+    const ViewState& view_state;
+    bool lesson_in_control = false; // see RunContext
+
+    std::string suggested_path; // the initial path of a file dialog
+    std::string saved_file;     // saving may overwrite this file without confirmation
+    // The formats that can be recorded, once the film dialog is open and the platform has named them.
+    std::optional<FilmKinds> film_kinds;
+    std::optional<FilmProgress> film;   // while one is being recorded
+    const LiveSearch* search = nullptr; // for a counterexample; may be null
+};
+
+} // namespace app

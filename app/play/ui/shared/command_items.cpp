@@ -1,0 +1,51 @@
+#include "app/play/ui/shared/command_items.h"
+
+#include <imgui.h>
+
+namespace app {
+
+CommandState command_state(const RunContext& context) {
+    return {.session = context.session,
+            .world = context.world,
+            .view_state = context.view_state,
+            .has_lesson = context.lesson != nullptr};
+}
+
+void command_item(const Style& style, CommandState state, Command command, Actions& actions, const CommandItem& item) {
+    const CommandInfo& command_info = info(command);
+    const std::string label = item.label.empty()
+                                  ? style.imgui_label(command_info.menu, item.id.empty() ? command_info.menu : item.id)
+                                  : item.label;
+    state.nodes = item.nodes;
+    Outcome outcome = outcome_of(command, state);
+    const bool available = !outcome.why_not;
+    const bool clicked =
+        ImGui::MenuItem(label.c_str(), visible_shortcut(style, command_info.menu_key()), item.checked, available);
+    explain_disabled(style, outcome.why_not, actions);
+    if (clicked) append(actions, std::move(outcome));
+}
+
+void command_item(const Style& style, const RunContext& context, Command command, Actions& actions,
+                  const CommandItem& item) {
+    command_item(style, command_state(context), command, actions, item);
+}
+
+void input_item(const Style& style, const std::string& label, const sim::World& world, const sim::Input& input,
+                Actions& actions, const char* shortcut) {
+    const bool enabled = sim::valid(world, input) && sim::has_effect(world, input);
+    if (ImGui::MenuItem(label.c_str(), shortcut, false, enabled)) actions.emplace_back(ApplyInputs{input});
+    explain_disabled(style, read_only_reason(world), actions);
+}
+
+void recent_submenu(const Style& style, std::span<const RecentFile> files, std::span<const EarlierRun> runs,
+                    Actions& actions) {
+    std::vector<MenuRow> rows;
+    for (const RecentFile& file : files)
+        rows.push_back({file.name + "###" + file.path, OpenScenario{file.path}, false, file.path});
+    const std::string run_prefix = std::string(style.text("menu.earlier_run")) + " · ";
+    for (const EarlierRun& run : runs)
+        rows.push_back({run_prefix + run.modified + "###" + run.path, ContinueEarlierRun{run.path}});
+    submenu_of_rows(style, style.imgui_label("menu.recent", "recent_files"), rows, actions);
+}
+
+} // namespace app
