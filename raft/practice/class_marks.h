@@ -117,6 +117,7 @@ RAFTARIUM_ABI_END
 
 // Deprecated: the names that the first release used.
 namespace practice::detail {
+RAFTARIUM_ABI_BEGIN
 using Account [[deprecated]] = practice::Account;
 using Flag [[deprecated]] = practice::HandInFlag;
 using Row [[deprecated]] = practice::HandInRow;
@@ -134,4 +135,5 @@ using practice::max_points;
 using practice::points_of;
 using practice::summarize_task;
 using practice::total_points;
+RAFTARIUM_ABI_END
 } // namespace practice::detail

@@ -36,7 +36,9 @@ RAFTARIUM_ABI_END
 
 // Deprecated: the names that the first release used.
 namespace practice::detail {
+RAFTARIUM_ABI_BEGIN
 using DeadEnd [[deprecated]] = practice::DeadEnd;
 using practice::dead_end_request;
 using practice::evident_dead_end;
+RAFTARIUM_ABI_END
 } // namespace practice::detail

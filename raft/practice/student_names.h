@@ -21,6 +21,8 @@ RAFTARIUM_ABI_END
 
 // Deprecated: the names that the first release used.
 namespace practice::detail {
+RAFTARIUM_ABI_BEGIN
 using practice::folded_name;
 using practice::names_agree;
+RAFTARIUM_ABI_END
 } // namespace practice::detail

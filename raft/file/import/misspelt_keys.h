@@ -23,5 +23,7 @@ RAFTARIUM_ABI_END
 
 // Deprecated: the names that the first release used.
 namespace file::detail {
+RAFTARIUM_ABI_BEGIN
 using file::find_misspelt_key;
+RAFTARIUM_ABI_END
 } // namespace file::detail

@@ -27,6 +27,8 @@ RAFTARIUM_ABI_END
 
 // Deprecated: the names that the first release used.
 namespace file::detail {
+RAFTARIUM_ABI_BEGIN
 using file::first_entity;
 using file::guess_encodings;
+RAFTARIUM_ABI_END
 } // namespace file::detail
