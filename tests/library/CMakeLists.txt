@@ -43,6 +43,13 @@ target_link_libraries(extended_namespaces PRIVATE raftarium::raft)
 target_link_libraries(forward_declarations PRIVATE raftarium::raft)
 target_compile_definitions(forward_declarations PRIVATE RAFTARIUM_NO_ABI_NAMESPACE)
 
+# The released names include deprecated ones. Their check uses offsetof on any struct, as g++ and clang allow.
+if(NOT MSVC)
+  add_library(released_names OBJECT released_names.cpp)
+  target_link_libraries(released_names PRIVATE raftarium::raft)
+  target_compile_options(released_names PRIVATE -Wno-deprecated-declarations -Wno-invalid-offsetof)
+endif()
+
 if(PROJECT_IS_TOP_LEVEL)
   add_compile_definitions(IS_OTHER_PROJECT)
 endif()
