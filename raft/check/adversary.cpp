@@ -344,7 +344,11 @@ class Adversary {
 
     void change_one_member(NodeId leader, NodeId server) {
         NodeSet members = world_.servers[leader].node.configuration.members;
-        members.contains(server) ? members.remove(server) : members.insert(server);
+        if (members.contains(server)) {
+            members.remove(server);
+        } else {
+            members.insert(server);
+        }
         if (!members.empty()) apply(sim::ChangeMembers{members, dice_.chance(85)});
     }
 

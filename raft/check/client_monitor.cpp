@@ -32,7 +32,8 @@ SearchResult search_any_order(std::span<const Operation> operations, const sim::
 
 ClientMonitor::Client& ClientMonitor::client(raft::ClientId id) {
     const auto it = std::ranges::lower_bound(clients_, id, {}, &Client::id);
-    return it != clients_.end() && it->id == id ? *it : *clients_.insert(it, {.id = id});
+    if (it != clients_.end() && it->id == id) return *it;
+    return *clients_.insert(it, {.id = id});
 }
 
 void ClientMonitor::apply_committed(const sim::World& world) {
@@ -41,22 +42,26 @@ void ClientMonitor::apply_committed(const sim::World& world) {
     for (raft::Index index = values_.last_index() + 1; log != nullptr && index <= world.committed.index; ++index) {
         const raft::Entry& entry = log->at(index);
         const bool has_failed = entry.client != 0 && entry.request == client(entry.client).failed;
-        if (!has_failed && raft::apply(machine_, entry).took_effect && entry.client != 0) {
-            client(entry.client).applied_at = index;
+        if (!has_failed) {
+            const raft::Applied applied = raft::apply(machine_, entry);
+            if (applied.took_effect && entry.client != 0) client(entry.client).applied_at = index;
         }
         values_.append({.command = {raft::Op::Set, machine_.value}});
     }
 }
 
+// Returns the index of the committed log at which the answered request takes effect, or nullopt if none fits.
 std::optional<raft::Index> ClientMonitor::position_of(const sim::ClientEvent& answer) {
     const Client& asking = client(answer.client);
     if (answer.command.op != raft::Op::Get) {
         const raft::ClientSession* session = raft::find_session(machine_, answer.client);
         const bool fits = session != nullptr && session->request == answer.request && session->result == answer.result;
-        return fits && asking.applied_at > asking.earliest ? std::optional(asking.applied_at) : std::nullopt;
+        if (!fits || asking.applied_at <= asking.earliest) return std::nullopt;
+        return asking.applied_at;
     }
     for (raft::Index index = asking.earliest; index <= values_.last_index(); ++index) {
-        if ((index == 0 ? 0 : values_.at(index).command.number) == answer.result) return index;
+        const std::int64_t value = index == 0 ? 0 : values_.at(index).command.number;
+        if (value == answer.result) return index;
     }
     return std::nullopt;
 }
@@ -64,6 +69,7 @@ std::optional<raft::Index> ClientMonitor::position_of(const sim::ClientEvent& an
 void ClientMonitor::record(const sim::World& world, const sim::ClientEvent& event) {
     if (wrong_answer_ || answer_count_ >= kSearchedAnswers || request_count_ >= kSearchedRequests) history_.reset();
     if (!history_) return;
+    // Copies of the monitor share the history until one of them adds to it.
     if (history_.use_count() > 1) history_ = std::make_shared<ClientHistory>(*history_);
     history_->observe({.at = world.now, .number = world.events, .payload = event});
 }
@@ -87,15 +93,26 @@ bool ClientMonitor::observe(const sim::World& world, const sim::ClientEvent& eve
     const std::optional<raft::Index> position = position_of(event);
     answered_up_to_ = std::max(answered_up_to_, position.value_or(0));
     fits_log_order_ = fits_log_order_ && position;
-    if (!fits_log_order_ && !wrong_answer_ && !has_given_up_) {
-        const auto result = history_ ? search_any_order(history_->operations(), world.config) : SearchResult::GaveUp;
-        has_given_up_ = history_ && result == SearchResult::GaveUp; // a longer history would be no easier
-        linearizable_until_ =
-            result == SearchResult::Found ? sim::kNever : std::min(linearizable_until_, world.now - 1);
-        if (history_ ? result == SearchResult::Impossible : !position)
-            wrong_answer_ = {event, world.now, world.events, history_ != nullptr};
-    }
+    if (!fits_log_order_ && !wrong_answer_ && !has_given_up_) try_other_orders(world, event, position.has_value());
     return position.has_value();
+}
+
+// Judges the newest answer, after this or an earlier one did not fit the order of the log.
+void ClientMonitor::try_other_orders(const sim::World& world, const sim::ClientEvent& answer, bool answer_fits_log) {
+    const bool can_search = history_ != nullptr;
+    bool is_wrong = !answer_fits_log;
+    if (can_search) {
+        const SearchResult result = search_any_order(history_->operations(), world.config);
+        if (result == SearchResult::Found) {
+            linearizable_until_ = sim::kNever;
+            return;
+        }
+        has_given_up_ = result == SearchResult::GaveUp; // a longer history would be no easier
+        is_wrong = result == SearchResult::Impossible;
+    }
+    linearizable_until_ = std::min(linearizable_until_, world.now - 1);
+    if (is_wrong)
+        wrong_answer_ = WrongAnswer{.answer = answer, .at = world.now, .event = world.events, .is_proved = can_search};
 }
 
 RAFTARIUM_ABI_END

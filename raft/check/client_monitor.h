@@ -50,6 +50,7 @@ class ClientMonitor {
     void record(const sim::World& world, const sim::ClientEvent& event);
     void apply_committed(const sim::World& world);
     std::optional<raft::Index> position_of(const sim::ClientEvent& answer);
+    void try_other_orders(const sim::World& world, const sim::ClientEvent& answer, bool answer_fits_log);
 
     raft::StateMachine machine_;
     raft::Log values_;               // for each committed entry, a SET of the value after it

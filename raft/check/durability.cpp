@@ -21,6 +21,7 @@ using raft::NodeId;
 using raft::NodeSet;
 using Prerequisite = Threat::Prerequisite;
 
+// Stands for the term of a future election, which is later than all present terms.
 constexpr raft::Term kNewTerm = std::numeric_limits<raft::Term>::max();
 
 Log prefix_of(Log log, Index length) {
@@ -68,7 +69,8 @@ std::vector<Backlog> backlogs_of_former_leaders(const sim::World& world,
     std::vector<Backlog> backlogs;
     for (auto& [key, group] : groups) {
         std::ranges::stable_sort(group, {}, &raft::SentEntries::last_index);
-        backlogs.push_back({std::get<0>(key), std::get<1>(key), std::move(group)});
+        const auto& [receiver, term, sender] = key;
+        backlogs.push_back({receiver, term, std::move(group)});
     }
     return backlogs;
 }
@@ -95,7 +97,8 @@ class PossibleLogs {
 
     std::vector<Threat> threats() {
         const auto has_entry = [&](const Log& log) { return sim::contains_entry(log, entry_); };
-        while (std::exchange(has_grown_, false)) {
+        while (has_grown_) {
+            has_grown_ = false;
             for (const sim::Server& server : world_.servers)
                 lead_current_term(server.node);
             for (NodeId node = 0; node < world_.node_count(); ++node)
@@ -116,6 +119,7 @@ class PossibleLogs {
     std::size_t work() const { return work_; }
 
   private:
+    // A log that a node can have.
     struct Version {
         NodeId node;
         Log log;
@@ -123,6 +127,7 @@ class PossibleLogs {
         raft::Term min_term; // While the node has this log, it rejects the leaders of earlier terms.
         Prerequisite needs;
     };
+    // A possible leader, with the range of terms in which it can lead.
     struct Leader {
         Log log;
         raft::Term min_term;
@@ -130,6 +135,7 @@ class PossibleLogs {
         Prerequisite needs;
     };
 
+    // Adds a version. If it is known already, it keeps the weaker conditions.
     void add(NodeId node, const Log& log, raft::Term min_term, Prerequisite needs) {
         const raft::LogPosition position = log.last_position();
         work_ += versions_.size();
@@ -175,9 +181,9 @@ class PossibleLogs {
                 return state.current_term < message->term || (state.current_term == message->term && is_free);
             };
             const sim::Server& voter = world_.servers[message->to];
-            if (by_log.contains(message->to) &&
-                (allowed == Prerequisite::None ? can_vote(voter.node) : can_vote(voter.disk)))
-                votes.insert(message->to);
+            // After a crash, the voter remembers only what is on its disk.
+            const bool has_vote = allowed == Prerequisite::None ? can_vote(voter.node) : can_vote(voter.disk);
+            if (has_vote && by_log.contains(message->to)) votes.insert(message->to);
         }
         return candidate.configuration.quorum(votes).is_reached();
     }
@@ -214,19 +220,28 @@ class PossibleLogs {
             add(node.id, log, term, std::max(*needs, Prerequisite::Append));
             leaders_.push_back({std::move(log), term, term, *needs});
         };
-        if (node.log.last_term() != term) append({raft::Op::NoOp, 0});
-        if (node.log.last_term() == term) leaders_.push_back({node.log, term, term, *needs});
+        if (node.log.last_term() == term) {
+            leaders_.push_back({node.log, term, term, *needs});
+        } else {
+            append({raft::Op::NoOp, 0});
+        }
+
+        // The leader may also append the next configuration of a membership change.
         const NodeSet members = node.configuration.members;
-        if ((!node.configuration.is_joint() && node.target_members.empty()) || !can_continue_change(node)) return;
+        const bool is_changing_members = node.configuration.is_joint() || !node.target_members.empty();
+        if (!is_changing_members || !can_continue_change(node)) return;
         if (node.configuration.is_joint()) return append(raft::command_of({members, {}}));
         if (node.use_joint_consensus) return; // a joint configuration needs no fewer votes than the present one
         for (NodeId server = 0; server < world_.node_count(); ++server) {
             if (members.contains(server) == node.target_members.contains(server)) continue;
-            append(raft::command_of(
-                {members.contains(server) ? members.without({server}) : members.union_with({server}), {}}));
+            const NodeSet next_members =
+                members.contains(server) ? members.without({server}) : members.union_with({server});
+            append(raft::command_of({next_members, {}}));
         }
     }
 
+    // Tries an election with each of the node's logs. A winner with the entry is a possible leader, and one without it
+    // is a threat.
     void campaign(NodeId node) {
         std::optional<Threat> threat;
         for (const Version& own : versions_) {
@@ -256,8 +271,8 @@ class PossibleLogs {
     // log. As in replicate(), only a few prefixes can matter, so the number of logs does not grow with the backlog.
     void deliver(const Backlog& backlog, const Version& own) {
         if (own.node != backlog.receiver || backlog.term < own.min_term) return;
-        Log log;
-        std::vector<Index> ends;
+        Log log;                 // the node's log after it has accepted all messages that fit
+        std::vector<Index> ends; // its length after each of them
         for (const raft::SentEntries& sent : backlog.messages) {
             ++work_;
             if (ends.empty()) {
@@ -362,15 +377,21 @@ std::vector<Takeover> find_loss(const sim::World& world, const sim::EntryId& ent
             for (NodeId voter = 0; voter < world.node_count(); ++voter) {
                 if (state.logs[voter].last_position() <= own.last_position()) voters.insert(voter);
             }
-            if (voters = winning_votes(world, node, own, voters); !voters.empty()) {
+            voters = winning_votes(world, node, own, voters);
+            if (!voters.empty()) {
                 Cluster elected = state;
                 elected.takeovers.push_back({node, voters, own, std::vector<Index>(state.logs.size())});
                 if (!sim::contains_entry(own, entry)) return elected.takeovers;
-                if (world.config.options.extensions.contains(raft::Rule::BeginTermWithNoOp))
-                    elected.logs[node].append({kNewTerm - kMaxLossStates + next, {raft::Op::NoOp, 0}});
+                if (world.config.options.extensions.contains(raft::Rule::BeginTermWithNoOp)) {
+                    // This term is later than all real ones, and than those of earlier takeovers.
+                    const raft::Term term = kNewTerm - kMaxLossStates + next;
+                    elected.logs[node].append({term, {raft::Op::NoOp, 0}});
+                }
                 enqueue(std::move(elected));
             }
-            if (const Index conflict = next == 0 ? 0 : conflict_index(own, state.takeovers.back().log)) {
+            if (state.takeovers.empty()) continue;
+            const Index conflict = conflict_index(own, state.takeovers.back().log);
+            if (conflict != 0) {
                 Cluster overwritten = state;
                 overwritten.takeovers.back().receives[node] = conflict;
                 overwritten.logs[node] = prefix_of(state.takeovers.back().log, conflict);

@@ -137,8 +137,8 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
         }
         return;
     }
-    // After most events the node is as it was at its last check, and no violation waits for its event. Only with a
-    // mistake has check_replaced_entry() work to do.
+    // After most events the node is as it was at its last check, and no violation waits for its event. A node with a
+    // mistake is always checked, because check_replaced_entry() needs each of its events.
     const sim::Server& server = world.servers[event.node];
     const Node& node = server.node;
     const NodeState& previous = states_[event.node];
@@ -403,7 +403,7 @@ void Monitor::check_majority(const Context& context, NodeId id) {
     };
     Index missing = committed_.size();
     if (is_quorum(holders(missing))) return;
-    if (is_settled(Property::StoredByMajority)) return;
+    if (has_reached_report_limit(Property::StoredByMajority)) return;
     if (may_be_stored_unreported(context.world, missing, committed_.at(missing), holders(missing),
                                  std::bind_front(&Monitor::is_quorum, this)))
         return;
@@ -482,7 +482,7 @@ void Monitor::report_applied(const Context& context, const Node& node, Index ind
 }
 
 [[gnu::cold, gnu::noinline]] void Monitor::report(const Context& context, Violation violation) {
-    if (is_settled(violation.property)) return;
+    if (has_reached_report_limit(violation.property)) return;
     violation.at = context.at;
     violation.event = context.event;
     using detail::Evidence;
@@ -519,8 +519,9 @@ void Monitor::check_votes(const Context& context, const Node& leader) {
     Violation minority{.property = Property::ElectedByMajority, .node = leader.id, .term = leader.current_term};
     if (const sim::SharedTrace& trace = context.world.config.imported) {
         const sim::MinorityLeader* found = trace->find_minority_leader(leader);
-        if (found != nullptr) minority.votes = found->votes;
-        return found != nullptr ? report(context, minority) : void();
+        if (found == nullptr) return;
+        minority.votes = found->votes;
+        return report(context, minority);
     }
     // A candidate votes for itself without sending a message.
     const raft::Disk& disk = context.world.servers[leader.id].disk;
@@ -538,7 +539,7 @@ void Monitor::compare_with_committed(const Context& context, const Node& node, N
         const Entry found = entry_or_none(node.log, index);
         const CommittedLog::FirstCommit first_commit = committed_.first_commit(index);
         if (first_commit.in_term >= node.current_term || may_be_same(found, committed_.at(index))) continue;
-        const auto before = counts_;
+        const auto counts_before = counts_;
         report(context, {.property = Property::LeaderCompleteness,
                          .node = node.id,
                          .other = first_commit.node,
@@ -546,8 +547,10 @@ void Monitor::compare_with_committed(const Context& context, const Node& node, N
                          .index = index,
                          .expected = committed_.at(index),
                          .found = found});
-        // A late line may supply this entry, and not the next.
-        if (counts_ != before || is_settled(Property::LeaderCompleteness)) return;
+        // report() drops the violation if a later line of a trace supplies the entry. The next one may still be
+        // missing.
+        const bool was_reported = counts_ != counts_before;
+        if (was_reported || has_reached_report_limit(Property::LeaderCompleteness)) return;
     }
 }
 

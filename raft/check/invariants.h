@@ -188,7 +188,7 @@ class Monitor {
     void check_majority(const Context& context, NodeId id);
     void attribute_violations(const sim::TraceEvent& event);
     void report_applied(const Context& context, const raft::Node& node, raft::Index index, const raft::Entry& entry);
-    bool is_settled(Property property) const {
+    bool has_reached_report_limit(Property property) const {
         return counts_[static_cast<std::size_t>(property)] >= kMaxViolationsPerProperty;
     }
     bool is_quorum(raft::NodeSet holders) const;

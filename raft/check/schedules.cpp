@@ -231,7 +231,11 @@ Schedule random_schedule(std::uint64_t seed, raft::RuleSet disabled_rules) {
     Schedule schedule;
     schedule.config = random_config(dice, disabled_rules);
     if (dice.chance(10)) return manual_schedule(dice, std::move(schedule));
-    dice.chance(70) ? add_aimed_faults(dice, schedule) : add_scattered_faults(dice, schedule);
+    if (dice.chance(70)) {
+        add_aimed_faults(dice, schedule);
+    } else {
+        add_scattered_faults(dice, schedule);
+    }
     add_calm_phase(dice, schedule);
     return schedule;
 }

@@ -14,6 +14,7 @@ namespace {
 
 using detail::Evidence;
 
+// Returns whether the property depends on lines that the trace's converter does not trust.
 bool is_excluded(Property property, const sim::ImportedTrace& trace) {
     switch (property) {
         case Property::ElectionSafety: return trace.source.doubts_leaders;
@@ -31,8 +32,8 @@ bool has_expected_entry(const raft::Log& log, const Violation& violation) {
 // What a trace reports of one node's log around an event.
 struct LogReports {
     const sim::LogReport* previous = nullptr;
-    // The report in the event's own line. If it has none, the last report of the first moment that has any, from now
-    // on.
+    // The report in the event's own line, if it has one. Otherwise this is the earliest report that is not older than
+    // the event; of simultaneous reports, the last one counts.
     const sim::LogReport* next = nullptr;
     bool is_current = false; // the trace shows what the log was at the event, and not just what it had been
 };
@@ -41,11 +42,14 @@ LogReports reports_around(std::uint64_t event, NodeId node, const sim::World& wo
     const std::vector<sim::LogReport>& all = world.config.imported->log_reports.at(node);
     const auto first = std::ranges::lower_bound(all, world.now, {}, &sim::LogReport::at);
     const auto before = [&](auto report) { return report == all.begin() ? nullptr : &*std::prev(report); };
-    if (first == all.end())
-        return {before(first), nullptr, world.config.imported->complete_until.at(node) >= world.now};
+    if (first == all.end()) {
+        const bool is_complete = world.config.imported->complete_until.at(node) >= world.now;
+        return {.previous = before(first), .next = nullptr, .is_current = is_complete};
+    }
     const auto end = std::ranges::upper_bound(all, first->at, {}, &sim::LogReport::at);
     const auto own = std::ranges::find(first, end, event, &sim::LogReport::first_event);
-    return own != end ? LogReports{before(own), &*own, true} : LogReports{before(first), before(end), true};
+    if (own != end) return {.previous = before(own), .next = &*own, .is_current = true};
+    return {.previous = before(first), .next = before(end), .is_current = true};
 }
 
 // From its candidacy to the end of its leadership, a node neither gains nor loses entries of earlier terms. So any
@@ -64,7 +68,8 @@ Evidence weigh_missing_entry(const Violation& violation, const LogReports& repor
 
 // A log that comes just after the change which needed it is either a late line or a real bug.
 Evidence weigh_delay(sim::Time delay) {
-    return delay == 0 ? Evidence::Overturned : delay <= sim::kMaxClockSkew ? Evidence::Open : Evidence::Conclusive;
+    if (delay == 0) return Evidence::Overturned;
+    return delay <= sim::kMaxClockSkew ? Evidence::Open : Evidence::Conclusive;
 }
 
 } // namespace
@@ -132,8 +137,9 @@ bool may_be_stored_unreported(const sim::World& world, raft::Index index, const 
             index <= node.commit_index && std::ranges::any_of(world.servers, [&](const sim::Server& server) {
                 return server.node.current_term >= node.current_term;
             });
-        if (index <= node.log.last_index() ? raft::may_be_same(node.log.at(index), entry) : commits)
-            holders.insert(event->node);
+        const bool reports_index = index <= node.log.last_index();
+        const bool has_entry = reports_index ? raft::may_be_same(node.log.at(index), entry) : commits;
+        if (has_entry) holders.insert(event->node);
     }
     return is_quorum(holders);
 }

@@ -31,7 +31,7 @@ RAFTARIUM_ABI_BEGIN
 enum class Evidence : std::uint8_t {
     Conclusive,
     Open,       // a line that is late, or missing at the end of the trace, could explain it
-    Overturned, // a later line does, or the converter does not trust the lines
+    Overturned, // a later line explains it, or the converter does not trust the lines
 };
 
 // Weighs a violation that the present state of an imported trace shows. `is_quorum` is for StoredByMajority.

@@ -21,8 +21,12 @@ void count_activity(const Schedule& schedule, const sim::TraceEvent& event, Tria
     if (event.at < schedule.calm_from) return;
     const bool is_stable = event.at >= schedule.stable_from;
     if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
-        if (acted->event.kind == raft::NodeEventKind::StartsElection)
-            ++(is_stable ? trial.elections_when_stable : trial.elections_in_calm);
+        if (acted->event.kind != raft::NodeEventKind::StartsElection) return;
+        if (is_stable) {
+            ++trial.elections_when_stable;
+        } else {
+            ++trial.elections_in_calm;
+        }
     } else if (const auto* message = std::get_if<sim::MessageEvent>(&event.payload)) {
         if (is_stable && message->kind == sim::MessageEvent::Kind::Sent) ++trial.messages_when_stable;
     }

@@ -109,9 +109,12 @@ void handle(Node& node, const Message&, const ClientRequest& request, Effects& o
                                 .result = 0},
                                out);
     }
-    const FactValue duplicate_fact = applied              ? FactValue(Fact::AppliedRequest, session->request)
-                                     : pending_index != 0 ? FactValue(Fact::EntryIndex, pending_index)
-                                                          : FactValue();
+    FactValue duplicate_fact{};
+    if (applied) {
+        duplicate_fact = FactValue(Fact::AppliedRequest, session->request);
+    } else if (pending_index != 0) {
+        duplicate_fact = FactValue(Fact::EntryIndex, pending_index);
+    }
     if (out.judge(Rule::AppendRequestOnce, !applied && pending_index == 0,
                   {{Fact::Client, request.client},
                    {Fact::Request, request.request},

@@ -197,7 +197,7 @@ bool adopt_higher_term(Node& node, const Message& message, Effects& out) {
         return false;
     }
     node.current_term = message.term;
-    // An old vote stops nothing if the rule that reads it is disabled.
+    // Keeping an old vote is reported only if that vote can make the node refuse a candidate.
     const bool vote_matters = node.voted_for != kNobody && !node.options.disabled_rules.contains(Rule::VoteOncePerTerm);
     errs(node, Mistake::VoteNotCleared, Rule::VoteOncePerTerm, vote_matters, out);
     if (!makes(node, Mistake::VoteNotCleared)) node.voted_for = kNobody;

@@ -80,7 +80,11 @@ void on_event(Node& node, const TimerFired&, Effects& out) {
                   {{Fact::CurrentTerm, node.current_term},
                    is_candidate ? FactValue(Fact::Votes, votes.agreeing) : FactValue(),
                    is_candidate ? majority_fact(node, votes) : FactValue()})) {
-        extensions.contains(Rule::PreVote) ? start_pre_vote(node, out) : start_election(node, out);
+        if (extensions.contains(Rule::PreVote)) {
+            start_pre_vote(node, out);
+        } else {
+            start_election(node, out);
+        }
     }
     if (out.judge(Rule::HeartbeatWhenDue, is_leader, {{Fact::CurrentTerm, node.current_term}})) {
         out.emit(NodeEventKind::SendsHeartbeat, node.current_term);

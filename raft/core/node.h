@@ -261,8 +261,9 @@ inline bool makes(const Node& node, Mistake mistake) {
     return node.options.mistakes.contains(mistake);
 }
 
-// A step writes every mistake as `if (errs(…))`, followed by what the node does wrong. Returns whether the node makes
-// the mistake and the mistake `matters` in this case. If so, the step's next event reports it, and `rule` as ignored.
+// Returns whether the node makes the mistake and the mistake `matters` in this case. If so, the step's next event
+// reports the mistake, and reports `rule` as ignored. The engine implements each mistake as `if (errs(…))`, followed by
+// what the node does wrong.
 inline bool errs(const Node& node, Mistake mistake, Rule rule, bool matters, Effects& out) {
     if (!makes(node, mistake) || !matters) [[likely]] {
         return false;
@@ -271,7 +272,7 @@ inline bool errs(const Node& node, Mistake mistake, Rule rule, bool matters, Eff
     return true;
 }
 
-// The same with the rule that kMistakes lists for the mistake.
+// This overload reports the rule that kMistakes lists for the mistake.
 inline bool errs(const Node& node, Mistake mistake, bool matters, Effects& out) {
     return errs(node, mistake, info(mistake).rule, matters, out);
 }

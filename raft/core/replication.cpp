@@ -127,8 +127,10 @@ void merge_entries(Node& node, const Message& message, const AppendEntries& requ
                                 request.prev_log_index + entries.size());
     }
     // If RemoveConflicts is disabled, existing entries stay.
-    while (next < entries.size() && index <= node.log.last_index())
-        ++next, ++index;
+    while (next < entries.size() && index <= node.log.last_index()) {
+        ++next;
+        ++index;
+    }
     if (next == entries.size()) return;
     // If the consistency check is disabled, the entries may get lower indexes than they have on the leader.
     const Index first_appended = node.log.last_index() + 1;
@@ -303,10 +305,10 @@ void handle(Node& node, const Message& message, const AppendEntries& request, Ef
 
     if (!previous_matches(node, request, out))
         return reject(node, message, request, mismatch_reply(node, request), out);
-    if (const Index own = std::min(request.leader_commit, node.log.last_index());
-        errs(node, Mistake::CommitsOwnLastEntry, own > std::max(node.commit_index, request.prev_log_index), out)) {
-        follow_commit(node, request, own, out);
-    }
+    const Index mistaken_commit = std::min(request.leader_commit, node.log.last_index());
+    const bool commits_unchecked_entries = mistaken_commit > std::max(node.commit_index, request.prev_log_index);
+    if (errs(node, Mistake::CommitsOwnLastEntry, commits_unchecked_entries, out))
+        follow_commit(node, request, mistaken_commit, out);
     merge_entries(node, message, request, out);
     const Index last_new = std::min(request.prev_log_index + request.entries.size(), node.log.last_index());
     follow_commit(node, request, last_new, out);
@@ -386,7 +388,9 @@ void count_own_log(Node& node, Index stored, Effects& out) {
 void advance_commit_index(Node& node, Index first, Index last, Effects& out) {
     if (last <= node.commit_index) return;
     const std::optional<Index> n = index_with_majority(node, first, last, out);
-    if (!n || !is_of_current_term(node, *n, first <= *n && *n <= last, out)) return;
+    if (!n) return;
+    const bool gained_replica = first <= *n && *n <= last;
+    if (!is_of_current_term(node, *n, gained_replica, out)) return;
     out.emit_entries(NodeEventKind::Commits, node.current_term, kNobody, node.commit_index + 1, *n);
     node.commit_index = *n;
     apply_committed(node, out);

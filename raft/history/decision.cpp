@@ -9,7 +9,7 @@ namespace history {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-// An event that breaks a rule outranks all others.
+// Ranks the events of a step; the greatest is its main effect. An event that breaks a rule outranks all others.
 std::pair<bool, int> rank_in_step(const raft::NodeEvent& event) {
     using enum raft::NodeEventKind;
     const bool is_flawed = !event.ignored.empty();
@@ -65,9 +65,11 @@ void select_rule(Decision& decision, raft::Rule rule, std::span<const raft::Judg
         if (judgement.held) held.insert(judgement.rule);
     }
     const bool refuses = raft::info(decision.event.kind).is(raft::NodeEventInfo::Refuses);
-    decision.conditions = refuses || decision.broken_rule
-                              ? raft::RuleSet()
-                              : conditions_before(decision.judgement).intersection_with(held);
+    if (refuses || decision.broken_rule) {
+        decision.conditions = {};
+    } else {
+        decision.conditions = conditions_before(decision.judgement).intersection_with(held);
+    }
 }
 
 struct StepCollector final : sim::StepObserver {
@@ -75,8 +77,8 @@ struct StepCollector final : sim::StepObserver {
 
     void on_step(const sim::World& world, const sim::StepReport& report) override {
         const raft::Effects& effects = report.effects;
-        steps.push_back(
-            {world.now, report.node, world.events + 1 - effects.events.size(), effects.events, effects.judgements});
+        const std::uint64_t first_event = world.events + 1 - effects.events.size();
+        steps.push_back({world.now, report.node, first_event, effects.events, effects.judgements});
     }
 };
 
@@ -100,8 +102,8 @@ Decision decision_of(const raft::NodeEvent& event, std::span<const raft::Judgeme
         event.ignored.empty()) {
         decision.judgement = {.rule = raft::Rule::AppendOnlyAsLeader, .held = true, .facts = {}};
     }
-    select_rule(decision, decision.broken_rule.value_or(better_rule(event).value_or(decision.judgement.rule)),
-                judgements);
+    const raft::Rule usual_rule = better_rule(event).value_or(decision.judgement.rule);
+    select_rule(decision, decision.broken_rule.value_or(usual_rule), judgements);
     return decision;
 }
 

@@ -15,9 +15,10 @@ bool LogOrder::is_wrong(raft::ClientId client, sim::Time at) const {
     const auto is_its_read = [&](const Answer& answer) {
         return answer.client == client && answer.command.op == raft::Op::Get;
     };
-    return (at == first->at && client == first->answer.client) ||
-           std::any_of(std::ranges::lower_bound(mismatches_, at, {}, &Answer::at),
-                       std::ranges::upper_bound(mismatches_, at, {}, &Answer::at), is_its_read);
+    if (at == first->at && client == first->answer.client) return true;
+    const auto begin = std::ranges::lower_bound(mismatches_, at, {}, &Answer::at);
+    const auto end = std::ranges::upper_bound(mismatches_, at, {}, &Answer::at);
+    return std::any_of(begin, end, is_its_read);
 }
 
 const ClientOperations* Operations::find(raft::ClientId client) const {

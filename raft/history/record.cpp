@@ -270,9 +270,11 @@ raft::RuleSet Page::passed_rules_of(const Record& record) const {
 raft::NodeSet Page::holders_of(const Record& record) const {
     if (record.kind != Record::Kind::NodeEvent || record.last == 0 || !depends_on_holders(record.rule)) return {};
     raft::NodeSet set;
-    const std::size_t skipped_words = record.body + (record.is(Record::kPassed) ? 1U : 0U) +
-                                      (record.is(Record::kRefusal) ? 1U : 0U) + (record.has_obstacle() ? 1U : 0U) +
-                                      (record.is(Record::kIgnored) ? kIgnoredWords : 0U);
+    std::size_t skipped_words = record.body;
+    if (record.is(Record::kPassed)) ++skipped_words;
+    if (record.is(Record::kRefusal)) ++skipped_words;
+    if (record.has_obstacle()) ++skipped_words;
+    if (record.is(Record::kIgnored)) skipped_words += kIgnoredWords;
     const std::uint64_t bits = words_[record.word_offset + skipped_words + kEntryWords];
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if ((bits >> node & 1U) != 0) set.insert(node);

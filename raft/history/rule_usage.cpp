@@ -15,12 +15,21 @@ JudgedRules judged_rules_of(NodeEventKind kind, Rule rule, bool held, RuleSet pa
     if (kind == NodeEventKind::ChangesMembers || kind == NodeEventKind::TransfersLeadership) return {};
     JudgedRules judged{.held = passed, .failed = {}, .ignored = ignored};
     // One judgement makes a node adopt a term and step down, and the first of the two events counts it.
-    if (kind != NodeEventKind::StepsDown || rule != Rule::StepDownOnHigherTerm)
-        (held ? judged.held : judged.failed).insert(rule);
+    if (kind != NodeEventKind::StepsDown || rule != Rule::StepDownOnHigherTerm) {
+        if (held) {
+            judged.held.insert(rule);
+        } else {
+            judged.failed.insert(rule);
+        }
+    }
     for (std::uint64_t remaining = ignored.bits(); remaining != 0; remaining &= remaining - 1) {
         const auto other = static_cast<Rule>(std::countr_zero(remaining));
         // A guard that was ignored would have stopped the node, an ignored trigger would have made it act.
-        (raft::info(other).kind == raft::RuleKind::Guard ? judged.failed : judged.held).insert(other);
+        if (raft::info(other).kind == raft::RuleKind::Guard) {
+            judged.failed.insert(other);
+        } else {
+            judged.held.insert(other);
+        }
     }
     return judged;
 }

@@ -194,7 +194,11 @@ sim::Time Run::common_until(BranchId a, BranchId b) const {
         const Branch& later = *branches_[std::max(a, b)];
         if (!later.parent) return -1;
         common = std::min(common, later.forked_at);
-        (a > b ? a : b) = *later.parent;
+        if (a > b) {
+            a = *later.parent;
+        } else {
+            b = *later.parent;
+        }
     }
     return common;
 }

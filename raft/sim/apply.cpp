@@ -307,7 +307,11 @@ struct Apply {
     }
     void operator()(const SetTimeMode& input, const Input& variant) const {
         world.config.time_mode = input.time_mode;
-        input.time_mode == TimeMode::Manual ? simulator.freeze() : simulator.unfreeze();
+        if (input.time_mode == TimeMode::Manual) {
+            simulator.freeze();
+        } else {
+            simulator.unfreeze();
+        }
         emit_input(variant);
     }
     void operator()(const TakeSnapshot& input, const Input& variant) const {

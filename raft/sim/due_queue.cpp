@@ -9,7 +9,7 @@ constexpr std::size_t kMaxShift = 32;
 
 } // namespace
 
-// These functions are not inlined, so that push() and pop() are small enough to be.
+// These functions are not inlined, so that push() and pop() are small enough to be inlined.
 
 [[gnu::noinline]] void DueQueue::insert_sorted(Key key) {
     const std::size_t first = std::max(head_, sorted_.size() - std::min(sorted_.size(), kMaxShift));

@@ -60,7 +60,11 @@ class DueQueue {
             next_ = sorted_[++head_];
             return;
         }
-        heap_.empty() ? pop_sorted() : pop_earlier_of_both();
+        if (heap_.empty()) {
+            pop_sorted();
+        } else {
+            pop_earlier_of_both();
+        }
         update_next();
     }
 

@@ -164,9 +164,8 @@ InputGroup input_group_of(Inputs inputs, int nodes, const Groups& groups_after) 
     } else if (size_of_two_changes(inputs) == inputs.size()) {
         group.kind = GroupKind::TwoChanges; // `nodes` becomes the two leaders, as the inputs name no other node
     } else if (group.kind == GroupKind::RestartAndResume) {
-        group.kind = all_are<Restart>(inputs)  ? GroupKind::Restart
-                     : all_are<Resume>(inputs) ? GroupKind::Resume
-                                               : GroupKind::RestartAndResume;
+        if (all_are<Restart>(inputs)) group.kind = GroupKind::Restart;
+        if (all_are<Resume>(inputs)) group.kind = GroupKind::Resume;
     } else if (group.kind == GroupKind::RestoreLinks) {
         group.nodes = rejoining_nodes(inputs, nodes);
         if (!group.nodes.empty()) group.kind = GroupKind::Rejoin;

@@ -27,7 +27,7 @@ bool has_same_entry(const raft::Log& log, const raft::Log& holder, raft::Index i
 // the entry has the right one.
 Commitments::Commitments(const World& world) : world_(world) {
     if (world.committed.index == 0) return;
-    bool is_confirmed = false;
+    bool is_confirmed = false; // the cluster has a flaw, and committed_ is the log of such a node
     for (const Server& server : world.servers) {
         const bool has_committed = commit_index_of(server) >= world.committed.index;
         if (!contains_entry(log_of(server), world.committed) || (is_confirmed && !has_committed)) continue;

@@ -47,7 +47,7 @@ struct RecentRemoval {
     Time at = 0;
     raft::Index first = 0; // the index of the first entry; 0: the log has lost none
     raft::LogSlice entries;
-    raft::Index commit_index = 0; // the node's at that time; it is below `first` in correct Raft
+    raft::Index commit_index = 0; // at that time; it is below `first` in correct Raft
 
     friend bool operator==(const RecentRemoval&, const RecentRemoval&) = default;
 };

@@ -81,7 +81,11 @@ RecentElection election_won_by(const raft::Event& event, NodeId node, RecentElec
         return votes;
     }
     votes.decided_by = received->message.from;
-    (reply->vote_granted ? votes.granted : votes.refused).insert(votes.decided_by);
+    if (reply->vote_granted) {
+        votes.granted.insert(votes.decided_by);
+    } else {
+        votes.refused.insert(votes.decided_by);
+    }
     return votes;
 }
 
@@ -218,7 +222,7 @@ void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
 }
 
 [[gnu::noinline]] void Simulator::step(Server& server, NodeId id, const raft::Event& event, std::uint64_t cause) {
-    // The compiler would load the members again after most stores.
+    // Local references are faster than the members, which the compiler would load again after most stores.
     World& world = world_;
     raft::Effects& effects = world.scratch.effects;
     cause_ = cause;

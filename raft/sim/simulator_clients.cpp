@@ -159,7 +159,11 @@ void Simulator::wait_until(Client& client, Time due) {
 // A manual retry is not a timeout, so it does not count as an attempt.
 void Simulator::retry_manually(raft::ClientId id) {
     Client& client = client_for(id);
-    client.state == Client::State::Waiting ? resend(client) : start_load_request(client);
+    if (client.state == Client::State::Waiting) {
+        resend(client);
+    } else {
+        start_load_request(client);
+    }
 }
 
 void Simulator::resend(Client& client) {

@@ -92,7 +92,8 @@ void Simulator::end_write(NodeId node, std::uint64_t cause) {
     const auto write = first_unwritten(world_.writes, node);
     assert(write != world_.writes.end());
     raft::Disk& disk = world_.servers[node].disk;
-    const raft::Term term_before = std::exchange(disk, write->contents).current_term;
+    const raft::Term term_before = disk.current_term;
+    disk = write->contents;
     // The write itself keeps the node's term, by which the node recognizes its Stored event.
     if (world_.config.options.mistakes.has(raft::MistakeInfo::WritesNoTerm)) disk.current_term = term_before;
     write->written = true;

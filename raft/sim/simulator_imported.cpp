@@ -63,6 +63,7 @@ std::optional<raft::NodeEvent> reported_refusal(const World& world, NodeId voter
     const raft::Node& asking = world.servers[candidate].node;
     const bool has_state = Capabilities(world).knows_term(candidate);
     if (has_state && asking.role == raft::Role::Follower && !is_pre_candidate(asking)) return std::nullopt;
+    // Goes back from the present to the start of the candidate's election.
     for (auto event = std::make_reverse_iterator(first_pending_event(world)); event != events.rend(); ++event) {
         const auto* step = std::get_if<ImportedStep>(&event->payload);
         if (step == nullptr) continue;
@@ -73,9 +74,9 @@ std::optional<raft::NodeEvent> reported_refusal(const World& world, NodeId voter
             if (!has_state && answer.term < world.servers[voter].node.current_term) return std::nullopt;
             if (answer.peer != candidate) continue;
             if (answer.kind == GrantsVote || answer.kind == GrantsPreVote) return std::nullopt;
-            if (has_rule &&
-                (answer.kind == RefusesVote || answer.kind == RefusesPreVote || answer.kind == DisregardsCandidate))
-                return answer;
+            const bool refuses =
+                answer.kind == RefusesVote || answer.kind == RefusesPreVote || answer.kind == DisregardsCandidate;
+            if (refuses && has_rule) return answer;
         }
     }
     return std::nullopt;

@@ -43,8 +43,8 @@ void Simulator::unfreeze() {
     for (const MessageId id : messages) {
         const InFlight& in_flight = *world_.network.find(id);
         const bool is_new = !in_flight.frozen.has_started();
-        world_.network.unfreeze(id, now,
-                                is_new ? latency_of(route_of(sender_of(in_flight.message), in_flight.message)) : 0);
+        const Time latency = is_new ? latency_of(route_of(sender_of(in_flight.message), in_flight.message)) : 0;
+        world_.network.unfreeze(id, now, latency);
     }
     for (Server& server : world_.servers) {
         if (!has_timer(server) || server.timer_due != kNever) continue;

@@ -20,7 +20,7 @@ struct TraceSource {
 
     // What people call each node. There may be fewer labels than nodes.
     std::vector<std::string> labels = {};
-    // What the log's own clock showed at time 0, in microseconds since it showed the start of 1970.
+    // What the log's own clock showed at time 0, in microseconds since 1970 in that clock's time zone.
     std::optional<Time> clock_start = {};
     // What the converter could only guess. No property that depends on it is judged.
     bool doubts_leaders = false;  // who led which term
