@@ -30,17 +30,22 @@ bool covers_options(const SearchTask& task) {
                                   disabled_rules, extensions, members, heartbeats_in_timeout, mistakes,
                                   undermined_rules] = options;
     raft::RuleSet covered{Rule::BeginTermWithNoOp, Rule::SendWhileWriting, Rule::CheckQuorum};
-    // The search sends no such reads. In a correct cluster, a write or a heartbeat has the same effect on the nodes.
+    // The search sends no ReadIndex reads. In a correct cluster, a write or a heartbeat has the same effect on the
+    // nodes.
     if (is_correct(task) && !extensions.contains(Rule::CheckQuorum)) covered.insert(Rule::ReadIndex);
     const auto is_covered = [](sim::StorageFault fault) {
         return fault == sim::StorageFault::LostVote || fault == sim::StorageFault::LostEntry;
     };
     // The search does not count the ten rounds after which a slow server may join.
-    const bool may_join_late = task.bounds.changes && task.bounds.log >= task.start.committed.index + 10;
+    constexpr raft::Index kRoundsToJoin = 10;
+    if (task.bounds.changes && task.bounds.log >= task.start.committed.index + kRoundsToJoin) return false;
     // The messages of a state are a set, so without duplicates only one of two equal messages could arrive.
-    return task.allowed.duplicates && !may_join_late && extensions.without(covered).empty() &&
-           disabled_rules.without(kCoveredRules).empty() && mistakes.with(raft::MistakeInfo::AllowsProof) == mistakes &&
-           undermined_rules.empty() && std::ranges::all_of(task.faults, is_covered);
+    if (!task.allowed.duplicates) return false;
+
+    const bool covers_extensions = extensions.without(covered).empty();
+    const bool covers_rules = disabled_rules.without(kCoveredRules).empty() && undermined_rules.empty();
+    const bool covers_mistakes = mistakes.with(raft::MistakeInfo::AllowsProof) == mistakes;
+    return covers_extensions && covers_rules && covers_mistakes && std::ranges::all_of(task.faults, is_covered);
 }
 
 bool covers_start(const SearchTask& task) {
@@ -79,8 +84,11 @@ struct CoversGoal {
         has_entries |= log || has_entry;
         const auto is_write = [](const raft::Entry& entry) { return raft::has_number(entry.command.op); };
         const bool fails_while_stopped = value || role == raft::Role::Follower;
-        return covers(group) && !paused.has_value() && !(is_negated && fails_while_stopped && skips_stopped_nodes) &&
-               (!has_entry || is_write(has_entry->entry)) && (!log || std::ranges::all_of(log->entries, is_write));
+        const bool needs_stopped_node = is_negated && fails_while_stopped;
+        if (needs_stopped_node && skips_stopped_nodes) return false;
+        const bool names_only_writes =
+            (!has_entry || is_write(has_entry->entry)) && (!log || std::ranges::all_of(log->entries, is_write));
+        return covers(group) && !paused.has_value() && names_only_writes;
     }
     bool operator()(const lesson::RoleCount& count) const {
         return count.role != raft::Role::Follower || !skips_stopped_nodes;
@@ -100,7 +108,9 @@ struct CoversGoal {
 // The search reaches a value by SET alone. An ADD could do more if the goal also names entries, or if logs diverge.
 bool covers_goal(const SearchTask& task) {
     CoversGoal goal{task};
-    return std::visit(goal, *task.goal) && (!goal.has_values || (!goal.has_entries && is_correct(task)));
+    if (!std::visit(goal, *task.goal)) return false;
+    if (!goal.has_values) return true;
+    return !goal.has_entries && is_correct(task);
 }
 
 } // namespace
@@ -110,7 +120,8 @@ std::optional<ProofGap> proof_gap_of(const SearchTask& task) {
     if (task.start.config.options.extensions.has_any({Rule::DisregardCandidates, Rule::PreVote, Rule::ReadByLease}))
         return ProofGap::Timing;
     if (!covers_options(task)) return ProofGap::Options;
-    return covers_start(task) ? std::nullopt : std::optional(ProofGap::Start);
+    if (!covers_start(task)) return ProofGap::Start;
+    return std::nullopt;
 }
 
 RAFTARIUM_ABI_END

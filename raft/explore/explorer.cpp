@@ -69,22 +69,25 @@ Explorer::Explorer(Request request) : request_(std::move(request)) {
     const bool is_proof = request_.flaws.empty() && !request_.goal && start_.config.options.is_correct_raft();
     if (!is_proof) stages_.push_back({narrowest_, NetworkModel::Restricted});
     stages_.push_back({narrowest_, NetworkModel::Complete});
-    if (!request_.goal && request_.accepts_stalls && breaks_only_progress(request_.flaws)) {
-        const Bounds bounds{.nodes = narrowest_.nodes,
-                            .terms = request_.terms ? narrowest_.terms : narrowest_.terms + 1,
-                            .log = request_.log ? narrowest_.log : narrowest_.log + 1};
-        file::Scenario opening = opening_;
-        SearchTask task = task_for(bounds, NetworkModel::Restricted);
-        if (!request_.nodes && contains(request_.flaws, raft::Rule::CatchUpBeforeVoting)) { // a server must join
-            opening.config = sim::with_spare_server(opening.config);
-            task.start = sim::make_world(opening.config);
-            task.bounds.nodes = task.start.node_count();
-        }
-        stall_search_ = std::make_unique<StallSearch>(std::move(opening), task);
-        stall_bounds_ = task.bounds;
-    }
+    if (!request_.goal && request_.accepts_stalls && breaks_only_progress(request_.flaws)) start_stall_search();
 }
 
+void Explorer::start_stall_search() {
+    const Bounds bounds{.nodes = narrowest_.nodes,
+                        .terms = request_.terms ? narrowest_.terms : narrowest_.terms + 1,
+                        .log = request_.log ? narrowest_.log : narrowest_.log + 1};
+    file::Scenario opening = opening_;
+    SearchTask task = task_for(bounds, NetworkModel::Restricted);
+    if (!request_.nodes && contains(request_.flaws, raft::Rule::CatchUpBeforeVoting)) { // a server must join
+        opening.config = sim::with_spare_server(opening.config);
+        task.start = sim::make_world(opening.config);
+        task.bounds.nodes = task.start.node_count();
+    }
+    stall_search_ = std::make_unique<StallSearch>(std::move(opening), task);
+    stall_bounds_ = task.bounds;
+}
+
+// Plays the given run up to the moment at which the search starts, and records its past.
 void Explorer::play_opening(const Moment& from) {
     opening_.config = with_flaws(from.config, request_.flaws);
     opening_.inputs = sim::InputSequence(from.inputs).until(from.at).to_vector();

@@ -102,6 +102,7 @@ class Explorer {
 
     void play_opening(const Moment& from);
     void choose_narrowest_bounds();
+    void start_stall_search();
     SearchTask task_for(const Bounds& bounds, NetworkModel model) const;
     std::vector<Bounds> neighbors(const Bounds& bounds, int direction) const;
     Stage* find_stage(const Bounds& bounds, NetworkModel model);

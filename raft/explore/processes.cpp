@@ -184,7 +184,8 @@ void Processes::deliver_now(raft::Message message) {
     sim::apply(world_, sim::Deliver{world_.network.send(std::move(message), world_.now, sim::kNever, false, false).id});
 }
 
-// A state has no clients. Those of the search's own writes stay with their node, which knows that they wait.
+// Sends an unanswered request to the node again. A state of the search has no clients, so the request is either one
+// that was waiting at the start, or the first of the node's pending requests.
 void Processes::retry(const raft::Node& node) {
     std::optional<raft::ClientRequest> request = retries_at_start_[node.id];
     if (!request && !node.pending_requests.empty()) {

@@ -10,10 +10,11 @@ RAFTARIUM_ABI_BEGIN
 
 // Returns the first client that waits for an answer and may send its request again to this node, or nullptr.
 inline const sim::Client* client_retrying_at(const sim::World& world, raft::NodeId node) {
-    const bool is_known = node < world.node_count() - world.config.spare_servers;
+    const bool is_known_to_clients = node < world.node_count() - world.config.spare_servers;
     const auto found = std::ranges::find_if(world.clients, [&](const sim::Client& client) {
-        return client.state == sim::Client::State::Waiting &&
-               (client.pinned_node ? client.pinned_node == node : is_known);
+        if (client.state != sim::Client::State::Waiting) return false;
+        if (client.pinned_node) return client.pinned_node == node;
+        return is_known_to_clients;
     });
     return found == world.clients.end() ? nullptr : &*found;
 }

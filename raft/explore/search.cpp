@@ -85,10 +85,13 @@ GoalTraits traits_of(const std::optional<lesson::Condition>& goal) {
     GoalTraits traits;
     bool negates_command = false;
     if (goal) std::visit(CollectTraits{traits, negates_command}, *goal);
-    raft::Command other{raft::Op::Set, 1};
-    while (std::ranges::count(traits.commands, other) > 0)
-        ++other.number;
-    if (negates_command) traits.commands.push_back(other);
+    if (negates_command) {
+        // A goal that rules out a command may need a write that it does not name.
+        raft::Command other{raft::Op::Set, 1};
+        while (std::ranges::count(traits.commands, other) > 0)
+            ++other.number;
+        traits.commands.push_back(other);
+    }
     traits.needs_stopped_nodes |= traits.needs_world;
     return traits;
 }
@@ -107,12 +110,15 @@ void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft:
         for (const sim::StorageFault fault : task.faults)
             moves.push_back({.kind = kind, .node = id, .fault = fault});
     };
-    if (!is_up) return task.allowed.restarts ? add_with_faults(Restart) : void();
+    if (!is_up) {
+        if (task.allowed.restarts) add_with_faults(Restart);
+        return;
+    }
 
     const bool leads = node.role == raft::Role::Leader;
     if (leads || task.allowed.timeouts) moves.push_back({.kind = FireTimer, .node = id});
     const bool appends = leads || node.options.disabled_rules.contains(raft::Rule::AppendOnlyAsLeader);
-    // Only such a mistake makes a retry harmful, and only an ADD shows that it was applied twice.
+    // Only a mistake with NeedsRetries makes a retry harmful, and only an ADD shows that it was applied twice.
     const bool retries = node.options.mistakes.has(raft::MistakeInfo::NeedsRetries);
     const auto any_write = retries ? std::optional(raft::Command{raft::Op::Add, 1}) : std::nullopt;
     if (leads && retries) moves.push_back({.kind = Retry, .node = id});
@@ -125,12 +131,20 @@ void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft:
     if (leads && node.options.mistakes.has(raft::MistakeInfo::NeedsReads)) moves.push_back({.kind = Read, .node = id});
     for (NodeId server = 0; leads && task.bounds.changes && server < node.options.nodes; ++server) {
         raft::NodeSet members = node.configuration.members;
-        members.contains(server) ? members.remove(server) : members.insert(server);
+        if (members.contains(server)) {
+            members.remove(server);
+        } else {
+            members.insert(server);
+        }
         if (!members.empty()) moves.push_back({.kind = ChangeMembers, .node = id, .members = members});
     }
     if (node.options.slow_disk) moves.push_back({.kind = EndWrite, .node = id});
     if (!task.bounds.crashes) return;
-    goal.needs_stopped_nodes ? moves.push_back({.kind = Kill, .node = id}) : add_with_faults(Crash);
+    if (goal.needs_stopped_nodes) {
+        moves.push_back({.kind = Kill, .node = id});
+    } else {
+        add_with_faults(Crash);
+    }
 }
 
 RAFTARIUM_ABI_END

@@ -71,7 +71,11 @@ std::vector<std::vector<std::size_t>> steps_of(std::span<const Move> moves, std:
         const bool follows_up = step.size() == 1 && played[last].appends && previous != steps.rend() &&
                                 is_own(previous->back()) &&
                                 (played[previous->back()].wins || played[previous->back()].appends);
-        follows_up ? previous->push_back(last) : steps.push_back(std::move(step));
+        if (follows_up) {
+            previous->push_back(last);
+        } else {
+            steps.push_back(std::move(step));
+        }
     }
     return steps;
 }

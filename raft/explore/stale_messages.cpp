@@ -33,7 +33,8 @@ void StaleMessages::add_summary() {
     if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body))
         summary.kind = vote->vote_granted ? Kind::Vote : Kind::Refusal;
     if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
-        summary.kind = reply->success ? Kind::Acknowledgment : reply->refuses_term() ? Kind::Refusal : Kind::Mismatch;
+        const Kind failure = reply->refuses_term() ? Kind::Refusal : Kind::Mismatch;
+        summary.kind = reply->success ? Kind::Acknowledgment : failure;
         summary.index = reply->success ? reply->match_index : reply->prev_log_index;
     }
     // A stale request only makes the receiver reveal its term, and a refusal only carries a term, whoever sent it.
@@ -70,9 +71,8 @@ MessageKey StaleMessages::simplest(MessageKey key, std::span<const raft::Node* c
             return message.term > receiver.current_term ? message.stale : kDead;
         case Kind::Vote:
             if (message.term > receiver.current_term) return key;
-            return awaits(raft::Role::Candidate) && !(relies_on_votes_ && receiver.votes_granted.contains(message.from))
-                       ? key
-                       : kDead;
+            if (relies_on_votes_ && receiver.votes_granted.contains(message.from)) return kDead;
+            return awaits(raft::Role::Candidate) ? key : kDead;
         case Kind::Acknowledgment:
         case Kind::Mismatch:
             return awaits(raft::Role::Leader) &&

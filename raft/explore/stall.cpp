@@ -54,7 +54,8 @@ StallSearch::StallSearch(file::Scenario opening, const SearchTask& task)
     : opening_(std::move(opening)), start_(task.start), states_(task), rounds_{{{}}, {}, {}} {
     const raft::NodeSet members = sim::configuration_of(start_).members;
     for (NodeId stopped = 0; stopped < start_.node_count(); ++stopped) {
-        if (const NodeId spare = start_.servers.back().node.id; members.contains(stopped) && !members.contains(spare)) {
+        const NodeId spare = start_.servers.back().node.id;
+        if (members.contains(stopped) && !members.contains(spare)) {
             rounds_[0].push_back(
                 {sim::Kill{stopped}, sim::Kill{spare}, sim::ChangeMembers{members.union_with({spare})}});
         }

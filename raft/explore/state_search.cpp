@@ -19,9 +19,11 @@ bool is_symmetric(const SearchTask& task) {
     // Messages wait for a disk in the order of their receivers, which renaming would not preserve.
     const bool holds_messages =
         config.timing.disk > 0 && !config.options.mistakes.has(raft::MistakeInfo::SendsBeforeWrite);
-    return !holds_messages && !task.goal && task.start.servers.size() <= kMaxSymmetricNodes &&
-           task.start.events == fresh.events && config.disks.empty() && config.options.extensions.empty() &&
-           config.options.initial_members.empty() && config.options.snapshot_every == 0;
+    if (holds_messages || task.goal || task.start.servers.size() > kMaxSymmetricNodes) return false;
+    const bool is_new_cluster = task.start.events == fresh.events && config.disks.empty();
+    const bool has_basic_options = config.options.extensions.empty() && config.options.initial_members.empty() &&
+                                   config.options.snapshot_every == 0;
+    return is_new_cluster && has_basic_options;
 }
 
 // The search sends no reads that these extensions would answer. They would only number each heartbeat, without end.
@@ -186,9 +188,10 @@ void StateSearch::for_each_successor(const State& state, bool only_deliveries, V
     }
     // The input that changes the members goes to the newest leader. In a new cluster that loses no run, because an
     // older leader has not heard of the newer term, and could have made its move before that term began.
+    const bool is_new_cluster = task_.start.network.next_id() == 1;
+    const raft::Options& options = task_.start.config.options;
     const bool skips_old_leaders =
-        !proves_ || (task_.start.network.next_id() == 1 &&
-                     !task_.start.config.options.broken_rules().contains(raft::Rule::StepDownOnHigherTerm));
+        !proves_ || (is_new_cluster && !options.broken_rules().contains(raft::Rule::StepDownOnHigherTerm));
     for (const Move& move : local_moves_) {
         const bool is_old_leader = present_nodes_[move.node]->current_term < newest_leader_term;
         if (move.kind == Move::Kind::ChangeMembers && is_old_leader && skips_old_leaders) continue;

@@ -45,7 +45,11 @@ Story story_of(const file::Scenario& scenario) {
         if (input.at <= story.begin) continue;
         if (input.at >= previous + kTimeBetweenSteps) story.step_ends.push_back(input.at);
         previous = input.at;
-        (story.step_ends.empty() ? story.begin : story.step_ends.back()) = input.at;
+        if (story.step_ends.empty()) {
+            story.begin = input.at;
+        } else {
+            story.step_ends.back() = input.at;
+        }
     }
     const sim::Time end = std::max(previous, scenario.until.value_or(0));
     if (!story.step_ends.empty()) story.step_ends.back() = end;

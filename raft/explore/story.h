@@ -29,8 +29,8 @@ Story story_of(const file::Scenario& scenario);
 // Returns the scenario without its disabled rules, mistakes and storage faults.
 file::Scenario repaired(file::Scenario scenario);
 
-// Returns the first time after the story's begin at which a node of `correct` acts differently, which is where the rule
-// prevents the failure. `correct` must be known as far as the story is.
+// Returns the first time after the story's beginning at which a node of `correct` acts differently, which is where the
+// rule prevents the failure. `correct` must be known as far as the story is.
 std::optional<sim::Time> first_departure(const Story& story, const history::History& correct);
 
 RAFTARIUM_ABI_END
