@@ -130,6 +130,7 @@ Marks default_marks(const std::vector<sim::Server>& before, const sim::World& wo
     return marks;
 }
 
+// Returns the terms in each node's log at the last kMaxKeptEntries indexes of the longest log.
 std::vector<std::vector<raft::Term>> newest_terms(const sim::World& world) {
     raft::Index newest = kMaxKeptEntries;
     for (const sim::Server& server : world.servers)

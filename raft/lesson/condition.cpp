@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/core/join.h"
 #include "raft/file/export/state_json.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/sim/input_fields.h"
@@ -262,13 +263,6 @@ std::string name(raft::NodeId node) {
     return std::string(1, raft::name_of(node));
 }
 
-std::string join(const std::vector<std::string>& parts, std::string_view separator) {
-    std::string text;
-    for (const std::string& part : parts)
-        text += (text.empty() ? "" : std::string(separator)) + part;
-    return text;
-}
-
 // Shows only the newest entries: a long log would hide the rest of the message.
 std::string log_text(const raft::Log& log) {
     constexpr raft::Index kMaxListed = 8;
@@ -278,7 +272,7 @@ std::string log_text(const raft::Log& log) {
     if (last > kMaxListed) entries.emplace_back("…");
     for (raft::Index index = last > kMaxListed ? last - kMaxListed + 1 : 1; index <= last; ++index)
         entries.push_back(file::write_entry_text(log.at(index)));
-    return '[' + join(entries, ", ") + ']';
+    return '[' + raft::join(entries, ", ") + ']';
 }
 
 std::string log_entry_text(const raft::Log& log, raft::Index index) {
@@ -313,7 +307,7 @@ std::string server_text(const NodesAre& condition, const sim::Server& server) {
     if (condition.votes) parts.push_back(number_text(static_cast<std::uint64_t>(node.votes_granted.size())) + " votes");
     if (condition.log) parts.push_back("log " + log_text(node.log));
     if (condition.has_entry) parts.push_back(log_entry_text(node.log, condition.has_entry->index));
-    return name(node.id) + ": " + (parts.empty() ? "there" : join(parts, ", "));
+    return name(node.id) + ": " + (parts.empty() ? "there" : raft::join(parts, ", "));
 }
 
 struct DescribeActual {
@@ -325,7 +319,7 @@ struct DescribeActual {
         for (const sim::Server& server : progress.world.servers) {
             if (group.contains(server.node.id)) nodes.push_back(server_text(condition, server));
         }
-        if (!nodes.empty()) return join(nodes, "; ");
+        if (!nodes.empty()) return raft::join(nodes, "; ");
         return condition.group.kind == Group::Kind::Leader ? "there is no leader" : "no node is running";
     }
     std::string operator()(const RoleCount& condition) const {
@@ -347,7 +341,7 @@ struct DescribeActual {
                 logs.push_back(name(server.node.id) + ": " + log_text(server.node.log));
             }
         }
-        return logs.empty() ? "there is no leader" : join(logs, "; ");
+        return logs.empty() ? "there is no leader" : raft::join(logs, "; ");
     }
     std::string operator()(const InFlight& condition) const {
         return "in flight: " + std::to_string(count_of(condition, progress.world));
@@ -360,7 +354,7 @@ struct DescribeActual {
                 if (from != to && progress.world.network.link(from, to).cut) cut.push_back(name(from) + "→" + name(to));
             }
         }
-        return cut.empty() ? "no link is cut" : "cut: " + join(cut, ", ");
+        return cut.empty() ? "no link is cut" : "cut: " + raft::join(cut, ", ");
     }
     std::string operator()(const ClaimIs& condition) const {
         if (!why::is_applicable(condition.claim, progress.world)) return "there is nothing of that kind";
@@ -374,7 +368,7 @@ struct DescribeActual {
         std::vector<std::string> parts;
         for (const Condition& part : condition.parts)
             parts.push_back(std::visit(*this, part));
-        return join(parts, "; ");
+        return raft::join(parts, "; ");
     }
     // A "not" fails because the inner condition holds, so describe the state for that one.
     std::string operator()(const Not& condition) const { return std::visit(*this, condition.part.front()); }
@@ -401,9 +395,9 @@ std::string describe_nodes(const sim::World& world) {
         parts.push_back("term " + number_text(server.node.current_term));
         parts.push_back("log " + log_text(server.node.log));
         if (server.up) parts.push_back("commit index " + number_text(server.node.commit_index));
-        nodes.push_back(name(server.node.id) + ": " + join(parts, ", "));
+        nodes.push_back(name(server.node.id) + ": " + raft::join(parts, ", "));
     }
-    return join(nodes, "; ");
+    return raft::join(nodes, "; ");
 }
 
 RAFTARIUM_ABI_END

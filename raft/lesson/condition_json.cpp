@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "raft/core/join.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/text/json_value.h"
 #include "raft/lesson/condition.h"
@@ -250,10 +251,7 @@ Condition read_condition(const Field& field, int nodes) {
     const auto kind = std::ranges::find_if(
         kConditionKinds, [&](const ConditionKind& candidate) { return fields[candidate.key].present(); });
     if (kind != kConditionKinds.end()) return kind->read(fields, nodes);
-    std::string names;
-    for (const ConditionKind& candidate : kConditionKinds)
-        names += std::string(names.empty() ? "" : ", ") + std::string(candidate.key);
-    field.reject("a condition, with one of " + names);
+    field.reject("a condition, with one of " + raft::join(kConditionKinds, ", ", &ConditionKind::key));
     return Not{{RoleCount{}}};
 }
 

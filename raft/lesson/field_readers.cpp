@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/core/join.h"
 #include "raft/core/message.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/text/command_text.h"
@@ -58,10 +59,7 @@ Pointer read_link(const Field& field, int nodes) {
 } // namespace
 
 std::string read_name(const Field& field, std::span<const std::string_view> names) {
-    std::string list;
-    for (const std::string_view name : names)
-        list += (list.empty() ? "" : ", ") + std::string(name);
-    const std::string expected = "one of " + list;
+    const std::string expected = "one of " + raft::join(names, ", ");
     const std::string& text = field.text(expected);
     const auto name = file::find_name(names, text);
     if (name != names.end()) return std::string(*name);

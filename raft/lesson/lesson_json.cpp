@@ -144,7 +144,10 @@ Marks read_marks(const Field& field) {
                                                             {"commit_index", &Marks::commit_index},
                                                             {"match_index", &Marks::match_index}}};
     Marks marks;
-    for_each_element(field, "a list of marks", [&](const Field& name) { marks.*read_keyword(name, kMarks) = true; });
+    for_each_element(field, "a list of marks", [&](const Field& name) {
+        bool Marks::*const mark = read_keyword(name, kMarks);
+        marks.*mark = true;
+    });
     return marks;
 }
 
@@ -420,8 +423,13 @@ class TranslationReader {
         fields.allow_only({"text", "waits_for", "question", "why", "choices", "task"});
         add(fields["text"], step.text);
         add(fields["waits_for"], step.waits_for);
-        if (const Field task = fields["task"]; task.present())
-            step.task ? read_task(task, *step.task) : task.reject("nothing: this step has no task");
+        if (const Field task = fields["task"]; task.present()) {
+            if (step.task) {
+                read_task(task, *step.task);
+            } else {
+                task.reject("nothing: this step has no task");
+            }
+        }
         for (const std::string_view key : {"question", "why", "choices"}) {
             if (!step.question && fields[key].present())
                 return fields[key].reject("nothing: this step has no question");

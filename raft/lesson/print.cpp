@@ -1,5 +1,6 @@
 #include "raft/lesson/print.h"
 
+#include "raft/core/join.h"
 #include "raft/file/text/command_text.h"
 
 namespace lesson {
@@ -25,11 +26,11 @@ constexpr std::size_t kIndent = 5;
 std::string question_line(const CompiledLesson& compiled, std::size_t i, std::string_view language,
                           const PrintLabels& labels) {
     const Question& question = *compiled.step(i).question;
-    std::string choices;
+    std::vector<std::string> choices(question.choices.size());
     for (std::size_t choice = 0; choice < question.choices.size(); ++choice)
-        choices += (choice == 0 ? "" : " / ") + choice_text(compiled, i, choice, labels, language);
+        choices[choice] = choice_text(compiled, i, choice, labels, language);
     return labels.question + strip_markup(question.text.in(language)) +
-           replace_first(labels.choices, "{choices}", choices) + '\n';
+           replace_first(labels.choices, "{choices}", raft::join(choices, " / ")) + '\n';
 }
 
 std::string answer_line(const CompiledLesson& compiled, const Answer& answer, std::string_view language,

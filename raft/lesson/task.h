@@ -39,7 +39,8 @@ struct Challenge {
     // If not empty, the world's mistake is hidden, and the student must also name it among these.
     std::vector<raft::Mistake> suspects;
 
-    // If `goals` is empty: the milestones, and a text for what is to break. Neither affects a mark.
+    // A challenge without `goals` asks for a violation. These describe the steps towards it and the violation itself.
+    // Neither affects a mark.
     std::vector<Goal> milestones = {};
     Texts violation = {};
 

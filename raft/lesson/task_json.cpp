@@ -21,6 +21,7 @@ void read_goals(const Field& list, int nodes, const std::vector<std::string>& la
         goal.allow_only({"when", "text"});
         const bool is_last = challenge.goals.size() + 1 == list.list("a list of goals").size();
         if (is_last && !goal["when"].present()) {
+            // A last goal without a condition asks for a violation, and the goals before it are only milestones.
             challenge.violation = read_texts(goal["text"], languages);
             challenge.milestones.swap(challenge.goals);
         } else {
@@ -88,7 +89,11 @@ Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std:
     for_each_element(fields["suspects"], "a list of mistakes", [&](const Field& element) {
         constexpr std::string_view kExpected = R"(a mistake's id such as "vote_not_persisted")";
         const auto mistake = raft::find_mistake(element.name(kExpected));
-        mistake ? challenge.suspects.push_back(*mistake) : element.reject(kExpected);
+        if (mistake) {
+            challenge.suspects.push_back(*mistake);
+        } else {
+            element.reject(kExpected);
+        }
     });
     return challenge;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "raft/core/join.h"
 #include "raft/file/export/message_json.h"
 #include "raft/file/text/command_text.h"
 #include "raft/file/text/json_writer.h"
@@ -16,13 +17,11 @@ namespace {
 // Writes `,` and then `"key": [ … ]` on a new line, with one element per line.
 template <class Elements, class ToJson>
 std::string write_list(std::string_view key, const Elements& elements, const ToJson& to_json) {
-    std::string text = ",\n  " + in_quotes(key) + ": [";
-    bool first = true;
-    for (const auto& element : elements) {
-        text += (first ? "\n    " : ",\n    ") + one_line(to_json(element));
-        first = false;
-    }
-    return text + (first ? "]" : "\n  ]");
+    const std::string start = ",\n  " + in_quotes(key) + ": ";
+    const std::string lines =
+        raft::join(elements, ",\n    ", [&](const auto& element) { return one_line(to_json(element)); });
+    if (lines.empty()) return start + "[]";
+    return start + "[\n    " + lines + "\n  ]";
 }
 
 // `snapshot_index` is the last index that the snapshot replaces.

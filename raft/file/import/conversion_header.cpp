@@ -43,7 +43,9 @@ void add_to_header(const sim::TraceSource& source, std::string& events) {
         for (const sim::TraceSource::Note& note : source.notes)
             object["notes"].push_back({{"id", note.id}, {"text", note.text}, {"values", note.values}});
     }
-    if (!object.empty()) events.insert(events.find(" }\n"), ", \"conversion\": " + one_line(object));
+    if (object.empty()) return;
+    const std::size_t end_of_header = events.find(" }\n");
+    events.insert(end_of_header, ", \"conversion\": " + one_line(object));
 }
 
 sim::TraceSource read_source(const Field& conversion) {

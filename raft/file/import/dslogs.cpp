@@ -223,12 +223,12 @@ std::vector<TimedLine> in_order_of_time(const std::vector<DslogsLine>& lines) {
 // line that contradicts it is evidence only if it is complete in itself.
 struct LoggedServer {
     std::optional<std::int64_t> term; // nullopt: not reported since it last changed
-    std::int64_t vote = -1;           // in that term
+    std::int64_t vote = -1;           // in that term; -1: none
     std::optional<std::uint64_t> last_index;
     std::uint64_t commit = 0;
     std::uint64_t written_commit = 0;
     std::int64_t highest_term = 0;
-    bool is_new_process = false; // which has not saved its state or campaigned yet
+    bool is_new_process = false; // it has restarted, and has not saved its state or campaigned yet
 };
 
 class DslogsConverter {
@@ -268,10 +268,12 @@ class DslogsConverter {
             if (convert_line(line, lines.front().line.time)) ++understood;
         }
         note_doubts(understood, lines.size());
-        note_choice(test, tests.size());
+        note_chosen_test(test, tests.size());
         result_.note_skipped_lines(lines.size() - understood + test.other_lines);
-        if (const std::string count = std::to_string(only_terms_); only_terms_ > 0)
+        if (term_only_lines_ > 0) {
+            const std::string count = std::to_string(term_only_lines_);
             result_.add_note({"only_terms", "lines of which only the term was understood: " + count, {count}});
+        }
         if (understood > 0) return std::move(result_);
         return Problem{"line 1",
                        "no line describes a server's state or action in a known form, expected one of those "
@@ -289,7 +291,7 @@ class DslogsConverter {
             const std::vector counts{std::to_string(understood), std::to_string(total)};
             result_.add_note({"mostly_skipped",
                               "only " + counts[0] + " of " + counts[1] + " lines were understood" + advice, counts});
-        } else if (led_terms_.empty()) {
+        } else if (terms_with_leader_.empty()) {
             result_.add_note({"no_leader", "no line was understood to name a leader and its term" + advice});
         } else if (!names_leaders_) {
             result_.add_note({"inferred_leaders",
@@ -306,18 +308,18 @@ class DslogsConverter {
                 {"commit_decreases",
                  "a commit index decreases; its highest value is kept, since restarts may not be printed"});
         }
-        const bool is_unusable = is_mostly_skipped || led_terms_.empty();
+        const bool is_unusable = is_mostly_skipped || terms_with_leader_.empty();
         result_.source.doubts_leaders = is_unusable || !names_leaders_; // a killed instance is cut off, and cannot win
         result_.source.doubts_states = is_unusable || has_old_instance_;
     }
 
-    void note_choice(const TestRun& test, std::size_t tests) {
+    void note_chosen_test(const TestRun& test, std::size_t tests) {
         if (tests == 1) return;
         const std::string count = std::to_string(tests);
-        result_.add_note({test.failed ? "failed_test" : "last_test",
-                          "contains " + count + " tests; the " + (test.failed ? "first that failed" : "last") +
-                              " is used" + (test.name.empty() ? "" : ": " + test.name),
-                          {count}});
+        const std::string choice = test.failed ? "first that failed" : "last";
+        std::string text = "contains " + count + " tests; the " + choice + " is used";
+        if (!test.name.empty()) text += ": " + test.name;
+        result_.add_note({test.failed ? "failed_test" : "last_test", text, {count}});
     }
 
     // Returns whether the line was understood.
@@ -348,18 +350,21 @@ class DslogsConverter {
         const std::string_view role = role_in(text, line);
         const bool is_known = !role.empty() || granted_vote(text, line) || text.contains("saved state");
         if (!is_known) return line.term;
-        const LineText phrase = line.term ? text.from(role.empty() ? "vote" : role) : text;
+        const std::string_view keyword = role.empty() ? "vote" : role;
+        const LineText phrase = line.term ? text.from(keyword) : text; // skips the term in the prefix
         const auto term = std::max(line.term, phrase.number_after_any({"t", "term"}));
         return term >= 0 ? term : std::nullopt;
     }
 
-    // In the labs before 2026, a server that the test has killed and replaced runs on in the same process. And a new
-    // one prints term 0 until it has read its state.
+    // Returns whether the line's term is outdated, and otherwise records it. In the labs before 2026, a server that the
+    // test has killed and replaced runs on in the same process. And a new one prints term 0 until it has read its
+    // state.
     bool is_outdated(std::int64_t term, const LineText& text, const DslogsLine& line) {
         LoggedServer& server = servers_.at(line.server);
         const bool acts = text.contains("saved state") || role_in(text, line) == "candidate";
-        if (term < server.highest_term && !(server.is_new_process && acts && term > 0)) {
-            has_old_instance_ = has_old_instance_ || (term > 0 && !server.is_new_process);
+        const bool restarted_in_this_term = server.is_new_process && acts && term > 0;
+        if (term < server.highest_term && !restarted_in_this_term) {
+            if (term > 0 && !server.is_new_process) has_old_instance_ = true;
             return true;
         }
         server.highest_term = term;
@@ -374,7 +379,8 @@ class DslogsConverter {
         if (const auto term = term_in(text, line)) {
             if (is_outdated(*term, text, line)) return true;
             state["term"] = *term;
-            if (std::exchange(server.term, term) != term) server.vote = -1;
+            if (server.term != term) server.vote = -1;
+            server.term = term;
         }
         extract_role(text, line, state);
         extract_votes(text, line, state);
@@ -385,7 +391,7 @@ class DslogsConverter {
         const bool has_only_term = state.size() == 1 && state.contains("term") && !has_commit;
         if (!state.empty()) events_.push_back(std::move(state));
         extract_message(text, line);
-        if (has_only_term && events_.size() == 1) ++only_terms_;
+        if (has_only_term && events_.size() == 1) ++term_only_lines_;
         return !events_.empty() || has_commit;
     }
 
@@ -407,9 +413,10 @@ class DslogsConverter {
 
     static std::string_view role_in(const LineText& text, const DslogsLine& line) {
         const auto subject = text.number_after("s");
-        const std::string other =
-            subject && std::cmp_not_equal(*subject, line.server) ? "s" + std::to_string(*subject) + " bec" : "";
-        if (!other.empty() && text.contains(other)) return ""; // "S1 hears that S0 became leader"
+        if (subject && std::cmp_not_equal(*subject, line.server)) {
+            // The role may be that of another server, as in "S1 hears that S0 became leader".
+            if (text.contains("s" + std::to_string(*subject) + " bec")) return "";
+        }
         for (const std::string_view role : {"leader", "candidate", "follower"}) {
             for (const std::string_view verb : {"converting to ", "converted to ", "convert to ", "becoming ",
                                                 "becomes ", "became ", "become ", "-> "}) {
@@ -430,7 +437,7 @@ class DslogsConverter {
         // A line without a term belongs to the term in which the server voted for itself.
         const bool has_term = state.contains("term") || (role != "follower" && server.term && server.vote == self);
         if (has_term || role == "follower") state["role"] = role;
-        if (has_term && role == "leader") led_terms_.insert(*server.term);
+        if (has_term && role == "leader") terms_with_leader_.insert(*server.term);
         if (role == "candidate" && state.contains("term")) server.vote = self;
         // An election begins a new term, and stepping down may do so.
         if (role != "leader" && !state.contains("term") && server.vote != self) server.term.reset();
@@ -442,8 +449,8 @@ class DslogsConverter {
         if (text.contains_any({"not ", "n't ", "refus", "reject", "deny", "denie", "already", "false"}))
             return std::nullopt;
         const std::int64_t peer = text.number_after_any(phrases).value_or(-1);
-        return peer >= 0 && std::cmp_less(peer, nodes_) && std::cmp_not_equal(peer, line.server) ? std::optional(peer)
-                                                                                                 : std::nullopt;
+        if (peer < 0 || std::cmp_greater_equal(peer, nodes_) || std::cmp_equal(peer, line.server)) return std::nullopt;
+        return peer;
     }
 
     std::optional<std::int64_t> granted_vote(const LineText& text, const DslogsLine& line) const {
@@ -453,7 +460,8 @@ class DslogsConverter {
 
     void extract_votes(const LineText& text, const DslogsLine& line, const Json& state) {
         const auto candidate = granted_vote(text, line);
-        const auto peer = candidate || !text.contains("got vote") ? candidate : peer_after({"s"}, text, line);
+        std::optional<std::int64_t> peer = candidate;
+        if (!peer && text.contains("got vote")) peer = peer_after({"s"}, text, line);
         if (!peer) return;
         Json vote{{"event", candidate ? "grants_vote" : "counts_vote"}, {"peer", *peer}};
         if (state.contains("term")) vote["term"] = state["term"];
@@ -461,11 +469,12 @@ class DslogsConverter {
     }
 
     // The log may be printed later than the commit index, and a restart within one process is not printed at all. So a
-    // commit index beyond the log waits for it, and a lower one is skipped. Returns whether the line's was taken.
+    // commit index beyond the log waits for it, and a lower one is skipped. Returns whether the line's commit index was
+    // taken.
     bool extract_commit(const LineText& text, LoggedServer& server, Json& state) {
         const std::int64_t printed = text.number_after("ci").value_or(-1);
         const bool is_taken = printed >= 0 && static_cast<std::uint64_t>(printed) >= server.commit;
-        lowers_commit_ = lowers_commit_ || (printed >= 0 && !is_taken);
+        if (printed >= 0 && !is_taken) lowers_commit_ = true;
         if (is_taken) server.commit = static_cast<std::uint64_t>(printed);
         const bool is_in_log = server.commit <= server.last_index.value_or(server.commit);
         if (is_in_log && (is_taken || server.commit > server.written_commit))
@@ -501,7 +510,7 @@ class DslogsConverter {
     // If no line names a leader, the first server that sends AppendEntries in a term leads it.
     void infer_leader(std::size_t sender, std::int64_t term) {
         LoggedServer& server = servers_.at(sender);
-        if (names_leaders_ || term < server.highest_term || !led_terms_.insert(term).second) return;
+        if (names_leaders_ || term < server.highest_term || !terms_with_leader_.insert(term).second) return;
         server.term = server.highest_term = term;
         server.vote = static_cast<std::int64_t>(sender);
         events_.push_back({{"term", term}, {"role", "leader"}});
@@ -556,12 +565,12 @@ class DslogsConverter {
     }
 
     std::size_t nodes_ = 0;
-    std::size_t only_terms_ = 0; // lines of which nothing else was understood
+    std::size_t term_only_lines_ = 0; // lines of which nothing else was understood
     bool has_dummies_ = false;
     bool names_leaders_ = false; // some line says that its server becomes leader
     bool has_old_instance_ = false;
     bool lowers_commit_ = false;
-    std::set<std::int64_t> led_terms_;
+    std::set<std::int64_t> terms_with_leader_;
     std::vector<Json> events_; // events of the current line
     std::array<LoggedServer, raft::kMaxNodes> servers_;
     Conversion result_;

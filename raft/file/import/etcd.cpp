@@ -14,6 +14,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "raft/core/join.h"
 #include "raft/core/types.h"
 #include "raft/file/import/etcd_events.h"
 #include "raft/file/text/json_writer.h"
@@ -94,9 +95,7 @@ class EtcdConverter {
         for (const std::string& name : names_)
             nodes_[name].members = initial;
         if (!omitted_names_.empty()) {
-            std::string names;
-            for (const std::string& name : omitted_names_)
-                names += (names.empty() ? "" : ", ") + name;
+            const std::string names = raft::join(omitted_names_, ", ");
             head["name"] = "etcd, without node " + names; // at most nine nodes are supported
             result_.note_omitted_nodes(names);
         }
@@ -117,7 +116,11 @@ class EtcdConverter {
 
     void add_name(const std::string& name) {
         if (names_.contains(name)) return;
-        (names_.size() < raft::kMaxNodes ? names_ : omitted_names_).insert(name);
+        if (names_.size() < raft::kMaxNodes) {
+            names_.insert(name);
+        } else {
+            omitted_names_.insert(name);
+        }
     }
 
     void add_names(const EtcdEvent& event) {
@@ -231,7 +234,9 @@ class EtcdConverter {
         const bool is_leader = event.role == "StateLeader";
         Json state = Json::object();
         state["term"] = event.term;
-        state["role"] = is_leader ? "leader" : event.role == "StateCandidate" ? "candidate" : "follower";
+        state["role"] = "follower";
+        if (event.role == "StateCandidate") state["role"] = "candidate";
+        if (is_leader) state["role"] = "leader";
         if (event.vote != "0") {
             state["voted_for"] = event.vote;
         } else if (omitted_names_.empty()) { // otherwise it may have voted for an omitted node

@@ -34,8 +34,9 @@ std::optional<Time> last_until(const Times& times, Time time) {
     return next == times.begin() ? std::nullopt : std::optional(*std::prev(next));
 }
 
+// The times at which the logs show something about one member.
 struct ObservedMember {
-    Times lines; // that it wrote
+    Times lines; // when it wrote a line
     Times starts;
     Times campaigns;
     std::map<Time, raft::Term> terms;
@@ -93,12 +94,12 @@ class AbsenceFinder {
             Time silent_until = -1;
             for (const Time begin : member.missed) {
                 const Time end = std::min(first_after(member.lines, begin), first_after(member.reached, begin - 1));
-                if (begin < silent_until || end <= begin + kTolerance || member.is_down_at(begin + kTolerance))
-                    continue;
+                const bool is_too_short = end <= begin + kTolerance;
+                if (begin < silent_until || is_too_short || member.is_down_at(begin + kTolerance)) continue;
                 found.push_back({FallsSilent, id, begin});
                 silent_until = end;
-                if (end != sim::kNever && end < first_after(member.starts, begin) - kTolerance)
-                    found.push_back({IsHeardAgain, id, end});
+                const bool ends_with_restart = end >= first_after(member.starts, begin) - kTolerance;
+                if (end != sim::kNever && !ends_with_restart) found.push_back({IsHeardAgain, id, end});
             }
         }
         std::ranges::stable_sort(found, {}, &PresenceChange::time);
@@ -153,28 +154,30 @@ class AbsenceFinder {
             member->shutdowns[time] = std::max(time, *member->end_of_process(time));
     }
 
-    // A member also loses its peers when it is the one that stops or is cut off.
+    // Returns whether a report of a lost peer shows that the peer is absent. It may not, because a member also loses
+    // its peers when it is the one that stops or is cut off.
     bool shows_absence(const EtcdProcessLine& report) {
         const Time time = *report.time;
         ObservedMember& peer = members_[report.subject];
         if (report.author.empty()) {
-            return peer.end_of_process(time).value_or(time) <= time &&
-                   first_after(shutdown_lines_, time - kMaxShutdown) > time + kTolerance;
+            const bool peer_writes_later = peer.end_of_process(time).value_or(time) > time;
+            const bool is_during_shutdown = first_after(shutdown_lines_, time - kMaxShutdown) <= time + kTolerance;
+            return !peer_writes_later && !is_during_shutdown;
         }
         const ObservedMember& author = members_[report.author];
         const Time since = std::max(time - kConnectionTimeout, last_until(author.reached, time - 1).value_or(0));
-        const bool is_mutual = first_after(peer.lost_peers[report.author], since) <
-                               std::min(time + kConnectionTimeout, first_after(peer.starts, time));
+        const Time until = std::min(time + kConnectionTimeout, first_after(peer.starts, time));
+        const bool is_mutual = first_after(peer.lost_peers[report.author], since) < until;
         return !is_mutual && !author.is_down_at(time + kTolerance);
     }
 
-    // Every member that runs and is connected logs a new leader's term at once.
+    // Every member that runs and is connected logs a new leader's term at once. So one that does not is absent.
     void add_missed_elections(const std::vector<RaftLine>& lines) {
-        std::optional<Time> campaign;
+        std::optional<Time> campaign_start;
         for (const auto& [line, time, restarts] : lines) {
-            if (line.kind == RaftKind::BecomesFollower || restarts) campaign.reset();
+            if (line.kind == RaftKind::BecomesFollower || restarts) campaign_start.reset();
             if (line.kind == RaftKind::BecomesPreCandidate || line.kind == RaftKind::BecomesCandidate)
-                campaign = campaign.value_or(time);
+                campaign_start = campaign_start.value_or(time);
             if (line.kind != RaftKind::BecomesLeader) continue;
             for (auto& [id, member] : members_) {
                 const auto later = member.terms.upper_bound(time + kTolerance);
@@ -182,7 +185,7 @@ class AbsenceFinder {
                 // A member that is only cut off keeps logging its own elections, so it has no long gap.
                 const Time last = *last_until(member.lines, time + kTolerance);
                 if (first_after(member.lines, last) - last > 3 * kTolerance)
-                    member.missed.insert(std::max(last, campaign.value_or(time)));
+                    member.missed.insert(std::max(last, campaign_start.value_or(time)));
             }
         }
     }

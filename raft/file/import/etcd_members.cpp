@@ -20,14 +20,16 @@ using RaftLines = std::vector<RaftLine>;
 
 // Within a term, a member is a candidate before it leads, and it names the leader last.
 std::pair<raft::Term, int> position_in_terms(const EtcdServerLine& line) {
-    return {line.term, line.kind == Kind::BecomesCandidate ? 0
-                       : line.kind == Kind::KnowsLeader    ? 3
-                       : line.kind == Kind::BecomesLeader  ? 2
-                                                           : 1};
+    switch (line.kind) {
+        case Kind::BecomesCandidate: return {line.term, 0};
+        case Kind::BecomesLeader: return {line.term, 2};
+        case Kind::KnowsLeader: return {line.term, 3};
+        default: return {line.term, 1};
+    }
 }
 
-// `sort` leaves the lines that have the same time in any order. Their terms show the right one, unless a restart has
-// undone a term.
+// The command `sort` leaves the lines that have the same time in any order. Their terms show the right one, unless a
+// restart has undone a term.
 void sort_by_terms(std::span<RaftLine> tie) {
     const auto has_term = [](const RaftLine& next) {
         return next.line.kind != Kind::UsesMembers && next.line.kind != Kind::LosesQuorum;
@@ -47,38 +49,44 @@ void sort_by_terms(std::span<RaftLine> tie) {
 }
 
 // Log viewers export the newest line first. Some of them keep the order of lines that have the same time.
+// Returns whether the newest line came first.
 bool put_oldest_first(RaftLines& lines) {
-    const auto direction = [](auto from, auto to) { return from < to ? 1 : to < from ? -1 : 0; };
-    int of_times = 0;
+    const auto direction = [](auto from, auto to) {
+        if (from == to) return 0;
+        return from < to ? 1 : -1;
+    };
+    int time_trend = 0; // negative if the time goes back more often than forward
     for (std::size_t i = 1; i < lines.size(); ++i)
-        of_times += direction(lines[i - 1].time, lines[i].time);
-    if (of_times < 0) std::ranges::reverse(lines);
-    int of_ties = 0;
+        time_trend += direction(lines[i - 1].time, lines[i].time);
+    if (time_trend < 0) std::ranges::reverse(lines);
+    int term_trend = 0; // negative if the terms mostly go back among lines of the same time
     const RaftLine* previous = nullptr;
     for (const RaftLine& next : lines) {
         if (next.line.term == 0) continue;
         if (previous != nullptr && previous->time == next.time)
-            of_ties += direction(position_in_terms(previous->line), position_in_terms(next.line));
+            term_trend += direction(position_in_terms(previous->line), position_in_terms(next.line));
         previous = &next;
     }
     for (auto tie = lines.begin(); tie != lines.end();) {
         const auto end = std::find_if(tie, lines.end(), [&](const RaftLine& line) { return line.time != tie->time; });
-        if (of_ties < 0) std::reverse(tie, end);
-        sort_by_terms({std::exchange(tie, end), end});
+        if (term_trend < 0) std::reverse(tie, end);
+        sort_by_terms({tie, end});
+        tie = end;
     }
-    return of_times < 0 || (of_times == 0 && of_ties < 0);
+    return time_trend < 0 || (time_trend == 0 && term_trend < 0);
 }
 
-// Files overlap, or a journal has each line twice. Returns whether a line is repeated that a member writes only once.
+// Lines are repeated if files overlap, or if a journal has each line twice. Returns whether a line is repeated that a
+// member writes only once.
 bool remove_repeats(RaftLines& lines) {
     std::set<std::tuple<sim::Time, Kind, raft::Term, bool, std::string>> seen;
     bool is_copied = false;
     std::erase_if(lines, [&](const RaftLine& next) {
         const EtcdServerLine& line = next.line;
         // The key in `seen` lacks the voters, and the same voters may rightly occur twice in one second.
-        if (line.kind == Kind::UsesMembers ||
-            seen.emplace(next.time, line.kind, line.term, line.is_pre_vote, line.peer).second)
-            return false;
+        if (line.kind == Kind::UsesMembers) return false;
+        const bool is_new = seen.emplace(next.time, line.kind, line.term, line.is_pre_vote, line.peer).second;
+        if (is_new) return false;
         is_copied = is_copied || line.kind == Kind::BecomesCandidate || line.kind == Kind::BecomesLeader ||
                     line.kind == Kind::HearsHigherTerm;
         return true;
@@ -101,10 +109,12 @@ void sort_by_time(RaftLines& lines) {
 
 // --- Restarts ---
 
+// Removes the last line if it has this kind and was written just before the process reported its start.
 void remove_last(RaftLines& lines, Kind kind, sim::Time start) {
     if (!lines.empty() && lines.back().line.kind == kind && start - lines.back().time <= sim::kSecond) lines.pop_back();
 }
 
+// Removes the final lines whose terms a restart has undone, and returns their number.
 // A member logs a new term before it is on its disk. But it has stored a term in which it got another's vote, and a
 // member that starts with term 0 has lost all its data.
 std::size_t remove_unstored_terms(RaftLines& lines, raft::Term stored) {
@@ -139,11 +149,12 @@ RaftLines lasting_lines(RaftLines lines, std::size_t& undone) {
             replayed.reset();
         } else if (next.line.kind == Kind::UsesMembers) {
             if (next.line.voters.empty() || (!kept.empty() && kept.back().line == next.line)) continue;
-            const bool continues = replayed && next.time - kept.begin()[*replayed].time <= sim::kSecond;
-            if (continues) kept.erase(kept.begin() + *replayed);
+            const bool continues_replay = replayed && next.time - kept.begin()[*replayed].time <= sim::kSecond;
+            if (continues_replay) kept.erase(kept.begin() + *replayed);
             // A member that joins gets the configurations only once it hears from the leader.
-            const bool begins = started && (next.time - *started <= kMaxReplayDelay || next.line.voters.size() == 1);
-            replayed = continues || begins ? std::optional(std::ssize(kept)) : std::nullopt;
+            const bool begins_replay =
+                started && (next.time - *started <= kMaxReplayDelay || next.line.voters.size() == 1);
+            replayed = continues_replay || begins_replay ? std::optional(std::ssize(kept)) : std::nullopt;
             started.reset();
         }
         kept.push_back(std::move(next));
@@ -153,30 +164,35 @@ RaftLines lasting_lines(RaftLines lines, std::size_t& undone) {
 
 // --- Lines that do not name their author ---
 
-struct SignedLine {
+// A line that does name its author.
+struct AuthoredLine {
     std::string author;
     sim::Time time = 0;
     std::size_t position = 0; // the number of process lines before it
 };
 
-// If the logs follow each other, such a line belongs to the member that wrote the line before, unless the time steps
-// back. If they are mixed, its place says nothing.
-void infer_authors(std::vector<EtcdProcessLine>& lines, const std::vector<SignedLine>& neighbors) {
-    std::set<std::string> authors;
-    std::size_t turns = 0; // from one member to another, with little time between
-    for (std::size_t i = 0; i < neighbors.size(); ++i) {
-        const bool returns =
-            !authors.insert(neighbors[i].author).second && neighbors[i].author != neighbors[i - 1].author;
-        const bool follows_single_line = i == 1 && authors.size() == 2;
-        if ((returns || follows_single_line) && std::abs(neighbors[i].time - neighbors[i - 1].time) <= sim::kSecond)
-            ++turns;
+// Returns whether the members' lines alternate, instead of one log following the other.
+bool are_logs_mixed(const std::vector<AuthoredLine>& lines) {
+    std::set<std::string> earlier_authors;
+    for (std::size_t i = 1; i < lines.size(); ++i) {
+        const AuthoredLine& previous = lines[i - 1];
+        earlier_authors.insert(previous.author);
+        if (lines[i].author == previous.author || std::abs(lines[i].time - previous.time) > sim::kSecond) continue;
+        const bool follows_single_line = i == 1;
+        if (follows_single_line || earlier_authors.contains(lines[i].author)) return true;
     }
-    if (neighbors.empty() || turns > 0) return;
+    return false;
+}
+
+// If the logs follow each other, a line without an author belongs to the member that wrote the line before, unless the
+// time steps back. If they are mixed, its position says nothing.
+void infer_authors(std::vector<EtcdProcessLine>& lines, const std::vector<AuthoredLine>& neighbors) {
+    if (neighbors.empty() || are_logs_mixed(neighbors)) return;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         if (!lines[i].author.empty()) continue;
-        const auto next = std::ranges::upper_bound(neighbors, i, {}, &SignedLine::position);
-        const SignedLine& before = next == neighbors.begin() ? *next : *std::prev(next);
-        const SignedLine& after = next == neighbors.end() ? before : *next;
+        const auto next = std::ranges::upper_bound(neighbors, i, {}, &AuthoredLine::position);
+        const AuthoredLine& before = next == neighbors.begin() ? *next : *std::prev(next);
+        const AuthoredLine& after = next == neighbors.end() ? before : *next;
         const bool begins_next_log = *lines[i].time + sim::kSecond < before.time;
         const std::string& author = (begins_next_log ? after : before).author;
         if (author != lines[i].subject) lines[i].author = author;
@@ -187,7 +203,7 @@ void infer_authors(std::vector<EtcdProcessLine>& lines, const std::vector<Signed
 
 MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
     MemberLogs logs;
-    std::vector<SignedLine> signed_lines;
+    std::vector<AuthoredLine> authored_lines;
     std::size_t skipped = 0;
     sim::Time time = 0; // a line without a time has that of the line before
     bool has_fractions = false;
@@ -195,16 +211,16 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
         if (auto line = read_etcd_server_line(text_line)) {
             time = line->time.value_or(time);
             has_fractions = has_fractions || time % sim::kSecond != 0;
-            signed_lines.push_back({line->node, time, logs.process_lines.size()});
+            authored_lines.push_back({line->node, time, logs.process_lines.size()});
             if (line->kind != Kind::Redundant)
-                logs.raft_lines[signed_lines.back().author].push_back({std::move(*line), time});
+                logs.raft_lines[authored_lines.back().author].push_back({std::move(*line), time});
             return;
         }
         auto line = read_etcd_process_line(text_line);
         if (!text_line.empty() && (!line || line->kind == EtcdProcessLine::Kind::Other)) ++skipped;
         if (!line) return;
         line->time = line->time.value_or(time);
-        if (!line->author.empty()) signed_lines.push_back({line->author, *line->time, logs.process_lines.size()});
+        if (!line->author.empty()) authored_lines.push_back({line->author, *line->time, logs.process_lines.size()});
         logs.process_lines.push_back(std::move(*line));
     });
 
@@ -212,22 +228,25 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
     std::size_t reversed = 0;
     bool is_copied = false;
     for (auto& [id, lines] : logs.raft_lines) {
-        is_copied = remove_repeats(lines) || is_copied;
+        if (remove_repeats(lines)) is_copied = true;
         if (put_oldest_first(lines)) ++reversed;
         sort_by_time(lines);
         lines = lasting_lines(std::move(lines), undone);
     }
     std::erase_if(logs.raft_lines, [](const auto& member) { return member.second.empty(); });
-    if (2 * reversed > logs.raft_lines.size()) {
+    const bool is_mostly_reversed = 2 * reversed > logs.raft_lines.size();
+    if (is_mostly_reversed) {
         std::ranges::reverse(logs.process_lines);
-        std::ranges::reverse(signed_lines);
-        for (SignedLine& line : signed_lines)
+        std::ranges::reverse(authored_lines);
+        for (AuthoredLine& line : authored_lines)
             line.position = logs.process_lines.size() - line.position;
     }
-    infer_authors(logs.process_lines, signed_lines);
+    infer_authors(logs.process_lines, authored_lines);
     // In the text format of etcd 3.4, only the lines of its raft lack fractions of a second.
-    for (EtcdProcessLine& line : logs.process_lines)
-        *line.time -= has_fractions ? 0 : *line.time % sim::kSecond;
+    if (!has_fractions) {
+        for (EtcdProcessLine& line : logs.process_lines)
+            *line.time -= *line.time % sim::kSecond;
+    }
     std::ranges::stable_sort(logs.process_lines, {}, &EtcdProcessLine::time);
 
     if (reversed > 0) conversion.add_note({"newest_first", "the newest lines came first, and were put in order"});

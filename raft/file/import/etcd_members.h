@@ -15,12 +15,12 @@ RAFTARIUM_ABI_BEGIN
 struct RaftLine {
     EtcdServerLine line;
     sim::Time time = 0;
-    bool restarts = false; // it starts a process, and an earlier one has written lines
+    bool restarts = false; // this is the first line after a restart
 };
 
 struct MemberLogs {
     std::map<std::string, std::vector<RaftLine>> raft_lines; // by id; none is empty
-    // Sorted by time. Each has a time, and an author if the line or its place in the text shows it.
+    // Sorted by time. Each has a time, and an author if the line or its position in the text shows it.
     std::vector<EtcdProcessLine> process_lines;
 };
 

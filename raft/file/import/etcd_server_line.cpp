@@ -118,8 +118,8 @@ std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase)
     for (std::string_view rest = phrase.text; !rest.empty();) {
         const bool is_placeholder = rest.front() == '%';
         const std::string_view part = rest.substr(0, is_placeholder ? 2 : rest.find('%'));
-        if (!(is_placeholder ? consume_placeholder(text, part[1], line) : consume_prefix(text, part)))
-            return std::nullopt;
+        const bool matches = is_placeholder ? consume_placeholder(text, part[1], line) : consume_prefix(text, part);
+        if (!matches) return std::nullopt;
         rest.remove_prefix(part.size());
     }
     if (line.kind == Kind::UsesMembers && !consume_configuration(text, line)) return std::nullopt;
@@ -136,9 +136,10 @@ std::optional<DateTime> time_after(std::string_view line, std::string_view key) 
     const std::size_t at = line.find(key);
     if (at == kNowhere) return std::nullopt;
     const std::string_view value = line.substr(at + key.size());
-    const auto date = read_date_time(value.substr(value.starts_with('"') ? 1 : 0));
-    const auto seconds = date || value.starts_with('"') ? std::nullopt : time_of_seconds(value);
-    return seconds ? DateTime{*seconds, {}} : date;
+    if (value.starts_with('"')) return read_date_time(value.substr(1));
+    if (const auto date = read_date_time(value)) return date;
+    if (const auto seconds = time_of_seconds(value)) return DateTime{*seconds, {}};
+    return std::nullopt;
 }
 
 // A journal or a container runtime may add its time to etcd's own. Prefers the first that has a fraction of a second.
@@ -149,7 +150,8 @@ std::optional<DateTime> time_in(std::string_view line) {
         auto date = read_date_time(line.substr(at));
         if (!date && at == 0) date = read_syslog_time(line);
         if (!date) continue;
-        if (line.substr(at, line.size() - date->rest.size() - at).find_first_of(".,") != kNowhere) return date;
+        const std::string_view date_text = line.substr(at, line.size() - date->rest.size() - at);
+        if (date_text.find_first_of(".,") != kNowhere) return date;
         if (!whole_seconds) whole_seconds = date;
     }
     constexpr std::string_view kJournalKey = "__REALTIME_TIMESTAMP"; // of journalctl -o json, in microseconds
@@ -220,9 +222,13 @@ std::optional<EtcdProcessLine> read_etcd_process_line(std::string_view line) {
     EtcdProcessLine found{.author = id_after(line, "local-member-id")};
     if (has("became inactive") || has("became active")) {
         found.kind = has("became active") ? ReachesPeer : LosesPeer;
-        found.subject = id_after(line, has("peer-id")            ? "peer-id"
-                                       : has("connection with ") ? "connection with "
-                                                                 : "peer ");
+        if (has("peer-id")) {
+            found.subject = id_after(line, "peer-id");
+        } else if (has("connection with ")) {
+            found.subject = id_after(line, "connection with ");
+        } else {
+            found.subject = id_after(line, "peer ");
+        }
         if (found.subject.empty()) return std::nullopt;
     } else if (has("signal; shutting down") || has("signal, shutting down") || has("closed etcd server") ||
                has("data-dir used by this member must be removed")) {

@@ -73,7 +73,7 @@ RAFTARIUM_ABI_END
 namespace file::detail {
 RAFTARIUM_ABI_BEGIN
 
-// A line of the server around the raft library.
+// A line that the etcd server writes itself, and not its raft library.
 struct EtcdProcessLine {
     enum class Kind : std::uint8_t { Starts, Stops, PublishesName, LosesPeer, ReachesPeer, Other };
 

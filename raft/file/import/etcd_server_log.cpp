@@ -11,6 +11,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "raft/core/join.h"
 #include "raft/core/log.h"
 #include "raft/core/rules.h"
 #include "raft/file/import/etcd_absences.h"
@@ -39,21 +40,22 @@ bool is_answer(const EtcdServerLine& line) {
 }
 
 int stage_of(const EtcdServerLine& line) {
-    constexpr int kNextElection = 4;
-    const int first = line.is_pre_vote ? kNextElection : 0;
+    enum Stage { Requesting, Answering, Counting, Announcing, NextElection };
+    const int first = line.is_pre_vote ? NextElection : Requesting;
     switch (line.kind) {
         case Kind::BecomesCandidate:
         case Kind::RequestsVote: return first;
         case Kind::CountsVote:
-        case Kind::CountsRefusal: return first + (line.peer == line.node ? 0 : 2);
-        case Kind::BecomesLeader: return 2;
-        case Kind::KnowsLeader: return 3;
-        case Kind::BecomesPreCandidate: return kNextElection;
-        default: return first + 1;
+        case Kind::CountsRefusal: return line.peer == line.node ? first : first + Counting;
+        case Kind::BecomesLeader: return Counting;
+        case Kind::KnowsLeader: return Announcing;
+        case Kind::BecomesPreCandidate: return NextElection;
+        default: return first + Answering;
     }
 }
 
 std::vector<Record> merged_lines(const detail::MemberLogs& logs) {
+    // The key is the request's time, its candidate, and whether it is for a pre-vote.
     std::map<std::tuple<sim::Time, std::string, bool>, raft::Term> request_terms;
     for (const auto& [id, lines] : logs.raft_lines) {
         for (const auto& [line, time, restarts] : lines) {
@@ -66,12 +68,15 @@ std::vector<Record> merged_lines(const detail::MemberLogs& logs) {
         sim::Time time = 0;
         for (const detail::RaftLine& next : lines) {
             const EtcdServerLine& line = next.line;
-            if (std::exchange(time, next.time) != next.time) progress.second = 0;
-            // A voter may stay in an earlier term than that of the request.
-            const auto request =
-                is_answer(line) ? request_terms.find({time, line.peer, line.is_pre_vote}) : request_terms.end();
-            progress = std::max(
-                progress, {std::max(line.term, request == request_terms.end() ? 0 : request->second), stage_of(line)});
+            if (next.time != time) progress.second = 0;
+            time = next.time;
+            raft::Term term = line.term;
+            if (is_answer(line)) {
+                // A voter may stay in an earlier term than that of the request.
+                const auto request = request_terms.find({time, line.peer, line.is_pre_vote});
+                if (request != request_terms.end()) term = std::max(term, request->second);
+            }
+            progress = std::max(progress, {term, stage_of(line)});
             records.push_back({next, progress});
         }
     }
@@ -149,7 +154,7 @@ class ServerLogConverter {
 
     // Among the lines of the same time, an absence begins right after its member's last one.
     void convert_all(const std::vector<Record>& records, const std::vector<PresenceChange>& changes) {
-        std::multimap<const Record*, PresenceChange> before;
+        std::multimap<const Record*, PresenceChange> before; // the key is the record that follows the change
         for (const PresenceChange& change : changes) {
             if (!names_.contains(change.member) || change.time < start_ || change.time - start_ > sim::kLatest)
                 continue;
@@ -169,8 +174,9 @@ class ServerLogConverter {
                 const PresenceChange& change = next->second;
                 write({{"event", kEvents.at(static_cast<std::size_t>(change.kind))},
                        {"node", change.member},
-                       {"n", ++numbered_}});
-                members_[change.member].absence = change.kind == PresenceChange::Kind::IsHeardAgain ? 0 : numbered_;
+                       {"n", ++last_event_number_}});
+                members_[change.member].absence =
+                    change.kind == PresenceChange::Kind::IsHeardAgain ? 0 : last_event_number_;
             }
         };
         for (const Record& record : records) {
@@ -187,8 +193,12 @@ class ServerLogConverter {
     void choose_names(const std::vector<Record>& records) {
         std::set<std::string> omitted;
         const auto add = [&](const std::string& name) {
-            if (!name.empty() && !names_.contains(name))
-                (names_.size() < raft::kMaxNodes ? names_ : omitted).insert(name);
+            if (name.empty() || names_.contains(name)) return;
+            if (names_.size() < raft::kMaxNodes) {
+                names_.insert(name);
+            } else {
+                omitted.insert(name);
+            }
         };
         std::for_each(records.rbegin(), records.rend(), [&](const Record& record) { add(record.line.node); });
         std::for_each(records.rbegin(), records.rend(), [&](const Record& record) {
@@ -197,10 +207,7 @@ class ServerLogConverter {
             for (const auto* list : {&record.line.voters, &record.line.old_voters, &record.line.learners})
                 std::ranges::for_each(*list, add);
         });
-        std::string names;
-        for (const std::string& name : omitted)
-            names += (names.empty() ? "" : ", ") + name;
-        if (!names.empty()) result_.note_omitted_nodes(names);
+        if (!omitted.empty()) result_.note_omitted_nodes(raft::join(omitted, ", "));
     }
 
     std::vector<std::string> known(std::vector<std::string> ids) const {
@@ -225,7 +232,11 @@ class ServerLogConverter {
     }
 
     void write_event(const EtcdServerLine& line, const char* event, const Json& why = Json::object()) {
-        has_peer(line) ? write_state(line, {{"event", event}, {"peer", line.peer}}, why) : write_state(line);
+        if (has_peer(line)) {
+            write_state(line, {{"event", event}, {"peer", line.peer}}, why);
+        } else {
+            write_state(line);
+        }
     }
 
     void write_request(const EtcdServerLine& line, const char* event, const std::string& from, const std::string& to) {
@@ -268,8 +279,8 @@ class ServerLogConverter {
                 break;
             case Kind::BecomesCandidate:
                 write_state(line, {{"event", "starts_election"}, {"role", "candidate"}, {"voted_for", line.node}},
-                            with_cause(reason_to_campaign(std::exchange(member.announcement, std::nullopt), line.term),
-                                       member));
+                            with_cause(reason_to_campaign(member.announcement, line.term), member));
+                member.announcement.reset();
                 member.is_follower = false;
                 break;
             case Kind::BecomesLeader:
@@ -305,7 +316,7 @@ class ServerLogConverter {
         }
     }
 
-    // A member campaigns because its leader is absent.
+    // If the member's leader is absent, this adds the absence as the cause of its campaign.
     Json with_cause(Json why, const Member& member) const {
         const auto leader = members_.find(member.leader);
         if (leader != members_.end() && leader->second.absence != 0) why["cause"] = leader->second.absence;
@@ -368,7 +379,7 @@ class ServerLogConverter {
 
     std::set<std::string> names_;
     std::map<std::string, Member> members_;
-    std::size_t numbered_ = 0; // the events that may be causes
+    std::size_t last_event_number_ = 0; // only events that may be causes get a number
     sim::Time start_ = 0;
     sim::Time now_ = 0;
     Conversion result_;

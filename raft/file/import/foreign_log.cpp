@@ -1,5 +1,6 @@
 #include "raft/file/import/foreign_log.h"
 
+#include "raft/core/plural.h"
 #include "raft/file/import/conversion_header.h"
 #include "raft/file/import/dslogs.h"
 #include "raft/file/import/etcd.h"
@@ -50,14 +51,14 @@ void Conversion::note_omitted_nodes(const std::string& names) {
 void Conversion::note_skipped_lines(std::size_t count) {
     if (count == 0) return;
     const std::string number = std::to_string(count);
-    add_note({"skipped", number + (count == 1 ? " line was" : " lines were") + " not understood", {number}});
+    add_note({"skipped", raft::pluralize(count, "line was", "lines were") + " not understood", {number}});
 }
 
 void Conversion::note_undone_events(std::size_t count) {
     if (count == 0) return;
     const std::string number = std::to_string(count);
     add_note({"undone",
-              number + (count == 1 ? " line is" : " lines are") +
+              raft::pluralize(count, "line is", "lines are") +
                   " left out: a node restarted before it had stored that change",
               {number}});
 }

@@ -17,8 +17,8 @@ namespace {
 
 constexpr std::array<std::string_view, 6> kCheckedKeys{"role", "term", "voted_for", "commit", "applied", "log"};
 
-// Whether they differ at most in one missing letter, or in the order of letters. A replaced letter does not count,
-// because it gives ordinary words such as "rule" and "lag".
+// Returns whether two keys differ at most in one missing letter, or in the order of letters. A replaced letter does not
+// count, because it gives ordinary words such as "rule" and "lag".
 bool is_similar(std::string_view a, std::string_view b) {
     if (a.size() == b.size()) return std::ranges::is_permutation(a, b);
     if (a.size() > b.size()) std::swap(a, b);

@@ -410,7 +410,9 @@ class TlcConverter {
         with_variable({"state", "role", "leadershipState"}, [&](const TlaValue& value) {
             const bool is_leader = value.text.find("eader") != std::string::npos;
             const bool is_candidate = value.text.find("andidate") != std::string::npos;
-            object["role"] = is_leader ? "leader" : is_candidate ? "candidate" : "follower";
+            object["role"] = "follower";
+            if (is_candidate) object["role"] = "candidate";
+            if (is_leader) object["role"] = "leader";
         });
         with_variable({"votedFor", "voted_for"}, [&](const TlaValue& value) {
             object["voted_for"] = is_node(value.text) ? Json(value.text) : Json();

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "raft/core/join.h"
 #include "raft/core/message.h"
 #include "raft/file/text/json_value.h"
 #include "raft/file/text/typed_text.h"
@@ -79,10 +80,9 @@ constexpr bool is_client_message(std::string_view type) {
 }
 
 raft::Body read_type(const Field& type) {
-    std::string expected;
-    for (const std::string_view name : raft::kBodyNames) {
-        if (!is_client_message(name)) expected += (expected.empty() ? "one of " : ", ") + std::string(name);
-    }
+    std::vector<std::string_view> names(raft::kBodyNames.begin(), raft::kBodyNames.end());
+    std::erase_if(names, is_client_message);
+    const std::string expected = "one of " + raft::join(names, ", ");
     const auto found = find_name(raft::kBodyNames, type.text(expected));
     if (found == raft::kBodyNames.end() || is_client_message(*found)) {
         type.reject(expected);

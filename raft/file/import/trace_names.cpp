@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/core/join.h"
 #include "raft/file/import/trace_log.h"
 #include "raft/file/text/numbers.h"
 
@@ -64,9 +65,7 @@ std::optional<raft::NodeId> TraceNames::find(const JsonValue& value) const {
 }
 
 std::string TraceNames::expected() const {
-    std::string list;
-    for (const std::string& name : names_)
-        list += (list.empty() ? "" : ", ") + printable(name, 20);
+    const std::string list = raft::join(names_, ", ", [](const std::string& name) { return printable(name, 20); });
     return names_.size() == 1 ? "the node " + list : "one of the nodes " + list;
 }
 

@@ -400,11 +400,13 @@ void TraceNode::apply_log_event(const Fields& line, raft::NodeEvent& node_event,
     for (raft::Index i = node_event.first; i <= node_event.index; ++i) {
         const bool was_received = received_.first <= i && i < received_end;
         const bool peer_has_entry = peer_log != nullptr && i <= peer_log->last_index();
-        set_entry(i,
-                  was_received     ? received.entries()[i - received_.first]
-                  : peer_has_entry ? peer_log->at(i)
-                                   : raft::kUnknownEntry,
-                  log);
+        if (was_received) {
+            set_entry(i, received.entries()[i - received_.first], log);
+        } else if (peer_has_entry) {
+            set_entry(i, peer_log->at(i), log);
+        } else {
+            set_entry(i, raft::kUnknownEntry, log);
+        }
     }
 }
 

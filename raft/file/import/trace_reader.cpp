@@ -239,14 +239,16 @@ TraceReader::TraceReader(const Fields& header, bool reports_applied) {
 // first event.
 void TraceReader::advance_time(const Field& at) {
     if (!at.present()) {
-        written_time_ = now_ += sim::kMillisecond;
+        now_ += sim::kMillisecond;
+        written_time_ = now_;
         return;
     }
     const sim::Time timestamp = read_timestamp(at);
     // A large value is an absolute date; otherwise the clock starts at 0.
     if (!start_time_) start_time_ = timestamp > sim::kLatest ? timestamp : 0;
-    if (const auto date = trace_.source.clock_start ? std::nullopt : date_in(at))
-        trace_.source.clock_start = *start_time_ + date->zone;
+    if (!trace_.source.clock_start) {
+        if (const auto date = date_in(at)) trace_.source.clock_start = *start_time_ + date->zone;
+    }
     const sim::Time time = std::max<sim::Time>(timestamp - *start_time_, 1);
     if (time + sim::kMaxClockSkew < now_) {
         at.reject("lines in time order: the previous one is at " + write_milliseconds(now_ + *start_time_));
@@ -358,7 +360,7 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     std::vector<sim::ImportedStep::ReportedEvent> node_events = node.apply_line(line, event_kind, nodes_, cluster_);
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
     const std::uint64_t first_event = node_events.empty() ? 0 : event_count_ + 1;
-    note_order(id, line, first_event);
+    mark_doubtful_order(id, line, first_event);
     if (line["term"].present()) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
     trace_.complete_until.at(id) = std::max(trace_.complete_until.at(id), now_ - sim::kMaxClockSkew);
     if (line["log"].present() || changes_log(event_kind)) {
@@ -374,7 +376,7 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
 }
 
 // A node's threads may write their lines in the wrong order, and a term may follow the role or vote that it belongs to.
-void TraceReader::note_order(raft::NodeId node, const Fields& line, std::uint64_t first_event) {
+void TraceReader::mark_doubtful_order(raft::NodeId node, const Fields& line, std::uint64_t first_event) {
     PreviousLine& previous = previous_lines_.at(node);
     if (written_time_ < previous.time) trace_.doubtful_events.insert(first_event);
     const bool is_bare_term = line["term"].present() && !line["role"].present() && !line["event"].present();
@@ -385,7 +387,8 @@ void TraceReader::note_order(raft::NodeId node, const Fields& line, std::uint64_
 
 // Records that the node falls silent or is heard again. Unlike add_step(), it does not mark the state as known.
 void TraceReader::set_silent(raft::NodeId node, bool is_silent, const Fields& line) {
-    if (stopped_.at(node) || std::exchange(silent_.at(node), is_silent) == is_silent) return;
+    if (stopped_.at(node) || silent_.at(node) == is_silent) return;
+    silent_.at(node) = is_silent;
     trace_.states.push_back(nodes_[node].node());
     const raft::NodeEvent event(is_silent ? raft::NodeEventKind::FallsSilent : raft::NodeEventKind::IsHeardAgain,
                                 trace_.states.back().current_term, {});

@@ -56,7 +56,7 @@ class TraceReader {
     void read_timer(const Fields& line);
     void add_input(const sim::Input& input, const Fields& line);
     void read_node_event(const std::string& kind, const Fields& line);
-    void note_order(raft::NodeId node, const Fields& line, std::uint64_t first_event);
+    void mark_doubtful_order(raft::NodeId node, const Fields& line, std::uint64_t first_event);
     void set_silent(raft::NodeId node, bool is_silent, const Fields& line);
     void add(raft::NodeId node, const Fields& line, auto payload);
     void backfill_first_log(const raft::Node& node);

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "raft/core/join.h"
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/numbers.h"
@@ -127,10 +128,9 @@ std::string write_branch(const ScenarioBranch& branch, int nodes, int format) {
     if (!branch.name.empty()) text += "\"name\": " + in_quotes(branch.name) + ", ";
     text += "\"parent\": " + (branch.parent ? std::to_string(*branch.parent) : "null");
     if (branch.parent) text += ", \"at\": " + write_milliseconds(branch.at);
-    text += ", \"inputs\": [";
-    for (std::size_t i = 0; i < branch.inputs.size(); ++i)
-        text += (i == 0 ? "\n      " : ",\n      ") + write_input(branch.inputs[i], nodes, format);
-    return text + (branch.inputs.empty() ? "] }" : "\n    ] }");
+    if (branch.inputs.empty()) return text + ", \"inputs\": [] }";
+    const auto write = [&](const sim::TimedInput& input) { return write_input(input, nodes, format); };
+    return text + ", \"inputs\": [\n      " + raft::join(branch.inputs, ",\n      ", write) + "\n    ] }";
 }
 
 // --- Checkpoints ---

@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "raft/core/join.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/format.h"
 #include "raft/file/scenario/input_groups.h"
@@ -183,12 +184,12 @@ TimingChange read_timing_input(const Fields& fields, int format) {
 }
 
 std::string expected_input_names() {
-    std::string list;
+    std::vector<std::string_view> names;
     sim::any_input_kind([&]<class InputType>(const InputType*) {
-        list += (list.empty() ? "one of " : ", ") + std::string(sim::InputSchema<InputType>::kName);
+        names.push_back(sim::InputSchema<InputType>::kName);
         return false;
     });
-    return list;
+    return "one of " + raft::join(names, ", ");
 }
 
 // `format` is the file's version (format.h). Problems are recorded through the field; the result is then meaningless.

@@ -4,6 +4,7 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
+#include "raft/core/join.h"
 #include "raft/file/import/trace_json.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/format.h"
@@ -124,30 +125,17 @@ std::string write_scenario(const Scenario& scenario, int format) {
     if (!config.disks.empty()) add_key("disks", write_disks(config.disks));
     if (config.imported) add_key("told", write_embedded_trace(config.imported));
 
-    add_key("inputs", "[");
-    for (std::size_t i = 0; i < scenario.inputs.size(); ++i) {
-        text += (i == 0 ? "\n    " : ",\n    ") + write_input(scenario.inputs[i], nodes, format);
-    }
-    text += scenario.inputs.empty() ? "]" : "\n  ]";
+    const auto add_list = [&](const char* key, const auto& items, const auto& write_item) {
+        add_key(key, items.empty() ? "[]" : "[\n    " + raft::join(items, ",\n    ", write_item) + "\n  ]");
+    };
+    add_list("inputs", scenario.inputs, [&](const auto& input) { return write_input(input, nodes, format); });
     if (!scenario.branches.empty()) {
-        add_key("branches", "[");
-        for (std::size_t i = 0; i < scenario.branches.size(); ++i)
-            text += (i == 0 ? "\n    " : ",\n    ") + write_branch(scenario.branches[i], nodes, format);
-        text += "\n  ]";
+        add_list("branches", scenario.branches,
+                 [&](const auto& branch) { return write_branch(branch, nodes, format); });
     }
     if (scenario.current_branch != 0) add_key("shown", std::to_string(scenario.current_branch));
-    if (!scenario.checkpoints.empty()) {
-        add_key("checkpoints", "[");
-        for (std::size_t i = 0; i < scenario.checkpoints.size(); ++i)
-            text += (i == 0 ? "\n    " : ",\n    ") + write_checkpoint(scenario.checkpoints[i]);
-        text += "\n  ]";
-    }
-    if (!scenario.bookmarks.empty()) {
-        add_key("bookmarks", "[");
-        for (std::size_t i = 0; i < scenario.bookmarks.size(); ++i)
-            text += (i == 0 ? "\n    " : ",\n    ") + write_bookmark(scenario.bookmarks[i]);
-        text += "\n  ]";
-    }
+    if (!scenario.checkpoints.empty()) add_list("checkpoints", scenario.checkpoints, write_checkpoint);
+    if (!scenario.bookmarks.empty()) add_list("bookmarks", scenario.bookmarks, write_bookmark);
     if (scenario.until) add_key("until", write_milliseconds(*scenario.until));
     if (scenario.now) add_key("now", write_milliseconds(*scenario.now));
     return text + "\n}\n";

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <system_error>
 
+#include "raft/core/join.h"
+#include "raft/core/plural.h"
 #include "raft/file/text/numbers.h"
 #include "raft/file/text/typed_text.h"
 
@@ -121,9 +123,8 @@ sim::Range Field::range(sim::Time min, sim::Time max) const {
     const JsonValue::List& bounds = list(kExpected);
     if (bounds.size() != 2) {
         if (&bounds != &kEmptyList) {
-            problem_->add(path_, "has " + std::to_string(bounds.size()) +
-                                     (bounds.size() == 1 ? " element" : " elements") + ", expected " +
-                                     std::string(kExpected));
+            problem_->add(path_,
+                          "has " + raft::pluralize(bounds.size(), "element") + ", expected " + std::string(kExpected));
         }
         return {min, min};
     }
@@ -157,9 +158,7 @@ void Fields::allow_only(std::span<const std::string_view> keys) const {
         if (known != keys.end()) {
             return object_.problem().add(prefix + printable_key(member.key), "the key appears twice, expected it once");
         }
-        std::string list;
-        for (const std::string_view key : keys)
-            list += (list.empty() ? "" : ", ") + std::string(key);
+        const std::string list = raft::join(keys, ", ");
         return object_.problem().add(prefix + printable_key(member.key),
                                      "unknown key, expected " + (keys.size() > 1 ? "one of " + list : list));
     }

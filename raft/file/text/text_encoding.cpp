@@ -178,7 +178,8 @@ std::size_t big5_length(const ByteCursor& cursor) {
 // Kana, the kanji of level 1, and punctuation.
 std::size_t shift_jis_length(const ByteCursor& cursor) {
     const bool has_trail_byte = in_range(cursor.byte(1), 0x40, 0x7E) || in_range(cursor.byte(1), 0x80, 0xFC);
-    return in_range(cursor.byte(), 0x81, 0x83) || in_range(cursor.byte(), 0x88, 0x97) ? (has_trail_byte ? 2 : 0) : 0;
+    const bool has_lead_byte = in_range(cursor.byte(), 0x81, 0x83) || in_range(cursor.byte(), 0x88, 0x97);
+    return has_lead_byte && has_trail_byte ? 2 : 0;
 }
 
 // Kana, the kanji of level 1, and punctuation.
@@ -385,20 +386,24 @@ std::variant<std::string, Problem> decode_text(std::string bytes) {
 std::string guess_encodings(std::string_view bytes) {
     // A few lines are enough.
     constexpr std::size_t kSampleSize = 4096;
-    return likely_encodings(bytes.substr(bytes.rfind('\n', first_invalid_byte(bytes)) + 1, kSampleSize));
+    const std::size_t first_invalid_line = bytes.rfind('\n', first_invalid_byte(bytes)) + 1; // npos + 1 is 0
+    return likely_encodings(bytes.substr(first_invalid_line, kSampleSize));
 }
 
 raft::Character first_entity(std::string_view text) {
     constexpr std::size_t kMaxLength = 10;
     constexpr auto kNames = std::to_array<std::pair<std::string_view, char32_t>>(
         {{"amp", '&'}, {"lt", '<'}, {"gt", '>'}, {"quot", '"'}, {"apos", '\''}, {"ndash", U'–'}, {"mdash", U'—'}});
-    const std::size_t end = text.starts_with('&') ? text.substr(0, kMaxLength).find(';') : std::string_view::npos;
+    if (!text.starts_with('&')) return {};
+    const std::size_t end = text.substr(0, kMaxLength).find(';');
     if (end == std::string_view::npos) return {};
     const std::string_view name = text.substr(1, end - 1);
     std::uint32_t code = ' ';
-    const bool is_hex = name.starts_with("#x") || name.starts_with("#X");
-    if (name.starts_with('#'))
-        std::from_chars(name.data() + (is_hex ? 2 : 1), name.data() + name.size(), code, is_hex ? 16 : 10);
+    if (name.starts_with("#x") || name.starts_with("#X")) {
+        std::from_chars(name.data() + 2, name.data() + name.size(), code, 16);
+    } else if (name.starts_with('#')) {
+        std::from_chars(name.data() + 1, name.data() + name.size(), code, 10);
+    }
     for (const auto& [known, character] : kNames) {
         if (name == known) code = character;
     }
