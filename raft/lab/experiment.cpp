@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/core/join.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/lab/plan.h"
 #include "raft/lesson/field_readers.h"
@@ -14,10 +15,7 @@ using file::Field;
 using file::Fields;
 
 std::string setting_names() {
-    std::string names;
-    for (const Setting setting : kSettings)
-        names.append(names.empty() ? "one of " : ", ").append(info(setting).name);
-    return names;
+    return "one of " + raft::join(kSettings, ", ", [](Setting setting) { return info(setting).name; });
 }
 
 Setting read_setting(const Field& field) {
@@ -33,9 +31,9 @@ Value read_setting_value(const Field& field, Setting setting) {
         return text != nullptr ? *text : file::compact_json(json);
     };
     const auto* ends = std::get_if<file::JsonValue::List>(&field.value()->value);
-    const auto value =
-        parse_value(setting, ends != nullptr && ends->size() == 2 ? text_of(ends->front()) + '-' + text_of(ends->back())
-                                                                  : text_of(*field.value()));
+    const bool is_pair = ends != nullptr && ends->size() == 2;
+    const std::string typed = is_pair ? raft::join(*ends, "-", text_of) : text_of(*field.value());
+    const auto value = parse_value(setting, typed);
     if (!value) field.reject(expected_value(setting));
     return value.value_or(Settings().get(setting));
 }
@@ -71,8 +69,8 @@ class ExperimentReader {
         read_id(root["experiment"]);
         read_wording(root);
         const Field world = root["world"];
-        experiment_.settings =
-            read_settings(root["settings"], world.present() ? Settings(file::read_config(Fields(world))) : Settings());
+        const Settings defaults = world.present() ? Settings(file::read_config(Fields(world))) : Settings();
+        experiment_.settings = read_settings(root["settings"], defaults);
         if (root["trials"].present())
             experiment_.trials = static_cast<std::size_t>(root["trials"].unsigned_integer(1, kMaxTrials));
         lesson::for_each_element(root["fixed"], "a list of settings",
@@ -131,14 +129,15 @@ class ExperimentReader {
         if (root["conclusion"].present()) experiment_.conclusion = texts(root["conclusion"]);
     }
 
-    // Also checks that trials can be played with the result, which reveals their unit.
+    // Returns `settings` with the field's changes. It makes a plan to check them, and takes the unit from that plan.
     Settings read_settings(const Field& field, Settings settings) {
         for (const auto& [setting, value] : fields_by_setting(field))
             settings.set(setting, read_setting_value(value, setting));
         if (field.problem().found()) return settings;
         const auto plan = make_plan(experiment_, settings);
         if (const auto* refusal = std::get_if<Refusal>(&plan)) {
-            field.problem().add((refusal->conflict ? field.path() + '.' : "") + refusal->location, refusal->message);
+            const std::string prefix = refusal->conflict ? field.path() + '.' : "";
+            field.problem().add(prefix + refusal->location, refusal->message);
         } else {
             experiment_.unit = std::get<Plan>(plan).measure.unit();
         }
@@ -147,11 +146,9 @@ class ExperimentReader {
 
     void read_controls(const Fields& root) {
         const auto add_slider = [&](std::vector<Setting>& list, Setting setting) {
-            if (std::ranges::count(experiment_.sliders, setting) +
-                    std::ranges::count(experiment_.more_sliders, setting) ==
-                0) {
-                list.push_back(setting);
-            }
+            const bool has_slider = std::ranges::count(experiment_.sliders, setting) > 0 ||
+                                    std::ranges::count(experiment_.more_sliders, setting) > 0;
+            if (!has_slider) list.push_back(setting);
         };
         lesson::for_each_element(root["sliders"], "a list of settings",
                                  [&](const Field& name) { add_slider(experiment_.sliders, read_setting(name)); });

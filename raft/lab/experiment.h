@@ -43,7 +43,7 @@ struct Experiment {
     lesson::Texts about;
     lesson::Texts result; // a sentence with statistics in braces: "{p50}"
     lesson::Texts conclusion;
-    lesson::Texts caveat; // stands with every result
+    lesson::Texts caveat; // is shown with every result
     lesson::Texts yes;    // the names of the outcomes of Unit::YesOrNo
     lesson::Texts no;
 
@@ -53,15 +53,15 @@ struct Experiment {
     std::size_t trials = 1000;
     std::vector<Setting> sliders; // never empty
     std::vector<Setting> more_sliders;
-    std::optional<Setting> sweep;                       // against which the window plots at first
-    std::map<Setting, std::vector<Value>> sweep_values; // where they are not those of SettingInfo
+    std::optional<Setting> sweep;                       // the initial x axis of the plot
+    std::map<Setting, std::vector<Value>> sweep_values; // these replace SettingInfo::values
     std::vector<Setup> setups;
     std::vector<PublishedValue> published;
     std::optional<Formula> formula;
     std::optional<Prediction> prediction;
 
     std::string text; // the whole file
-    // The same, parsed. What its inputs and conditions mean depends on the settings, so make_plan() reads them.
+    // The parsed file. What its inputs and conditions mean depends on the settings, so make_plan() reads them.
     file::JsonValue json;
 };
 

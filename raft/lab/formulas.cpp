@@ -31,12 +31,12 @@ std::optional<Amount> split_vote_rate(const Settings& settings) {
     const Value timeout = settings.get(Election);
     const bool has_fixed_latency = latency.min == latency.max && latency.min > 0 && settings[Slow] == 0 &&
                                    settings[Regions] == 1 && settings[Disk] == 0;
-    if (!has_fixed_latency || has_faults(settings) || settings[PreVote] != 0 || !settings.is(Start, "followers") ||
-        2 * latency.max >= timeout.min) {
-        return std::nullopt;
-    }
+    const bool is_plain_election = !has_faults(settings) && settings[PreVote] == 0 && settings.is(Start, "followers");
+    const bool votes_arrive_in_time = 2 * latency.max < timeout.min;
+    if (!has_fixed_latency || !is_plain_election || !votes_arrive_in_time) return std::nullopt;
     if (settings[Nodes] == 1) return 0;
     const std::int64_t running = settings[Nodes] - settings[Down];
+    // The latency as a fraction of the range of timeouts.
     const double fraction =
         static_cast<double>(latency.min) / static_cast<double>(std::max(latency.min, timeout.max - timeout.min));
     return chance_of_at_least(running - settings[Nodes] / 2, running, fraction);
@@ -57,6 +57,7 @@ std::optional<Amount> request_time(const Settings& settings, bool uses_log) {
         topology.running().size() <= followers_needed) {
         return std::nullopt;
     }
+    // A round trip takes twice the mean latency.
     const sim::Time local_trip = settings.get(Latency).min + settings.get(Latency).max;
     std::vector<sim::Time> trips;
     for (const raft::NodeId node : topology.running()) {
@@ -65,14 +66,18 @@ std::optional<Amount> request_time(const Settings& settings, bool uses_log) {
     }
     std::ranges::sort(trips);
     const sim::Time majority_trip = trips[followers_needed];
-    if (majority_trip + 2 * settings[Disk] + settings[Heartbeat] >= settings.get(Election).min)
-        return std::nullopt; // the leader is not stable
+    const bool is_leader_stable = majority_trip + 2 * settings[Disk] + settings[Heartbeat] < settings.get(Election).min;
+    if (!is_leader_stable) return std::nullopt;
     // A leader has one renewal in flight at a time.
     const bool may_lose_lease =
         2 * majority_trip + settings[Heartbeat] >= sim::lease_duration({.election = settings.get(Election)});
-    if (!uses_log && settings.is(Reads, "lease") && may_lose_lease) return std::nullopt;
-    if (!uses_log) return local_trip + (settings.is(Reads, "lease") ? 0 : majority_trip);
-    const int disk_writes = settings[SendWhileWriting] != 0 || followers_needed == 0 ? 1 : 2;
+    if (!uses_log) {
+        if (!settings.is(Reads, "lease")) return local_trip + majority_trip;
+        if (may_lose_lease) return std::nullopt;
+        return local_trip;
+    }
+    const bool followers_write_after_leader = settings[SendWhileWriting] == 0 && followers_needed > 0;
+    const int disk_writes = followers_write_after_leader ? 2 : 1;
     return local_trip + majority_trip + disk_writes * settings[Disk];
 }
 

@@ -31,6 +31,7 @@ Measure read_measure(const Field& field, int nodes) {
         if (fields["until"].present()) measure.until = condition("until");
         return measure;
     }
+    // Returns whether the key is present, and if so rejects all others.
     const auto has_only = [&](std::string_view key) {
         if (fields[key].present()) fields.allow_only({key});
         return fields[key].present();
@@ -150,6 +151,7 @@ std::optional<Conflict> find_contradiction(const Experiment& experiment, const S
     return std::nullopt;
 }
 
+// Finds a setting that would make a trial too large.
 std::optional<Conflict> find_excess(const Plan& plan) {
     using enum Setting;
     const Settings& settings = plan.settings;

@@ -30,8 +30,8 @@ inline constexpr std::uint64_t kMaxTrialEvents = 1'500'000;
 struct Plan {
     Settings settings;
     sim::Config config;
-    bool elects_leader = false;               // before the measurement
-    bool has_different_logs = false;          // which that leader must not repair before the measurement
+    bool elects_leader = false;               // a leader is elected before the measurement
+    bool has_different_logs = false;          // the leader must not repair them before the measurement
     raft::NodeSet running;                    // the nodes that are not down all the time
     std::vector<sim::TimedInput> preparation; // sorted by time
     std::optional<lesson::Condition> begin;   // the measurement waits for it

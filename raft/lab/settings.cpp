@@ -83,7 +83,7 @@ constexpr std::array<std::pair<Setting, raft::Rule>, 5> kSwitchedRules{{
     {Setting::SendWhileWriting, raft::Rule::SendWhileWriting},
 }};
 
-// Also turns the dashes of typeset ranges into hyphens.
+// Normalizes the text, and turns underscores and the dashes of typeset ranges into hyphens.
 std::string hyphenated(std::string_view typed) {
     std::string text = file::normalize_name(typed);
     for (const std::string_view dash : {"_", "–", "—", "~", ".."}) {
@@ -99,17 +99,24 @@ bool remove_suffix(std::string& text, std::string_view suffix) {
     return true;
 }
 
-// `in_seconds` is the unit of a time that names none, and receives the unit that applies.
+// Parses one number of a setting. If a time names its unit, this sets `in_seconds`; otherwise `in_seconds` decides.
 std::optional<std::int64_t> parse_amount(const SettingInfo& setting, std::string_view typed, bool& in_seconds) {
     constexpr std::int64_t kThousand = 1000;
     std::string text = file::normalize_text(typed);
     if (setting.kind == SettingKind::Percent) remove_suffix(text, "%");
-    if (setting.is_time()) in_seconds = !remove_suffix(text, "ms") && (remove_suffix(text, "s") || in_seconds);
+    if (setting.is_time()) {
+        if (remove_suffix(text, "ms")) {
+            in_seconds = false;
+        } else if (remove_suffix(text, "s")) {
+            in_seconds = true;
+        }
+    }
     const auto parsed = file::parse_milliseconds(file::normalize_text(text));
     const auto* thousandths = std::get_if<sim::Time>(&parsed);
     if (thousandths == nullptr || *thousandths > sim::kLatest) return std::nullopt;
     if (setting.is_time()) return *thousandths * (in_seconds ? kThousand : 1);
-    return *thousandths % kThousand == 0 ? std::optional(*thousandths / kThousand) : std::nullopt;
+    if (*thousandths % kThousand != 0) return std::nullopt; // only a time may have a fraction
+    return *thousandths / kThousand;
 }
 
 } // namespace
@@ -126,7 +133,8 @@ std::optional<Setting> find_setting(std::string_view name) {
 std::optional<Value> parse_value(Setting setting, std::string_view text) {
     const SettingInfo& row = info(setting);
     std::string plain = hyphenated(text);
-    if (plain == "true" || plain == "false") plain = plain == "true" ? "on" : "off";
+    if (plain == "true") plain = "on";
+    if (plain == "false") plain = "off";
     if (row.has_names()) {
         const std::vector<std::string_view> names = file::split_at(row.values, ',');
         const std::int64_t index = std::ranges::find(names, plain) - names.begin();
@@ -134,7 +142,9 @@ std::optional<Value> parse_value(Setting setting, std::string_view text) {
     }
     if (!plain.empty() && plain == row.name_of_zero) return Value{};
     const std::vector<std::string_view> ends = file::split_at(plain, '-');
-    if (ends.size() > (row.kind == SettingKind::Range ? 2U : 1U)) return std::nullopt;
+    const std::size_t max_ends = row.kind == SettingKind::Range ? 2 : 1;
+    if (ends.size() > max_ends) return std::nullopt;
+    // The upper end is read first, because in "1-2 s" its unit applies to both.
     bool in_seconds = false;
     const auto max = parse_amount(row, ends.back(), in_seconds);
     const auto min = parse_amount(row, ends.front(), in_seconds);
@@ -158,8 +168,8 @@ std::string write_value(Setting setting, Value value) {
     if (row.has_names()) return std::string(file::split_at(row.values, ',')[static_cast<std::size_t>(value.min)]);
     if (value.max == 0 && !row.name_of_zero.empty()) return std::string(row.name_of_zero);
     if (!row.is_time()) return std::to_string(value.min);
-    return file::write_milliseconds(value.min) +
-           (value.max == value.min ? "" : '-' + file::write_milliseconds(value.max));
+    if (value.min == value.max) return file::write_milliseconds(value.min);
+    return file::write_milliseconds(value.min) + '-' + file::write_milliseconds(value.max);
 }
 
 std::string expected_value(Setting setting) {
@@ -265,7 +275,8 @@ std::int64_t Settings::max_of(Setting setting) const {
         case Setting::Regions: return std::min((*this)[Setting::Nodes], info(setting).limits.max);
         case Setting::LeaderRegion: return (*this)[Setting::Regions];
         default:
-            return info(setting).has_names() ? std::ranges::count(info(setting).values, ',') : info(setting).limits.max;
+            if (!info(setting).has_names()) return info(setting).limits.max;
+            return std::ranges::count(info(setting).values, ','); // the index of the last choice
     }
 }
 

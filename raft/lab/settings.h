@@ -103,7 +103,7 @@ class Settings {
     void set(Setting setting, std::int64_t number) { set(setting, {number, number}); }
     Settings with(Setting setting, Value value) const;
 
-    // The number of a setting that is no range, with "auto" resolved.
+    // Returns the value of a setting that is not a range, with "auto" resolved.
     std::int64_t operator[](Setting setting) const;
     bool is(Setting setting, std::string_view choice) const;
     // The upper limit, which for some settings depends on earlier ones, such as the number of nodes.

@@ -17,7 +17,8 @@ std::size_t tail_length(Iterator probability) {
     std::size_t length = 0;
     double sum = *probability;
     while (sum <= kTailProbability) {
-        sum += *++probability;
+        ++probability;
+        sum += *probability;
         ++length;
     }
     return length;
@@ -25,9 +26,10 @@ std::size_t tail_length(Iterator probability) {
 
 // Wilson's score interval, which keeps a width when all trials agree.
 Estimate estimate_of_share(double share, double trials) {
-    const double extra = kNormalQuantile * kNormalQuantile;
-    const double center = (share * trials + extra / 2) / (trials + extra);
-    const double radius = kNormalQuantile * std::sqrt(share * (1 - share) * trials + extra / 4) / (trials + extra);
+    const double z_squared = kNormalQuantile * kNormalQuantile;
+    const double center = (share * trials + z_squared / 2) / (trials + z_squared);
+    const double radius =
+        kNormalQuantile * std::sqrt(share * (1 - share) * trials + z_squared / 4) / (trials + z_squared);
     const auto percent = [](double value) { return std::llround(value * kHundredPercent); };
     return {percent(share), percent(center - radius), percent(center + radius)};
 }
@@ -77,7 +79,8 @@ std::optional<Estimate> Summary::percentile(int per_mille) const {
     const std::size_t from_bottom = tail_length(below.begin());
     const std::size_t from_top = tail_length(below.rbegin());
     if (from_bottom == 0 || from_top == 0) return std::nullopt;
-    const Amount value = sorted_[(std::uint64_t{n} * static_cast<unsigned>(per_mille) - 1) / 1000].value;
+    const std::uint64_t nearest_rank = (std::uint64_t{n} * static_cast<unsigned>(per_mille) - 1) / 1000; // from 0
+    const Amount value = sorted_[nearest_rank].value;
     if (value == kUnfinished) return std::nullopt;
     return Estimate{value, sorted_[from_bottom - 1].value, sorted_[n - from_top].value};
 }
@@ -91,8 +94,10 @@ std::optional<Estimate> Summary::mean() const {
         sum += static_cast<double>(outcome.value);
     const double average = sum / n;
     double squares = 0;
-    for (const Outcome& outcome : sorted_)
-        squares += (static_cast<double>(outcome.value) - average) * (static_cast<double>(outcome.value) - average);
+    for (const Outcome& outcome : sorted_) {
+        const double deviation = static_cast<double>(outcome.value) - average;
+        squares += deviation * deviation;
+    }
     // If nearly all trials have the same percentage, their variance says little about the rare others. No percentage
     // varies more than one that is 0 or 100, so the interval of a share is then the safe one.
     constexpr std::ptrdiff_t kMinOthers = 10;

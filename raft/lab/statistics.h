@@ -86,12 +86,13 @@ class Summary {
     std::size_t unfinished() const { return unfinished_; }
 
     // Returns nullopt if the trials cannot support the statistic. A percentile needs trials at both ends of its
-    // interval: 6 for the median, 36 for p10 and p90, 368 for p99. A mean needs 30. An unfinished trial ranks above
-    // every time and leaves the mean unknown; with other units it leaves everything unknown.
+    // interval: 6 for the median, 36 for p10 and p90, 368 for p99. A mean needs 30. An unfinished trial counts as
+    // slower than all others, and if there is one, no mean is given. If the unit is not a time, no percentile is given
+    // either.
     std::optional<Estimate> estimate(Statistic statistic) const;
 
-    // Both require a trial. The extreme one is an unfinished one, or has the lowest percentage, or else the highest
-    // value.
+    // These two require at least one trial. extreme() returns the worst: an unfinished trial if there is one, and
+    // otherwise the one with the lowest percentage or the highest value of another unit.
     const Outcome& extreme() const;
     const Outcome& median() const { return sorted_[(sorted_.size() - 1) / 2]; }
 

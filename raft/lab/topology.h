@@ -18,13 +18,17 @@ class Topology {
         for (raft::NodeId node = 0; node < static_cast<raft::NodeId>(settings[Setting::Nodes]); ++node) {
             if (node == first) continue;
             if (std::ssize(running_) >= running - settings[Setting::Slow]) slow_.insert(node);
-            (std::ssize(running_) < running ? running_ : down_).push_back(node);
+            if (std::ssize(running_) < running) {
+                running_.push_back(node);
+            } else {
+                down_.push_back(node);
+            }
         }
     }
 
     // The node that starts the first election.
     raft::NodeId leader() const { return running_.front(); }
-    // That node is first, and the slow ones are last.
+    // The leader comes first, and the slow nodes come last.
     const std::vector<raft::NodeId>& running() const { return running_; }
     const std::vector<raft::NodeId>& down() const { return down_; }
 

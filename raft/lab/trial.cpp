@@ -14,7 +14,7 @@ sim::Config with_seed(sim::Config config, TrialNumber seed) {
     return config;
 }
 
-// Returns a uniformly distributed number in (0, 1].
+// Returns a uniformly distributed number in (0, 1]. It uses 53 of the 64 bits, which is the precision of a double.
 double random_fraction(sim::Random& random) {
     return static_cast<double>((random.next() >> 11U) + 1) * 0x1p-53;
 }
@@ -50,10 +50,15 @@ void Trial::Observer::count_oldest_election() {
     elections.erase(elections.begin());
     if (election.is_won) {
         ++counts.leaders;
-    } else if (!elections.empty()) {
-        ++(election.lacks_majority   ? counts.hopeless
-           : election.candidates > 1 ? counts.split_votes
-                                     : counts.lone_failures);
+        return;
+    }
+    if (elections.empty()) return; // the newest election may still be won
+    if (election.lacks_majority) {
+        ++counts.hopeless;
+    } else if (election.candidates > 1) {
+        ++counts.split_votes;
+    } else {
+        ++counts.lone_failures;
     }
 }
 
@@ -120,7 +125,12 @@ void Trial::end_phase() {
         case Phase::Offset:
             // The cluster may have changed meanwhile, for example by deposing the leader that is to crash.
             enter(Phase::Preparing, ready_by_ - world_.now);
-            return has_reached_goal() ? start_measuring() : restore_links();
+            if (has_reached_goal()) {
+                start_measuring();
+            } else {
+                restore_links();
+            }
+            return;
         default:
             if (!plan_->measure.until || has_reached_goal()) outcome_.value = measured_value();
             phase_ = Phase::Over;
@@ -132,8 +142,10 @@ void Trial::cut_replies() {
     const auto leader = sim::current_leader(world_);
     for (const sim::Server& server : world_.servers) {
         const raft::NodeId node = server.node.id;
-        if (leader && node != *leader && !world_.network.link(node, *leader).cut)
-            apply(cuts_.emplace_back(sim::Cut{node, *leader, false}));
+        if (!leader || node == *leader || world_.network.link(node, *leader).cut) continue;
+        const sim::Cut cut{.from = node, .to = *leader, .both = false};
+        cuts_.push_back(cut);
+        apply(cut);
     }
 }
 
@@ -157,8 +169,9 @@ void Trial::start_measuring() {
         if (uptime == 0 || !plan_->running.contains(server.node.id)) continue;
         Machine machine{server.node.id, sim::Random(random_.next()), true, world_.now};
         // A machine is as likely to be down at the start as later, so that a short trial is not biased.
-        if (random_fraction(machine.random) * (uptime + static_cast<double>(settings[Setting::Downtime])) <= uptime)
-            schedule_change(machine);
+        const double cycle = uptime + static_cast<double>(settings[Setting::Downtime]);
+        const bool starts_up = random_fraction(machine.random) * cycle <= uptime;
+        if (starts_up) schedule_change(machine); // otherwise it crashes at once
         machines_.push_back(machine);
     }
     while (next_input_ < plan_->first_crashes)
@@ -184,7 +197,8 @@ Amount Trial::measured_value() {
 
 sim::Listener Trial::listener() {
     const bool needs_events = observer_.records || observer_.counter.is_listening();
-    return (needs_events ? sim::Listener(observer_, raft::TraceLevel::Events) : sim::Listener()).with(&step_checks_);
+    if (!needs_events) return sim::Listener().with(&step_checks_);
+    return sim::Listener(observer_, raft::TraceLevel::Events).with(&step_checks_);
 }
 
 sim::Time Trial::next_input_time() const {
@@ -202,8 +216,9 @@ void Trial::advance() {
     const bool adds_time = begin_ && plan_->measure.kind == Measure::Kind::TimeWhile;
     const bool has_condition = !begin_ || adds_time || plan_->measure.until;
     const sim::Time input_time = next_input_time();
-    const sim::Time next =
-        std::min({phase_end_, input_time, std::max(sim::next_due(world_), world_.now + (has_condition ? 0 : kStride))});
+    const sim::Time min_stride = has_condition ? 0 : kStride;
+    const sim::Time stride_end = std::max(sim::next_due(world_), world_.now + min_stride);
+    const sim::Time next = std::min({phase_end_, input_time, stride_end});
     if (adds_time && holds(plan_->measure.condition)) time_held_ += next - world_.now;
     sim::advance(world_, next, listener());
     if (next == input_time) apply_due_inputs();
@@ -225,7 +240,11 @@ void Trial::apply_due_inputs() {
     if (begin_) apply_from(plan_->inputs, next_input_, *begin_);
     for (Machine& machine : machines_) {
         if (machine.changes_at > world_.now) continue;
-        apply(machine.is_up ? sim::Input(sim::Kill{machine.node}) : sim::Restart{machine.node});
+        if (machine.is_up) {
+            apply(sim::Kill{machine.node});
+        } else {
+            apply(sim::Restart{machine.node});
+        }
         machine.is_up = !machine.is_up;
         schedule_change(machine);
     }
@@ -241,6 +260,7 @@ void Trial::schedule_change(Machine& machine) const {
 
 // --- The client of Measure::Kind::Requests ---
 
+// The duration is divided into kProbes equal parts, with a probe in the middle of each.
 sim::Time Trial::next_probe_time() const {
     if (!begin_ || plan_->measure.kind != Measure::Kind::Requests || probes_ == kProbes) return sim::kNever;
     return *begin_ + plan_->settings[Setting::Duration] * (2 * probes_ + 1) / (sim::Time{2} * kProbes);
@@ -256,6 +276,7 @@ void Trial::probe() {
     ++open_probes_;
 }
 
+// Counts the open probes as good if the client's request was answered within the deadline.
 void Trial::settle_probes() {
     const int probes = std::exchange(open_probes_, 0);
     if (probes == 0) return;

@@ -40,12 +40,18 @@ class Trial {
     // Plays about this many events. Returns whether the trial is over. The outcome does not depend on the slices.
     bool play(std::uint64_t max_events = kMaxTrialEvents);
 
-    // Both require that the trial is over, and the second that it records.
+    // These two require that the trial is over. recording() also requires that the trial records.
     Outcome outcome() const { return outcome_; }
     Recording recording() const;
 
   private:
-    enum class Phase : std::uint8_t { Electing, Preparing, Offset, Measuring, Over };
+    enum class Phase : std::uint8_t {
+        Electing,  // waits for the first leader
+        Preparing, // waits for Plan::begin
+        Offset,    // waits for a random part of the heartbeat interval
+        Measuring,
+        Over,
+    };
     // A node that crashes and restarts at random.
     struct Machine {
         raft::NodeId node = 0;
@@ -106,7 +112,7 @@ class Trial {
 
     sim::Time time_held_ = 0;
     int probes_ = 0;
-    int open_probes_ = 0; // those that share the fate of the client's current request
+    int open_probes_ = 0; // the probes whose result depends on the client's current request
     int good_probes_ = 0;
     sim::Range longest_wait_;
 };
