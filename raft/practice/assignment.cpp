@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "raft/core/join.h"
 #include "raft/explore/tables.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/attempt.h"
@@ -18,9 +19,8 @@ std::optional<file::Problem> unknown_case(const lesson::Task& task, const std::s
     for (std::size_t i = 0; i < task.cases.size(); ++i) {
         const std::vector<std::string_view> known = cases_of(std::get<lesson::QuestionKind>(task.what));
         if (std::ranges::count(known, task.cases[i]) > 0) continue;
-        std::string message = "is \"" + file::printable(task.cases[i]) + "\", expected one of ";
-        for (const std::string_view id : known)
-            message.append(id == known.front() ? "" : ", ").append(id);
+        const std::string message =
+            "is \"" + file::printable(task.cases[i]) + "\", expected one of " + raft::join(known, ", ");
         return file::Problem{location + ".cases[" + std::to_string(i) + ']', message};
     }
     return std::nullopt;
@@ -46,10 +46,12 @@ std::optional<std::string> defect_of(const Exercise& exercise, const lesson::Cha
 // source; nlohmann::json sorts the keys.
 std::string definition_of(nlohmann::json& chapter, std::size_t step, std::size_t first_step_of_world) {
     nlohmann::json& task = chapter["beats"][step]["task"];
-    std::string text = (first_step_of_world == 0 ? chapter : chapter["beats"][first_step_of_world])["world"].dump();
+    nlohmann::json& owner_of_world = first_step_of_world == 0 ? chapter : chapter["beats"][first_step_of_world];
+    std::string text = owner_of_world["world"].dump();
     for (const char* key : {"moves", "suspects", "wrong_line", "node", "messages"})
         text += task[key].dump();
-    return task["goals"].empty() ? text : text + task["goals"].back()["when"].dump();
+    if (!task["goals"].empty()) text += task["goals"].back()["when"].dump();
+    return text;
 }
 
 // Hand-ins store digests, so this must never change.
@@ -171,8 +173,9 @@ std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exerc
     const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
     if (kind == nullptr) return {};
     const std::vector<std::string>& cases = exercise.task.cases;
-    // The fingerprint of the shipped challenges changes when one is added, and a stored try must outlast that.
-    std::uint64_t seed = cases.empty() || assignment.is_homework ? hash_of_text(0, assignment.fingerprint) : restarts;
+    // The fingerprint of the shipped challenges changes when one is added, and a stored attempt must outlast that.
+    const bool is_practice_with_cases = !cases.empty() && !assignment.is_homework;
+    std::uint64_t seed = is_practice_with_cases ? restarts : hash_of_text(0, assignment.fingerprint);
     seed = hash_of_text(hash_of_text(seed, exercise.id), variant_name(assignment, student));
     return cases.empty() ? generate_quizzes(*kind, seed) : quizzes_of_cases(cases, seed);
 }

@@ -38,7 +38,7 @@ struct Assignment {
     lesson::Texts instructions = {};
     std::string source = {}; // see lesson::Lesson::source
 
-    // If not, editing the file by hand may change the fingerprint.
+    // Without a stored identity, editing the file may change the fingerprint.
     bool has_stored_identity() const { return !settings.id.empty() || !settings.fingerprint.empty(); }
 };
 
@@ -72,7 +72,8 @@ std::string variant_name(const Assignment& assignment, std::string_view student)
 
 // Returns the student's variant of an exercise; empty for a challenge.
 std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student);
-// The same after the student has started again this many times. Only a task with cases changes, and never in homework.
+// Returns the variant after the student has started again this many times. Only a task with cases changes, and never in
+// homework.
 std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
                              std::uint32_t restarts);
 

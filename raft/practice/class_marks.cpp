@@ -24,7 +24,7 @@ bool may_differ_only_in_title(const Assignment& assignment, const HandIn& hand_i
            std::ranges::all_of(hand_in.answers, is_known);
 }
 
-// The same for hand-ins with the same name and answers.
+// Returns a key that is equal for hand-ins with the same name and answers.
 std::string contents_of(const HandInRow& row) {
     return write_hand_in({normalized_student(row.hand_in.student), "", row.hand_in.answers, row.hand_in.digests});
 }
@@ -40,6 +40,7 @@ void for_each_group(std::vector<HandInRow>& rows, std::string (*key_of)(const Ha
         visit(group);
 }
 
+// Finds the duplicates and resubmissions among the rows of one student.
 void compare_own_rows(std::span<HandInRow* const> rows) {
     std::set<std::string> seen;
     for (HandInRow* row : rows) {
@@ -63,7 +64,8 @@ void flag_if_several_students(std::span<HandInRow* const> rows) {
     for (HandInRow* row : rows) {
         if (!row->other_file.empty()) continue;
         row->flags.insert(kFlag);
-        row->other_file = (is_of_another(row) ? first : **other).place();
+        const HandInRow& counterpart = is_of_another(row) ? first : **other;
+        row->other_file = counterpart.place();
     }
 }
 
@@ -80,6 +82,7 @@ std::vector<HandInRow*> rows_to_keep(std::vector<HandInRow>& rows) {
         kept.push_back(&row);
         students.insert(row.identity());
     }
+    // A student who has no row yet keeps one optional row, preferably that of a file.
     for (const bool is_folder : {false, true}) {
         for (HandInRow& row : rows) {
             if (row.is_folder == is_folder && is_optional(row) && students.insert(row.identity()).second)
@@ -109,10 +112,12 @@ const Answer& HandInRow::answer_to(const Exercise& exercise) const {
 void add_rows(const HandInRow& origin, std::string_view text, std::vector<HandInRow>& rows) {
     const std::vector<std::optional<HandIn>> hand_ins = read_hand_ins(text);
     for (const std::optional<HandIn>& hand_in : hand_ins) {
-        rows.emplace_back(origin).status = hand_in ? HandInStatus::Marked : HandInStatus::Damaged;
-        if (hand_in) rows.back().hand_in = *hand_in;
+        HandInRow& row = rows.emplace_back(origin);
+        row.status = hand_in ? HandInStatus::Marked : HandInStatus::Damaged;
+        if (hand_in) row.hand_in = *hand_in;
     }
     if (!hand_ins.empty()) return;
+    // The first bytes of zip, RAR, 7z, gzip and PDF files.
     constexpr std::array kSignatures{"PK\3\4", "Rar!\x1A", "7z\xBC\xAF", "\x1F\x8B", "%PDF"};
     const bool is_archive =
         std::ranges::any_of(kSignatures, [&](const char* start) { return text.starts_with(start); });
@@ -154,7 +159,9 @@ bool has_other_name(const HandInRow& row) {
     if (typed == email || email.starts_with(typed + '@')) return false;
     if (!account.name.empty() && names_agree(row.hand_in.student, account.name)) return false;
     if (!has_digit(typed)) return !account.name.empty();
-    return account.number.empty() ? has_digit(account.name) : !names_agree(typed, account.number);
+    // The student has typed a number. An account without one may have it in its name.
+    if (account.number.empty()) return has_digit(account.name);
+    return !names_agree(typed, account.number);
 }
 
 void compare_rows(std::vector<HandInRow>& rows) {

@@ -31,7 +31,7 @@ enum class HandInStatus : std::uint8_t {
     Damaged,
     Archive, // or a document, of a kind that is not read
     NoAnswers,
-    TaskChanged, // marked, except for a task that counts
+    TaskChanged, // a task that is worth points has changed; the others are marked
     Unreadable,
     TooLarge,
     Missing,    // the gradebook lists the student, but nothing was handed in
@@ -47,7 +47,7 @@ enum class HandInFlag : std::uint8_t {
     Alike,     // another account has handed in the same name and answers
     SameName,  // another account has handed in the same name, with other answers
     OtherName, // the typed name is not the account's
-    NotListed, // in the gradebook
+    NotListed, // the gradebook does not list the student
     SameTasks, // a foreign hand-in fits the tasks, so perhaps only the title was edited
 };
 // In the order of HandInFlag.
@@ -56,7 +56,7 @@ inline constexpr std::array<std::string_view, 5> kHandInFlagNames{"alike", "same
 
 struct HandInRow {
     std::string file = {};  // for display
-    std::string path = {};  // the same with the folders above what the teacher has chosen
+    std::string path = {};  // also has the folders above the one that the teacher has chosen
     std::size_t line = 0;   // from 1, for a response to a form
     bool is_folder = false; // the row only keeps a student with an empty folder from vanishing
     bool is_group = false;  // the platform lists several students for the file
@@ -71,7 +71,7 @@ struct HandInRow {
     bool has_hand_in() const { return !hand_in.student.empty(); }
     // The typed name, unless there is none or it is not the account's. It may be empty.
     const std::string& student() const;
-    // The same for all rows of one student; empty if the student is unknown.
+    // Returns a key that is equal for all rows of one student; it is empty if the student is unknown.
     std::string identity() const;
     const Answer& answer_to(const Exercise& exercise) const;
     bool needs_attention() const {
@@ -89,7 +89,7 @@ bool had_exercise(const Assignment& assignment, const HandIn& hand_in, const Exe
 // Marks the row's hand-in, if it has one, and replaces any earlier marks.
 void mark_row(const Assignment& assignment, HandInRow& row);
 
-// Returns false also if the account has nothing to compare the typed name or number with.
+// Returns whether the typed name or number contradicts the account. That is false if there is nothing to compare.
 bool has_other_name(const HandInRow& row);
 
 // Finds duplicates and copies among marked rows, removes an account's superfluous files, and sorts by student.

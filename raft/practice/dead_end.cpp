@@ -151,11 +151,12 @@ struct NeverHolds {
         return DeadEnd{.kind = DeadEnd::Kind::VoteIsCast, .node = node.id, .term = *term};
     }
 
-    // Requires that the condition holds.
+    // Proves that a node will always have the entry that the condition names. Requires that the condition holds now.
     Proof keeps_entry(const lesson::NodesAre& nodes) const {
-        if (!nodes.has_entry || nodes != lesson::NodesAre{.group = nodes.group, .has_entry = nodes.has_entry} ||
-            nodes.group.named.size() != 1 || !world.config.options.is_correct_raft() || !world.writes.empty())
-            return std::nullopt;
+        const bool asks_only_for_entry =
+            nodes.has_entry && nodes == lesson::NodesAre{.group = nodes.group, .has_entry = nodes.has_entry};
+        if (!asks_only_for_entry || nodes.group.named.size() != 1) return std::nullopt;
+        if (!world.config.options.is_correct_raft() || !world.writes.empty()) return std::nullopt;
         if (attempt.challenge().moves.changes) return std::nullopt; // "safe" assumes that the members stay
         const sim::EntryId entry{nodes.has_entry->index, nodes.has_entry->entry.term};
         const auto holder = std::ranges::find_if(
@@ -176,10 +177,9 @@ std::optional<DeadEnd> evident_dead_end(const Attempt& attempt) {
     const std::vector<lesson::Challenge::Goal>& goals = attempt.challenge().goals;
     if (attempt.is_solved()) return std::nullopt;
     if (!goals.empty()) return std::visit(NeverHolds{attempt, goals.back().condition}, goals.back().condition);
-    // Committing too early breaks nothing unless an entry is lost.
-    return attempt.world().config.options.mistakes.empty() && are_entries_final(attempt)
-               ? Proof(DeadEnd{DeadEnd::Kind::EntriesAreFinal})
-               : std::nullopt;
+    // The challenge asks for a violation. Committing too early breaks nothing unless an entry is lost.
+    if (!attempt.world().config.options.mistakes.empty() || !are_entries_final(attempt)) return std::nullopt;
+    return DeadEnd{DeadEnd::Kind::EntriesAreFinal};
 }
 
 std::optional<explore::Request> dead_end_request(const Attempt& attempt) {
@@ -189,8 +189,10 @@ std::optional<explore::Request> dead_end_request(const Attempt& attempt) {
     request.allowed.duplicates = true;
     request.log = request.terms = 0; // the explorer raises them to those of the start
     if (!request.allowed.timeouts) return request;
-    request.terms = request.goal ? max_useful_term(attempt, *request.goal) : std::nullopt;
-    return request.terms ? std::optional(std::move(request)) : std::nullopt;
+    if (!request.goal) return std::nullopt;
+    request.terms = max_useful_term(attempt, *request.goal);
+    if (!request.terms) return std::nullopt;
+    return request;
 }
 
 RAFTARIUM_ABI_END

@@ -21,6 +21,7 @@ constexpr std::size_t kChecksumDigits = 6;
 constexpr std::size_t kMaxLineBytes = std::size_t{1} << 20U;
 
 std::string checksum_of(std::string_view json) {
+    // The leading 1, which is then removed, pads the number with zeros.
     return std::to_string(1'000'000 + hash_of_text(0, json) % 1'000'000).substr(1);
 }
 
@@ -28,7 +29,9 @@ std::string checksum_of(std::string_view json) {
 
 // Appends the character if it may be part of a hand-in.
 void append_cleaned(std::string& text, char32_t code) {
-    const char c = code >= U'‐' && code <= U'–' ? '-' : code == U'。' ? '.' : file::to_ascii(code);
+    char c = file::to_ascii(code);
+    if (code >= U'‐' && code <= U'–') c = '-'; // the typographic hyphens and dashes
+    if (code == U'。') c = '.';
     const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     if (is_letter || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == ':' || c == '.') text += c;
     if (code == U'—') text += "--"; // undoes autocorrection
@@ -41,7 +44,7 @@ raft::Character next_character(std::string_view text) {
         const std::size_t end = text.find_first_of("<>", 1);
         if (end == std::string_view::npos || text[end] == '<') return {' ', 1};
         const std::string_view tag = text.substr(0, end + 1);
-        if (tag.find("answers:") != std::string_view::npos) return {' ', 1};
+        if (tag.find("answers:") != std::string_view::npos) return {' ', 1}; // a hand-in in angle brackets
         return {tag == "<w:noBreakHyphen/>" ? U'-' : U' ', tag.size()};
     }
     if (const raft::Character entity = file::first_entity(text); entity.bytes > 0) return entity;
@@ -75,7 +78,8 @@ std::vector<std::string_view> payloads_in(std::string_view text) {
         const std::string_view after = text.substr(colon + 1);
         if (!before.ends_with(kMarker)) {
             if (!after.starts_with(kVersion)) continue;
-            std::string marker = file::normalize_name(before.substr(colon - std::min(colon, 2 * kMarker.size())));
+            const std::size_t start = colon - std::min(colon, 2 * kMarker.size()); // allows for added hyphens
+            std::string marker = file::normalize_name(before.substr(start));
             std::erase(marker, '-');
             if (!marker.ends_with("raftariumanswers:")) continue;
         }
@@ -89,7 +93,7 @@ std::vector<std::string_view> payloads_in(std::string_view text) {
 // The final dot may be lost, so the checksum decides where the JSON ends.
 std::optional<std::string> checked_json(std::string base64) {
     base64.resize(std::min(base64.size(), kMaxLineBytes));
-    base64.append(4 - base64.size() % 4, 'A');
+    base64.append(4 - base64.size() % 4, 'A'); // completes the last group with zero bits
     const std::string bytes = file::decode_base64url(base64).value_or("");
     // Only the name can have a brace before the last one.
     std::size_t end = bytes.find('}', kChecksumDigits);
@@ -123,6 +127,7 @@ std::optional<HandIn> read_payload(std::string_view payload) {
     HandIn hand_in{fields["student"].text("a name"), fields["assignment"].text("a fingerprint"), {}};
     for (std::size_t i = 0; i < fields["answers"].list("a list").size(); ++i) {
         const Answer words = texts_in(fields["answers"].element(i));
+        // The first word is the id of the exercise.
         if (!words.empty()) hand_in.answers[words.front()].assign(words.begin() + 1, words.end());
     }
     if (fields["tasks"].present()) hand_in.digests = texts_in(fields["tasks"]);

@@ -27,8 +27,8 @@ std::optional<Quiz> possible_quiz(Logs logs, std::optional<Obstacle> known = {})
     const auto appends_nothing = [](const Leadership& leadership) {
         return last_position(leadership.log).term != leadership.term;
     };
-    if (possibility.run ? std::ranges::any_of(possibility.run->leaderships, appends_nothing) : !possibility.obstacle)
-        return std::nullopt;
+    if (!possibility.run && !possibility.obstacle) return std::nullopt; // the search gave up
+    if (possibility.run && std::ranges::any_of(possibility.run->leaderships, appends_nothing)) return std::nullopt;
     return Quiz{.kind = Quiz::Kind::Possible,
                 .choices = {"yes", "no"},
                 .correct = possibility.run ? "yes" : "no",
@@ -58,6 +58,7 @@ Logs electable_logs(const Logs& logs) {
     return electable;
 }
 
+// Returns whether no node with a longest log can be elected.
 bool has_longest_loser(const Logs& logs) {
     return longest(electable_logs(logs)) < longest(logs);
 }
@@ -77,7 +78,8 @@ bool majority_stores(const Logs& logs, Index index) {
     });
 }
 
-// The safe entries must be those that all nodes have that are electable now, so that one leader can lose any other.
+// Accepts only logs in which the safe entries are exactly those that all electable nodes share. A single election is
+// then enough to lose any other entry.
 std::optional<Quiz> safe_quiz(const Logs& logs, const Wanted& wanted) {
     const Logs electable = electable_logs(logs);
     Index shared = kMaxLogLength;
@@ -110,7 +112,9 @@ Logs reachable_logs(Draws& draws, std::size_t nodes) {
     const Term last_term = draws.between(3, 5);
     for (Term term = 1; term <= last_term; ++term) {
         Terms& log = logs[draws.node_of(electable_nodes(logs))].terms;
-        log.resize(std::min(kMaxLogLength, log.size() + draws.between(1, term == 1 ? 3 : 2)), term);
+        const std::size_t new_entries = draws.between(1, term == 1 ? 3 : 2);
+        log.resize(std::min(kMaxLogLength, log.size() + new_entries), term);
+        // The leader reaches each node with a probability of `reach` in 4. The first leader reaches all.
         const std::size_t reach = term == 1 ? 4 : draws.below(4);
         for (LogRow& row : logs) {
             const std::size_t length = draws.below(2) == 0 ? log.size() : draws.between(1, log.size());
@@ -199,7 +203,8 @@ std::optional<Quiz> figure_8(Draws& draws, const Wanted& wanted) {
 
 std::optional<Quiz> short_log(Draws& draws, const Wanted& wanted) {
     return repair_quiz(draws, wanted, [&](auto leader, auto follower) {
-        return !leader.empty() && follower.size() <= leader.size() && follower.empty() != wanted.has_trap;
+        const bool has_conflicting_entries = !follower.empty();
+        return !leader.empty() && follower.size() <= leader.size() && has_conflicting_entries == wanted.has_trap;
     });
 }
 

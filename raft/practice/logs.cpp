@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/core/join.h"
 #include "raft/core/utf8.h"
 #include "raft/practice/typed/cells.h"
 #include "raft/practice/typed/rows.h"
@@ -20,7 +21,9 @@ std::string label_text(const detail::TypedRow& row) {
     while (size < std::min(text.size(), kMaxBytes))
         size += raft::first_character(std::string_view(text).substr(size)).bytes;
     const bool is_number = row.label.size() == 1 && row.label[0].is(detail::Token::Kind::Number);
-    return is_number || (row.is_list_item && size == 1) ? '(' + text.substr(0, size) + ')' : text.substr(0, size);
+    const bool needs_parentheses = is_number || (row.is_list_item && size == 1);
+    const std::string shortened = text.substr(0, size);
+    return needs_parentheses ? '(' + shortened + ')' : shortened;
 }
 
 // Numbers the labels that several rows have: "follower 1", "follower 2".
@@ -84,29 +87,31 @@ std::string label_of(NodeId node, const Labels& labels) {
 }
 
 std::string write_terms(const Terms& terms) {
-    std::string text;
-    for (const Term term : terms)
-        text += (text.empty() ? "" : " ") + std::to_string(term);
-    return text.empty() ? "-" : text;
+    if (terms.empty()) return "-";
+    return raft::join(terms, " ", [](Term term) { return std::to_string(term); });
 }
 
 std::string write_logs(const Logs& logs) {
-    std::string text;
-    for (const LogRow& row : logs) {
-        text += (text.empty() ? "" : "\n") + write_terms(row.terms);
-        if (row.current_term) text += " @" + std::to_string(*row.current_term);
-    }
+    std::string text = raft::join(logs, "\n", [](const LogRow& row) {
+        std::string line = write_terms(row.terms);
+        if (row.current_term) line += " @" + std::to_string(*row.current_term);
+        return line;
+    });
+    // A first log such as "1 2 3 4 5" needs a label, or it could be read as the indexes of the columns.
     const bool may_look_like_indexes = logs.size() > 1 && logs.front().terms.size() >= detail::kUnlikelyLength;
-    return may_look_like_indexes && std::holds_alternative<LogsProblem>(parse_logs(text)) ? "A: " + text : text;
+    if (may_look_like_indexes && std::holds_alternative<LogsProblem>(parse_logs(text))) return "A: " + text;
+    return text;
 }
 
 std::string write_labelled_logs(const Logs& logs, const Labels& labels) {
-    std::string text;
+    std::vector<std::string> lines(logs.size());
     for (NodeId node = 0; node < logs.size(); ++node)
-        text += (node == 0 ? "" : "\n") + label_of(node, labels) + ": " + write_logs({logs[node]});
+        lines[node] = label_of(node, labels) + ": " + write_logs({logs[node]});
+    std::string text = raft::join(lines, "\n");
     const auto read = parse_logs(text);
     const bool is_read_back = std::holds_alternative<Logs>(read) && std::get<Logs>(read) == logs;
-    return is_read_back || labels.empty() ? text : write_labelled_logs(logs, {});
+    if (is_read_back || labels.empty()) return text;
+    return write_labelled_logs(logs, {});
 }
 
 Terms terms_of(const raft::Log& log) {

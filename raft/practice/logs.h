@@ -67,7 +67,7 @@ std::variant<Logs, LogsProblem> parse_logs(std::string_view text);
 
 // One line for each log; parse_logs reads it back.
 std::string write_logs(const Logs& logs);
-// The same with labels. It writes letters instead if parse_logs would misread a label.
+// Writes each log after its label. It uses letters instead if parse_logs would misread a label.
 std::string write_labelled_logs(const Logs& logs, const Labels& labels);
 
 // Returns the node's letter if it has no label.

@@ -19,6 +19,8 @@ constexpr NodeId kReceiver = 2; // the student, as a follower
 constexpr NodeSet kEveryNode = NodeSet::first(5);
 constexpr NodeSet kFollowers = kEveryNode.without({kLeader});
 constexpr NodeSet kSenders = kEveryNode.without({kReceiver});
+constexpr std::size_t kLongestLog = 6; // that reachable_logs() returns
+constexpr std::size_t kAllEntries = 0; // as the limit of entries in a message
 
 sim::Config in_manual_mode(sim::Config config) {
     config.time_mode = sim::TimeMode::Manual;
@@ -52,13 +54,16 @@ class Script {
         return player_.message_count() - 1;
     }
 
+    // Delivers the leader's next AppendEntries to the follower. The reply stays in flight.
     MessageNumber reply_of(NodeId follower, NodeId leader = kLeader) { return deliver(send(leader, follower)); }
 
     // Requires a node that can win.
     void elect(NodeId id, Index timeouts = 1) {
         play(MoveKind::FireTimer, id, timeouts);
         for (NodeId voter = 0; node(id).role != raft::Role::Leader; ++voter) {
-            if (voter != id && node(id).configuration.contains(voter)) deliver(deliver(newest_for(voter)));
+            if (voter == id || !node(id).configuration.contains(voter)) continue;
+            const MessageNumber reply = deliver(newest_for(voter));
+            deliver(reply);
         }
     }
 
@@ -116,7 +121,7 @@ struct Peers {
     const Terms& other() const { return logs[sender].terms; }
     Index shared() const { return common_prefix_length(own(), other()); }
     bool is_up_to_date(NodeId node) const { return gets_vote(logs[node].terms, own()); }
-    bool can_lead() const { return other().size() <= 5 && is_majority(logs, voters_of(logs, sender)); }
+    bool can_lead() const { return other().size() < kLongestLog && is_majority(logs, voters_of(logs, sender)); }
 
     Logs logs;
     NodeId sender;
@@ -168,10 +173,11 @@ std::optional<Quiz> rejection_quiz(Draws& draws, const Wanted& wanted, Quiz::Kin
         return std::nullopt;
     Script script(cluster_with(logs));
     script.elect(kLeader);
-    script.play(MoveKind::Write, kLeader, own.size() < 6 ? draws.below(2) : 0);
+    if (own.size() < kLongestLog) script.play(MoveKind::Write, kLeader, draws.below(2));
     while (script.node(kLeader).next_index[follower] > rejected + 1)
         script.deliver(script.reply_of(follower));
     if (script.node(kLeader).next_index[follower] != rejected + 1) return std::nullopt;
+    // Two timeouts put the follower into a later term, so that the leader steps down.
     if (wanted.answer == "no") script.play(MoveKind::FireTimer, follower, 2);
     return script.ask(kind, script.reply_of(follower), wanted);
 }
@@ -208,9 +214,11 @@ std::optional<Quiz> commit_quiz(Draws& draws, const Wanted& wanted, Script& scri
     const auto first = static_cast<std::size_t>(script.node(kLeader).log.last_index());
     const NodeId late = draws.node_of(kFollowers);
     std::array<Index, kEveryNode.size()> stored{};
-    for (NodeId id = 1; id < stored.size(); ++id)
-        stored[id] = id != late && draws.below(3) == 0 ? first : draws.between(first, last);
-    // One stays silent: an entry that every node stores could be committed whatever its term (§5.4.2).
+    for (NodeId id = 1; id < stored.size(); ++id) {
+        const bool gets_nothing_new = id != late && draws.below(3) == 0;
+        stored[id] = gets_nothing_new ? first : draws.between(first, last);
+    }
+    // One follower stays silent: an entry that every node stores could be committed whatever its term (§5.4.2).
     stored[draws.node_of(kFollowers.without({late}))] = 0;
     MessageNumber reply = 0;
     for (Index length = first; length <= last; ++length) {
@@ -240,6 +248,7 @@ std::optional<Quiz> change_quiz(Draws& draws, const Wanted& wanted, NodeSet old_
     const raft::Node& leader = script.node(kLeader);
     const Index entry = leader.configuration_index;
     NodeSet waiting = change.members.union_with(leader.configuration.old_members).without({kLeader});
+    // Two of the copies are those of the leader and of the follower whose reply the question is about.
     for (std::size_t copies = draws.between(min_copies, min_copies + 1); copies > 2; --copies) {
         const NodeId follower = draws.node_of(waiting);
         waiting.remove(follower);
@@ -269,8 +278,13 @@ std::optional<Quiz> vote_once(Draws& draws, const Wanted& wanted) {
     if (!peers.is_up_to_date(peers.sender) || !peers.is_up_to_date(peers.third)) return std::nullopt;
     Script script(cluster_with(peers.logs));
     const bool is_repeated = wanted.is_yes() && wanted.has_trap;
-    const MessageNumber request = script.send(peers.sender, kReceiver, wanted.is_yes() && !is_repeated ? 2 : 1);
-    script.deliver(is_repeated ? request : script.send(peers.third, kReceiver), is_repeated);
+    const bool is_in_later_term = wanted.is_yes() && !is_repeated;
+    const MessageNumber request = script.send(peers.sender, kReceiver, is_in_later_term ? 2 : 1);
+    if (is_repeated) {
+        script.deliver(request, /*keeps_copy=*/true);
+    } else {
+        script.deliver(script.send(peers.third, kReceiver));
+    }
     return script.ask(Quiz::Kind::Vote, request, wanted);
 }
 
@@ -282,7 +296,9 @@ std::optional<Quiz> vote_length(Draws& draws, const Wanted& wanted) {
 // The lengths alone would give the wrong answer.
 std::optional<Quiz> vote_last_term(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
-    return (peers.other().size() < peers.own().size()) == wanted.is_yes() ? vote_by_logs(peers, wanted) : std::nullopt;
+    const bool is_shorter = peers.other().size() < peers.own().size();
+    if (is_shorter != wanted.is_yes()) return std::nullopt;
+    return vote_by_logs(peers, wanted);
 }
 
 // --- AppendEntries ---
@@ -290,7 +306,7 @@ std::optional<Quiz> vote_last_term(Draws& draws, const Wanted& wanted) {
 std::optional<Quiz> append_term(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     if (!peers.can_lead() || peers.own() != peers.other()) return std::nullopt;
-    Script script = led_by_sender(peers, 0, draws.between(1, 2));
+    Script script = led_by_sender(peers, kAllEntries, draws.between(1, 2));
     script.deliver(script.send(peers.third, kReceiver, draws.between(1, 2)));
     return script.ask(Quiz::Kind::Accept, script.send(peers.sender, kReceiver), wanted);
 }
@@ -298,16 +314,17 @@ std::optional<Quiz> append_term(Draws& draws, const Wanted& wanted) {
 std::optional<Quiz> append_gap(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     if (!peers.can_lead() || peers.shared() < peers.own().size()) return std::nullopt;
-    Script script = led_by_sender(peers, 0);
-    return script.ask(Quiz::Kind::Accept, probe_at(script, peers, wanted.is_yes() ? peers.shared() : kMaxEntries),
-                      wanted);
+    Script script = led_by_sender(peers, kAllEntries);
+    const Index max_previous = wanted.is_yes() ? peers.shared() : kMaxEntries;
+    return script.ask(Quiz::Kind::Accept, probe_at(script, peers, max_previous), wanted);
 }
 
 std::optional<Quiz> append_match(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     if (!peers.can_lead() || !has_conflict(peers.own(), peers.other())) return std::nullopt;
     Script script = led_by_sender(peers, 2);
-    return script.ask(Quiz::Kind::Accept, probe_at(script, peers, peers.shared() + (wanted.is_yes() ? 0 : 1)), wanted);
+    const Index previous = wanted.is_yes() ? peers.shared() : peers.shared() + 1;
+    return script.ask(Quiz::Kind::Accept, probe_at(script, peers, previous), wanted);
 }
 
 // A message that fails the consistency check removes nothing.
@@ -317,7 +334,8 @@ std::optional<Quiz> remove_conflict(Draws& draws, const Wanted& wanted) {
     if (!peers.can_lead() || !has_conflict(peers.own(), peers.other())) return std::nullopt;
     if (!is_rejected && peers.shared() + 1 != wanted.number()) return std::nullopt;
     Script script = led_by_sender(peers, 2);
-    return script.ask(Quiz::Kind::Truncate, probe_at(script, peers, peers.shared() + (is_rejected ? 1 : 0)), wanted);
+    const Index previous = is_rejected ? peers.shared() + 1 : peers.shared();
+    return script.ask(Quiz::Kind::Truncate, probe_at(script, peers, previous), wanted);
 }
 
 // The message begins with entries that the student has.
@@ -329,14 +347,15 @@ std::optional<Quiz> remove_overlap(Draws& draws, const Wanted& wanted) {
     if (conflicts && shared + 1 != wanted.number()) return std::nullopt;
     const Index previous = draws.between(1, static_cast<std::size_t>(shared) - 1);
     const Index last = conflicts ? peers.other().size() + 1 : shared;
-    return ask_about_slice(Quiz::Kind::Truncate, led_by_sender(peers, 0), peers, previous, last);
+    return ask_about_slice(Quiz::Kind::Truncate, led_by_sender(peers, kAllEntries), peers, previous, last);
 }
 
 // The message ends before the student's log does. It conflicts, or later messages have overtaken it.
 std::optional<Quiz> remove_late(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const Index end = peers.shared() + 1;
-    const bool is_late = wanted.has_trap || wanted.number() == 6; // no log is longer, so none shrinks to that length
+    // No conflict can shorten a log to the greatest length, so that answer needs a late message.
+    const bool is_late = wanted.has_trap || wanted.number() == kLongestLog;
     const bool fits = is_late ? peers.other().size() + 1 == wanted.number() && end < wanted.number()
                               : end == wanted.number() && end < peers.own().size();
     if (!fits || !peers.can_lead()) return std::nullopt;
@@ -353,7 +372,7 @@ std::optional<Quiz> follow_commit(Draws& draws, const Wanted& wanted) {
     const Index limit = (wanted.has_trap ? peers.shared() : peers.other().size()) + 1;
     if (!peers.can_lead() || (!is_rejected && limit != wanted.number())) return std::nullopt;
     if ((is_rejected || wanted.has_trap) && peers.shared() == peers.other().size()) return std::nullopt;
-    Script script = led_by_sender(peers, wanted.has_trap ? 1 : 0);
+    Script script = led_by_sender(peers, wanted.has_trap ? 1 : kAllEntries);
     script.replicate(kSenders.without({peers.third}), peers.sender);
     if (!wanted.has_trap) script.play(MoveKind::Write, peers.sender);
     return script.ask(Quiz::Kind::Commit, probe_at(script, peers, is_rejected ? kMaxEntries : peers.shared()), wanted);
@@ -364,7 +383,7 @@ std::optional<Quiz> follow_heartbeat(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const Index shared = peers.shared();
     if (shared != wanted.number() || shared == peers.own().size() || !peers.can_lead()) return std::nullopt;
-    Script script = led_by_sender(peers, 0);
+    Script script = led_by_sender(peers, kAllEntries);
     script.replicate(kSenders.without({peers.third}), peers.sender);
     return ask_about_slice(Quiz::Kind::Commit, script, peers, wanted.has_trap ? shared - 1 : shared, shared);
 }
@@ -390,21 +409,22 @@ std::optional<Quiz> retry_or_step_down(Draws& draws, const Wanted& wanted) {
 // --- A leader commits ---
 
 std::optional<Quiz> commit_majority(Draws& draws, const Wanted& wanted) {
-    Script script =
-        led_by_student(draws, agreeing_cluster(draws, draws.below(std::min<std::size_t>(wanted.number(), 3))));
+    const std::size_t length = draws.below(std::min<std::size_t>(wanted.number(), 3));
+    Script script = led_by_student(draws, agreeing_cluster(draws, length));
     return commit_quiz(draws, wanted, script, draws.between(5, 6));
 }
 
 // A majority stores uncommitted entries of an earlier term. In the trap, it stores none of the leader's term.
 std::optional<Quiz> commit_old_term(Draws& draws, const Wanted& wanted) {
     const std::size_t committed = wanted.has_trap ? wanted.number() : draws.between(1, wanted.number() - 2);
-    const std::size_t old = committed + (committed < 4 ? draws.between(1, 2) : 1);
+    const std::size_t last_of_old_term = committed + (committed < 4 ? draws.between(1, 2) : 1);
     Script script = led_by_student(draws, agreeing_cluster(draws, committed - 1));
-    script.play(MoveKind::Write, kLeader, old - committed);
+    script.play(MoveKind::Write, kLeader, last_of_old_term - committed);
     for (NodeId follower = 1; kFollowers.contains(follower); ++follower)
         script.reply_of(follower);
     elect_again(script);
-    std::optional<Quiz> quiz = commit_quiz(draws, wanted, script, std::max<std::size_t>(old + 1, 6));
+    std::optional<Quiz> quiz =
+        commit_quiz(draws, wanted, script, std::max<std::size_t>(last_of_old_term + 1, kLongestLog));
     return quiz && quiz->node.commit_index == committed ? quiz : std::nullopt;
 }
 

@@ -122,7 +122,11 @@ class LogTree {
             if (child == logs_.size()) {
                 logs_.push_back({prefix, log});
                 const auto known = std::ranges::find(known_terms_, term, &VisibleTerm::term);
-                known == known_terms_.end() ? known_terms_.push_back({term, log, child}) : void(known->log = child);
+                if (known == known_terms_.end()) {
+                    known_terms_.push_back({term, log, child});
+                } else {
+                    known->log = child;
+                }
             }
             log = child;
         }
@@ -157,7 +161,8 @@ class LeaderSearch {
     Result run() {
         State start{.extra_leaders = extra_leaders_};
         start.logs.fill(LogSet(0));
-        return visit(start) ? Result::Found : effort_left_ == 0 ? Result::GaveUp : Result::Impossible;
+        if (visit(start)) return Result::Found;
+        return effort_left_ == 0 ? Result::GaveUp : Result::Impossible;
     }
 
     // The number of terms with entries for which some sequence has a leader.
@@ -292,9 +297,9 @@ class LeaderSearch {
     bool try_leader(const State& state, Step step) {
         if (!state.logs[step.leader].contains(step.elected_with) || !reaches(step.leader, step.term)) return false;
         State after = state;
-        const auto dated = state.ends_before.find(step.elected_with);
-        step.voting_logs =
-            dated == state.ends_before.end() ? tree_[step.elected_with].voters : tree_.ending_before(dated->second);
+        const auto term_limit = state.ends_before.find(step.elected_with);
+        step.voting_logs = term_limit == state.ends_before.end() ? tree_[step.elected_with].voters
+                                                                 : tree_.ending_before(term_limit->second);
         if (limits_hidden_terms_ && step.log >= tree_.visible_count()) {
             after.ends_before.erase(step.log);
             if (state.next_known < tree_.known_terms().size())
@@ -376,7 +381,11 @@ Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTr
     raft::NodeSet refusers;
     for (NodeId node = 0; node < logs.size(); ++node) {
         const Terms earlier(logs[node].terms.begin(), std::ranges::lower_bound(logs[node].terms, known.term));
-        (gets_vote(elected_with, earlier) ? voters : refusers).insert(node);
+        if (gets_vote(elected_with, earlier)) {
+            voters.insert(node);
+        } else {
+            refusers.insert(node);
+        }
     }
     return {.kind = Obstacle::Kind::NoElection,
             .node = static_cast<NodeId>(std::ranges::find_if(logs, has_term) - logs.begin()),
@@ -425,7 +434,7 @@ Possibility possibility_of(const Logs& logs, std::size_t effort) {
     Possibility possibility = detail::possibility_for_quiz(logs, effort);
     if (possibility.is_possible().has_value()) return possibility;
     const LogTree tree(logs);
-    LeaderSearch search(logs, tree, LeaderSearch::kUnlimited, effort / 3, true);
+    LeaderSearch search(logs, tree, LeaderSearch::kUnlimited, effort / 3, /*limits_hidden_terms=*/true);
     if (search.run() == LeaderSearch::Result::Impossible)
         possibility.obstacle = obstacle_of_elections(logs, tree, search.elected_count());
     return possibility;
@@ -437,17 +446,25 @@ Caveats caveats_of(const Logs& logs, const Possibility& possibility) {
         return LeaderSearch(other, LogTree(other), extra_leaders, kFullEffort / 30).run();
     };
     Caveats caveats{.needs_hidden_term = possibility.run && search(logs, 0) == LeaderSearch::Result::Impossible};
-    for (Logs more = logs; possibility.obstacle && !caveats.enough_nodes && more.size() < raft::kMaxNodes;) {
-        more.emplace_back();
-        if (search(more, 0) == LeaderSearch::Result::Found) caveats.enough_nodes = more.size();
+    if (possibility.obstacle) {
+        Logs more = logs;
+        while (!caveats.enough_nodes && more.size() < raft::kMaxNodes) {
+            more.emplace_back();
+            if (search(more, /*extra_leaders=*/0) == LeaderSearch::Result::Found) caveats.enough_nodes = more.size();
+        }
     }
-    for (NodeId node = 0; possibility.run && !caveats.old_leader && node < logs.size(); ++node) {
+    if (!possibility.run) return caveats;
+
+    // A node that still leads its current term can append an entry of that term.
+    for (NodeId node = 0; node < logs.size(); ++node) {
         if (logs[node].current_term.value_or(0) == 0 || logs[node].terms.size() == kMaxEntries) continue;
         Logs appended = logs;
         appended[node].terms.push_back(*logs[node].current_term);
-        if (!plain_obstacle(appended) && safe_entry_count(appended) < safe_entry_count(logs) &&
-            search(appended, 2) == LeaderSearch::Result::Found)
+        if (plain_obstacle(appended) || safe_entry_count(appended) >= safe_entry_count(logs)) continue;
+        if (search(appended, /*extra_leaders=*/2) == LeaderSearch::Result::Found) {
             caveats.old_leader = node;
+            break;
+        }
     }
     return caveats;
 }

@@ -60,6 +60,16 @@ constexpr auto kCases = std::to_array<QuestionCase>({
     {QuestionKind::Lead, "joint-change", detail::joint_change, kYesOrNo},
 });
 
+// Consecutive seeds go through the case's answers, first without the trap and then with it.
+detail::Wanted wanted_for(const QuestionCase& row, std::uint64_t seed) {
+    const char answer = row.answers[static_cast<std::size_t>(seed % row.answers.size())];
+    const std::uint64_t round = seed / row.answers.size();
+    const bool has_trap = round % 2 == 1;
+    if (answer == 'y') return {"yes", has_trap};
+    if (answer == 'n') return {"no", has_trap};
+    return {std::string(1, answer), has_trap};
+}
+
 bool is_guessable(const std::vector<Quiz>& quizzes) {
     return std::ranges::all_of(quizzes, [&](const Quiz& quiz) { return quiz.correct == quizzes.front().correct; }) ||
            std::ranges::all_of(quizzes, [](const Quiz& quiz) { return quiz.correct == quiz.choices.front(); });
@@ -78,11 +88,7 @@ std::vector<std::string_view> cases_of(QuestionKind kind) {
 Quiz quiz_of_case(std::string_view id, std::uint64_t seed) {
     assert(std::ranges::count(kCases, id, &QuestionCase::id) == 1);
     const QuestionCase& row = *std::ranges::find(kCases, id, &QuestionCase::id);
-    const char answer = row.answers[static_cast<std::size_t>(seed % row.answers.size())];
-    const detail::Wanted wanted{answer == 'y'   ? "yes"
-                                : answer == 'n' ? "no"
-                                                : std::string(1, answer),
-                                seed / row.answers.size() % 2 == 1};
+    const detail::Wanted wanted = wanted_for(row, seed);
     detail::Draws draws(seed);
     while (true) {
         std::optional<Quiz> quiz = row.generate(draws, wanted);

@@ -16,7 +16,8 @@ std::vector<std::string_view> cases_of(lesson::QuestionKind kind);
 // Requires the id of a case. Consecutive seeds go through its possible answers in turn.
 Quiz quiz_of_case(std::string_view id, std::uint64_t seed);
 
-// Returns one question for each id. Three or more never all have the same answer, nor all their first choice.
+// Returns one question for each id. If there are three or more, a student cannot get them all right by always giving
+// the same answer, or always the first choice.
 std::vector<Quiz> quizzes_of_cases(std::span<const std::string> ids, std::uint64_t seed);
 
 RAFTARIUM_ABI_END

@@ -41,6 +41,7 @@ void set_answer(Quiz& quiz, const raft::Effects& effects) {
         quiz.choices = numbers_up_to(std::max(value, max));
         quiz.correct = std::to_string(value);
     };
+    constexpr Index kOfferedLength = 6; // the choices for a length go at least this far
     const Index last = quiz.node.log.last_index();
     const auto* request = std::get_if<raft::AppendEntries>(&quiz.message.body);
     const auto removal =
@@ -50,7 +51,7 @@ void set_answer(Quiz& quiz, const raft::Effects& effects) {
         case QuizKind::Truncate: return number(removal == effects.events.end() ? 0 : removal->index, last);
         case QuizKind::Commit:
             return number(quiz.after.commit_index, std::max(last, request == nullptr ? 0 : request->leader_commit));
-        case QuizKind::Length: return number(quiz.after.log.last_index(), std::max<Index>(last, 6));
+        case QuizKind::Length: return number(quiz.after.log.last_index(), std::max<Index>(last, kOfferedLength));
         case QuizKind::Retry: return yes_if(quiz.retry.has_value());
         case QuizKind::RetryIndex: return number(retry.prev_log_index, last);
         case QuizKind::RetryTerm: return number(retry.prev_log_term, quiz.node.current_term);
@@ -233,7 +234,8 @@ std::optional<NodeId> holder_of_next_entry(const Logs& logs, const Terms& safe) 
         });
     };
     const auto holder = std::ranges::max_element(logs, {}, copies);
-    return copies(*holder) == 0 ? std::nullopt : std::optional(static_cast<NodeId>(holder - logs.begin()));
+    if (copies(*holder) == 0) return std::nullopt;
+    return static_cast<NodeId>(holder - logs.begin());
 }
 
 std::optional<PlayedRun> run_of(const Quiz& quiz) {
@@ -287,8 +289,9 @@ Quiz quiz_about(QuizKind kind, const raft::Node& node, const raft::Message& mess
     Quiz quiz{.kind = kind, .node = node, .message = message, .after = node};
     raft::Effects effects(raft::TraceLevel::Judgements);
     raft::step(quiz.after, raft::Received{message}, effects);
-    quiz.decision = history::decision_about(node, message, part_of(kind))
-                        .value_or(history::Decision{.event = {}, .judgement = effects.judgements.back()});
+    const std::optional<history::Decision> decision = history::decision_about(node, message, part_of(kind));
+    // If the step has no event, its last judgement explains it.
+    quiz.decision = decision.value_or(history::Decision{.event = {}, .judgement = effects.judgements.back()});
     quiz.reason = quiz.decision.judgement;
     if (quiz.is_about_rejection() && !effects.messages.empty())
         quiz.retry = std::get<raft::AppendEntries>(effects.messages.front().body);

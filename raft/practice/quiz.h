@@ -25,9 +25,9 @@ struct Quiz {
         Truncate, // the first index that it removes, or "0"
         Commit,   // its commit index afterwards
         Length,   // of its log afterwards
-        // The same, where `node` leads and `message` is an AppendEntriesReply. Commit may be about one too.
+        // In the following, `node` leads and `message` is an AppendEntriesReply. Commit may be about a reply too.
         Retry,        // whether it sends another AppendEntries: "yes" or "no"
-        RetryIndex,   // the prevLogIndex of that
+        RetryIndex,   // the prevLogIndex of that AppendEntries
         RetryTerm,    // its prevLogTerm
         RetryEntries, // its number of entries
         Read,         // whether it answers the waiting read: "yes" or "no"

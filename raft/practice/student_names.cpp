@@ -11,6 +11,7 @@ namespace practice {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
+// A range of capital letters.
 struct Capitals {
     char32_t first;
     char32_t last;
@@ -42,7 +43,10 @@ std::vector<std::string> words_of(std::string_view name) {
     std::vector<std::string> words(1);
     for (const char c : file::normalize_text(name)) {
         const bool separates = std::string_view(" ,.-_'()").find(c) != std::string_view::npos;
-        if (!words.back().empty() && (separates || is_digit(c) != is_digit(words.back().back()))) words.emplace_back();
+        if (!words.back().empty()) {
+            const char previous = words.back().back();
+            if (separates || is_digit(c) != is_digit(previous)) words.emplace_back();
+        }
         if (words.back() == "0") words.back().clear();
         if (!separates) words.back() += c;
     }
@@ -54,7 +58,8 @@ std::vector<std::string> words_of(std::string_view name) {
 bool has_words_of(const std::vector<std::string>& name, const std::vector<std::string>& other) {
     const bool is_joined = name.size() == 1 && other.size() > 1;
     return std::ranges::all_of(other, [&](const std::string& word) {
-        return is_joined ? name.front().find(word) != std::string::npos : std::ranges::count(name, word) > 0;
+        if (is_joined) return name.front().find(word) != std::string::npos;
+        return std::ranges::count(name, word) > 0;
     });
 }
 
@@ -66,7 +71,11 @@ std::string folded_name(std::string_view name) {
     for (std::string_view rest = normalized; !rest.empty();) {
         const raft::Character next = raft::first_character(rest);
         const char32_t code = folded(next.code);
-        code == U'ß' ? void(result += "ss") : raft::append_character(result, code);
+        if (code == U'ß') {
+            result += "ss";
+        } else {
+            raft::append_character(result, code);
+        }
         rest.remove_prefix(next.bytes);
     }
     return result;

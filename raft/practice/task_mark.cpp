@@ -12,41 +12,52 @@ namespace {
 using enum WrongAnswer::Kind;
 
 TaskMark with_outcome(TaskMark mark) {
-    mark.outcome = mark.score >= 1 ? TaskOutcome::Right : mark.score > 0 ? TaskOutcome::Partial : TaskOutcome::Wrong;
+    if (mark.score >= 1) {
+        mark.outcome = TaskOutcome::Right;
+    } else if (mark.score > 0) {
+        mark.outcome = TaskOutcome::Partial;
+    } else {
+        mark.outcome = TaskOutcome::Wrong;
+    }
     return mark;
 }
 
 TaskMark mark_challenge(const Exercise& exercise, const lesson::Challenge& challenge, const Answer& answer) {
     TaskMark mark;
     Attempt attempt(challenge, exercise.setup);
-    bool is_named = challenge.suspects.empty();
-    // Older hand-ins may go on after a stale read, which did not solve a challenge that starts with logs.
-    const bool may_go_on = challenge.goals.empty() && !exercise.setup.config.disks.empty() &&
-                           exercise.setup.config.options.mistakes.has(raft::MistakeInfo::NeedsReads);
+    bool has_named_mistake = challenge.suspects.empty();
+    // In earlier versions, a stale read did not solve a challenge that starts with logs. Their hand-ins may therefore
+    // have further moves after the challenge is solved.
+    const bool allows_extra_moves = challenge.goals.empty() && !exercise.setup.config.disks.empty() &&
+                                    exercise.setup.config.options.mistakes.has(raft::MistakeInfo::NeedsReads);
     const std::optional<std::size_t> line = read_line(challenge, answer.front());
     const bool is_line_right = line && challenge.is_wrong_line(*line);
     if (line && !is_line_right) mark.wrong.push_back({Line, static_cast<int>(*line)});
     for (const std::string& move : std::span(answer).subspan(line ? 1 : 0)) {
         const auto suspect = std::ranges::find(challenge.suspects, move, write_suspect);
-        if (attempt.is_solved() && suspect != challenge.suspects.end() && &move == &answer.back()) {
-            is_named = exercise.setup.config.options.mistakes.contains(*suspect);
-            if (!is_named) mark.wrong.push_back({Suspect, static_cast<int>(*suspect)});
-        } else if (!attempt.play(move) && !(may_go_on && attempt.is_solved())) {
+        const bool is_last = &move == &answer.back();
+        if (is_last && attempt.is_solved() && suspect != challenge.suspects.end()) {
+            has_named_mistake = exercise.setup.config.options.mistakes.contains(*suspect);
+            if (!has_named_mistake) mark.wrong.push_back({Suspect, static_cast<int>(*suspect)});
+        } else if (!attempt.play(move) && !(allows_extra_moves && attempt.is_solved())) {
             return {TaskOutcome::Illegal};
         }
     }
     if (!attempt.is_solved()) mark.wrong.push_back({Unsolved});
     // Provoking a hidden mistake and naming it, or its line, are worth half each.
-    const bool is_found = challenge.code.empty() ? attempt.is_solved() && is_named : is_line_right;
+    const bool is_found = challenge.code.empty() ? attempt.is_solved() && has_named_mistake : is_line_right;
     mark.score = (attempt.is_solved() ? 0.5 : 0) + (is_found ? 0.5 : 0);
     mark.move_count = attempt.move_count();
     return with_outcome(std::move(mark));
 }
 
 WrongAnswer wrong_answer(const Quiz& quiz, const std::string& given) {
-    if (given == "yes" || given == "no") return {given == "yes" ? Yes : No};
-    if (quiz.kind == Quiz::Kind::Electable)
-        return {given.find_first_not_of(quiz.correct) == std::string::npos ? MissingNode : ExtraNode};
+    if (given == "yes") return {Yes};
+    if (given == "no") return {No};
+    if (quiz.kind == Quiz::Kind::Electable) {
+        const bool has_extra_node = given.find_first_not_of(quiz.correct) != std::string::npos;
+        return {has_extra_node ? ExtraNode : MissingNode};
+    }
     const int difference = std::stoi(given) - std::stoi(quiz.correct);
     return {difference > 0 ? TooHigh : TooLow, std::abs(difference)};
 }
@@ -80,9 +91,11 @@ TaskMark mark_task(const Assignment& assignment, const Exercise& exercise, std::
 
 bool is_offered(const Quiz& quiz, const std::string& given) {
     if (quiz.kind != Quiz::Kind::Electable) return std::ranges::count(quiz.choices, given) > 0;
+    // A set of nodes has their letters in the order of the choices.
     std::string_view rest = given;
-    for (const std::string& node : quiz.choices)
-        rest.remove_prefix(rest.starts_with(node) ? node.size() : 0);
+    for (const std::string& node : quiz.choices) {
+        if (rest.starts_with(node)) rest.remove_prefix(node.size());
+    }
     return !given.empty() && rest.empty();
 }
 

@@ -4,6 +4,8 @@
 #include <tuple>
 #include <utility>
 
+#include "raft/core/join.h"
+
 namespace practice::detail {
 RAFTARIUM_ABI_BEGIN
 namespace {
@@ -30,21 +32,30 @@ using Grid = std::vector<std::vector<Cell>>;
 // Adds the field at the start of `rest` to the cell. Returns the number of its tokens, or 0 if it is not understood.
 std::size_t read_field(Tokens rest, Cell& cell) {
     const Token& first = rest[0];
-    if (first.is(Symbol)) return first.is(": . - /") && !cell.numbers.empty() && first.gap == Gap::None ? 1 : 0;
+    if (first.is(Symbol)) {
+        const bool joins_fields = first.is(": . - /") && !cell.numbers.empty() && first.gap == Gap::None;
+        return joins_fields ? 1 : 0;
+    }
     if (first.is(Open) && group_size(rest) == 0) return 0;
     if (first.is(Number)) cell.numbers.push_back(first);
     if (!first.is(Word)) return 1;
-    const std::size_t value_at = peek(rest, 1).is(": = := <-") && rest.size() > 2 ? 2 : 1;
+    if (const std::optional<Token> term = prefixed_term(first)) {
+        cell.named_term = cell.numbers.size();
+        cell.numbers.push_back(*term);
+        return 1;
+    }
+    // A word may name the number after it, as in "term 2" and "index=3".
+    const bool is_assignment = peek(rest, 1).is(": = := <-") && rest.size() > 2;
+    const std::size_t value_at = is_assignment ? 2 : 1;
     const bool names_term = first.is(kTermWords) || first.is("t");
-    const std::optional<Token> prefixed = prefixed_term(first);
-    if (prefixed || ((names_term || first.is("index idx")) && peek(rest, value_at).is(Number))) {
-        if (prefixed || names_term) cell.named_term = cell.numbers.size();
-        cell.numbers.push_back(prefixed ? *prefixed : rest[value_at]);
-        return prefixed ? 1 : value_at + 1;
+    if ((names_term || first.is("index idx")) && peek(rest, value_at).is(Number)) {
+        if (names_term) cell.named_term = cell.numbers.size();
+        cell.numbers.push_back(rest[value_at]);
+        return value_at + 1;
     }
     // "1x3" may mean three entries.
     if (first.gap == Gap::None && !cell.numbers.empty() && is_node_name(first) && first.text.size() > 1) return 0;
-    cell.command = rest.first(value_at == 2 ? 3 : 1);
+    cell.command = rest.first(is_assignment ? 3 : 1);
     return cell.command.size();
 }
 
@@ -54,12 +65,18 @@ std::variant<Cell, Tokens> first_cell(Tokens rest) {
     const std::size_t group = group_size(rest);
     std::size_t size = 0;
     std::size_t brackets_end = 0;
-    do {
+    while (true) {
         brackets_end = std::max(brackets_end, size + group_size(rest.subspan(size)));
         const std::size_t field = read_field(rest.subspan(size), cell);
-        if (field == 0) return rest.subspan(size, rest[size].is("-") && size + 1 < rest.size() ? 2 : 1);
+        if (field == 0) {
+            const bool is_negative_number = rest[size].is("-") && size + 1 < rest.size();
+            return rest.subspan(size, is_negative_number ? 2 : 1);
+        }
         size += field;
-    } while (size < rest.size() && size != group && (size < brackets_end || rest[size].gap == Gap::None));
+        if (size >= rest.size() || size == group) break;
+        const bool is_in_brackets = size < brackets_end;
+        if (!is_in_brackets && rest[size].gap != Gap::None) break;
+    }
     cell.tokens = rest.first(size);
     return cell;
 }
@@ -89,6 +106,7 @@ std::variant<std::vector<Cell>, LogsProblem> cells_of(Tokens rest, std::size_t r
 
 // If no row has several cells, "1-2" and "1.1.2" are whole logs.
 void split_chains(Grid& grid) {
+    // In a chain, numbers alternate with single symbols.
     const auto is_chain = [](const std::vector<Cell>& row) {
         return row.empty() || (row.size() == 1 && row[0].tokens.size() == 2 * row[0].numbers.size() - 1);
     };
@@ -116,8 +134,9 @@ std::optional<LogsProblem> find_other_notation(const Grid& grid, const Cell& mod
                 return LogsProblem{Refusal::NotATerm, row + 1, text_of(cell.command)};
             if (cell.notation() != model.notation()) {
                 const bool has_separate_command = !model.command.empty() && model.command.data() > &model.tokens.back();
-                return LogsProblem{Refusal::OtherNotation, row + 1, text_of(cell.tokens),
-                                   text_of(model.tokens) + (has_separate_command ? ' ' + text_of(model.command) : "")};
+                std::string model_text = text_of(model.tokens);
+                if (has_separate_command) model_text += ' ' + text_of(model.command);
+                return LogsProblem{Refusal::OtherNotation, row + 1, text_of(cell.tokens), model_text};
             }
             // In "4 | 1 1 2", some column is not an entry.
             if (i > 1 && has_border(i) != has_border(1)) {
@@ -154,7 +173,8 @@ Reading terms_in(const Grid& grid, std::size_t field, std::size_t run_length) {
         Terms& terms = logs.emplace_back().terms;
         for (const Cell& cell : row.subspan(has_dummies ? 1 : 0)) {
             const std::string& digits = cell.numbers[field].text;
-            const std::size_t length = digits.size() >= run_length && cell.tokens.size() == 1 ? 1 : digits.size();
+            const bool is_run = digits.size() >= run_length && cell.tokens.size() == 1;
+            const std::size_t length = is_run ? 1 : digits.size(); // of one term
             for (std::size_t first = 0; first < digits.size(); first += length) {
                 terms.push_back(Token{.text = digits.substr(first, length)}.value());
                 if (terms.back() < 1 || terms.back() > kMaxTerm)
@@ -167,25 +187,24 @@ Reading terms_in(const Grid& grid, std::size_t field, std::size_t run_length) {
 }
 
 // Returns the one reading that is valid, or a problem that names both.
-Reading either(const Reading& first, const Reading& second) {
+Reading only_valid_reading(const Reading& first, const Reading& second) {
     const auto* a = std::get_if<Logs>(&first);
     const auto* b = std::get_if<Logs>(&second);
     if (b == nullptr || (a != nullptr && *a == *b)) return first;
     if (a == nullptr) return second;
     const auto in_one_line = [](const Logs& logs) {
-        std::string text;
-        for (const LogRow& row : logs)
-            text += (text.empty() ? "" : " / ") + write_terms(row.terms);
-        return text;
+        return raft::join(logs, " / ", [](const LogRow& row) { return write_terms(row.terms); });
     };
-    const auto one = std::ranges::mismatch(*a, *b).in1;
-    return LogsProblem{Refusal::TwoReadings, static_cast<std::size_t>(one - a->begin()) + 1, in_one_line(*a),
+    const auto differing_log = std::ranges::mismatch(*a, *b).in1;
+    return LogsProblem{Refusal::TwoReadings, static_cast<std::size_t>(differing_log - a->begin()) + 1, in_one_line(*a),
                        in_one_line(*b)};
 }
 
+// A run is several terms without spaces between them, such as "112".
 constexpr std::size_t kRunLength = 3; // no term has this many digits
 
-// Beside "112", the log "11" may have one entry or two. "1 11" has spaces between its entries.
+// Reads cells that have one number each. If there is a run such as "112", the log "11" is doubtful: it may have one
+// entry or two. The log "1 11" is not, because it has spaces between its entries.
 Reading read_numbers(const Grid& grid, Tokens first_row) {
     const auto has_digits = [](const std::vector<Cell>& row, std::size_t min, std::size_t max) {
         return std::ranges::any_of(row, [&](const Cell& cell) {
@@ -196,17 +215,20 @@ Reading read_numbers(const Grid& grid, Tokens first_row) {
     const auto is_doubtful = [&](const std::vector<Cell>& row) {
         return has_digits(row, 2, 2) && (row.size() == 1 || has_run(row));
     };
-    const Reading reading = terms_in(grid, 0, kRunLength);
-    // The terms of "1,1,2 1,1,3" and "112 113" start again where a group begins.
-    if (const auto* logs = std::get_if<Logs>(&reading);
-        logs != nullptr && logs->size() == 1 && grid[0].size() > 1 && !std::ranges::is_sorted(logs->front().terms)) {
+    Reading reading = terms_in(grid, 0, kRunLength);
+
+    // A row such as "1,1,2 1,1,3" or "112 113" may be several logs, because its terms start again with each group.
+    const auto* logs = std::get_if<Logs>(&reading);
+    const bool is_one_unsorted_log =
+        logs != nullptr && logs->size() == 1 && !std::ranges::is_sorted(logs->front().terms);
+    if (is_one_unsorted_log && grid[0].size() > 1) {
         const auto commas = std::ranges::count(first_row, Gap::Comma, &Token::gap);
-        if (has_run(grid[0]) || (commas > 0 && commas + 1 < std::ssize(grid[0])))
-            return LogsProblem{Refusal::SeveralLogs, 1, text_of(first_row)};
+        const bool mixes_separators = commas > 0 && commas + 1 < std::ssize(grid[0]);
+        if (has_run(grid[0]) || mixes_separators) return LogsProblem{Refusal::SeveralLogs, 1, text_of(first_row)};
     }
-    return std::ranges::any_of(grid, has_run) && std::ranges::any_of(grid, is_doubtful)
-               ? either(reading, terms_in(grid, 0, 2))
-               : reading;
+
+    if (std::ranges::none_of(grid, has_run) || std::ranges::none_of(grid, is_doubtful)) return reading;
+    return only_valid_reading(reading, terms_in(grid, 0, /*run_length=*/2));
 }
 
 // Of two numbers in a cell, one that counts the entries is the index. If neither does, one is a command.
@@ -221,7 +243,7 @@ Reading read_pairs(const Grid& grid) {
             if (std::ranges::all_of(grid, counts)) return terms_in(grid, 1 - field, kRunLength);
         }
     }
-    return either(terms_in(grid, 0, kRunLength), terms_in(grid, 1, kRunLength));
+    return only_valid_reading(terms_in(grid, 0, kRunLength), terms_in(grid, 1, kRunLength));
 }
 
 } // namespace
@@ -242,7 +264,7 @@ Reading read_cells(std::span<const Tokens> rows, Tokens indexes) {
         const bool is_list = !brackets_entries && !row.empty() && group_size(row) == row.size();
         auto cells = cells_of(is_list ? row.subspan(1, row.size() - 2) : row, grid.size() + 1);
         if (const auto* problem = std::get_if<LogsProblem>(&cells)) return *problem;
-        grid.push_back(std::get<0>(std::move(cells)));
+        grid.push_back(std::get<std::vector<Cell>>(std::move(cells)));
     }
     split_chains(grid);
     const auto first = std::ranges::find_if(grid, [](const std::vector<Cell>& row) { return !row.empty(); });

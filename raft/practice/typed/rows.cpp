@@ -52,19 +52,23 @@ CellStyle style_of(const std::vector<std::vector<Token>>& rows) {
     const auto repeats = [&](const auto& matches) {
         return std::ranges::any_of(rows, [&](Tokens row) {
             int count = 0;
-            for (std::size_t at = 0; at < row.size(); ++at)
-                count += matches(row.subspan(at)) ? 1 : 0;
+            for (std::size_t at = 0; at < row.size(); ++at) {
+                if (matches(row.subspan(at))) ++count;
+            }
             return count > 1;
         });
     };
-    return {
-        .names_terms = repeats([](Tokens rest) { return rest[0].is(kTermWords); }),
-        .prefixes_terms = repeats([](Tokens rest) { return prefixed_term(rest[0]).has_value(); }) ||
-                          std::ranges::all_of(rows, [](Tokens row) { return prefixed_term(row.back()).has_value(); }),
-        .joins_numbers = repeats([](Tokens rest) { return rest[0].is(Number) && peek(rest, 1).is(": ."); }),
-        .brackets_words = repeats([](Tokens rest) {
-            return (rest[0].is(Number) || rest[0].is(Close)) && peek(rest, 1).is(Open) && peek(rest, 2).is(Word);
-        })};
+    const auto is_term_word = [](Tokens rest) { return rest[0].is(kTermWords); };
+    const auto is_prefixed_term = [](Tokens rest) { return prefixed_term(rest[0]).has_value(); };
+    const auto ends_with_prefixed_term = [](Tokens row) { return prefixed_term(row.back()).has_value(); };
+    const auto is_joined_number = [](Tokens rest) { return rest[0].is(Number) && peek(rest, 1).is(": ."); };
+    const auto precedes_bracketed_word = [](Tokens rest) {
+        return (rest[0].is(Number) || rest[0].is(Close)) && peek(rest, 1).is(Open) && peek(rest, 2).is(Word);
+    };
+    return {.names_terms = repeats(is_term_word),
+            .prefixes_terms = repeats(is_prefixed_term) || std::ranges::all_of(rows, ends_with_prefixed_term),
+            .joins_numbers = repeats(is_joined_number),
+            .brackets_words = repeats(precedes_bracketed_word)};
 }
 
 // Takes "@5", "for term 5", "(currentTerm=5)" and "commitIndex: 3" from anywhere in the row.
@@ -72,16 +76,18 @@ void take_state(TypedRow& row, const CellStyle& style) {
     std::vector<Token>& rest = row.cells;
     for (std::size_t at = 0; at < rest.size();) {
         std::size_t value_at = at + (peek(rest, at + 1).is(": =") ? 2 : 1);
-        if (peek(rest, value_at).is(Symbol) && peek(rest, value_at).is("-") && rest[at].is(kStateWords)) ++value_at;
+        const bool is_negative = peek(rest, value_at).is(Symbol) && peek(rest, value_at).is("-");
+        if (is_negative && rest[at].is(kStateWords)) ++value_at; // as in "votedFor: -1"
         const Token& value = peek(rest, value_at);
         const Token& next = peek(rest, value_at + 1);
         // In "term: 1 1 2", the word is the heading of the entries.
         const bool begins_log = next.is(Number) && next.value() >= value.value() && !rest[at + 1].is("=");
-        const bool is_term =
-            !row.current_term && value.is(Number) &&
-            (rest[at].is(kCurrentTermWords) || (rest[at].is(kTermWords) && !style.names_terms && !begins_log));
+        const bool names_current_term =
+            rest[at].is(kCurrentTermWords) || (rest[at].is(kTermWords) && !style.names_terms && !begins_log);
+        const bool is_term = names_current_term && value.is(Number) && !row.current_term;
         const bool has_value = value.is(Number) || (value_at > at + 1 && (value.is(Word) || value.is(Blank)));
-        if (!is_term && !(rest[at].is(kStateWords) && has_value && !begins_log)) {
+        const bool is_other_state = rest[at].is(kStateWords) && has_value && !begins_log;
+        if (!is_term && !is_other_state) {
             ++at;
             continue;
         }
@@ -90,7 +96,8 @@ void take_state(TypedRow& row, const CellStyle& style) {
             --at;
         const std::vector<Token> state = take(rest, at, value_at + 1);
         if (!is_term) row.remarks.push_back(text_of(state));
-        if (at > 0 && rest[at - 1].is(Open) && peek(rest, at).is(Close)) {
+        const bool leaves_empty_brackets = at > 0 && rest[at - 1].is(Open) && peek(rest, at).is(Close);
+        if (leaves_empty_brackets) {
             --at;
             take(rest, at, at + 2);
         }
@@ -103,11 +110,17 @@ std::size_t list_item_size(Tokens row, const CellStyle& style) {
     const Token& name = peek(row, is_in_brackets ? 1 : 0);
     const std::size_t size = is_in_brackets ? 3 : 2;
     if (!is_in_brackets && !peek(row, 1).is(") .")) return 0;
-    if (!name.is(Number)) return name.is(Word) && !(style.prefixes_terms && prefixed_term(name)) ? size : 0;
+    if (name.is(Word)) {
+        const bool is_term = style.prefixes_terms && prefixed_term(name);
+        return is_term ? 0 : size;
+    }
+    if (!name.is(Number) || row.size() == size) return 0;
+
+    // The number belongs to a cell in "[1] [2]", "(1) (2)" and "1.1 1.2".
     const Token& next = peek(row, size);
-    const bool is_cell =
-        is_in_brackets ? !row[0].is("(") || next.is("(") : style.joins_numbers && next.gap == Gap::None;
-    return is_cell || row.size() == size ? 0 : size;
+    if (is_in_brackets && (!row[0].is("(") || next.is("("))) return 0;
+    if (!is_in_brackets && style.joins_numbers && next.gap == Gap::None) return 0;
+    return size;
 }
 
 // Returns the number of tokens of a label such as "S1", "Server 1:" or "A (leader) log =", or 0.
@@ -120,12 +133,15 @@ std::size_t name_size(Tokens row, const CellStyle& style) {
     for (;;) {
         const Tokens rest = row.subspan(size);
         const std::size_t group = group_size(rest);
-        const bool ends_label =
-            peek(rest, 1).is(": =") && !(style.joins_numbers && size == 0 && peek(rest, 2).gap == Gap::None);
-        if (group > 2 && count_of(rest.first(group), Word) == group - 2 && is_name(rest[1])) {
+        const bool is_words_in_brackets =
+            group > 2 && count_of(rest.first(group), Word) == group - 2 && is_name(rest[1]);
+        // A number before a colon ends the label, unless it begins a cell, as in "1:1 2:1" and "A 1:1 2:1".
+        const bool may_begin_cell = size == 0 ? peek(rest, 2).gap == Gap::None : is_node_name(row[0]);
+        const bool is_label_number =
+            peek(rest, 0).is(Number) && peek(rest, 1).is(": =") && !(style.joins_numbers && may_begin_cell);
+        if (is_words_in_brackets) {
             size += group;
-        } else if (is_name(peek(rest, 0)) || (peek(rest, 0).is(Number) && ends_label &&
-                                              !(style.joins_numbers && size > 0 && is_node_name(row[0])))) {
+        } else if (is_name(peek(rest, 0)) || is_label_number) {
             ++size;
         } else if (peek(rest, 0).is(": = :=")) {
             ++size;
@@ -136,17 +152,25 @@ std::size_t name_size(Tokens row, const CellStyle& style) {
     }
 }
 
-// The label is the text outside brackets, unless there is none. What is inside is a remark then.
-void set_label(TypedRow& row, Tokens tokens) {
+// Adds the words and numbers to the row's label. Once the label has begun, text in brackets becomes a remark.
+void add_to_label(TypedRow& row, Tokens tokens) {
     while (!tokens.empty()) {
         const std::size_t group = row.label.empty() ? 0 : group_size(tokens);
         const Token& token = tokens.front();
         if (group > 0) row.remarks.push_back(text_of(tokens.first(group)));
-        if (token.is(Number) || (token.is(Word) && (row.label.empty() || !token.is(kLogWords))))
-            row.label.push_back(token);
-        row.has_colon = row.has_colon || token.is(": = :=");
+        const bool is_label_word = token.is(Word) && (row.label.empty() || !token.is(kLogWords));
+        if (token.is(Number) || is_label_word) row.label.push_back(token);
+        if (token.is(": = :=")) row.has_colon = true;
         tokens = tokens.subspan(std::max<std::size_t>(group, 1));
     }
+}
+
+bool begins_comment(Tokens cells, std::size_t at) {
+    if (cells[at].is("# // %")) return true;
+    if (at == 0) return false;
+    if (cells[at].is("down crashed offline")) return true;
+    // An arrow points at the log, unless it is part of a command such as "x <- 5".
+    return cells[at].is("<- <--") && !cells[at - 1].is(Word) && !peek(cells, at + 1).is(Number);
 }
 
 // Takes what follows the cells: a comment, words in brackets, or words that begin with a role, a name or "log index".
@@ -155,21 +179,21 @@ void take_ending(TypedRow& row, const CellStyle& style) {
     for (std::size_t at = 0; at < cells.size(); at += std::max<std::size_t>(group_size(cells.subspan(at)), 1)) {
         const Tokens rest = cells.subspan(at);
         const Token& first = rest.front();
-        const bool is_comment = first.is("# // %") || (at > 0 && first.is("down crashed offline")) ||
-                                (first.is("<- <--") && at > 0 && !cells[at - 1].is(Word) && !peek(rest, 1).is(Number));
+        const bool is_comment = begins_comment(cells, at);
         const bool is_aside = first.is(Open) && peek(rest, 1).is(Word) && !style.brackets_words;
-        const bool is_name =
-            first.is(kRoleWords) || first.is(kLogWords) || first.is(kIndexWords) ||
-            (is_node_name(first) && first.text.size() > 1 && row.label.empty() && !prefixed_term(first));
+        const bool is_trailing_label =
+            row.label.empty() && is_node_name(first) && first.text.size() > 1 && !prefixed_term(first);
+        const bool is_name = first.is(kRoleWords) || first.is(kLogWords) || first.is(kIndexWords) || is_trailing_label;
         const bool is_text = at > 0 && first.gap != Gap::None && (is_aside || is_name) && count_of(rest, Number) == 0;
         if (!is_comment && !is_text) continue;
         if (is_text && row.label.empty()) {
             row.is_list_item = is_aside;
-            set_label(row, rest);
+            add_to_label(row, rest);
         } else {
             row.remarks.push_back(text_of(rest));
         }
-        return row.cells.resize(at);
+        row.cells.resize(at);
+        return;
     }
 }
 
@@ -180,11 +204,11 @@ TypedRow divide(const std::vector<Token>& tokens, const CellStyle& style, bool a
     const bool is_bullet = rest.size() > 1 && rest[0].is(Blank) && (all_have_dashes || rest[1].is(Word));
     if (is_bullet) take(rest, 0, 1);
     const std::vector<Token> item = take(rest, 0, list_item_size(rest, style));
-    set_label(row, take(rest, 0, name_size(rest, style)));
+    add_to_label(row, take(rest, 0, name_size(rest, style)));
     // In "1. S1: 1 2", the name is the better label.
     if (row.label.empty() && !item.empty()) {
         row.is_list_item = true;
-        set_label(row, item);
+        add_to_label(row, item);
     }
     take_ending(row, style);
     return row;
@@ -192,12 +216,15 @@ TypedRow divide(const std::vector<Token>& tokens, const CellStyle& style, bool a
 
 // --- Labels ---
 
+constexpr std::size_t kMaxLabelWords = 3; // more words are a sentence
+
 // In "Server 1  1 1 2", a number belongs to the label. It must then tell the rows with this word apart.
 std::optional<LogsProblem> take_label_numbers(Rows& rows) {
     const auto word_before_number = [](const TypedRow& row) {
-        const bool has_one = row.label.size() == 1 && row.label[0].text == row.tokens[0].text && !row.has_colon &&
-                             !row.is_list_item && peek(row.cells, 0).is(Number) && row.cells[0].gap == Gap::Space;
-        return has_one ? file::normalize_name(row.label[0].text) : "";
+        const bool has_bare_word =
+            row.label.size() == 1 && row.label[0].text == row.tokens[0].text && !row.has_colon && !row.is_list_item;
+        const bool number_follows = peek(row.cells, 0).is(Number) && row.cells[0].gap == Gap::Space;
+        return has_bare_word && number_follows ? file::normalize_name(row.label[0].text) : "";
     };
     const Rows typed = rows;
     for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -212,14 +239,15 @@ std::optional<LogsProblem> take_label_numbers(Rows& rows) {
             is_set_apart = is_set_apart || peek(other.cells, 1).gap >= Gap::Wide || peek(other.cells, 1).is(Open);
         }
         const bool is_noun = row.label[0].is(kNodeWords);
-        if (std::ranges::adjacent_find(numbers) != numbers.end() || (numbers.size() == 1 && !is_noun)) continue;
+        const bool has_repeated_number = std::ranges::adjacent_find(numbers) != numbers.end();
+        if (has_repeated_number || (numbers.size() == 1 && !is_noun)) continue;
         if (!is_noun && !is_set_apart) {
             const std::string& name = row.label[0].text;
             return LogsProblem{LogsProblem::Kind::TwoReadings, i + 1, name + ": " + text_of(row.cells),
                                name + ' ' + row.cells[0].text + ": " + text_of(Tokens(row.cells).subspan(1))};
         }
-        set_label(row, take(row.cells, 0, 1));
-        set_label(row, take(row.cells, 0, name_size(row.cells, {.prefixes_terms = true})));
+        add_to_label(row, take(row.cells, 0, 1));
+        add_to_label(row, take(row.cells, 0, name_size(row.cells, {.prefixes_terms = true})));
     }
     return std::nullopt;
 }
@@ -232,11 +260,13 @@ bool begins_caption(const Token& word) {
 
 bool names_node(const TypedRow& row) {
     const Token& first = peek(row.label, 0);
-    const bool is_numbered =
-        first.is(kNodeWords) && (row.label.size() > 1 ? !row.label[1].is(kIndexWords) : !row.cells.empty());
-    return row.label.size() <= 3 && !begins_caption(first) &&
-           (row.is_list_item || is_numbered || first.is(Number) || is_node_name(first) ||
-            is_node_name(peek(row.label, 1)) || first.is(kRoleWords));
+    if (row.label.size() > kMaxLabelWords || begins_caption(first)) return false;
+    if (row.is_list_item || first.is(Number) || first.is(kRoleWords)) return true;
+    if (is_node_name(first) || is_node_name(peek(row.label, 1))) return true;
+    if (!first.is(kNodeWords)) return false;
+    // "Server" alone and "server index" are headings.
+    if (row.label.size() == 1) return !row.cells.empty();
+    return !row.label[1].is(kIndexWords);
 }
 
 // "S1, S2" or "S3-S5".
@@ -276,15 +306,17 @@ std::optional<bool> is_caption(const TypedRow& row, std::span<const TypedRow> ot
     const bool has_text = count_of(row.cells, Word) > 0;
     if (has_adjacent_numbers(row.cells) || names_node(row) || (row.has_colon && !row.cells.empty() && !has_text))
         return false;
-    if (begins_caption(row.label[0]) || row.label.size() > 3 || row.tokens.back().is("?")) return true;
+    if (begins_caption(row.label[0]) || row.label.size() > kMaxLabelWords || row.tokens.back().is("?")) return true;
     // "Bob" and "new 1" are logs among others whose labels are written like theirs.
     const bool is_like_others = std::ranges::any_of(others, [&](const TypedRow& other) {
         const bool is_alike = !other.label.empty() && !other.is_list_item && other.has_colon == row.has_colon;
-        return is_alike && count_of(other.label, kIndexWords) == 0 &&
-               (!row.cells.empty() || (!other.cells.empty() && !names_node(other)));
+        if (!is_alike || count_of(other.label, kIndexWords) > 0) return false;
+        if (!row.cells.empty()) return true;
+        return !other.cells.empty() && !names_node(other);
     });
     if (is_like_others && !row.label.back().is(kLogWords)) return false;
-    return row.cells.empty() || has_text ? std::optional(true) : std::nullopt;
+    if (row.cells.empty() || has_text) return true;
+    return std::nullopt;
 }
 
 // Returns whether the row names columns that are not entries: "server term log", or "index S1 S2 S3".
@@ -299,9 +331,9 @@ bool has_other_headings(Tokens row) {
 }
 
 bool counts_up(Tokens cells) {
-    return !cells.empty() && count_of(cells, Number) == cells.size() &&
-           std::ranges::adjacent_find(
-               cells, [](const Token& a, const Token& b) { return b.value() != a.value() + 1; }) == cells.end();
+    if (cells.empty() || count_of(cells, Number) != cells.size()) return false;
+    const auto breaks_sequence = [](const Token& a, const Token& b) { return b.value() != a.value() + 1; };
+    return std::ranges::adjacent_find(cells, breaks_sequence) == cells.end();
 }
 
 // Returns whether the row lists the indexes, or nullopt if it may as well be a log.
@@ -310,8 +342,10 @@ std::optional<bool> is_index_row(const TypedRow& row, std::span<const TypedRow> 
     if (count_of(row.label, kIndexWords) > 0) return true;
     const auto all_below = [&](const auto& matches) { return !below.empty() && std::ranges::all_of(below, matches); };
     const bool is_longest = all_below([&](const TypedRow& other) {
-        return other.cells.size() <= row.cells.size() || count_of(other.cells, Number) < other.cells.size() ||
-               (other.label.empty() && !row.label.empty());
+        // The other row may have more tokens than entries.
+        const bool has_only_numbers = count_of(other.cells, Number) == other.cells.size();
+        const bool may_begin_with_label = other.label.empty() && !row.label.empty();
+        return other.cells.size() <= row.cells.size() || !has_only_numbers || may_begin_with_label;
     });
     if (!is_longest || row.cells.size() < 2) return false;
     const bool is_unlike_logs = all_below([&](const TypedRow& other) {
@@ -321,38 +355,53 @@ std::optional<bool> is_index_row(const TypedRow& row, std::span<const TypedRow> 
         // The heading of the labels, as in "server 1 2 3".
         const bool is_heading = row.label.size() == 1 && (row.label[0].is(kNodeWords) || row.label[0].is(kLogWords) ||
                                                           row.label[0].is("name id"));
-        return is_heading && all_below([&](const TypedRow& other) {
-                   return (row.cells[0].gap > Gap::Space && (!other.label.empty() || row.label[0].is(kNodeWords))) ||
-                          (!other.label.empty() && other.label[0].text != row.label[0].text);
-               });
+        if (!is_heading) return false;
+        const bool is_set_apart = row.cells[0].gap > Gap::Space;
+        return all_below([&](const TypedRow& other) {
+            if (other.label.empty()) return is_set_apart && row.label[0].is(kNodeWords);
+            return is_set_apart || other.label[0].text != row.label[0].text;
+        });
     }
-    if (all_below([](const TypedRow& other) { return !other.label.empty(); }))
-        return row.cells[0].gap != Gap::None || is_unlike_logs ? std::optional(true) : std::nullopt;
-    return is_unlike_logs && row.cells.size() >= kUnlikelyLength ? std::nullopt : std::optional(false);
+    if (all_below([](const TypedRow& other) { return !other.label.empty(); })) {
+        const bool is_indented = row.cells[0].gap != Gap::None;
+        if (is_indented || is_unlike_logs) return true;
+        return std::nullopt;
+    }
+    if (is_unlike_logs && row.cells.size() >= kUnlikelyLength) return std::nullopt;
+    return false;
+}
+
+// Below the heading "server", the first number of a row is its label.
+void use_first_cells_as_labels(Rows& rows) {
+    for (TypedRow& row : rows) {
+        if (row.label.empty() && !row.cells.empty()) add_to_label(row, take(row.cells, 0, 1));
+    }
 }
 
 // Sets aside the captions and the indexes, which stand above or below all logs.
 std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
     using ProblemKind = LogsProblem::Kind;
-    for (Rows& rows = table.logs; rows.size() > 1;) {
+    Rows& rows = table.logs;
+    while (rows.size() > 1) {
         const TypedRow& row = is_top ? rows.front() : rows.back();
         const auto others = std::span<const TypedRow>(rows).subspan(is_top ? 1 : 0, rows.size() - 1);
         if (has_other_headings(row.tokens)) return LogsProblem{ProblemKind::OtherColumns, 1, text_of(row.tokens)};
-        const auto is_index = is_index_row(row, is_top && table.indexes.empty() ? others : others.first(0));
-        if (!is_index)
+        // Only the first row of indexes above the logs may lack a label such as "index".
+        const auto rows_to_compare = is_top && table.indexes.empty() ? others : std::span<const TypedRow>();
+        const std::optional<bool> is_index = is_index_row(row, rows_to_compare);
+        if (!is_index.has_value())
             return LogsProblem{ProblemKind::TwoReadings, 1, "A: " + text_of(row.cells), "index: " + text_of(row.cells)};
-        if (*is_index && row.cells[0].value() > 1) return LogsProblem{ProblemKind::LateStart, 1, row.cells[0].text};
-        const auto is_skipped = *is_index ? is_index : is_caption(row, others);
-        if (!is_skipped) {
-            return LogsProblem{ProblemKind::TwoReadings, is_top ? 1 : rows.size(),
-                               text_of(row.label) + ": " + text_of(row.cells), "# " + text_of(row.tokens)};
-        }
-        if (!*is_skipped) break;
-        if (*is_index) table.indexes = row.cells;
-        // Below the heading "server", a number is a label.
-        for (TypedRow& other : rows) {
-            if (*is_index && peek(row.label, 0).is(kNodeWords) && other.label.empty() && !other.cells.empty())
-                set_label(other, take(other.cells, 0, 1));
+        if (*is_index) {
+            if (row.cells[0].value() > 1) return LogsProblem{ProblemKind::LateStart, 1, row.cells[0].text};
+            table.indexes = row.cells;
+            if (peek(row.label, 0).is(kNodeWords)) use_first_cells_as_labels(rows);
+        } else {
+            const std::optional<bool> is_skipped = is_caption(row, others);
+            if (!is_skipped.has_value()) {
+                return LogsProblem{ProblemKind::TwoReadings, is_top ? 1 : rows.size(),
+                                   text_of(row.label) + ": " + text_of(row.cells), "# " + text_of(row.tokens)};
+            }
+            if (!*is_skipped) break;
         }
         table.skipped.push_back(text_of(row.tokens));
         rows.erase(is_top ? rows.begin() : rows.end() - 1);
@@ -368,9 +417,10 @@ std::optional<LogsProblem> find_other_meaning(const TypedRow& row, std::size_t n
         return LogsProblem{ProblemKind::NotATerm, number, text_of(row.label)};
     if (!row.cells.empty() || row.has_colon || count_of(row.tokens, "@") > 0) return std::nullopt;
     // A bare label is an empty log. But "leader for term 8" and "currentTerm = 4" are about another row.
-    const bool is_label =
-        (names_node(row) || row.label.size() == 1) && !(row.current_term && peek(row.label, 0).is(kRoleWords));
-    return is_label ? std::nullopt : std::optional(LogsProblem{ProblemKind::NotATerm, number, text_of(row.tokens)});
+    const bool is_label = names_node(row) || row.label.size() == 1;
+    const bool is_about_other_row = row.current_term && peek(row.label, 0).is(kRoleWords);
+    if (is_label && !is_about_other_row) return std::nullopt;
+    return LogsProblem{ProblemKind::NotATerm, number, text_of(row.tokens)};
 }
 
 } // namespace

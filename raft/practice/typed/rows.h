@@ -23,7 +23,7 @@ struct TypedRow {
     bool has_colon = false;    // after the label
     std::vector<Token> cells;
     std::optional<Token> current_term;
-    std::vector<std::string> remarks; // all others
+    std::vector<std::string> remarks; // whatever else the row has
 };
 
 struct TypedTable {

@@ -50,7 +50,9 @@ std::string plain_text(std::string_view typed) {
         const bool draws_box = next.code >= 0x2500 && next.code <= 0x257F;
         if (replacement != std::end(kReplacements)) {
             text += replacement->second;
-        } else if (const char ascii = draws_box ? '=' : file::to_ascii(next.code); ascii != 0) {
+        } else if (draws_box) {
+            text += '=';
+        } else if (const char ascii = file::to_ascii(next.code); ascii != 0) {
             text += ascii;
         } else {
             text += typed.substr(0, next.bytes);
@@ -88,7 +90,8 @@ Token first_token(std::string_view text) {
         };
         while (continues(size) || (continues(size + 1) && is_one_of(text[size], "_-'")))
             ++size;
-        return token(token(Word, size).is("empty none nil null 空 无") ? Blank : Word, size);
+        const bool means_empty = token(Word, size).is("empty none nil null 空 无");
+        return token(means_empty ? Blank : Word, size);
     }
     for (const std::string_view symbol : {"<--", "<-", "->", ":=", "//", "..."}) {
         if (text.starts_with(symbol)) return token(Symbol, symbol.size());
@@ -107,18 +110,26 @@ TokenRow tokens_of(std::string_view line) {
         Token token = first_token(line);
         line.remove_prefix(token.text.size());
         token.column = column;
-        column +=
-            static_cast<std::size_t>(std::ranges::count_if(token.text, [](char c) { return (c & 0xC0) != 0x80; }));
+        const auto begins_character = [](char byte) { return (byte & 0xC0) != 0x80; }; // in UTF-8
+        column += static_cast<std::size_t>(std::ranges::count_if(token.text, begins_character));
         // A star marks an entry or a leader, unless it multiplies.
         const bool multiplies = !row.empty() && !line.empty() && is_one_of(line.front(), kDigits);
+        const bool is_mark = token.is("* '") && !multiplies;
+        const bool is_quotation = token.is(">") && row.empty();
         if (token.text == " ") {
             gap = gap == Gap::None ? Gap::Space : Gap::Wide;
-        } else if (!(token.is("* '") && !multiplies) && !(token.is(">") && row.empty())) {
+        } else if (!is_mark && !is_quotation) {
             token.gap = std::exchange(gap, Gap::None);
             row.push_back(std::move(token));
         }
     }
     return row;
+}
+
+Gap gap_of_separator(const Token& separator) {
+    if (separator.is("| & ;")) return Gap::Column;
+    if (separator.is("\t")) return Gap::Wide;
+    return Gap::Comma;
 }
 
 // Turns column separators into gaps. Two in succession enclose an empty cell.
@@ -135,8 +146,8 @@ TokenRow without_separators(Tokens tokens) {
             continue;
         }
         row.push_back(token);
-        if (const Token* before = std::exchange(separator, nullptr))
-            row.back().gap = before->is("| & ;") ? Gap::Column : before->is("\t") ? Gap::Wide : Gap::Comma;
+        if (separator != nullptr) row.back().gap = gap_of_separator(*separator);
+        separator = nullptr;
     }
     if (!row.empty() && row.back().is(".")) row.pop_back();
     return row;
@@ -151,9 +162,11 @@ std::vector<TokenRow> split_at_separators(Tokens line, bool is_only_line) {
     const bool is_spaced_slash = first != line.end() && first->is("/") && first->gap != Gap::None;
     const bool splits = (is_only_line && first != line.begin()) || is_spaced_slash ||
                         has_adjacent_numbers(without_separators({line.begin(), first}));
+    if (!splits) return {without_separators(line)};
     std::vector<TokenRow> rows;
-    for (auto begin = line.begin();;) {
-        const auto end = splits ? std::find_if(begin, line.end(), is_separator) : line.end();
+    auto begin = line.begin();
+    while (true) {
+        const auto end = std::find_if(begin, line.end(), is_separator);
         rows.push_back(without_separators({begin, end}));
         if (end == line.end()) return rows;
         begin = end + 1;
@@ -180,7 +193,8 @@ void split_at_labels_and_lists(Tokens row, bool is_only_row, std::vector<TokenRo
     std::size_t begin = 0;
     for (std::size_t at = 0; at < row.size();) {
         at += std::max<std::size_t>(group_size(row.subspan(at)), 1);
-        if (at < row.size() && !repeats_label(row, at) && !(has_lists && row[at].is(Open))) continue;
+        const bool ends_log = at >= row.size() || repeats_label(row, at) || (has_lists && row[at].is(Open));
+        if (!ends_log) continue;
         const Tokens part = row.subspan(begin, at - begin);
         rows.emplace_back(part.begin(), part.end());
         begin = at;
@@ -201,7 +215,8 @@ std::string_view without_outer_brackets(std::string_view text) {
 
 bool Token::is(std::string_view words) const {
     const auto is_same = [](char typed, char lower) {
-        return (typed >= 'A' && typed <= 'Z' ? typed + 32 : typed) == lower;
+        if (typed >= 'A' && typed <= 'Z') return typed - 'A' + 'a' == lower;
+        return typed == lower;
     };
     for (std::size_t begin = 0, end = 0; begin < words.size(); begin = end + 1) {
         end = std::min(words.find(' ', begin), words.size());
@@ -227,7 +242,8 @@ std::size_t group_size(Tokens tokens) {
     int depth = 0;
     for (std::size_t at = 0; at < tokens.size() && depth < kMaxDepth; ++at) {
         if (tokens[at].is(Open)) ++depth;
-        if (tokens[at].is(Close) && --depth == 0) return at + 1;
+        if (tokens[at].is(Close)) --depth;
+        if (depth == 0) return at + 1;
     }
     return 0;
 }
