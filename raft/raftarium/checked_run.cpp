@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "raft/core/join.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/import/trace_files.h"
 #include "raft/file/import/trace_json.h"
@@ -39,12 +40,17 @@ std::string describe_node(raft::NodeId node) {
     return node == raft::kNobody ? "" : std::string("node ") + raft::name_of(node);
 }
 
+std::string describe_answers(const check::Verdict& verdict) {
+    if (verdict.linearizability == check::Status::Holds) return "the answers to clients are linearizable";
+    if (verdict.unjudged.empty()) return "but it is undecided whether the answers to clients are linearizable";
+    return "answers to clients were not checked";
+}
+
 std::string describe_held_properties(const check::Verdict& verdict) {
     const std::size_t total = check::kPropertyIds.size();
     if (verdict.unjudged.empty()) return "all " + std::to_string(total) + " properties held";
-    std::string ids;
-    for (const check::Property property : verdict.unjudged)
-        append_item(ids, check::id_of(property));
+    const std::string ids =
+        raft::join(verdict.unjudged, ", ", [](check::Property property) { return check::id_of(property); });
     return std::to_string(total - verdict.unjudged.size()) + " of " + std::to_string(total) +
            " properties held as far as the trace reports (it has too little data for " + ids + ')';
 }
@@ -55,7 +61,10 @@ std::variant<file::Scenario, file::Problem> parse_run(std::string_view text) {
     const std::string_view first = file::first_event(text);
     if (file::starts_trace(first)) return file::read_trace(text);
     auto parsed = file::is_event(first) ? file::read_events_header(text) : file::read_scenario(text);
-    const auto format = std::holds_alternative<file::Problem>(parsed) ? file::detect_log_format(text) : std::nullopt;
+    if (!std::holds_alternative<file::Problem>(parsed)) return parsed;
+
+    // The text may be the log of another program.
+    const auto format = file::detect_log_format(text);
     if (!format) return parsed;
     const file::TraceFile log{"", std::string(text)};
     auto converted = file::import_files({&log, 1}, format);
@@ -113,11 +122,12 @@ std::string describe(const CheckedRun& run) {
 }
 
 std::string describe(const check::Verdict& verdict) {
-    std::string violated = verdict.violations.empty() ? "" : describe(verdict.violations.front());
+    std::vector<std::string> violated;
+    if (!verdict.violations.empty()) violated.push_back(describe(verdict.violations.front()));
     if (!verdict.breaches.empty() && verdict.breaches.front() != verdict.violations.front())
-        append_item(violated, describe(verdict.breaches.front()), "; ");
-    if (verdict.wrong_answer) append_item(violated, describe(*verdict.wrong_answer), "; ");
-    if (!violated.empty()) return "violated: " + violated;
+        violated.push_back(describe(verdict.breaches.front()));
+    if (verdict.wrong_answer) violated.push_back(describe(*verdict.wrong_answer));
+    if (!violated.empty()) return "violated: " + raft::join(violated, "; ");
     if (verdict.has_judged_nothing()) {
         return "nothing could be judged: the trace has too little reliable data; docs/your-raft.md shows how to write "
                "terms, roles and logs";
@@ -128,11 +138,7 @@ std::string describe(const check::Verdict& verdict) {
                      file::write_milliseconds(suspicion.at) + " ms (" + describe_node(suspicion.node) +
                      "), where a line may be late or missing; ";
     }
-    const bool is_linearizable = verdict.linearizability == check::Status::Holds;
-    return undecided + describe_held_properties(verdict) +
-           (is_linearizable            ? ", the answers to clients are linearizable"
-            : verdict.unjudged.empty() ? ", but it is undecided whether the answers to clients are linearizable"
-                                       : ", answers to clients were not checked");
+    return undecided + describe_held_properties(verdict) + ", " + describe_answers(verdict);
 }
 
 std::string describe(const check::Violation& violation) {
@@ -151,10 +157,11 @@ std::string describe(const check::Violation& violation) {
 }
 
 std::string describe(const check::WrongAnswer& wrong) {
-    return describe_event(check::kNotLinearizable, wrong.at, wrong.event,
-                          "client " + std::to_string(wrong.answer.client)) +
-           ": " + std::to_string(wrong.answer.result) + " for " + file::write_command(wrong.answer.command) +
-           (wrong.is_proved ? "" : " (by the order of the log; there are too many other orders to search)");
+    const std::string client = "client " + std::to_string(wrong.answer.client);
+    std::string text = describe_event(check::kNotLinearizable, wrong.at, wrong.event, client);
+    text += ": " + std::to_string(wrong.answer.result) + " for " + file::write_command(wrong.answer.command);
+    if (!wrong.is_proved) text += " (by the order of the log; there are too many other orders to search)";
+    return text;
 }
 
 std::string describe(const check::Finding& finding) {
@@ -166,7 +173,7 @@ std::string describe_difference(sim::Time at) {
     return "was recorded with another version, and plays differently from " + file::write_milliseconds(at) + " ms on";
 }
 
-void append_item(std::string& list, std::string_view item, std::string_view separator) {
+void detail::append_item(std::string& list, std::string_view item, std::string_view separator) {
     if (!list.empty()) list += separator;
     list += item;
 }

@@ -53,16 +53,14 @@ std::string describe(const check::Finding& finding);
 // For CheckedRun::differs_at.
 std::string describe_difference(sim::Time at);
 
-// Appends an item to a list in a sentence.
-void append_item(std::string& list, std::string_view item, std::string_view separator = ", ");
-
 } // namespace raftarium
 
 // Deprecated: the names that the first release used.
 namespace raftarium::detail {
 using CheckedRun [[deprecated]] = raftarium::CheckedRun;
 using ShouldContinue [[deprecated]] = raftarium::ShouldContinue;
-using raftarium::append_item;
+[[deprecated("use raft::join")]] void append_item(std::string& list, std::string_view item,
+                                                  std::string_view separator = ", ");
 using raftarium::describe;
 using raftarium::describe_difference;
 using raftarium::end_of;

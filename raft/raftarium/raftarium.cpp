@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "raft/core/join.h"
 #include "raft/explore/explorer.h"
 #include "raft/explore/story.h"
 #include "raft/file/export/events_json.h"
@@ -66,9 +67,13 @@ Verdict to_verdict(const CheckedRun& run) {
     verdict.text = describe(run);
     verdict.violations = list_violations(run);
     const bool is_in_doubt = failure_of(run) || !run.verdict.suspicions.empty();
-    verdict.outcome = !verdict.violations.empty() ? Verdict::Outcome::Violated
-                      : is_in_doubt               ? Verdict::Outcome::Undecided
-                                                  : Verdict::Outcome::Held;
+    if (!verdict.violations.empty()) {
+        verdict.outcome = Verdict::Outcome::Violated;
+    } else if (is_in_doubt) {
+        verdict.outcome = Verdict::Outcome::Undecided;
+    } else {
+        verdict.outcome = Verdict::Outcome::Held;
+    }
     for (const check::Property property : run.verdict.unjudged)
         verdict.unjudged.emplace_back(check::id_of(property));
     if (const sim::TraceSource* source = sim::Capabilities(run.world).source()) {
@@ -84,33 +89,32 @@ CheckedRun play_to_end(const file::Scenario& scenario) {
 
 // Explains the letters by which a verdict names the nodes: "; in the trace, A is n1, B is n2".
 std::string describe_names(const sim::World& world) {
-    std::string names;
+    std::vector<std::string> names;
     for (const sim::Server& server : world.servers) {
         const std::string letter(1, raft::name_of(server.node.id));
         const std::string_view name = sim::Capabilities(world).original_name(server.node.id);
-        if (!name.empty() && name != letter) append_item(names, letter + " is " + file::printable(name));
+        if (!name.empty() && name != letter) names.push_back(letter + " is " + file::printable(name));
     }
-    return names.empty() ? names : "; in the trace, " + names;
+    if (names.empty()) return "";
+    return "; in the trace, " + raft::join(names, ", ");
 }
 
 Verdict judge_imported(const file::Scenario& trace, const Properties& required) {
     for (const std::string& id : required) {
         if (std::ranges::count(check::kPropertyIds, std::string_view(id)) > 0) continue;
-        std::string known;
-        for (const std::string_view other : check::kPropertyIds)
-            append_item(known, other);
+        const std::string known = raft::join(check::kPropertyIds, ", ");
         return bad_input({"required", describe_unknown_id(id, known)});
     }
     const CheckedRun run = play_to_end(trace);
     Verdict verdict = to_verdict(run);
     if (!run.verdict.violations.empty() || !run.verdict.suspicions.empty()) verdict.text += describe_names(run.world);
-    std::string missing;
+    Properties missing;
     for (const std::string& id : verdict.unjudged) {
-        if (std::ranges::count(required, id) > 0) append_item(missing, id);
+        if (std::ranges::count(required, id) > 0) missing.push_back(id);
     }
     if (verdict.passed() && !missing.empty()) {
         verdict.outcome = Verdict::Outcome::Undecided;
-        verdict.text = "required, but not judged: " + missing + "; " + verdict.text;
+        verdict.text = "required, but not judged: " + raft::join(missing, ", ") + "; " + verdict.text;
     }
     return verdict;
 }
@@ -148,9 +152,8 @@ std::variant<explore::Request, std::string> to_request(const SearchOptions& opti
     for (const std::string& id : options.flaws) {
         const std::optional<explore::Flaw> flaw = explore::find_flaw(id);
         if (!flaw) {
-            std::string known;
-            for (const explore::Flaw& other : explore::all_flaws())
-                append_item(known, explore::id_of(other));
+            const std::string known = raft::join(explore::all_flaws(), ", ",
+                                                 [](const explore::Flaw& other) { return explore::id_of(other); });
             return "flaws: " + describe_unknown_id(id, known);
         }
         if (!explore::contains(request.flaws, *flaw)) explore::toggle(request.flaws, *flaw);
@@ -168,6 +171,12 @@ std::string describe_counterexample(const file::Scenario& scenario) {
         }
     }
     return describe(play_to_end(scenario));
+}
+
+std::string reason_for_no_proof(explore::Explorer::Status status) {
+    if (status == explore::Explorer::Status::Running) return "has reached max_states";
+    if (status == explore::Explorer::Status::OutOfMemory) return "has reached max_megabytes";
+    return "does not cover every run with these flaws";
 }
 
 std::string describe_proof(const explore::Coverage& coverage) {
@@ -239,9 +248,11 @@ Run play_scenario(std::string_view text, const PlayOptions& options) {
         run.events += file::write_event(world, event);
     };
     sim::StepChecks steps;
-    const CheckedRun checked = run_checked(
-        scenario, until, (options.keeps_events ? sim::Listener(keep) : sim::Listener()).with(&steps),
-        [&](const sim::Cursor& cursor, const auto&) { return cursor.world().events <= options.max_events; });
+    sim::Listener listener = options.keeps_events ? sim::Listener(keep) : sim::Listener();
+    const auto is_within_limit = [&](const sim::Cursor& cursor, const auto&) {
+        return cursor.world().events <= options.max_events;
+    };
+    const CheckedRun checked = run_checked(scenario, until, listener.with(&steps), is_within_limit);
     if (checked.world.events > options.max_events) {
         return refuse({"until", "is too many events away, expected at most " + std::to_string(options.max_events) +
                                     ": an earlier moment, or a higher max_events"});
@@ -269,9 +280,7 @@ SearchResult find_counterexample(const SearchOptions& options) {
     }
     if (explorer.status() == Status::Proved)
         return {Outcome::Proved, describe_proof(explorer.coverage().back()), {}, states};
-    const char* reason = explorer.status() == Status::Running       ? "has reached max_states"
-                         : explorer.status() == Status::OutOfMemory ? "has reached max_megabytes"
-                                                                    : "does not cover every run with these flaws";
+    const std::string reason = reason_for_no_proof(explorer.status());
     return {Outcome::NotFound,
             "not found in " + std::to_string(states) + " states, which is no proof: the search " + reason,
             {},

@@ -93,9 +93,9 @@ struct IsTrue {
         const bool is_granted = request.term == candidate.current_term && request.answered && !request.refused_by;
         // A node whose disk has lost its term can hold a second election in that term, where the old reply does not
         // count.
-        if (counts && is_granted && world.config.options.undermined_rules.empty() &&
-            !world.config.options.mistakes.has(raft::MistakeInfo::WritesNoTerm))
-            return true;
+        const bool may_lose_term = !world.config.options.undermined_rules.empty() ||
+                                   world.config.options.mistakes.has(raft::MistakeInfo::WritesNoTerm);
+        if (counts && is_granted && !may_lose_term) return true;
         const bool only_current_votes =
             !world.config.options.broken_rules().contains(raft::Rule::CountOnlyCurrentVotes);
         const bool leads = candidate.role == raft::Role::Leader;

@@ -87,9 +87,8 @@ void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
     // A node that asks for pre-votes is still a follower. It asks about an election in its next term.
     const raft::Node& asking = server(candidate).node;
     const sim::VoteRequest next{asking.current_term + 1, sim::EntryId{asking.log.last_index(), asking.log.last_term()}};
-    const sim::VoteRequest request =
-        vote_request_of(world_, candidate)
-            .value_or(sim::Capabilities(world_).knows_all_events() ? next : sim::VoteRequest{});
+    const sim::VoteRequest assumed = sim::Capabilities(world_).knows_all_events() ? next : sim::VoteRequest{};
+    const sim::VoteRequest request = vote_request_of(world_, candidate).value_or(assumed);
     std::optional<Statement> obstacle = obstacle_to_vote(world_, voter, candidate, request);
     if (!obstacle) {
         add_if_disconnected(candidate, voter);
@@ -107,10 +106,12 @@ void Reasons::add_voter(const Election& election, NodeId voter) {
         // A voter reports only its first reason to refuse, which may hide a permanent one.
         const auto& refusal = exchange->request.refusal;
         const bool hides_log = refusal && refusal->rule != raft::Rule::VoteOnlyIfUpToDate && !played_.reached();
-        const raft::Log& log = server(election.candidate).node.log;
-        const sim::VoteRequest request{election.term, sim::EntryId{log.last_index(), log.last_term()}};
-        const auto obstacle = hides_log ? obstacle_to_vote(world_, voter, election.candidate, request) : std::nullopt;
-        if (obstacle && obstacle->kind == Kind::NewerLog) add(*obstacle);
+        if (hides_log) {
+            const raft::Log& log = server(election.candidate).node.log;
+            const sim::VoteRequest request{election.term, sim::EntryId{log.last_index(), log.last_term()}};
+            const auto obstacle = obstacle_to_vote(world_, voter, election.candidate, request);
+            if (obstacle && obstacle->kind == Kind::NewerLog) add(*obstacle);
+        }
         omissions(voter, {raft::Rule::StepDownOnHigherTerm}, election.candidate);
     }
     if (statements_.size() == before && !is_future(election.started)) add_voter_facts(voter, election.candidate);
@@ -222,8 +223,11 @@ void Reasons::add_timer(NodeId node) {
     const Leadership* leadership = leadership_to_quote([&](const Leadership& other) { return other.leader == sender; });
     if (is_reset && leadership != nullptr) add_if_elected_later(*leadership);
     omissions(node, {raft::Rule::StartElectionOnTimeout}, sender);
-    add(is_reset ? Statement{.kind = Kind::TimerReset, .node = node, .peer = sender}
-                 : Statement{.kind = Kind::NotCandidate, .node = node});
+    if (is_reset) {
+        add({.kind = Kind::TimerReset, .node = node, .peer = sender});
+    } else {
+        add({.kind = Kind::NotCandidate, .node = node});
+    }
 }
 
 void Reasons::not_leader(NodeId node) {
@@ -242,11 +246,18 @@ void Reasons::not_leader(NodeId node) {
         });
         const raft::Index last = transferor->log.last_index();
         const auto has_all = [last](const Exchange& exchange) { return exchange.last_index >= last; };
-        order != all.rend() ? add_fate(*order)
-                            : add_messages(*transferor, node, played_.reached().has_value(), has_all);
+        if (order != all.rend()) {
+            add_fate(*order);
+        } else {
+            add_messages(*transferor, node, played_.reached().has_value(), has_all);
+        }
     }
     const Election* election = election_to_quote(node);
-    election != nullptr ? add_election(*election) : add_timer(node);
+    if (election != nullptr) {
+        add_election(*election);
+    } else {
+        add_timer(node);
+    }
 }
 
 void Reasons::lost_election(NodeId candidate) {
@@ -269,7 +280,10 @@ void Reasons::missing_votes(NodeId candidate) {
 
 void Reasons::no_vote(NodeId voter, NodeId candidate) {
     const raft::Node& node = server(candidate).node;
-    if (!server(candidate).up) return static_cast<void>(add_if_down(candidate));
+    if (!server(candidate).up) {
+        add_if_down(candidate);
+        return;
+    }
     if (const auto refusal = refusal_of(world_, voter, candidate)) return add(*refusal);
     const auto present = std::ranges::find_if(played_.elections(), [&](const Election& election) {
         return election.candidate == candidate && !election.is_pre_vote && election.term == node.current_term;

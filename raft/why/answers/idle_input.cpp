@@ -20,7 +20,8 @@ IdleReason reason_at(const sim::World& world, raft::NodeId node, const sim::Inpu
     }
     const bool fires = std::holds_alternative<sim::FireTimer>(input);
     if (!fires && !std::holds_alternative<sim::TakeSnapshot>(input)) return IdleReason::NothingToChange;
-    return server.paused ? IdleReason::Paused : fires ? IdleReason::NotMember : IdleReason::NothingApplied;
+    if (server.paused) return IdleReason::Paused;
+    return fires ? IdleReason::NotMember : IdleReason::NothingApplied;
 }
 
 IdleInput explain(const sim::World& world, const sim::TimedInput& timed) {

@@ -220,7 +220,10 @@ void Reasons::add_follower(const Leadership& leadership, NodeId follower, const 
     const bool is_left_out =
         !played_.reached() && !replicates_to(leader, follower) && !leadership.configuration.contains(follower);
     if (is_left_out) return add({.kind = Kind::NotMember, .node = leader.id, .nodes = {follower}});
-    if (!is_running(server(follower))) return static_cast<void>(add_if_disconnected(leader.id, follower));
+    if (!is_running(server(follower))) {
+        add_if_disconnected(leader.id, follower);
+        return;
+    }
     if (!played_.reached() || !is_future(leadership.started))
         add_messages(leadership, follower, played_.reached().has_value(), is_relevant);
 }
@@ -275,7 +278,9 @@ void Reasons::other_log(NodeId node) {
     const bool lacks = differs > log.last_index();
     const bool has_extra = differs > leader.log.last_index();
     if (!lacks || !has_extra) {
-        const Kind kind = lacks ? Kind::LacksEntries : has_extra ? Kind::ExtraEntries : Kind::ConflictingEntries;
+        Kind kind = Kind::ConflictingEntries;
+        if (has_extra) kind = Kind::ExtraEntries;
+        if (lacks) kind = Kind::LacksEntries;
         add({.kind = kind, .node = node, .peer = leader.id, .index = differs});
     }
     add_if_down(node);
@@ -291,7 +296,10 @@ void Reasons::not_joined(NodeId node) {
     const Leadership& leadership = *present;
     const auto& reason =
         played_.reached() && leadership.postponed_now ? leadership.postponed_now : leadership.postponed;
-    if (!reason) return static_cast<void>(add_if_down(node));
+    if (!reason) {
+        add_if_down(node);
+        return;
+    }
     add({.kind = Kind::ChangeWaits, .node = leader, .judgement = *reason});
     const auto awaited = value_of(*reason, raft::Fact::Server);
     if (awaited) {
@@ -311,12 +319,16 @@ void Reasons::not_joined(NodeId node) {
 void Reasons::add_read(const Exchange& attempt) {
     const Leadership* leadership = leadership_to_quote(
         [&](const Leadership& other) { return other.leader == attempt.to && other.term == attempt.entry.term; });
-    if (leadership == nullptr) return static_cast<void>(add_if_down(attempt.to));
+    if (leadership == nullptr) {
+        add_if_down(attempt.to);
+        return;
+    }
     const raft::Node& leader = server(attempt.to).node;
     omissions(attempt.to, {raft::Rule::ApplyWhatIsCommitted});
     const bool is_present = !is_future(leadership->started);
     const raft::Index own = first_of_own_term(*leadership);
-    if (own != 0 && (played_.reached() && is_present ? leader.commit_index : leadership->commit_index) < own) {
+    const raft::Index commit_index = played_.reached() && is_present ? leader.commit_index : leadership->commit_index;
+    if (own != 0 && commit_index < own) {
         add({.kind = Kind::ReadNeedsOwnTerm, .node = attempt.to, .term = leadership->term});
         return add_copies(*leadership, own);
     }
@@ -336,7 +348,8 @@ void Reasons::no_answer(raft::ClientId id) {
     // permanent obstacle.
     const auto rank = [&](const Exchange& attempt) {
         const bool is_taken = attempt.request.was_handled() && !attempt.request.refusal;
-        const int progress = attempt.outcome == raft::Outcome::Done ? 2 : is_taken ? 1 : 0;
+        int progress = is_taken ? 1 : 0;
+        if (attempt.outcome == raft::Outcome::Done) progress = 2;
         const sim::Time since = attempt.request.created - world_.now;
         return std::tuple(played_.reached() ? 0 : progress, since <= 0, since <= 0 ? since : -since);
     };
@@ -347,10 +360,16 @@ void Reasons::no_answer(raft::ClientId id) {
     for (const Exchange& exchange : played_.exchanges()) {
         if (is_attempt(exchange) && (attempt == nullptr || rank(exchange) >= rank(*attempt))) attempt = &exchange;
     }
-    if (attempt == nullptr) return static_cast<void>(add_if_down(client.target));
+    if (attempt == nullptr) {
+        add_if_down(client.target);
+        return;
+    }
 
     const auto add_retry = [&] {
-        if (!sim::current_leader(world_)) return static_cast<void>(add_leader());
+        if (!sim::current_leader(world_)) {
+            add_leader();
+            return;
+        }
         const Exchange* end = played_.exchanges().data() + played_.exchanges().size();
         const Exchange* retry = std::find_if(attempt + 1, end, is_attempt);
         if (played_.reached() && retry != end) add_progress(*retry);
@@ -379,7 +398,11 @@ void Reasons::no_answer(raft::ClientId id) {
         omissions(attempt->to, {raft::Rule::ApplyWhatIsCommitted});
         const Leadership* holder = leadership_to_quote(
             [&](const Leadership& other) { return other.leader == attempt->to && other.term == attempt->entry.term; });
-        holder != nullptr ? add_count(*holder, attempt->entry) : add_commit(attempt->entry);
+        if (holder != nullptr) {
+            add_count(*holder, attempt->entry);
+        } else {
+            add_commit(attempt->entry);
+        }
     }
 }
 

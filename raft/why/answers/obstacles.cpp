@@ -20,7 +20,8 @@ std::optional<Rule> reported_obstacle(const sim::World& world, NodeId voter, Nod
     if (has_newer_log(world, voter, request)) return Rule::VoteOnlyIfUpToDate;
     if (node.current_term > request.term) return Rule::VoteOnlyInCurrentTerm;
     const bool has_other_vote = node.voted_for != raft::kNobody && node.voted_for != candidate;
-    return node.current_term == request.term && has_other_vote ? std::optional(Rule::VoteOncePerTerm) : std::nullopt;
+    if (node.current_term == request.term && has_other_vote) return Rule::VoteOncePerTerm;
+    return std::nullopt;
 }
 
 } // namespace
@@ -81,6 +82,7 @@ bool set_quorum(Statement& tally, const raft::Configuration& configuration, cons
     const raft::Quorum quorum = configuration.quorum(tally.nodes);
     tally.group = quorum.group;
     tally.members = quorum.group == raft::Quorum::Group::OldMembers ? configuration.old_members : configuration.members;
+    // A mistake may make half of the members enough, but only to win an election or to commit.
     const bool decides = tally.kind == Kind::Votes || tally.kind == Kind::Copies || tally.kind == Kind::FewCopies;
     const int needed = raft::quorum_size(options, tally.members.size());
     if (!decides || std::cmp_equal(needed, quorum.needed)) return quorum.is_reached();

@@ -54,6 +54,7 @@ struct AddPresentReasons {
 
     void add(const Statement& statement) { statements.push_back(statement); }
 
+    // Adds the first statement of `source` that has one of these kinds.
     bool quote(const Answer& source, std::initializer_list<Kind> kinds) {
         const auto found = std::ranges::find_first_of(source.statements, kinds, {}, &Statement::kind);
         if (found == source.statements.end()) return false;
@@ -106,16 +107,16 @@ struct AddPresentReasons {
         Statement listed = tally;
         if (tally.kind == Kind::Copies) listed.nodes = tally.nodes.intersection_with(tally.members);
         add(listed);
+        if (tally.node == raft::kNobody) return true;
         // Faults are no reason while a majority can be reached.
-        if (tally.node != raft::kNobody &&
-            (!is_running(world.servers[tally.node]) ||
-             !configuration.quorum(reachable_from(world, tally.node).union_with(tally.nodes)).is_reached())) {
-            add_faults(tally.node, all_members(configuration).without(tally.nodes));
-        }
+        const bool can_reach_majority =
+            is_running(world.servers[tally.node]) &&
+            configuration.quorum(reachable_from(world, tally.node).union_with(tally.nodes)).is_reached();
+        if (!can_reach_majority) add_faults(tally.node, all_members(configuration).without(tally.nodes));
         return true;
     }
 
-    // Says where a pending message is that `matches`.
+    // If a pending message matches, this says where it is.
     bool add_if_pending(auto matches) {
         const auto add_message = [&](const raft::Message& message, Kind request, Kind reply) {
             const bool is_reply = message.to == raft::kClientSide;
@@ -126,15 +127,17 @@ struct AddPresentReasons {
                  .message = name_of(message.body)});
             return true;
         };
-        for (const sim::InFlight* flying : world.network.in_flight()) {
-            if (!matches(flying->message)) continue;
-            if (!flying->lost) return add_message(flying->message, Kind::RequestInFlight, Kind::ReplyInFlight);
-            return add_message(flying->message, flying->cut ? Kind::RequestCut : Kind::RequestLost, Kind::ReplyLost);
+        for (const sim::InFlight* in_flight : world.network.in_flight()) {
+            if (!matches(in_flight->message)) continue;
+            if (!in_flight->lost) return add_message(in_flight->message, Kind::RequestInFlight, Kind::ReplyInFlight);
+            return add_message(in_flight->message, in_flight->cut ? Kind::RequestCut : Kind::RequestLost,
+                               Kind::ReplyLost);
         }
         for (const sim::DiskWrite& write : world.writes) {
             const auto held = std::ranges::find_if(write.held, matches, &sim::DiskWrite::HeldMessage::message);
-            if (held != write.held.end())
-                return add_if_down(write.node) || add_message(held->message, Kind::RequestHeld, Kind::ReplyHeld);
+            if (held == write.held.end()) continue;
+            if (add_if_down(write.node)) return true;
+            return add_message(held->message, Kind::RequestHeld, Kind::ReplyHeld);
         }
         return false;
     }
@@ -168,17 +171,19 @@ struct AddPresentReasons {
         });
     }
 
-    // Only a node that has just waited since the last leader, and then voted for the winner, has lost by its timeout.
+    // Returns whether the node has stayed a follower since the previous leader's term, and has voted for the new
+    // leader. Only then is its longer timeout the reason why it does not lead.
     bool has_only_waited(NodeId node, NodeId leader) const {
         const raft::Term term = state(leader).current_term;
         if (state(node).current_term != term || state(node).voted_for != leader) return false;
         const history::Outline& outline = run.history(position.branch).outline();
-        raft::Term last_led = 0;
+        raft::Term previous_leader_term = 0;
         for (const history::Mark& mark : outline.marks()) {
-            if (mark.kind == history::Mark::Kind::Leader && mark.term < term) last_led = std::max(last_led, mark.term);
+            if (mark.kind == history::Mark::Kind::Leader && mark.term < term)
+                previous_leader_term = std::max(previous_leader_term, mark.term);
         }
         return std::ranges::none_of(outline.lane(node), [&](const history::RoleSpan& span) {
-            return span.role != Role::Follower && last_led <= span.term && span.term < term;
+            return span.role != Role::Follower && previous_leader_term <= span.term && span.term < term;
         });
     }
 
@@ -188,8 +193,8 @@ struct AddPresentReasons {
         if (!can_start_election(world, node.id)) return add({.kind = Kind::NoTimer, .nodes = {node.id}});
         const auto leader = present_leader(world);
         if (leader && state(*leader).current_term >= node.current_term && !is_pre_candidate(node)) {
-            add({.kind = has_only_waited(node.id, *leader) && timed_out_first(*leader) ? Kind::TimedOutFirst
-                                                                                       : Kind::WonTerm,
+            const bool lost_by_timeout = has_only_waited(node.id, *leader) && timed_out_first(*leader);
+            add({.kind = lost_by_timeout ? Kind::TimedOutFirst : Kind::WonTerm,
                  .node = *leader,
                  .term = state(*leader).current_term});
             if (!are_linked(world, node.id, *leader))
@@ -220,7 +225,11 @@ struct AddPresentReasons {
     void operator()(const VotesFor& claim) {
         const raft::Node& voter = state(claim.node);
         if (const auto refusal = refusal_of(world, claim.node, claim.candidate)) return add(*refusal);
-        if (add_if_down(voter.id) || (!world.servers[claim.candidate].up && add_if_down(claim.candidate))) return;
+        if (add_if_down(voter.id)) return;
+        if (!world.servers[claim.candidate].up) {
+            add_if_down(claim.candidate);
+            return;
+        }
         const auto add_fact = [&](Kind kind) {
             add({.kind = kind,
                  .node = claim.candidate,
@@ -238,8 +247,8 @@ struct AddPresentReasons {
         };
         if (add_if_pending(is_request)) return;
         if (!state(claim.candidate).configuration.contains(voter.id)) return add_fact(Kind::NotMember);
-        if (const sim::RecentVoteRequest& heard = world.servers[voter.id].recent.vote_requests[claim.candidate];
-            heard.term == request->term && (!heard.answered || heard.refused_by)) {
+        const sim::RecentVoteRequest& heard = world.servers[voter.id].recent.vote_requests[claim.candidate];
+        if (heard.term == request->term && (!heard.answered || heard.refused_by)) {
             return add({.kind = Kind::Refused,
                         .node = claim.candidate,
                         .nodes = {voter.id},
@@ -264,12 +273,10 @@ struct AddPresentReasons {
 
     bool add_if_too_few_counted(const raft::Node& leader, raft::Index index) {
         const NodeSet counted = nodes_where([&](NodeId node) { return leader.match_index[node] >= index; });
-        return known.knows_all_events() && add_if_too_few({.kind = Kind::Copies,
-                                                           .node = leader.id,
-                                                           .nodes = counted,
-                                                           .term = leader.current_term,
-                                                           .index = index},
-                                                          leader.configuration);
+        if (!known.knows_all_events()) return false;
+        return add_if_too_few(
+            {.kind = Kind::Copies, .node = leader.id, .nodes = counted, .term = leader.current_term, .index = index},
+            leader.configuration);
     }
 
     // Says what the leader waits for, if no number of copies of this entry would let it commit it.
@@ -305,15 +312,21 @@ struct AddPresentReasons {
         return true;
     }
 
+    // Returns kNobody if none of the nodes leads.
+    NodeId newest_leader_among(NodeSet nodes) const {
+        NodeId newest = raft::kNobody;
+        for_each_node(nodes, [&](NodeId node) {
+            if (!leads(node)) return;
+            if (newest == raft::kNobody || state(node).current_term > state(newest).current_term) newest = node;
+        });
+        return newest;
+    }
+
     // `client` is set if the question is about its request.
     void add_uncommitted(NodeId node, raft::Index index, raft::ClientId client = 0) {
         const sim::EntryId entry{index, log(node).term_at(index)};
         const NodeSet holders = nodes_where([&](NodeId other) { return stores(other, log(node), index); });
-        NodeId leader = raft::kNobody;
-        for_each_node(holders, [&](NodeId holder) {
-            if (leads(holder) && (leader == raft::kNobody || state(holder).current_term > state(leader).current_term))
-                leader = holder;
-        });
+        const NodeId leader = newest_leader_among(holders);
         // While a leader still tries, its count comes first.
         if (leader == raft::kNobody && quote(answer, {Kind::NeverCommitted})) return;
         if (leader != raft::kNobody && add_if_copies_are_useless(leader, index)) return;
@@ -380,16 +393,18 @@ struct AddPresentReasons {
 
     // Says what the request waits for, if the node has accepted it.
     bool add_if_accepted(const raft::Node& node, const sim::Client& client) {
-        const auto is_it = [&](const auto& waiting) {
+        const auto is_same_request = [&](const auto& waiting) {
             return waiting.client == client.id && waiting.request == client.request;
         };
-        const auto pending = std::ranges::find_if(node.pending_requests, is_it);
-        if (pending != node.pending_requests.end() && node.last_applied < pending->index &&
-            pending->index <= node.log.last_index() && is_it(node.log.at(pending->index))) {
+        const auto pending = std::ranges::find_if(node.pending_requests, is_same_request);
+        const bool has_unapplied_entry = pending != node.pending_requests.end() && node.last_applied < pending->index &&
+                                         pending->index <= node.log.last_index() &&
+                                         is_same_request(node.log.at(pending->index));
+        if (has_unapplied_entry) {
             if (!add_if_never_applied(node, pending->index)) add_commit_unknown(node.id, pending->index, client.id);
             return true;
         }
-        const auto read = std::ranges::find_if(node.reads.waiting, is_it);
+        const auto read = std::ranges::find_if(node.reads.waiting, is_same_request);
         if (read == node.reads.waiting.end()) return false;
         if (committed_term(node) != node.current_term) {
             add({.kind = Kind::ReadNeedsOwnTerm, .node = node.id, .term = node.current_term});

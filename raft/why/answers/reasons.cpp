@@ -22,13 +22,15 @@ Statement statement_about(const Exchange& exchange, Kind kind) {
 
 Kind request_loss(sim::LostBy by) {
     if (by == sim::LostBy::Stopped) return Kind::ReceiverStopped;
-    return by == sim::LostBy::Cut    ? Kind::RequestCut
-           : by == sim::LostBy::User ? Kind::RequestDropped
-                                     : Kind::RequestLost;
+    if (by == sim::LostBy::Cut) return Kind::RequestCut;
+    if (by == sim::LostBy::User) return Kind::RequestDropped;
+    return Kind::RequestLost;
 }
 
 Kind reply_loss(sim::LostBy by) {
-    return by == sim::LostBy::Cut ? Kind::ReplyCut : by == sim::LostBy::User ? Kind::ReplyDropped : Kind::ReplyLost;
+    if (by == sim::LostBy::Cut) return Kind::ReplyCut;
+    if (by == sim::LostBy::User) return Kind::ReplyDropped;
+    return Kind::ReplyLost;
 }
 
 } // namespace
@@ -119,7 +121,11 @@ void Reasons::add_progress(const Exchange& exchange) {
 }
 
 void Reasons::add_fate(const Exchange& exchange) {
-    exchange.has_failed() ? add_failure(exchange) : add_progress(exchange);
+    if (exchange.has_failed()) {
+        add_failure(exchange);
+    } else {
+        add_progress(exchange);
+    }
 }
 
 // A leader repeats its messages. If they succeed, the next one explains the delay. Otherwise the last one that fails
@@ -144,15 +150,17 @@ void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool s
     if (next != nullptr && (succeeds || !played_.has_future())) {
         // The reply is not needed before the request has arrived.
         const bool is_ahead = succeeds && !next->request.has_failed() && is_future(next->request.ended);
-        return is_ahead ? add_progress(*next) : add_fate(*next);
+        if (is_ahead) return add_progress(*next);
+        return add_fate(*next);
     }
     if (last_failure != nullptr && !succeeds) {
         add_failure(*last_failure);
         const raft::Node& leader = server(leadership.leader).node;
         const raft::Index match = leader.match_index[follower];
         const auto& refusal = last_failure->request.refusal;
-        if (refusal && value_of(*refusal, raft::Fact::PrevIndex) == match &&
-            match > server(follower).node.log.last_index())
+        // The follower may have lost an entry that it had acknowledged.
+        const bool rejects_match = refusal && value_of(*refusal, raft::Fact::PrevIndex) == match;
+        if (rejects_match && match > server(follower).node.log.last_index())
             add({.kind = Kind::StaleMatchIndex, .node = leader.id, .peer = follower, .index = match});
         return;
     }

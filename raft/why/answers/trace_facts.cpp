@@ -75,7 +75,8 @@ std::optional<NodeId> silent_leader(const sim::World& world) {
     const auto newest = std::ranges::max_element(world.servers, {}, [](const sim::Server& server) {
         return std::pair(server.node.current_term, server.node.role == raft::Role::Leader);
     });
-    return newest->silent && newest->node.role == raft::Role::Leader ? std::optional(newest->node.id) : std::nullopt;
+    if (!newest->silent || newest->node.role != raft::Role::Leader) return std::nullopt;
+    return newest->node.id;
 }
 
 std::optional<Statement> refusal_of(const sim::World& world, NodeId voter, NodeId candidate) {

@@ -97,7 +97,11 @@ void add_message_reasons(Collector& c) {
     const PastEvent& event = c.event;
     if (event.is_sending()) {
         const PastEvent trigger = trigger_of(c.past, event);
-        event.carries<raft::ClientReply>() ? add_reply_reasons(c, trigger) : c.add(trigger);
+        if (event.carries<raft::ClientReply>()) {
+            add_reply_reasons(c, trigger);
+        } else {
+            c.add(trigger);
+        }
         if (trigger && trigger.at < event.at) { // The message waited for the disk.
             c.add(just_before(c, [](const PastEvent& e) { return e.kind == PastEvent::Kind::Disk; }), kNoEntry);
         }

@@ -10,8 +10,8 @@ ClientsVerdict judge_clients(const history::Operations& requests, const sim::Con
     for (const history::ClientOperations& client : requests.clients()) {
         const auto ended =
             std::ranges::upper_bound(client.all, now, {}, &history::Operation::ended) - client.all.begin();
-        verdict.answer_count += static_cast<std::size_t>(
-            ended - (std::ranges::lower_bound(client.unsuccessful, ended) - client.unsuccessful.begin()));
+        const auto unsuccessful = std::ranges::lower_bound(client.unsuccessful, ended) - client.unsuccessful.begin();
+        verdict.answer_count += static_cast<std::size_t>(ended - unsuccessful);
     }
     if (const auto& wrong = requests.log_order().monitor().wrong_answer(); wrong && wrong->at <= now)
         verdict.first_inconsistent = {wrong->answer.client, wrong->answer.command, wrong->answer.result, wrong->at};
