@@ -28,22 +28,53 @@ void append(std::string& text, std::string_view suffix) {
     text += suffix;
 }
 
+// A quick check that saves most texts the copy that pluralize() makes.
+bool may_have_plural_forms(std::string_view text) {
+    return text.find('|') != std::string_view::npos;
+}
+
 // Returns, for each English article "A" in `texts`, the words up to the next placeholder or punctuation.
 std::vector<std::string> words_after_articles(const Catalog::Texts& texts) {
     std::vector<std::string> words;
     const auto add = [&](std::string_view rest) { words.emplace_back(rest.substr(0, rest.find_first_of("{*.,:\n"))); };
-    for (const auto& [key, text] : texts) {
-        const std::string_view view = text;
-        if (view.starts_with("a ")) add(view.substr(1)); // a caption capitalizes a reason
+    const auto add_articles_of = [&](std::string_view text) {
+        if (text.starts_with("a ")) add(text.substr(1)); // a caption capitalizes a reason
         // A few texts about shipped scenarios name the node themselves.
-        for (std::size_t at = view.find("A "); at != std::string_view::npos; at = view.find("A ", at + 1)) {
-            if (reads_as_article(view, at)) add(view.substr(at + 1));
+        for (std::size_t at = text.find("A "); at != std::string_view::npos; at = text.find("A ", at + 1)) {
+            if (reads_as_article(text, at)) add(text.substr(at + 1));
+        }
+    };
+    for (const auto& [key, text] : texts) {
+        if (may_have_plural_forms(text)) {
+            add_articles_of(pluralize(text, PluralForm::Singular));
+            add_articles_of(pluralize(text, PluralForm::Plural));
+        } else {
+            add_articles_of(text);
         }
     }
     return words;
 }
 
 } // namespace
+
+std::string pluralize(std::string_view text, PluralForm form) {
+    std::string result;
+    for (std::size_t close = text.find(']'); close != std::string_view::npos; close = text.find(']')) {
+        const std::size_t open = text.rfind('[', close);
+        const std::size_t bar = text.find('|', open); // npos if `open` is
+        if (bar < close) {
+            const std::string_view singular = text.substr(open + 1, bar - open - 1);
+            const std::string_view plural = text.substr(bar + 1, close - bar - 1);
+            result += text.substr(0, open);
+            result += form == PluralForm::Singular ? singular : plural;
+        } else {
+            result += text.substr(0, close + 1);
+        }
+        text.remove_prefix(close + 1);
+    }
+    result += text;
+    return result;
+}
 
 Catalog::Catalog(Texts texts)
     : texts_(std::make_shared<const Texts>(std::move(texts))), after_articles_(words_after_articles(*texts_)) {
@@ -74,6 +105,12 @@ std::string_view Catalog::get(std::string_view key) const {
 std::string Catalog::fill(std::string_view key,
                           std::initializer_list<std::pair<std::string_view, std::string_view>> values) const {
     std::string_view rest = get(key);
+    // The form is chosen first, so that brackets in a value are left alone.
+    std::string pluralized;
+    if (may_have_plural_forms(rest)) {
+        pluralized = pluralize(rest, plural_form_of(values));
+        rest = pluralized;
+    }
     std::string out;
     out.reserve(rest.size() + 16);
     while (!rest.empty()) {

@@ -13,6 +13,20 @@
 
 namespace render {
 
+enum class PluralForm { Singular, Plural };
+
+// Returns the form that a text takes with these pairs of name and value: the singular if the value "count" is 1.
+template <class Values>
+PluralForm plural_form_of(const Values& values) {
+    for (const auto& [name, value] : values) {
+        if (name == "count" && value == "1") return PluralForm::Singular;
+    }
+    return PluralForm::Plural;
+}
+
+// Replaces each "[singular|plural]" in a text of the catalog by one of its two parts. Other brackets stay.
+std::string pluralize(std::string_view text, PluralForm form);
+
 class Catalog {
   public:
     using Texts = std::map<std::string, std::string, std::less<>>; // by key
@@ -23,7 +37,9 @@ class Catalog {
     // The text of a key, or the key itself if it is missing, so that the omission is visible and tests find it.
     std::string_view get(std::string_view key) const;
 
-    // The text of a key with each {name} replaced by its value.
+    // The text of a key with each {name} replaced by its value. The value "count" also chooses between the plural
+    // forms,
+    // as in "{count} [entry|entries]". The text need not show that number: "{nodes} [is|are] paused".
     std::string fill(std::string_view key,
                      std::initializer_list<std::pair<std::string_view, std::string_view>> values) const;
 

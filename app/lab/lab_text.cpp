@@ -189,7 +189,7 @@ std::string trial_story(const lab::Recording& recording, const render::Catalog& 
         append_sentence(story, catalog.fill(key, {{"value", value}}), catalog);
     };
     const auto add_count = [&](const std::string& key, int count) {
-        if (count > 0) add(count == 1 ? key + "_one" : key, std::to_string(count));
+        if (count > 0) append_sentence(story, catalog.fill(key, {{"count", std::to_string(count)}}), catalog);
     };
     if (!recording.has_begun) add("lab.story.not_begun");
     if (recording.outcome.value == lab::kUnfinished && recording.lacks_majority) {

@@ -25,6 +25,30 @@ TEST(Catalog, fill_replaces_placeholders_in_any_order) {
     EXPECT_EQ(catalog.fill("order", {{"a", "1"}, {"b", "2"}}), "2, then 1, then 2");
 }
 
+TEST(Catalog, the_count_chooses_the_plural_form) {
+    const render::Catalog catalog({{"lost", "[One entry|{count} entries] [is|are] lost"},
+                                   {"up", "{nodes} [is|are] up"},
+                                   {"zh", "选出了[一个| {count} 次]领导者"}});
+    EXPECT_EQ(catalog.fill("lost", {{"count", "1"}}), "One entry is lost");
+    EXPECT_EQ(catalog.fill("lost", {{"count", "0"}}), "0 entries are lost");
+    EXPECT_EQ(catalog.fill("lost", {{"count", "11"}}), "11 entries are lost");
+    EXPECT_EQ(catalog.fill("up", {{"nodes", "B"}, {"count", "1"}}), "B is up");
+    EXPECT_EQ(catalog.fill("up", {{"nodes", "[x|y]"}, {"count", "2"}}), "[x|y] are up");
+    EXPECT_EQ(catalog.fill("zh", {{"count", "1"}}), "选出了一个领导者");
+    EXPECT_EQ(catalog.fill("zh", {{"count", "2"}}), "选出了 2 次领导者");
+}
+
+TEST(Catalog, pluralize_keeps_other_brackets_and_bars) {
+    for (const char* text : {"", "Press [ or ]", "log[] of A | B", "A | B]", "[a|b", "[1] | [2]"})
+        EXPECT_EQ(render::pluralize(text, render::PluralForm::Singular), text);
+    EXPECT_EQ(render::pluralize("[ log[] [has|have] vote[|s]", render::PluralForm::Singular), "[ log[] has vote");
+}
+
+TEST(Catalog, finds_the_article_in_a_plural_form) {
+    const render::Catalog catalog(render::Catalog::Texts{{"crashes", "[A node crashed|There were crashes]."}});
+    EXPECT_TRUE(catalog.has_article_before(" node crashed."));
+}
+
 TEST(Catalog, fill_keeps_unknown_placeholders_and_unmatched_braces) {
     const Catalog catalog = catalog_of({{"odd", "{x} and { not closed"}});
     EXPECT_EQ(catalog.fill("odd", {{"a", "1"}}), "{x} and { not closed");

@@ -127,9 +127,7 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
             [&](const sim::FireTimer& i) { return node_text("input.timeout", i.node); },
             [&](const sim::TakeSnapshot& i) { return node_text("input.snapshot", i.node); },
             [&](const sim::SetSnapshotEvery& i) {
-                return catalog.fill(i.count == 0   ? "input.snapshots_by_hand"
-                                    : i.count == 1 ? "input.snapshot_every_one"
-                                                   : "input.snapshot_every",
+                return catalog.fill(i.count == 0 ? "input.snapshots_by_hand" : "input.snapshot_every",
                                     {{"count", std::to_string(i.count)}});
             },
             [&](const sim::SetClock& i) {

@@ -59,18 +59,6 @@ std::string refusal_in_trace(const raft::Judgement& judgement, const sim::World&
                     : judgement_text(judgement, {}, world.node_count(), catalog);
 }
 
-// Chooses the first or the second word of each "[singular|plural]".
-std::string with_number(std::string text, bool plural) {
-    for (std::size_t open = text.find('['); open != std::string::npos; open = text.find('[', open)) {
-        const std::size_t bar = text.find('|', open);
-        const std::size_t close = text.find(']', bar);
-        if (close == std::string::npos) break;
-        text.replace(open, close + 1 - open,
-                     plural ? text.substr(bar + 1, close - bar - 1) : text.substr(open + 1, bar - open - 1));
-    }
-    return text;
-}
-
 // "3 of 5", or "2 of the 3 new members".
 std::string quorum_text(const why::Statement& tally, const sim::World& world, const Catalog& catalog) {
     const bool is_everyone = tally.group == raft::Quorum::Group::Members && tally.members.size() == world.node_count();
@@ -101,6 +89,7 @@ std::string statement_sentence(const why::Statement& statement, const sim::World
         key,
         {{"node", statement.node == raft::kClientSide ? client : node_name(statement.node, catalog)},
          {"nodes", listed_names(statement.nodes, catalog)},
+         {"count", std::to_string(statement.nodes.size())},
          {"peer", node_name(static_cast<raft::NodeId>(fact(Fact::VotedFor, Fact::Server, statement.peer)), catalog)},
          {"peer_term",
           statement.peer < world.servers.size() ? std::to_string(world.servers[statement.peer].node.current_term) : ""},
@@ -113,7 +102,7 @@ std::string statement_sentence(const why::Statement& statement, const sim::World
          {"quorum", is_tally(statement) ? quorum_text(statement, world, catalog) : ""},
          {"mistake", mistake ? mistake_name(*mistake, catalog) : ""},
          {"rule", catalog.get(rule_key(statement.judgement.rule, world.config.options))}});
-    return capitalized(with_number(text, statement.nodes.size() > 1));
+    return capitalized(text);
 }
 
 std::optional<sim::Target> target_of(const why::Statement& statement, const sim::World& world) {

@@ -19,8 +19,8 @@ struct ReasonText {
     std::optional<sim::Target> target; // the item that gets the sentence's number on the stage
 };
 
-// Returns one sentence for each statement, except that those which differ only in their nodes are joined. In a catalog
-// text, "[is|are]" depends on the number of these nodes. The outcome is worded in why_not_text.h.
+// Returns one sentence for each statement, except that those which differ only in their nodes are joined. The outcome
+// is worded in why_not_text.h.
 std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements, const sim::World& world,
                                      const render::Catalog& catalog);
 

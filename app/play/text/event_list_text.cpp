@@ -170,7 +170,7 @@ std::string failed_pre_votes_text(const HighlightSlice& group, const Catalog& ca
     }
     const auto count = std::ranges::count(group, true, &history::Highlight::starts_pre_vote);
     if (count == 0) return std::string(catalog.get("alike.votes_in_vain"));
-    return catalog.fill(count == 1 ? "alike.asks_in_vain_once" : "alike.asks_in_vain",
+    return catalog.fill("alike.asks_in_vain",
                         {{"nodes", listed_names(nodes, catalog)}, {"count", std::to_string(count)}});
 }
 
@@ -187,9 +187,8 @@ std::string failed_elections_text(const HighlightSlice& group, const Catalog& ca
         last_term = std::max(last_term, highlight.term);
     }
     if (count == 0) return failed_pre_votes_text(group, catalog);
-    const std::string_view key = count == 1                ? "alike.in_vain_once"
-                                 : first_term == last_term ? "alike.in_vain_term"
-                                                           : "alike.in_vain";
+    const bool are_rivals = count > 1 && first_term == last_term;
+    const std::string_view key = are_rivals ? "alike.in_vain_term" : "alike.in_vain";
     return catalog.fill(key, {{"nodes", listed_names(nodes, catalog)},
                               {"count", std::to_string(count)},
                               {"first", std::to_string(first_term)},
@@ -198,7 +197,7 @@ std::string failed_elections_text(const HighlightSlice& group, const Catalog& ca
 
 Sentence sentence_of_load(const history::Highlights& highlights, const history::EventRow& row, const Catalog& catalog) {
     const raft::Index committed = highlights.committed_between(row.first, row.first + row.count);
-    const std::string_view key = committed == 0 ? "alike.load_none" : committed == 1 ? "alike.load_one" : "alike.load";
+    const std::string_view key = committed == 0 ? "alike.load_none" : "alike.load";
     return {.at = row.to,
             .number = highlights.all()[highlights.all()[row.first].row].number,
             .tone = history::Tone::Leader,
@@ -254,8 +253,7 @@ Sentence sentence_of_rounds(const history::EventRow& row, const Catalog& catalog
     return {.at = row.to,
             .number = 0,
             .tone = history::Tone::Quiet,
-            .title = catalog.fill(row.rounds == 1 ? "rounds.one" : "rounds.several",
-                                  {{"count", std::to_string(row.rounds)}}),
+            .title = catalog.fill("rounds.title", {{"count", std::to_string(row.rounds)}}),
             .detail = std::string(catalog.get("rounds.what"))};
 }
 
@@ -280,11 +278,10 @@ std::string text_of_election(const history::LeadershipPeriod& period, bool super
         return catalog.fill("chapter.election_won_twice", {{"term", term}, {"nodes", listed_names(winners, catalog)}});
     }
     const history::LeadershipPeriod::Win& win = period.wins.front();
-    const std::string_view key = win.votes == 0   ? "chapter.election_won_somehow" // the number of votes is unknown
-                                 : win.votes == 1 ? "chapter.election_won_by_one"
-                                                  : "chapter.election_won";
+    const bool knows_votes = win.votes != 0;
+    const std::string_view key = knows_votes ? "chapter.election_won" : "chapter.election_won_somehow";
     return catalog.fill(key,
-                        {{"term", term}, {"node", node_name(win.node, catalog)}, {"votes", std::to_string(win.votes)}});
+                        {{"term", term}, {"node", node_name(win.node, catalog)}, {"count", std::to_string(win.votes)}});
 }
 
 // The duration without a leader around this period, as far as known at `now`.
@@ -346,9 +343,7 @@ std::string leadership_text(const history::Highlights& highlights, std::size_t p
     }
     const raft::Index committed = std::max(current.committed, highlights.committed_at(end)) - current.committed;
     if (committed == 0) return text;
-    return text + std::string(separator) +
-           catalog.fill(committed == 1 ? "chapter.committed_one" : "chapter.committed",
-                        {{"count", std::to_string(committed)}});
+    return text + std::string(separator) + catalog.fill("chapter.committed", {{"count", std::to_string(committed)}});
 }
 
 } // namespace app

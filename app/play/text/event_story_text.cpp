@@ -118,10 +118,11 @@ std::string election_title(const EventStory& election, const history::History& h
     std::string_view key = "line.wins";
     if (election.leader == raft::kNobody) {
         if (!has_begun || history.outline().won_at(election.term) <= world.now) return {};
-        key = candidates.empty() ? "line.no_winner" : candidates.size() == 1 ? "line.candidate" : "line.candidates";
+        key = candidates.empty() ? "line.no_winner" : "line.candidates";
     }
     return catalog.fill(key, {{"node", node_name(election.leader, catalog)},
                               {"nodes", listed_names(candidates, catalog)},
+                              {"count", std::to_string(candidates.size())},
                               {"term", std::to_string(election.term)}});
 }
 

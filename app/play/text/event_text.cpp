@@ -209,8 +209,7 @@ std::string unsaved_state_text(const sim::UnsavedState& unsaved, const Catalog& 
     }
     if (unsaved.messages != 0) {
         text += text.empty() ? "" : catalog.get("undone.then");
-        text += catalog.fill(unsaved.messages == 1 ? "undone.message" : "undone.messages",
-                             {{"count", std::to_string(unsaved.messages)}});
+        text += catalog.fill("undone.messages", {{"count", std::to_string(unsaved.messages)}});
     }
     return text;
 }

@@ -359,10 +359,9 @@ std::string departure_text(const explore::Story& story, const history::History& 
 }
 
 std::string bounds_text(const explore::Bounds& bounds, const Catalog& catalog) {
-    std::string text = catalog.fill(bounds.nodes == 1 ? "verdict.bounds_one" : "verdict.bounds",
-                                    {{"nodes", std::to_string(bounds.nodes)},
-                                     {"terms", std::to_string(bounds.terms)},
-                                     {"log", std::to_string(bounds.log)}});
+    std::string text = catalog.fill("verdict.bounds", {{"count", std::to_string(bounds.nodes)},
+                                                       {"terms", std::to_string(bounds.terms)},
+                                                       {"log", std::to_string(bounds.log)}});
     text += catalog.get(bounds.crashes ? "verdict.with_crashes" : "verdict.without_crashes");
     if (bounds.changes) text += catalog.get("verdict.with_changes");
     return text;

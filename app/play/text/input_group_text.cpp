@@ -57,16 +57,16 @@ std::string group_label(std::span<const sim::Input> group, int nodes, const sim:
 
 std::string group_title(const sim::InputGroup& group, std::size_t size, const sim::Groups& after, int nodes,
                         const Catalog& catalog) {
-    const bool is_single = group.nodes.size() == 1;
     const auto with_nodes = [&](std::string_view key) {
-        return catalog.fill(key, {{"nodes", listed_names(group.nodes, catalog)}});
+        return catalog.fill(
+            key, {{"nodes", listed_names(group.nodes, catalog)}, {"count", std::to_string(group.nodes.size())}});
     };
     const auto with_count = [&](std::string_view key) { return catalog.fill(key, {{"count", std::to_string(size)}}); };
     switch (group.kind) {
         case GroupKind::Single: return {};
         case GroupKind::Split: return catalog.fill("act.splits", {{"groups", render::group_names(after, nodes)}});
         case GroupKind::CutLinks: return with_count("act.cuts");
-        case GroupKind::Rejoin: return with_nodes(is_single ? "act.rejoins" : "act.rejoin");
+        case GroupKind::Rejoin: return with_nodes("act.rejoin");
         case GroupKind::RestoreLinks: return with_count("act.mends");
         case GroupKind::Kill: return with_nodes("act.kill");
         case GroupKind::Restart: return with_nodes("act.restart");

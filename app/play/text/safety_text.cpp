@@ -29,15 +29,13 @@ Observation self_explanatory(std::string text) {
 std::string win_text(std::string_view key, const Win& win, const Catalog& catalog) {
     return catalog.fill(key, {{"leader", node_name(win.leader, catalog)},
                               {"term", std::to_string(win.term)},
-                              {"voters", listed_names(win.voters, catalog)}});
+                              {"voters", listed_names(win.voters, catalog)},
+                              {"count", std::to_string(win.voters.size())}});
 }
 
 Observation observe_election(const sim::World& world, const Win& win, const Catalog& catalog) {
     const bool still_leads = why::leads(world, win);
     if (win.voters.empty()) return {win_text("safety.see.elected", win, catalog)};
-    if (win.voters.size() == 1) { // There are few members, or a rule is disabled.
-        return {win_text(still_leads ? "safety.see.leads_by_one" : "safety.see.led_by_one", win, catalog)};
-    }
     return {win_text(still_leads ? "safety.see.leads" : "safety.see.led", win, catalog)};
 }
 

@@ -209,8 +209,7 @@ std::vector<std::string> unusual_settings(const sim::World& world, const Catalog
     add_mistakes(world, catalog, texts);
     add_extensions(world, catalog, texts);
     if (const std::uint32_t every = world.config.options.snapshot_every; every > 0) {
-        texts.push_back(catalog.fill(every == 1 ? "conditions.snapshots_one" : "conditions.snapshots",
-                                     {{"count", std::to_string(every)}}));
+        texts.push_back(catalog.fill("conditions.snapshots", {{"count", std::to_string(every)}}));
     }
     if (const std::uint32_t parts = world.config.options.snapshot_parts; parts > 1) {
         texts.push_back(catalog.fill("conditions.snapshot_parts", {{"count", std::to_string(parts)}}));

@@ -287,6 +287,7 @@ const Registration kAnswers([](Registry& registry) {
     add_idle_inputs(registry);
     registry.labels({"ask.configuration", "ask.entry", "answer.if_you_wait", "answer.without_inputs"});
     registry.general_texts({"ask.safe.assumes"});
+    registry.rare_in_one_form({"answer.*", "because.*", "trace.answer.*"});
     for (const auto& [key, text] : marker_catalog().all()) {
         if (!key.starts_with("ask.")) continue;
         if (key.ends_with(".then") || key.ends_with(".by_now")) registry.statement(key, comes_true);

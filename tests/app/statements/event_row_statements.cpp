@@ -106,8 +106,7 @@ void add_futile_attempts(Registry& registry, Keys keys, NodeEventKind kind) {
             nodes.insert(event.node);
             terms.insert(event.as<Acted>()->event.term);
         }
-        if (said.nodes("nodes") != nodes || terms.size() != (said.has("count") ? said.number("count") : 1))
-            return false;
+        if (said.nodes("nodes") != nodes || terms.size() != said.number("count")) return false;
         return !said.has("first") || (said.number("first") == *terms.begin() &&
                                       said.number(said.has("last") ? "last" : "first") == *terms.rbegin());
     });
@@ -141,9 +140,8 @@ const Registration kEventRows([](Registry& registry) {
     add_similar_steps(registry, {"alike.rejects"}, NodeEventKind::RejectsEntries);
     add_similar_steps(registry, {"alike.removes"}, NodeEventKind::RemovesConflict);
     add_similar_steps(registry, {"alike.takes_snapshot"}, NodeEventKind::TakesSnapshot);
-    add_futile_attempts(registry, {"alike.in_vain", "alike.in_vain_once", "alike.in_vain_term"},
-                        NodeEventKind::StartsElection);
-    add_futile_attempts(registry, {"alike.asks_in_vain", "alike.asks_in_vain_once"}, NodeEventKind::RequestsPreVotes);
+    add_futile_attempts(registry, {"alike.in_vain", "alike.in_vain_term"}, NodeEventKind::StartsElection);
+    add_futile_attempts(registry, {"alike.asks_in_vain"}, NodeEventKind::RequestsPreVotes);
     add_row(registry, {"alike.votes_in_vain"}, [](const Phrase&, std::span<const Event> events, const Recording&) {
         return std::ranges::none_of(events, [](const Event& event) {
             const bool is_vote = event.is(NodeEventKind::GrantsVote) || event.is(NodeEventKind::CountsVote) ||
@@ -151,20 +149,18 @@ const Registration kEventRows([](Registry& registry) {
             return is_vote && majority_can_answer(event);
         });
     });
-    add_row(registry, {"alike.load", "alike.load_one", "alike.load_none"},
+    add_row(registry, {"alike.load", "alike.load_none"},
             [](const Phrase& said, std::span<const Event> events, const Recording& past) {
-                const raft::Index without_count = said.key == "alike.load_one" ? 1 : 0;
-                return newly_committed(events, past) == (said.has("count") ? said.number("count") : without_count);
+                return newly_committed(events, past) == (said.has("count") ? said.number("count") : 0);
             });
-    add_row(registry, {"rounds.one", "rounds.several"},
-            [](const Phrase& said, std::span<const Event> events, const Recording&) {
-                std::set<sim::Time> rounds;
-                for (const Event& event : events) {
-                    if (event.is(NodeEventKind::SendsHeartbeat) && !event.as<Acted>()->step->sent.empty())
-                        rounds.insert(event.at);
-                }
-                return rounds.size() == (said.has("count") ? said.number("count") : 1);
-            });
+    add_row(registry, {"rounds.title"}, [](const Phrase& said, std::span<const Event> events, const Recording&) {
+        std::set<sim::Time> rounds;
+        for (const Event& event : events) {
+            if (event.is(NodeEventKind::SendsHeartbeat) && !event.as<Acted>()->step->sent.empty())
+                rounds.insert(event.at);
+        }
+        return rounds.size() == said.number("count");
+    });
     add_row(registry, {"event.forgets_change"},
             [](const Phrase& said, std::span<const Event> events, const Recording&) {
                 return std::ranges::any_of(events, [&](const Event& event) {
@@ -180,7 +176,8 @@ const Registration kEventRows([](Registry& registry) {
     registry.general_texts({"rounds.what"});
     registry.labels({"rounds.show"});
     // The usual runs are too few for these.
-    registry.rare({"alike.adopts", "alike.refusals", "rounds.one"});
+    registry.rare({"alike.adopts", "alike.refusals"});
+    registry.rare_in_one_form({"rounds.title"});
 });
 
 // --- Stories ---
@@ -330,8 +327,8 @@ void add_election_stories(Registry& registry) {
         return has_acted(context, said.node("node"), NodeEventKind::BecomesLeader,
                          [&](const Event&, const Acted& acted) { return acted.event.term == said.number("term"); });
     });
-    registry.statements({"line.candidate", "line.candidates"}, [](const Phrase& said, const Context& context) {
-        return (said.nodes("nodes").size() == 1) == (said.key == "line.candidate") &&
+    registry.statement("line.candidates", [](const Phrase& said, const Context& context) {
+        return std::cmp_equal(said.number("count"), said.nodes("nodes").size()) &&
                holds_for_each(said.nodes("nodes"), [&](raft::NodeId node) {
                    const sim::Server& server = context.world.servers[node];
                    return server.up && server.node.role == raft::Role::Candidate &&

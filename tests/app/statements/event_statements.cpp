@@ -155,14 +155,14 @@ void add_crash_statements(Registry& registry) {
         return said.number("first") == first_difference(crash.memory.log, crash.disk.log) &&
                said.number(said.has("last") ? "last" : "first") == log.last_index();
     });
-    add({"undone.message", "undone.messages"}, [](const Phrase& said, const Crash& crash, const Context& context) {
+    add({"undone.messages"}, [](const Phrase& said, const Crash& crash, const Context& context) {
         // Messages that earlier crashes lost were not sent either.
         const auto is_earlier_crash = [&](const Event& other) {
             const auto* applied = other.as<Applied>();
             return other.number < crash.event.number && other.node == crash.event.node && applied != nullptr &&
                    std::holds_alternative<sim::Kill>(applied->input);
         };
-        const std::uint64_t count = said.has("count") ? said.number("count") : 1;
+        const std::uint64_t count = said.number("count");
         const std::size_t unsent = held_messages(crash, context.moment.past());
         return std::ranges::any_of(context.moment.past().events, is_earlier_crash) ? count <= unsent : count == unsent;
     });

@@ -141,9 +141,6 @@ void add_node_inputs(Registry& registry) {
                                          return said.number("count") == world.config.options.snapshot_every;
                                      });
     add_input<sim::SetSnapshotEvery>(
-        registry, {"input.snapshot_every_one"},
-        [](const Phrase&, const auto&, const sim::World& world) { return world.config.options.snapshot_every == 1; });
-    add_input<sim::SetSnapshotEvery>(
         registry, {"input.snapshots_by_hand"},
         [](const Phrase&, const auto&, const sim::World& world) { return world.config.options.snapshot_every == 0; });
 }
@@ -340,7 +337,7 @@ bool have_rejoined(const Phrase& said, const Action& action) {
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if (nodes.contains(node) ? cuts[node].any() : (cuts[node].to_ulong() & nodes.bits()) != 0) return false;
     }
-    return (nodes.size() == 1) == (said.key == "act.rejoins");
+    return std::cmp_equal(said.number("count"), nodes.size());
 }
 
 void add_action_statements(Registry& registry) {
@@ -362,7 +359,7 @@ void add_action_statements(Registry& registry) {
     add({"act.drop"}, counts_its_inputs<sim::Drop>);
     add({"act.delay"}, counts_its_inputs<sim::Delay>);
     add({"act.copy"}, counts_its_inputs<sim::Copy>);
-    add({"act.rejoin", "act.rejoins"}, have_rejoined);
+    add({"act.rejoin"}, have_rejoined);
     add({"act.begin_loads"}, [](const Phrase& said, const Action& action) { return counts_loads(said, action, true); });
     add({"act.end_loads"}, [](const Phrase& said, const Action& action) { return counts_loads(said, action, false); });
     add({"act.splits"},

@@ -52,8 +52,8 @@ sim::Time longest_request(const Measured& run) {
 
 void add_trial_statements(Registry& registry) {
     const auto add_count = [&](const std::string& key, std::ptrdiff_t (*count)(const Measured&)) {
-        registry.statements({key, key + "_one"}, [count](const Phrase& said, const Context& context) {
-            return std::cmp_equal(count(context.detail<Measured>()), said.has("value") ? said.number("value") : 1);
+        registry.statement(key, [count](const Phrase& said, const Context& context) {
+            return std::cmp_equal(count(context.detail<Measured>()), said.number("count"));
         });
     };
     add_count("lab.story.leaders", count_leaders);

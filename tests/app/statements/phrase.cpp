@@ -26,6 +26,7 @@ std::string marker_of(const std::string& key, std::string_view text) {
     std::set<std::string> names;
     for (std::size_t open = text.find('{'); open != std::string_view::npos; open = text.find('{', open + 1))
         names.emplace(text.substr(open + 1, text.find('}', open) - open - 1));
+    if (has_plural_forms(key)) names.emplace("count");
     std::string marker = kOpen + key;
     for (const std::string& name : names)
         marker.append(1, kName).append(name).append(1, kValue).append("{").append(name).append("}");
@@ -70,10 +71,15 @@ std::string read_in_english(std::string_view& rest) {
     std::string result(take_plain(rest));
     while (take(rest, kOpen)) {
         std::string text(english_catalog().get(take_plain(rest)));
+        std::map<std::string, std::string> values;
         while (take(rest, kName)) {
-            const std::string placeholder = "{" + std::string(take_plain(rest)) + "}";
+            const std::string name(take_plain(rest));
             expect(rest, kValue);
-            const std::string value = read_in_english(rest);
+            values[name] = read_in_english(rest);
+        }
+        text = render::pluralize(text, render::plural_form_of(values));
+        for (const auto& [name, value] : values) {
+            const std::string placeholder = "{" + name + "}";
             for (auto at = text.find(placeholder); at != std::string::npos;
                  at = text.find(placeholder, at + value.size()))
                 text.replace(at, placeholder.size(), value);
@@ -140,6 +146,11 @@ const Phrase& Phrase::phrase(std::string_view name) const {
     const std::vector<Phrase>& phrases = fact(name).phrases;
     if (phrases.empty()) reject(name, "has no text of the catalog");
     return phrases.front();
+}
+
+bool has_plural_forms(std::string_view key) {
+    const std::string_view text = english_catalog().get(key);
+    return render::pluralize(text, render::PluralForm::Singular) != text;
 }
 
 const render::Catalog& marker_catalog() {

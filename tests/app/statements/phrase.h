@@ -36,6 +36,10 @@ struct Phrase {
     const Phrase& phrase(std::string_view name) const;
 };
 
+// Returns whether the English text has a singular and a plural. Its phrase then has the fact "count", even if the text
+// does not show that number.
+bool has_plural_forms(std::string_view key);
+
 // The catalog of markers, with the keys and placeholders of the English one.
 const render::Catalog& marker_catalog();
 

@@ -182,15 +182,14 @@ void add_election_observations(Registry& registry) {
     registry.statement("safety.see.elected", [](const Phrase& said, const Context& context) {
         return named_win(said, context).node == said.node("leader");
     });
-    registry.statements({"safety.see.leads", "safety.see.leads_by_one"},
-                        [](const Phrase& said, const Context& context) {
-                            return still_leads(named_win(said, context), context.world) &&
-                                   are_voters(said.nodes("voters"), named_win(said, context)) &&
-                                   (said.nodes("voters").size() == 1) == said.key.ends_with("_one");
-                        });
-    registry.statements({"safety.see.led", "safety.see.led_by_one"}, [](const Phrase& said, const Context& context) {
+    registry.statement("safety.see.leads", [](const Phrase& said, const Context& context) {
+        return still_leads(named_win(said, context), context.world) &&
+               are_voters(said.nodes("voters"), named_win(said, context)) &&
+               std::cmp_equal(said.number("count"), said.nodes("voters").size());
+    });
+    registry.statement("safety.see.led", [](const Phrase& said, const Context& context) {
         return are_voters(said.nodes("voters"), named_win(said, context)) &&
-               (said.nodes("voters").size() == 1) == said.key.ends_with("_one");
+               std::cmp_equal(said.number("count"), said.nodes("voters").size());
     });
     registry.statement("safety.see.leads_no_more", [](const Phrase& said, const Context& context) {
         return !still_leads(named_win(said, context), context.world);

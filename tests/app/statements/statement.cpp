@@ -81,6 +81,11 @@ void Registry::rare(Keys keys) {
         rare_.emplace(key);
 }
 
+void Registry::rare_in_one_form(Keys keys) {
+    for (const std::string_view key : keys)
+        rare_in_one_form_.emplace(key);
+}
+
 void Registry::source(std::string name, Source source) {
     sources_.emplace_back(std::move(name), std::move(source));
     // The order in which files register is not defined.
@@ -94,6 +99,10 @@ const Registry::Entry* Registry::find(std::string_view key) const {
 
 bool Registry::is_rare(std::string_view key) const {
     return best_match(rare_, key) != rare_.end();
+}
+
+bool Registry::is_rare_in_one_form(std::string_view key) const {
+    return is_rare(key) || best_match(rare_in_one_form_, key) != rare_in_one_form_.end();
 }
 
 std::vector<std::string> Registry::mistakes(const render::Catalog& catalog) const {
@@ -114,6 +123,9 @@ std::vector<std::string> Registry::mistakes(const render::Catalog& catalog) cons
         if (!matches_any_key(key, catalog)) found.push_back(key + " is not in the catalog");
     }
     for (const std::string& key : rare_) {
+        if (!matches_any_key(key, catalog)) found.push_back(key + " is not in the catalog");
+    }
+    for (const std::string& key : rare_in_one_form_) {
         if (!matches_any_key(key, catalog)) found.push_back(key + " is not in the catalog");
     }
     return found;
@@ -200,6 +212,7 @@ void Moment::evaluate(const Phrase& phrase, const Context& context, std::string_
     }
     Findings& findings = findings_[phrase.key];
     ++findings.count;
+    if (phrase.has("count") && phrase.text("count") == "1") ++findings.singular_count;
     if (problem.empty() || ++findings.false_count > 1) return;
     const sim::Time at = context.subject.event != nullptr ? context.subject.event->at : context.world.now;
     findings.first_false = "seed " + std::to_string(seed_) + ", " + std::string(source_) + " at " + std::to_string(at) +

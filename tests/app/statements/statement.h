@@ -94,11 +94,14 @@ class Registry {
     void statements(Keys keys, const Predicate& predicate);
     // Names statements that the usual number of runs need not produce. All others must occur.
     void rare(Keys keys);
+    // Names statements that need not occur both in the singular and in the plural.
+    void rare_in_one_form(Keys keys);
     void source(std::string name, Source source);
 
     // Returns nullptr if the key has no kind.
     const Entry* find(std::string_view key) const;
     bool is_rare(std::string_view key) const;
+    bool is_rare_in_one_form(std::string_view key) const;
     const std::vector<std::pair<std::string, Source>>& sources() const { return sources_; }
     // Describes each key that has no kind or no predicate, is registered twice, or is not in the catalog.
     std::vector<std::string> mistakes(const render::Catalog& catalog) const;
@@ -108,6 +111,7 @@ class Registry {
 
     std::map<std::string, Entry, std::less<>> entries_;
     std::set<std::string, std::less<>> rare_;
+    std::set<std::string, std::less<>> rare_in_one_form_;
     std::vector<std::string> repeated_;
     std::vector<std::pair<std::string, Source>> sources_;
 };
@@ -122,6 +126,7 @@ const Registry& registry();
 // What the test has seen of one key.
 struct Findings {
     std::uint64_t count = 0;
+    std::uint64_t singular_count = 0;
     std::uint64_t false_count = 0;
     std::string first_false; // the seed, the source, the time and the English text
 };

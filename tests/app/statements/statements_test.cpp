@@ -34,6 +34,12 @@ std::uint64_t first_seed() {
     return value != nullptr ? std::strtoull(value, nullptr, 10) : 1;
 }
 
+void expect_both_plural_forms(const std::string& key, const Findings& found) {
+    if (!has_plural_forms(key) || registry().is_rare_in_one_form(key)) return;
+    EXPECT_GT(found.singular_count, 0U) << "no run produced the singular of " << key;
+    EXPECT_LT(found.singular_count, found.count) << "no run produced the plural of " << key;
+}
+
 TEST(Statements, every_key_has_a_kind_and_every_statement_a_predicate) {
     for (const std::string& mistake : registry().mistakes(marker_catalog()))
         ADD_FAILURE() << mistake;
@@ -56,8 +62,10 @@ TEST(Statements, are_true_in_random_runs) {
     if (runs < kUsualRuns || first_seed() != 1) return; // only the first runs have all counterexamples and lessons
     for (const auto& [key, text] : marker_catalog().all()) {
         const Registry::Entry* entry = registry().find(key);
-        if (entry == nullptr || entry->kind != Kind::Statement || findings.contains(key)) continue;
-        if (!registry().is_rare(key)) {
+        if (entry == nullptr || entry->kind != Kind::Statement) continue;
+        if (findings.contains(key)) {
+            expect_both_plural_forms(key, findings.at(key));
+        } else if (!registry().is_rare(key)) {
             ADD_FAILURE() << "no run produced " << key;
         } else if (runs > kUsualRuns) {
             std::cout << "no run produced the rare " << key << "\n";

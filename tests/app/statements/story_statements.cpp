@@ -165,9 +165,9 @@ void add_verdicts(Registry& registry) {
             return is_true(said, *std::any_cast<const explore::Explorer*>(context.detail<Example>().detail));
         });
     };
-    add_verdict({"verdict.bounds", "verdict.bounds_one"}, [](P said, E explorer) {
+    add_verdict({"verdict.bounds"}, [](P said, E explorer) {
         const explore::Request& request = explorer.request();
-        return std::cmp_equal(said.number("nodes"), *request.nodes) && said.number("terms") == request.terms &&
+        return std::cmp_equal(said.number("count"), *request.nodes) && said.number("terms") == request.terms &&
                said.number("log") == request.log;
     });
     add_verdict({"verdict.with_crashes", "verdict.without_crashes"},

@@ -66,7 +66,11 @@ TEST(Catalog, both_languages_have_the_same_keys_and_placeholders) {
     const nlohmann::json chinese = file_of("zh");
     for (const auto& [key, text] : english.items()) {
         ASSERT_TRUE(chinese.contains(key)) << key;
-        EXPECT_EQ(placeholders_in(text), placeholders_in(chinese[key])) << key;
+        for (const render::PluralForm form : {render::PluralForm::Singular, render::PluralForm::Plural}) {
+            EXPECT_EQ(placeholders_in(render::pluralize(text.get<std::string>(), form)),
+                      placeholders_in(render::pluralize(chinese[key].get<std::string>(), form)))
+                << key;
+        }
     }
     for (const auto& [key, text] : chinese.items())
         EXPECT_TRUE(english.contains(key)) << key;

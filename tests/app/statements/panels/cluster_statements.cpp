@@ -151,7 +151,6 @@ void add_setting_predicates(Registry& registry) {
              }},
             {"conditions.snapshots",
              [](const Seen& s) { return s.says("count", s.world.config.options.snapshot_every); }},
-            {"conditions.snapshots_one", [](const Seen& s) { return s.world.config.options.snapshot_every == 1; }},
             {"conditions.snapshot_parts",
              [](const Seen& s) { return s.says("count", s.world.config.options.snapshot_parts); }},
             {"conditions.rule_off",
@@ -352,11 +351,8 @@ void add_heading_predicates(Registry& registry) {
              [](const Seen& s) {
                  return s.says("count", highest_commit(s, s.place.to) - highest_commit(s, s.place.from - 1));
              }},
-            {"chapter.committed_one",
-             [](const Seen& s) { return highest_commit(s, s.place.to) - highest_commit(s, s.place.from - 1) == 1; }},
             {"chapter.election chapter.election_without_winner", had_election},
-            {"chapter.election_won", [](const Seen& s) { return won_with(s, s.number("votes")); }},
-            {"chapter.election_won_by_one", [](const Seen& s) { return won_with(s, 1); }},
+            {"chapter.election_won", [](const Seen& s) { return won_with(s, s.number("count")); }},
             {"chapter.election_won_somehow", [](const Seen& s) { return winners_of_term(s) == s.said.nodes("node"); }},
             {"chapter.election_won_twice", [](const Seen& s) { return winners_of_term(s) == s.said.nodes("nodes"); }},
             {"chapter.term", [](const Seen& s) { return s.says("term", highest_leader(s).node.current_term); }},
