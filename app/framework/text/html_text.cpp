@@ -27,19 +27,23 @@ std::string html_of(std::string_view text, int nodes) {
 }
 
 std::string term_class(raft::Term term) {
-    return "term" + std::to_string(term == 0 ? 0 : 1 + (term - 1) % render::light_theme().terms.size());
+    if (term == 0) return "term0";
+    // The colours repeat, beginning with term 1.
+    const std::size_t color_count = render::light_theme().terms.size();
+    return "term" + std::to_string(1 + (term - 1) % color_count);
 }
 
 std::string symbol_style() {
     const render::Theme& theme = render::light_theme();
-    std::string css =
-        "<style>\nbody { -webkit-print-color-adjust: exact; print-color-adjust: exact; }\n"
-        ".node { display: inline-block; width: 1.35em; line-height: 1.35; border-radius: 50%; text-align: center; "
-        "font-size: .88em; font-weight: 700; border: 1px solid " +
-        render::css_color(theme.follower) + "; background: " + render::css_color(theme.follower_fill) +
-        "; }\n"
-        ".plate { padding: 0 .3em; border-radius: .3em; white-space: nowrap; font-weight: 600; background: " +
-        render::css_color(theme.sunken) + "; }\n";
+    std::string css = "<style>\nbody { -webkit-print-color-adjust: exact; print-color-adjust: exact; }\n";
+
+    css += ".node { display: inline-block; width: 1.35em; line-height: 1.35; border-radius: 50%; text-align: center; ";
+    css += "font-size: .88em; font-weight: 700; border: 1px solid " + render::css_color(theme.follower) + "; ";
+    css += "background: " + render::css_color(theme.follower_fill) + "; }\n";
+
+    css += ".plate { padding: 0 .3em; border-radius: .3em; white-space: nowrap; font-weight: 600; ";
+    css += "background: " + render::css_color(theme.sunken) + "; }\n";
+
     for (raft::Term term = 0; term <= theme.terms.size(); ++term)
         css += "." + term_class(term) + " { background: " + render::css_color(render::term_fill(theme, term)) + "; }\n";
     return css + "</style>";

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/system/file_system.h"
+#include "raft/core/join.h"
 #include "raft/file/text/json_value.h"
 
 namespace app {
@@ -26,7 +27,8 @@ std::variant<Texts, std::string> read_texts(const std::filesystem::path& path) {
     const auto text = read_text_file(path.string());
     if (const auto* problem = std::get_if<file::Problem>(&text)) return path.string() + ": " + problem->message;
 
-    const auto root = nlohmann::json::parse(file::tidy_json(std::get<std::string>(text)), nullptr, false, true);
+    const auto root = nlohmann::json::parse(file::tidy_json(std::get<std::string>(text)), nullptr,
+                                            /*allow_exceptions=*/false, /*ignore_comments=*/true);
     if (!root.is_object()) return path.string() + ": not a JSON object of texts";
     const std::string language = path.stem().string();
     Texts texts;
@@ -49,6 +51,16 @@ void remove_shortcuts(Texts& texts, const Texts& english) {
     }
 }
 
+// Returns the texts for touch screens. Each text whose key ends in kTouchSuffix replaces the one without that suffix.
+Texts touch_texts_of(const Texts& texts, const Texts& english) {
+    Texts touch_texts = texts;
+    remove_shortcuts(touch_texts, english);
+    for (const auto& [key, text] : texts) {
+        if (key.ends_with(kTouchSuffix)) touch_texts[key.substr(0, key.size() - kTouchSuffix.size())] = text;
+    }
+    return touch_texts;
+}
+
 // English first, then sorted by name.
 std::vector<std::filesystem::path> language_files(const std::filesystem::path& folder) {
     std::vector<std::filesystem::path> files = json_files(folder);
@@ -62,18 +74,16 @@ std::vector<std::filesystem::path> language_files(const std::filesystem::path& f
 std::variant<Languages, std::string> Languages::load(const std::filesystem::path& assets) {
     std::vector<Language> all;
     for (const auto& path : language_files(assets / "i18n")) {
+        const bool is_english = all.empty();
         auto result = read_texts(path);
         if (auto* error = std::get_if<std::string>(&result)) {
-            if (all.empty()) return std::move(*error);
+            if (is_english) return std::move(*error);
             continue;
         }
         auto& texts = std::get<Texts>(result);
-        if (!all.empty()) texts.insert(all.front().catalog.all().begin(), all.front().catalog.all().end());
-        Texts touch_texts = texts;
-        remove_shortcuts(touch_texts, all.empty() ? texts : all.front().catalog.all());
-        for (const auto& [key, text] : texts) {
-            if (key.ends_with(kTouchSuffix)) touch_texts[key.substr(0, key.size() - kTouchSuffix.size())] = text;
-        }
+        const Texts& english = is_english ? texts : all.front().catalog.all();
+        if (!is_english) texts.insert(english.begin(), english.end()); // adds only the missing keys
+        Texts touch_texts = touch_texts_of(texts, english);
         all.push_back(
             {path.stem().string(), render::Catalog(std::move(texts)), render::Catalog(std::move(touch_texts))});
     }
@@ -96,17 +106,11 @@ const Language& Languages::next_after(std::string_view code) const {
 }
 
 std::string Languages::abbreviations() const {
-    std::string text;
-    for (const Language& language : all_)
-        text += (text.empty() ? "" : " / ") + std::string(language.abbreviation());
-    return text;
+    return raft::join(all_, " / ", &Language::abbreviation);
 }
 
 std::string Languages::codes() const {
-    std::string codes;
-    for (const Language& language : all_)
-        codes += (codes.empty() ? "" : " or ") + language.code;
-    return codes;
+    return raft::join(all_, " or ", &Language::code);
 }
 
 const Language& Languages::of_locale(std::string_view locale) const {
@@ -142,10 +146,10 @@ void append_sentence(std::string& text, std::string_view sentence, const render:
 }
 
 std::string localized_text(const lesson::Texts& texts, std::string_view language) {
-    const bool has_language = texts.has(language);
-    if (!has_language && texts.empty()) return {};
-    return with_chinese_punctuation(texts.in(language),
-                                    has_language ? language : std::string_view(texts.all().front().first));
+    if (texts.has(language)) return with_chinese_punctuation(texts.in(language), language);
+    if (texts.empty()) return {};
+    const std::string_view fallback_language = texts.all().front().first;
+    return with_chinese_punctuation(texts.in(language), fallback_language);
 }
 
 // --- Glossary ---
@@ -178,7 +182,8 @@ bool matches_at(std::string_view text, std::size_t at, std::string_view form) {
     if (to_lower(text[at]) != to_lower(form[0]) || text.substr(at + 1, form.size() - 1) != form.substr(1)) return false;
     const std::size_t end = at + form.size();
     const bool starts_word = at == 0 || !is_letter(text[at]) || !is_letter(text[at - 1]);
-    return starts_word && (end == text.size() || !is_letter(text[end - 1]) || !is_letter(text[end]));
+    const bool ends_word = end == text.size() || !is_letter(text[end - 1]) || !is_letter(text[end]);
+    return starts_word && ends_word;
 }
 
 } // namespace

@@ -2,10 +2,12 @@
 
 #include <array>
 #include <string_view>
+#include <vector>
 
 #include <fmt/format.h>
 
 #include "raft/core/foreign_command.h"
+#include "raft/core/join.h"
 #include "raft/core/reflection.h"
 #include "render/format.h"
 
@@ -44,13 +46,7 @@ std::string client_name(raft::ClientId client, const render::Catalog& catalog) {
 }
 
 std::string spaced_names(raft::NodeSet set) {
-    std::string names;
-    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
-        if (!set.contains(node)) continue;
-        if (!names.empty()) names += ' ';
-        names += raft::name_of(node);
-    }
-    return names;
+    return raft::join(raft::names_of(set), " ");
 }
 
 std::string listed_names(raft::NodeSet nodes, const Catalog& catalog, std::span<const std::string> labels) {
@@ -91,20 +87,18 @@ std::string role_name(raft::Role role, const Catalog& catalog) {
 }
 
 std::string groups_text(const sim::Partition& partition, int nodes) {
-    std::string text;
-    std::array<bool, raft::kMaxNodes> listed{};
-    for (int first = 0; first < nodes; ++first) {
-        if (listed[static_cast<std::size_t>(first)]) continue;
-        if (!text.empty()) text += " |";
-        for (int node = first; node < nodes; ++node) {
-            const auto i = static_cast<std::size_t>(node);
-            if (partition.group[i] != partition.group[static_cast<std::size_t>(first)]) continue;
-            listed[i] = true;
-            if (!text.empty()) text += ' ';
-            text += raft::name_of(static_cast<raft::NodeId>(node));
+    std::vector<raft::NodeSet> groups; // in the order of their first nodes
+    raft::NodeSet listed;
+    for (raft::NodeId first = 0; first < nodes; ++first) {
+        if (listed.contains(first)) continue;
+        raft::NodeSet group;
+        for (raft::NodeId node = first; node < nodes; ++node) {
+            if (partition.group[node] == partition.group[first]) group.insert(node);
         }
+        groups.push_back(group);
+        listed = listed.union_with(group);
     }
-    return text;
+    return raft::join(groups, " | ", spaced_names);
 }
 
 std::string input_text(const sim::Input& input, int nodes, const Catalog& catalog) {
@@ -175,16 +169,14 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
             [&](const sim::Request& i) {
                 return catalog.fill("input.request", {{"client", std::to_string(i.client)},
                                                       {"op", command_text(i.command)},
-                                                      {"to", i.to ? node_name(*i.to, catalog)
-                                                                  : std::string(catalog.get("app.the_leader"))}});
+                                                      {"to", node_name(i.to.value_or(sim::kTheLeader), catalog)}});
             },
             [&](const sim::Load& i) {
-                return catalog.fill(
-                    i.per_second == 0 ? "input.end_load" : "input.load",
-                    {{"client", std::to_string(i.client)},
-                     {"rate", std::to_string(i.per_second)},
-                     {"op", command_text(i.command)},
-                     {"to", i.to ? node_name(*i.to, catalog) : std::string(catalog.get("app.the_leader"))}});
+                return catalog.fill(i.per_second == 0 ? "input.end_load" : "input.load",
+                                    {{"client", std::to_string(i.client)},
+                                     {"rate", std::to_string(i.per_second)},
+                                     {"op", command_text(i.command)},
+                                     {"to", node_name(i.to.value_or(sim::kTheLeader), catalog)}});
             },
             [&](const sim::Retry& i) {
                 return catalog.fill("input.retry", {{"client", std::to_string(i.client)}});
@@ -199,28 +191,25 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
 }
 
 std::string timing_text(const sim::Timing* before, const sim::Timing& timing, const render::Catalog& catalog) {
-    std::string changes;
-    const auto add = [&](const std::string& change) {
-        changes += (changes.empty() ? std::string_view() : catalog.get("undone.and"));
-        changes += change;
-    };
+    std::vector<std::string> changes;
     const auto add_time = [&](auto field, std::string_view key) {
         if (before != nullptr && before->*field == timing.*field) return;
-        add(catalog.fill(key, {{"time", render::milliseconds(timing.*field)}}));
+        changes.push_back(catalog.fill(key, {{"time", render::milliseconds(timing.*field)}}));
     };
     add_time(&sim::Timing::election, "conditions.election");
     add_time(&sim::Timing::heartbeat, "conditions.heartbeat");
     add_time(&sim::Timing::latency, "conditions.latency");
     add_time(&sim::Timing::disk, "input.timing_disk");
     if (before == nullptr || before->max_entries != timing.max_entries) {
-        add(catalog.fill(timing.max_entries == 0 ? "input.timing_any_entries" : "input.timing_most_entries",
+        changes.push_back(
+            catalog.fill(timing.max_entries == 0 ? "input.timing_any_entries" : "input.timing_most_entries",
                          {{"count", std::to_string(timing.max_entries)}}));
     }
     if (before == nullptr || before->back_up != timing.back_up) {
         const bool by_term = timing.back_up == raft::BackUp::ByTerm;
-        add(std::string(catalog.get(by_term ? "input.timing_back_by_term" : "input.timing_back_by_one")));
+        changes.emplace_back(catalog.get(by_term ? "input.timing_back_by_term" : "input.timing_back_by_one"));
     }
-    return catalog.fill("input.timing", {{"changes", changes}});
+    return catalog.fill("input.timing", {{"changes", raft::join(changes, catalog.get("undone.and"))}});
 }
 
 } // namespace app

@@ -13,12 +13,18 @@ constexpr double kCharactersPerWord = 1.6;
 // Seconds to find the text and to look at the picture.
 constexpr double kOverheadSeconds = 1.5;
 
+bool is_ascii(char32_t code) {
+    return code < 0x80;
+}
+
 bool is_space_or_punctuation(char32_t code) {
     const bool is_alphanumeric =
         (code >= 'a' && code <= 'z') || (code >= 'A' && code <= 'Z') || (code >= '0' && code <= '9');
-    const bool is_wide_punctuation = (code >= 0x3000 && code <= 0x303F) || (code >= 0xFF00 && code <= 0xFF0F) ||
-                                     (code >= 0xFF1A && code <= 0xFF20) || (code >= 0x2010 && code <= 0x205E);
-    return is_wide_punctuation || (code < 0x80 && !is_alphanumeric);
+    if (is_ascii(code)) return !is_alphanumeric;
+    const bool is_general_punctuation = code >= 0x2010 && code <= 0x205E;
+    const bool is_chinese_punctuation = code >= 0x3000 && code <= 0x303F;
+    const bool is_full_width_punctuation = (code >= 0xFF00 && code <= 0xFF0F) || (code >= 0xFF1A && code <= 0xFF20);
+    return is_general_punctuation || is_chinese_punctuation || is_full_width_punctuation;
 }
 
 } // namespace
@@ -38,7 +44,7 @@ double reading_seconds(std::string_view text, int words_per_minute) {
         text.remove_prefix(next.bytes);
         const bool separates = is_space_or_punctuation(next.code);
         // An apostrophe or hyphen within a word does not end it.
-        if (next.code == U' ' || (separates && next.code >= 0x80 && next.code != 0x2019)) in_word = false;
+        if (next.code == U' ' || (separates && !is_ascii(next.code) && next.code != U'’')) in_word = false;
         if (separates) continue;
         if (render::is_chinese(next.code)) {
             word_count += 1 / kCharactersPerWord;

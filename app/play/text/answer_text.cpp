@@ -15,6 +15,7 @@ namespace {
 using Kind = why::Statement::Kind;
 using render::Catalog;
 
+// A tally is a statement that counts votes or copies among the members.
 bool is_tally(const why::Statement& statement) {
     return !statement.members.empty();
 }
@@ -33,9 +34,8 @@ std::string statement_key(std::string_view prefix, const why::Statement& stateme
     if (statement.kind == Kind::FewCopies && statement.client != 0) return key + ".request";
     if (is_tally(statement) && statement.nodes.empty())
         return catalog.contains(key + ".none") ? key + ".none" : "answer.counts_nobody";
-    if (statement.node < raft::kMaxNodes && statement.nodes == raft::NodeSet{statement.node} &&
-        catalog.contains(key + ".alone"))
-        return key + ".alone";
+    const bool names_only_itself = statement.node < raft::kMaxNodes && statement.nodes == raft::NodeSet{statement.node};
+    if (names_only_itself && catalog.contains(key + ".alone")) return key + ".alone";
     const std::string variant =
         key + (statement.is_final ? ".final" : "." + std::string(info(statement.judgement.rule).id));
     return catalog.contains(variant) ? variant : key;
@@ -50,11 +50,14 @@ std::string key_in_trace(std::string_view prefix, const why::Statement& statemen
     const bool is_silent = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         return server.silent && (statement.node == server.node.id || statement.nodes.contains(server.node.id));
     });
-    return (is_silent || statement.kind == Kind::Refused) && catalog.contains(key) ? key : "";
+    const bool needs_own_sentence = is_silent || statement.kind == Kind::Refused;
+    return needs_own_sentence && catalog.contains(key) ? key : "";
 }
 
 std::string refusal_in_trace(const raft::Judgement& judgement, const sim::World& world, const Catalog& catalog) {
-    const bool has_logs = judgement.rule == raft::Rule::VoteOnlyIfUpToDate && judgement.used_facts().size() == 4;
+    constexpr std::size_t kFactsOfBothLogs = 4; // the last index and term of each
+    const bool has_logs =
+        judgement.rule == raft::Rule::VoteOnlyIfUpToDate && judgement.used_facts().size() == kFactsOfBothLogs;
     return has_logs ? log_comparison_text(judgement, catalog)
                     : judgement_text(judgement, {}, world.node_count(), catalog);
 }
@@ -76,9 +79,12 @@ std::string quorum_text(const why::Statement& tally, const sim::World& world, co
 std::string statement_sentence(const why::Statement& statement, const sim::World& world, const Catalog& catalog,
                                std::string_view prefix = "answer.") {
     using raft::Fact;
-    const auto fact = [&](Fact first, Fact second, std::uint64_t otherwise) {
-        return value_of(statement.judgement, first).value_or(value_of(statement.judgement, second).value_or(otherwise));
+    const auto fact_or = [&](Fact fact, std::uint64_t fallback) {
+        return value_of(statement.judgement, fact).value_or(fallback);
     };
+    const auto peer = static_cast<raft::NodeId>(fact_or(Fact::VotedFor, fact_or(Fact::Server, statement.peer)));
+    const raft::Term term = fact_or(Fact::PrevTerm, fact_or(Fact::CurrentTerm, statement.term));
+    const raft::Index index = fact_or(Fact::PrevIndex, fact_or(Fact::EntryIndex, statement.index));
     const std::string client = catalog.fill("answer.client", {{"client", std::to_string(statement.client)}});
     const std::string trace_key = key_in_trace(prefix, statement, world, catalog);
     const std::optional<raft::Mistake> old_vote = mistake_about_vote(statement, world);
@@ -90,13 +96,13 @@ std::string statement_sentence(const why::Statement& statement, const sim::World
         {{"node", statement.node == raft::kClientSide ? client : node_name(statement.node, catalog)},
          {"nodes", listed_names(statement.nodes, catalog)},
          {"count", std::to_string(statement.nodes.size())},
-         {"peer", node_name(static_cast<raft::NodeId>(fact(Fact::VotedFor, Fact::Server, statement.peer)), catalog)},
+         {"peer", node_name(peer, catalog)},
          {"peer_term",
           statement.peer < world.servers.size() ? std::to_string(world.servers[statement.peer].node.current_term) : ""},
          {"client", client},
          {"reason", trace_key.empty() ? "" : refusal_in_trace(statement.judgement, world, catalog)},
-         {"term", std::to_string(fact(Fact::PrevTerm, Fact::CurrentTerm, statement.term))},
-         {"index", std::to_string(fact(Fact::PrevIndex, Fact::EntryIndex, statement.index))},
+         {"term", std::to_string(term)},
+         {"index", std::to_string(index)},
          {"time", seconds_text(statement.time)},
          {"message", statement.node == raft::kClientSide ? catalog.get("answer.request") : statement.message},
          {"quorum", is_tally(statement) ? quorum_text(statement, world, catalog) : ""},
@@ -105,6 +111,16 @@ std::string statement_sentence(const why::Statement& statement, const sim::World
     return capitalized(text);
 }
 
+// Returns whether the sentences of two statements differ only in their lists of nodes.
+bool can_share_sentence(why::Statement first, const why::Statement& second, const sim::World& world,
+                        const Catalog& catalog) {
+    if (first.kind != second.kind || is_tally(first)) return false;
+    if (key_in_trace("answer.", first, world, catalog) != key_in_trace("answer.", second, world, catalog)) return false;
+    first.nodes = second.nodes;
+    return statement_sentence(first, world, catalog) == statement_sentence(second, world, catalog);
+}
+
+// Returns the link, entry or node on the stage that the statement is about. Of several nodes, it takes the first.
 std::optional<sim::Target> target_of(const why::Statement& statement, const sim::World& world) {
     raft::NodeId first = 0;
     while (first < raft::kMaxNodes && !statement.nodes.contains(first))
@@ -112,10 +128,10 @@ std::optional<sim::Target> target_of(const why::Statement& statement, const sim:
     const bool is_about_link =
         statement.kind == Kind::RequestCut || statement.kind == Kind::ReplyCut || statement.kind == Kind::Disconnected;
     if (is_about_link) return sim::LinkTarget{std::min(statement.node, first), std::max(statement.node, first)};
-    const bool names_subject =
-        statement.node < raft::kMaxNodes && (statement.message.empty() || statement.nodes.empty());
-    const raft::NodeId node =
-        names_subject && statement.kind != Kind::NotMember && statement.kind != Kind::NewerLog ? statement.node : first;
+    const bool lists_receivers = !statement.message.empty() && !statement.nodes.empty();
+    const bool is_about_listed_nodes = lists_receivers || statement.node >= raft::kMaxNodes ||
+                                       statement.kind == Kind::NotMember || statement.kind == Kind::NewerLog;
+    const raft::NodeId node = is_about_listed_nodes ? first : statement.node;
     if (node >= raft::kMaxNodes) return std::nullopt;
     const bool has_entry = statement.index != 0 && statement.index <= sim::log_of(world.servers[node]).last_index();
     return has_entry ? sim::Target(sim::EntryTarget{node, statement.index}) : sim::NodeTarget{node};
@@ -127,12 +143,8 @@ std::vector<ReasonText> reason_texts(std::span<const why::Statement> statements,
                                      const Catalog& catalog) {
     std::vector<why::Statement> joined;
     for (const why::Statement& statement : statements) {
-        const auto same = std::ranges::find_if(joined, [&](why::Statement other) {
-            if (other.kind != statement.kind || is_tally(other)) return false;
-            if (key_in_trace("answer.", other, world, catalog) != key_in_trace("answer.", statement, world, catalog))
-                return false;
-            other.nodes = statement.nodes;
-            return statement_sentence(other, world, catalog) == statement_sentence(statement, world, catalog);
+        const auto same = std::ranges::find_if(joined, [&](const why::Statement& earlier) {
+            return can_share_sentence(earlier, statement, world, catalog);
         });
         if (same == joined.end()) {
             joined.push_back(statement);

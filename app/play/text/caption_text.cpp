@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/framework/text/languages.h"
 #include "app/framework/text/short_text.h"
 #include "app/framework/text/text_analysis.h"
 #include "app/play/text/event_list_text.h"
@@ -27,7 +28,7 @@ std::string reason_of(const Sentence& sentence, const Catalog& catalog) {
     return catalog.fill("caption.cited", {{"why", sentence.detail}, {"section", sentence.citation.substr(section)}});
 }
 
-// A name such as matchIndex keeps its small letter.
+// Turns a reason into a sentence. It is capitalized, unless it begins with a name such as matchIndex.
 std::string note_of(const std::string& reason, const Catalog& catalog) {
     if (reason.empty()) return {};
     const std::string_view first_word = std::string_view(reason).substr(0, reason.find(' '));
@@ -50,7 +51,7 @@ const Sentence& main_sentence(const MomentText& moment, const history::Highlight
     return *std::ranges::max_element(moment.sentences, {}, importance);
 }
 
-// The event list names only the vote of a node that steps down and votes at once.
+// Adds a sentence for each node that steps down at this time. The event list omits it if the node also votes.
 void add_step_downs(std::vector<Sentence>& sentences, const history::History& history, sim::Time at,
                     const Catalog& catalog) {
     for (const history::RecordedEvent& event : history.events(at, at)) {
@@ -92,6 +93,7 @@ bool is_candidate_in(const sim::Server& server, raft::Term term) {
     return server.up && server.node.role == raft::Role::Candidate && server.node.current_term == term;
 }
 
+// Returns whether the candidate reaches a majority of the nodes, but too many of them have voted for others.
 bool is_blocked_by_rivals(const sim::World& world, const raft::Node& candidate) {
     const raft::NodeSet reachable = why::reachable_from(world, candidate.id);
     raft::NodeSet possible_voters = voters_of(world, candidate);
@@ -120,20 +122,21 @@ void add_to_picture(const Caption& caption, render::PictureTexts& texts, render:
 
 Caption caption_of_moment(const history::History& history, sim::Time at, const Catalog& catalog) {
     const history::Highlight* highlight = highlight_at(history, at);
-    MomentText moment = text_of_moment(history, at, highlight == nullptr, catalog);
+    MomentText moment = text_of_moment(history, at, /*include_minor=*/highlight == nullptr, catalog);
     add_step_downs(moment.sentences, history, at, catalog);
     if (moment.sentences.empty()) return {};
     const Sentence& main = main_sentence(moment, highlight);
     // There is space for two more events, such as the effects of an input or the entries that a former leader loses.
     std::size_t others_left = highlight != nullptr ? 2 : 0;
-    const Sentence* explained = &main;
+    const Sentence* explained = &main; // if it has no reason, the first sentence that has one
     Caption caption;
     for (const Sentence& sentence : moment.sentences) {
-        if (&sentence != &main && others_left == 0) continue;
-        if (&sentence != &main) --others_left;
+        if (&sentence != &main) {
+            if (others_left == 0) continue;
+            --others_left;
+        }
         if (explained->detail.empty()) explained = &sentence;
-        if (!caption.text.empty()) caption.text += catalog.get("safety.then");
-        caption.text += full_sentence(sentence.title, catalog);
+        append_sentence(caption.text, full_sentence(sentence.title, catalog), catalog);
         if (sentence.node < history.newest_world().node_count()) caption.subjects.insert(sentence.node);
     }
     // The event of a client concerns the node that it talks to.
@@ -145,18 +148,22 @@ Caption caption_of_moment(const history::History& history, sim::Time at, const C
 
 Caption caption_of_last_row(const history::History& history, sim::Time now, const history::ExpandedRows& expanded,
                             const Catalog& catalog) {
-    const history::RowsAround rows = history::rows_around(history.highlights(), now, 1, 0, expanded);
+    const history::RowsAround rows =
+        history::rows_around(history.highlights(), now, /*before=*/1, /*after=*/0, expanded);
     // Inputs at time 0 that leave all nodes as they are only set the scene.
     const bool is_setup = rows.past == 1 && rows.rows[0].to == 0 &&
                           !history.highlights().all().front().is(history::EventKind::RoleChange);
     if (rows.past == 0 || is_setup) {
         const sim::World& world = history.newest_world();
-        const bool has_rings = sim::Capabilities(world).can_simulate();
-        return {full_sentence(leadership_text(history.highlights(), 0, now, world.node_count(), catalog), catalog),
-                has_rings ? std::string(catalog.get("caption.rings")) : std::string()};
+        const std::string leadership = leadership_text(history.highlights(), 0, now, world.node_count(), catalog);
+        Caption caption{.text = full_sentence(leadership, catalog)};
+        const bool has_timeout_rings = sim::Capabilities(world).can_simulate();
+        if (has_timeout_rings) caption.note = catalog.get("caption.rings");
+        return caption;
     }
     const history::EventRow& row = rows.rows[rows.past - 1];
-    if (row.count == 0) {
+    const bool is_heartbeats = row.count == 0;
+    if (is_heartbeats) {
         return {full_sentence(sentence_of_rounds(row, catalog).title, catalog),
                 std::string(catalog.get("caption.heartbeats"))};
     }

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "app/framework/text/short_text.h"
+#include "raft/core/join.h"
 
 namespace app {
 
@@ -42,9 +43,9 @@ std::string steady_load_text(const sim::Client& client, sim::Time now, const ren
 std::string queued_requests_text(const sim::Client& client, const render::Catalog& catalog) {
     constexpr std::size_t kMaxListed = 4;
     if (client.queued.empty()) return {};
-    std::string list;
-    for (const sim::Request& request : client.queued.requests().first(std::min(client.queued.size(), kMaxListed)))
-        list += (list.empty() ? "" : " · ") + command_text(request.command);
+    const auto listed = client.queued.requests().first(std::min(client.queued.size(), kMaxListed));
+    std::string list =
+        raft::join(listed, " · ", [](const sim::Request& request) { return command_text(request.command); });
     if (client.queued.size() > kMaxListed) list += " · +" + std::to_string(client.queued.size() - kMaxListed);
     return catalog.fill("client.then", {{"list", list}});
 }

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <iterator>
+#include <limits>
 #include <map>
 #include <tuple>
 #include <utility>
 
 #include "app/framework/text/short_text.h"
 #include "raft/core/client.h"
+#include "raft/core/join.h"
 #include "raft/sim/logs.h"
 #include "render/format.h"
 
@@ -60,7 +62,7 @@ std::map<RequestId, CopiesByEntry> requests_of(const sim::World& world, raft::In
         }
     }
     for (const sim::Client& client : world.clients) {
-        if (client.state != sim::Client::State::Done) requests[{client.id, client.request, client.command}];
+        if (client.state != sim::Client::State::Done) requests.try_emplace({client.id, client.request, client.command});
     }
     return requests;
 }
@@ -91,7 +93,8 @@ void match_requests(const std::map<RequestId, CopiesByEntry>& current, std::map<
 // entries are committed.
 bool is_committed(const RequestId& request, const sim::World& world) {
     const raft::Log* log = sim::Commitments(world).log();
-    for (raft::Index index = log == nullptr ? 0 : world.committed.index; index > 0; --index) {
+    if (log == nullptr) return false;
+    for (raft::Index index = world.committed.index; index > 0; --index) {
         const raft::Entry& entry = log->at(index);
         if (entry.client != request.client || entry.request > request.request) continue;
         return entry.request == request.request && entry.command == request.command;
@@ -111,8 +114,12 @@ std::string_view absence_key(const RequestId& request, const sim::World& world) 
     const auto consider_request = [&](raft::RequestNumber number, const raft::Command& command,
                                       sim::Client::State state) {
         if (number == 0 || command != request.command) return;
-        (state == sim::Client::State::Done ? done : pending) = true;
-        same_number_done = same_number_done || (number == request.request && state == sim::Client::State::Done);
+        if (state == sim::Client::State::Done) {
+            done = true;
+            if (number == request.request) same_number_done = true;
+        } else {
+            pending = true;
+        }
     };
     consider_request(client->request, client->command, client->state);
     for (const sim::Client::PastRequest& past : client->recent.past)
@@ -122,7 +129,8 @@ std::string_view absence_key(const RequestId& request, const sim::World& world) 
                                 : "compared.in_no_log"; // under another number, it may be another read
     }
     const bool forgotten = request.request < client->recent.past.back().request;
-    return pending || forgotten ? "compared.in_no_log" : done ? "compared.not_again" : "compared.not_asked";
+    if (pending || forgotten) return "compared.in_no_log";
+    return done ? "compared.not_again" : "compared.not_asked";
 }
 
 std::string location_text(const RequestId& request, const std::map<RequestId, CopiesByEntry>& requests,
@@ -131,17 +139,16 @@ std::string location_text(const RequestId& request, const std::map<RequestId, Co
     if (found == requests.end() || found->second.empty()) {
         return std::string(catalog.get(absence_key(request, world)));
     }
-    std::string text;
+    std::vector<std::string> locations;
     for (const auto& [entry_id, copies] : found->second) {
-        if (!text.empty()) text += "; ";
         const bool everywhere = copies.nodes.size() == world.node_count();
         const std::string key = std::string(copies.committed ? "compared.committed" : "compared.uncommitted") +
                                 (everywhere ? ".everywhere" : "");
-        text += catalog.fill(key, {{"index", std::to_string(entry_id.first)},
-                                   {"term", std::to_string(entry_id.second)},
-                                   {"nodes", spaced_names(copies.nodes)}});
+        locations.push_back(catalog.fill(key, {{"index", std::to_string(entry_id.first)},
+                                               {"term", std::to_string(entry_id.second)},
+                                               {"nodes", spaced_names(copies.nodes)}}));
     }
-    return text;
+    return raft::join(locations, "; ");
 }
 
 // Sorted by the request's last index in either world; requests that are in no log come first.
@@ -158,23 +165,23 @@ std::vector<RequestId> newest_first(const std::map<RequestId, CopiesByEntry>& le
     all.reserve(last_indexes.size());
     for (const auto& [request, index] : last_indexes)
         all.push_back(request);
-    std::ranges::stable_sort(all, [&](const RequestId& a, const RequestId& b) {
-        // 0 means "in no log". Indices are unsigned, so 0 - 1 is the largest value.
-        return last_indexes[a] - 1 > last_indexes[b] - 1;
+    std::ranges::stable_sort(all, std::greater<>(), [&](const RequestId& request) {
+        const raft::Index index = last_indexes[request];
+        const bool is_in_no_log = index == 0;
+        return is_in_no_log ? std::numeric_limits<raft::Index>::max() : index;
     });
     return all;
 }
 
 std::string leaders_text(const sim::World& world, const Catalog& catalog) {
-    std::string text;
+    std::vector<std::string> leaders;
     for (const sim::Server& server : world.servers) {
         if (!server.up || server.node.role != raft::Role::Leader) continue;
-        if (!text.empty()) text += "; ";
-        text += catalog.fill(
+        leaders.push_back(catalog.fill(
             server.paused ? "compared.leads_paused" : "compared.leads",
-            {{"node", node_name(server.node.id, catalog)}, {"term", std::to_string(server.node.current_term)}});
+            {{"node", node_name(server.node.id, catalog)}, {"term", std::to_string(server.node.current_term)}}));
     }
-    return text.empty() ? std::string(catalog.get("compared.nobody_leads")) : text;
+    return leaders.empty() ? std::string(catalog.get("compared.nobody_leads")) : raft::join(leaders, "; ");
 }
 
 std::string values_text(const sim::World& world, const Catalog& catalog) {
@@ -183,14 +190,13 @@ std::string values_text(const sim::World& world, const Catalog& catalog) {
         if (server.up) values[server.node.machine.value].insert(server.node.id);
     }
     if (values.empty()) return std::string(catalog.get("compared.no_value"));
-    std::string text;
+    std::vector<std::string> texts;
     for (const auto& [value, nodes] : values) {
-        if (!text.empty()) text += "; ";
         const bool everywhere = nodes.size() == world.node_count();
-        text += catalog.fill(everywhere ? "compared.value_everywhere" : "compared.value",
-                             {{"value", render::short_number(value)}, {"nodes", spaced_names(nodes)}});
+        texts.push_back(catalog.fill(everywhere ? "compared.value_everywhere" : "compared.value",
+                                     {{"value", render::short_number(value)}, {"nodes", spaced_names(nodes)}}));
     }
-    return text;
+    return raft::join(texts, "; ");
 }
 
 std::string stopped_nodes_text(const sim::World& world, const Catalog& catalog) {

@@ -7,6 +7,7 @@
 namespace app {
 namespace {
 
+// Returns the clause after "although": why the rule forbids what the node did.
 std::string objection_text(const raft::Judgement& judgement, int nodes, const render::Catalog& catalog) {
     if (judgement.rule != raft::Rule::CommitOnlyCurrentTerm)
         return ignored_judgement_text(judgement, judgement.counted, nodes, catalog);
@@ -21,12 +22,14 @@ std::string objection_text(const raft::Judgement& judgement, int nodes, const re
 bool contradicts_judgement(const history::Decision& decision) {
     using enum raft::NodeEventKind;
     const raft::NodeEventKind kind = decision.event.kind;
-    if (decision.broken_rule != decision.judgement.rule || kind == ErasesVote || kind == AnswersRead ||
-        kind == AdoptsTerm)
-        return false;
+    if (decision.broken_rule != decision.judgement.rule) return false;
+    // The judgement of these events does not describe what is wrong with them.
+    if (kind == ErasesVote || kind == AnswersRead || kind == AdoptsTerm) return false;
     if (kind == CountsVote && decision.judgement.rule == raft::Rule::LeadWithMajority)
         return false; // it has not won yet
-    return !decision.judgement.held || kind == RefusesVote || kind == MatchAdvances;
+    // These events contradict their judgement even if its condition held.
+    if (kind == RefusesVote || kind == MatchAdvances) return true;
+    return !decision.judgement.held;
 }
 
 std::string decision_sentence(std::string_view what, const history::Decision& decision,
@@ -34,11 +37,15 @@ std::string decision_sentence(std::string_view what, const history::Decision& de
     const raft::Judgement& judgement = decision.judgement;
     if (contradicts_judgement(decision))
         return catalog.fill("story.although", {{"what", what}, {"why", objection_text(judgement, nodes, catalog)}});
-    // The event's own text also knows what is not in a judgement, such as why a voter refused.
-    const std::string why = decision.broken_rule ? ""
-                            : judgement.rule == decision.event.reason.rule
-                                ? sentence_of(event.page, event.record, nodes, catalog).detail
-                                : reason_text(decision, judgement.counted, nodes, catalog);
+    if (decision.broken_rule) return catalog.fill("story.sentence", {{"what", what}});
+
+    std::string why;
+    if (judgement.rule == decision.event.reason.rule) {
+        // The event's own text also knows what is not in a judgement, such as why a voter refused.
+        why = sentence_of(event.page, event.record, nodes, catalog).detail;
+    } else {
+        why = reason_text(decision, judgement.counted, nodes, catalog);
+    }
     return catalog.fill(why.empty() ? "story.sentence" : "story.because", {{"what", what}, {"why", why}});
 }
 
@@ -49,8 +56,8 @@ std::string decision_rule(const history::Decision& decision, const render::Catal
     }
     const raft::Rule rule = decision.broken_rule.value_or(decision.rule());
     std::string citation = citation_of(decision, catalog);
-    if (raft::info(rule).box <= raft::Box::AppendEntries)
-        citation = catalog.fill("story.in_figure_2", {{"citation", citation}});
+    const bool is_box_of_figure_2 = raft::info(rule).box <= raft::Box::AppendEntries;
+    if (is_box_of_figure_2) citation = catalog.fill("story.in_figure_2", {{"citation", citation}});
     return catalog.fill(decision.broken_rule ? "story.broken_rule" : "story.rule",
                         {{"name", catalog.get(rule_key(rule))}, {"citation", citation}});
 }
@@ -59,12 +66,13 @@ bool is_surprising_vote(const history::History& history, const history::Recorded
     if (!vote.record.is(raft::NodeEventKind::GrantsVote) || vote.page.node_event_of(vote.record).repeated) return false;
     const raft::Judgement compared = vote.page.node_event_of(vote.record).reason;
     const auto fact = [&](raft::Fact name) { return value_of(compared, name).value_or(0); };
-    const auto commits_more = [&](const history::RecordedEvent& event) {
+    const auto commits_beyond_candidates_log = [&](const history::RecordedEvent& event) {
         return event.record.is(raft::NodeEventKind::Commits) &&
                event.page.node_event_of(event.record).index > fact(raft::Fact::CandidateIndex);
     };
-    return (fact(raft::Fact::LastIndex) > 0 && fact(raft::Fact::CandidateTerm) != fact(raft::Fact::LastTerm)) ||
-           std::ranges::any_of(history.events(0, vote.record.at), commits_more);
+    const bool voter_has_entries = fact(raft::Fact::LastIndex) > 0;
+    if (voter_has_entries && fact(raft::Fact::CandidateTerm) != fact(raft::Fact::LastTerm)) return true;
+    return std::ranges::any_of(history.events(0, vote.record.at), commits_beyond_candidates_log);
 }
 
 } // namespace app

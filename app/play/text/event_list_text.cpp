@@ -7,6 +7,7 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/text/input_group_text.h"
+#include "raft/core/join.h"
 #include "raft/history/highlights.h"
 #include "render/stage/partition_picture.h"
 
@@ -78,7 +79,7 @@ void mark_as_wrong(Sentence& answer, const Catalog& catalog) {
 MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor, const Catalog& catalog) {
     const int nodes = history.newest_world().node_count();
     std::vector<Sentence> all;
-    std::vector<bool> is_primary;
+    std::vector<bool> is_primary; // for each of `all`: whether it is shown as a sentence, and not only as a title
     std::map<raft::NodeId, MostImportant> by_node;
     std::vector<AppliedInput> inputs;
     MomentText text;
@@ -106,6 +107,8 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
         MostImportant& important = by_node[record.node];
         if (weight >= important.weight) important = {index, weight};
     }
+
+    // The most important event of each node gets a sentence.
     for (const auto& [node, important] : by_node)
         is_primary[important.index] = true;
     for (std::size_t i = 0; i < all.size(); ++i) {
@@ -115,6 +118,8 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
             text.other_titles.push_back(std::move(all[i].title));
         }
     }
+
+    // Inputs are described by group, in their place among the events.
     for (Sentence& sentence : input_group_sentences(inputs, nodes, catalog)) {
         text.has_input = true;
         const auto position = std::ranges::upper_bound(text.sentences, sentence.number, {}, &Sentence::number);
@@ -183,7 +188,8 @@ std::string failed_elections_text(const HighlightSlice& group, const Catalog& ca
     for (const history::Highlight& highlight : group) {
         if (!highlight.starts_election) continue;
         nodes.insert(highlight.node);
-        first_term = ++count == 1 ? highlight.term : std::min(first_term, highlight.term);
+        ++count;
+        first_term = count == 1 ? highlight.term : std::min(first_term, highlight.term);
         last_term = std::max(last_term, highlight.term);
     }
     if (count == 0) return failed_pre_votes_text(group, catalog);
@@ -301,13 +307,20 @@ sim::Time time_without_leader(const history::Highlights& highlights, std::size_t
     return end - from;
 }
 
+// Describes the connections between the nodes, for a period that begins with a change to them.
+std::string text_of_network(const history::LeadershipPeriod& period, int nodes, const Catalog& catalog) {
+    const bool is_partitioned = period.groups.count > 1;
+    if (is_partitioned)
+        return catalog.fill("chapter.partition", {{"groups", render::group_names(period.groups, nodes)}});
+    return std::string(catalog.get(period.has_cuts ? "chapter.links_cut" : "chapter.no_partition"));
+}
+
 std::string text_of_leadership(const history::LeadershipPeriod& period, sim::Time leaderless_time,
                                const Catalog& catalog) {
     const history::Leadership& leadership = period.leadership;
     if (leadership.leader != raft::kNobody) {
-        const std::string_view key = leadership.paused       ? "chapter.leads_paused"
-                                     : leadership.has_quorum ? "chapter.leads"
-                                                             : "chapter.leads_few";
+        std::string_view key = leadership.has_quorum ? "chapter.leads" : "chapter.leads_few";
+        if (leadership.paused) key = "chapter.leads_paused";
         return catalog.fill(key, {{"node", node_name(leadership.leader, catalog)}});
     }
     if (period.newest_term == 0) return std::string(catalog.get("chapter.no_leader_yet"));
@@ -323,27 +336,24 @@ std::string leadership_text(const history::Highlights& highlights, std::size_t p
     const history::LeadershipPeriod& current = all[period];
     const bool has_ended = period + 1 < all.size() && all[period + 1].start_time <= now;
     const sim::Time end = has_ended ? all[period + 1].start_time - 1 : now;
-    const std::string_view separator = catalog.get("chapter.between");
-    std::string text;
+
+    std::vector<std::string> parts;
     if (current.election_term != 0) {
-        text = text_of_election(current, all[highlights.periods().index_at(now)].newest_term > current.election_term,
-                                now, catalog);
-    } else if (current.groups_changed) {
-        const bool is_partitioned = current.groups.count > 1;
-        text = is_partitioned
-                   ? catalog.fill("chapter.partition", {{"groups", render::group_names(current.groups, nodes)}})
-                   : std::string(catalog.get(current.has_cuts ? "chapter.links_cut" : "chapter.no_partition"));
-    } else if (current.leadership.leader != raft::kNobody && current.leadership.term > 0) {
-        text = catalog.fill("chapter.term", {{"term", std::to_string(current.leadership.term)}});
-    }
-    if (current.election_term == 0) {
-        if (!text.empty()) text += separator;
+        const bool superseded = all[highlights.periods().index_at(now)].newest_term > current.election_term;
+        parts.push_back(text_of_election(current, superseded, now, catalog));
+    } else {
         const bool has_leader = current.leadership.leader != raft::kNobody;
-        text += text_of_leadership(current, has_leader ? 0 : time_without_leader(highlights, period, now), catalog);
+        if (current.groups_changed) {
+            parts.push_back(text_of_network(current, nodes, catalog));
+        } else if (has_leader && current.leadership.term > 0) {
+            parts.push_back(catalog.fill("chapter.term", {{"term", std::to_string(current.leadership.term)}}));
+        }
+        const sim::Time leaderless_time = has_leader ? 0 : time_without_leader(highlights, period, now);
+        parts.push_back(text_of_leadership(current, leaderless_time, catalog));
     }
     const raft::Index committed = std::max(current.committed, highlights.committed_at(end)) - current.committed;
-    if (committed == 0) return text;
-    return text + std::string(separator) + catalog.fill("chapter.committed", {{"count", std::to_string(committed)}});
+    if (committed > 0) parts.push_back(catalog.fill("chapter.committed", {{"count", std::to_string(committed)}}));
+    return raft::join(parts, catalog.get("chapter.between"));
 }
 
 } // namespace app

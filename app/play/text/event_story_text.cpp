@@ -1,6 +1,7 @@
 #include "app/play/text/event_story_text.h"
 
 #include "app/framework/text/short_text.h"
+#include "raft/core/join.h"
 #include "raft/sim/logs.h"
 
 namespace app {
@@ -11,7 +12,13 @@ using render::Catalog;
 
 // --- Requests ---
 
-enum class RequestState : std::uint8_t { NotAppended, Waiting, Stranded, Lost, Committed };
+enum class RequestState : std::uint8_t {
+    NotAppended,
+    Waiting,  // the node that appended its newest entry still leads that term
+    Stranded, // that node no longer leads, but the request may still be committed
+    Lost,
+    Committed,
+};
 
 bool stores(const sim::Server& server, const EventStory::Append& append) {
     const raft::Log& log = sim::log_of(server);
@@ -91,10 +98,10 @@ StorySummary request_summary(const EventStory& request, const sim::World& world,
     } else if (state != RequestState::NotAppended) {
         summary = entry_summary(state, request.appends.back(), world, catalog);
     }
-    const bool went_nowhere = state == RequestState::NotAppended && is_client_waiting(request) &&
-                              client.node < world.node_count() && !world.servers[client.node].up;
+    const bool waits_for_stopped_node = state == RequestState::NotAppended && is_client_waiting(request) &&
+                                        client.node < world.node_count() && !world.servers[client.node].up;
     const bool gave_up = client.kind == sim::ClientEvent::Kind::Unknown && state != RequestState::Committed;
-    if (!request.retries && (went_nowhere || gave_up)) {
+    if (!request.retries && (waits_for_stopped_node || gave_up)) {
         summary.note = catalog.fill("line.no_retry", {{"client", std::to_string(client.client)}});
     } else if (request.redirected_by != raft::kNobody) {
         summary.note = catalog.fill("line.across_partition", {{"node", node_name(request.redirected_by, catalog)},
@@ -131,18 +138,18 @@ std::string election_title(const EventStory& election, const history::History& h
 // Names the lost requests that were appended by the same leader as the removed entry, and not before it.
 std::string lost_requests_text(std::span<const EventStory> stories, const sim::EntryId& removed,
                                const sim::World& world, const Catalog& catalog) {
-    std::string earlier;
-    std::string last;
+    std::vector<std::string> commands;
     for (const EventStory& request : stories) {
         if (request.appends.empty()) continue;
         const EventStory::Append& append = request.appends.back();
         if (append.entry.term != removed.term || append.index < removed.index) continue;
         if (state_of(request, world) != RequestState::Lost) continue;
-        if (!earlier.empty()) earlier += catalog.get("act.comma");
-        earlier += last;
-        last = command_text(append.entry.command);
+        commands.push_back(command_text(append.entry.command));
     }
-    if (last.empty()) return {};
+    if (commands.empty()) return {};
+    const std::string last = commands.back();
+    commands.pop_back();
+    const std::string earlier = raft::join(commands, catalog.get("act.comma"));
     return catalog.fill(earlier.empty() ? "line.is_lost" : "line.are_lost", {{"ops", earlier}, {"op", last}});
 }
 

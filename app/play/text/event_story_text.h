@@ -1,5 +1,5 @@
-// A story is what the event list shows in one line: a request, an election or the repair of logs. This file says how
-// one stands at a moment.
+// A story is what the event list shows in one line: a request, an election or the repair of logs. This file summarizes
+// the state of a story at one moment.
 #pragma once
 
 #include <cstddef>
@@ -41,22 +41,22 @@ struct EventStory {
     raft::NodeSet candidates = {};
     raft::NodeId leader = raft::kNobody;
 
-    // A request.
+    // These fields describe a request.
     sim::ClientEvent client = {};     // the newest event of its client
     std::vector<Append> appends = {}; // a request that is sent again may be appended again
     bool is_complete = false;         // its beginning is among the rows, so all its appends are known
-    bool retries = true;
+    bool retries = true;              // the client sends the request again if it gets no answer
     bool was_committed = false;
     // The last redirect that led from one side of a partition to another.
     raft::NodeId redirected_by = raft::kNobody;
     raft::NodeId redirected_to = raft::kNobody;
 
-    // A repair.
-    raft::NodeId deposed = raft::kNobody;
-    raft::NodeSet behind = {};      // followers for which the leader has moved nextIndex back
-    raft::NodeSet caught_up = {};   // followers that have received missing entries
-    raft::NodeSet overwritten = {}; // followers that have removed conflicting entries
-    sim::EntryId removed = {};      // the first entry that one of them removed
+    // These fields describe a repair.
+    raft::NodeId deposed = raft::kNobody; // the former leader that stepped down
+    raft::NodeSet behind = {};            // followers for which the leader has moved nextIndex back
+    raft::NodeSet caught_up = {};         // followers that have received missing entries
+    raft::NodeSet overwritten = {};       // followers that have removed conflicting entries
+    sim::EntryId removed = {};            // the first entry that one of them removed
 };
 
 struct StorySummary {

@@ -9,6 +9,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/text/event_list_text.h"
 #include "raft/core/foreign_command.h"
+#include "raft/core/join.h"
 #include "raft/core/message.h"
 #include "render/format.h"
 #include "render/stage/message_text.h"
@@ -163,9 +164,12 @@ void describe_timer(Sentence& sentence, const history::Record& record, const Cat
     const bool is_election_timer = static_cast<raft::Timer>(record.subkind) == raft::Timer::Election;
     sentence.tone = is_election_timer ? history::Tone::Candidate : history::Tone::Leader;
     const bool manual = record.is(history::Record::kManual);
-    const std::string_view key = is_election_timer
-                                     ? (manual ? "event.election_timer_by_hand" : "event.election_timer_fires")
-                                     : (manual ? "event.heartbeat_timer_by_hand" : "event.heartbeat_timer_fires");
+    std::string_view key;
+    if (is_election_timer) {
+        key = manual ? "event.election_timer_by_hand" : "event.election_timer_fires";
+    } else {
+        key = manual ? "event.heartbeat_timer_by_hand" : "event.heartbeat_timer_fires";
+    }
     sentence.title = catalog.fill(key, {{"node", node_name(sentence.node, catalog)}});
 }
 
@@ -195,23 +199,17 @@ std::string unsaved_state_text(const sim::UnsavedState& unsaved, const Catalog& 
         parts.push_back(catalog.fill("undone.vote", {{"peer", node_name(unsaved.voted_for, catalog)}}));
     }
     if (unsaved.last != 0) parts.push_back(entries_text(unsaved.first, unsaved.last, catalog));
-    std::string text;
-    const auto add = [&](const std::string& part) {
-        text += std::string(text.empty() ? "" : catalog.get("undone.and")) + part;
-    };
-    for (const std::string& part : parts)
-        add(part);
-    if (!text.empty()) text = catalog.fill("undone.not_on_disk", {{"what", text}});
+
+    std::vector<std::string> clauses;
+    if (!parts.empty())
+        clauses.push_back(catalog.fill("undone.not_on_disk", {{"what", raft::join(parts, catalog.get("undone.and"))}}));
     if (unsaved.restored_last != 0) {
-        text += text.empty() ? "" : catalog.get("undone.then");
-        text += catalog.fill("undone.back",
-                             {{"what", entries_text(unsaved.restored_first, unsaved.restored_last, catalog)}});
+        const std::string restored = entries_text(unsaved.restored_first, unsaved.restored_last, catalog);
+        clauses.push_back(catalog.fill("undone.back", {{"what", restored}}));
     }
-    if (unsaved.messages != 0) {
-        text += text.empty() ? "" : catalog.get("undone.then");
-        text += catalog.fill("undone.messages", {{"count", std::to_string(unsaved.messages)}});
-    }
-    return text;
+    if (unsaved.messages != 0)
+        clauses.push_back(catalog.fill("undone.messages", {{"count", std::to_string(unsaved.messages)}}));
+    return raft::join(clauses, catalog.get("undone.then"));
 }
 
 void describe_client(Sentence& sentence, const sim::ClientEvent& event, const Catalog& catalog) {

@@ -31,7 +31,7 @@ std::string reason_of(const history::RecordedEvent& event, int nodes, const Cata
                        event.page.holders_of(event.record), nodes, catalog);
 }
 
-// The reason of a node's event names no flaw, because the story already does.
+// Describes an event, with or without its reason. That reason names no flaw, because the story already does.
 std::string event_sentence(const history::RecordedEvent& event, int nodes, bool gives_reason, const Catalog& catalog) {
     const Sentence sentence = sentence_of(event.page, event.record, nodes, catalog);
     if (!gives_reason) return with_reason(sentence.title, "", catalog);
@@ -56,12 +56,7 @@ class StepNarrator {
             if (event.record.is_input<sim::SetTimeMode>()) return std::move(*this).text_of_running_time();
             if (event.record.kind == Record::Kind::Input) add_input(event);
             if (event.record.kind == Record::Kind::NodeEvent) add_node_event(event);
-            const bool is_client_event = event.record.kind == Record::Kind::Client;
-            const auto is = [&](auto kind) {
-                return is_client_event && event.page.client_event_of(event.record).kind == kind;
-            };
-            if (is(sim::ClientEvent::Kind::Done) || is(sim::ClientEvent::Kind::Retries))
-                add(event_sentence(event, nodes_, false, catalog_));
+            if (event.record.kind == Record::Kind::Client) add_client_event(event);
         }
         // The goal of a search may be any small event.
         if (text_.empty() && !events_.empty()) add(event_sentence(last_action(), nodes_, true, catalog_));
@@ -69,7 +64,8 @@ class StepNarrator {
     }
 
   private:
-    // Too much happens to describe it all, so this names the flaw's first effect and the leaders and entries before it.
+    // Describes a step in which time runs freely. Too much happens to describe it all, so this names only the flaw's
+    // first effect, and the leaders and entries before it.
     std::string text_of_running_time() && {
         text_ = catalog_.get("story.time_runs");
         const auto deviation = std::find_if(events_.begin(), events_.end(), [](const history::RecordedEvent& event) {
@@ -100,30 +96,35 @@ class StepNarrator {
     void add_deviation(const std::string& what, const history::RecordedEvent& event) {
         const history::Decision decision = decision_behind(event);
         if (decision.event.kind == NodeEventKind::IgnoresRule) {
-            add(with_reason(what, "", catalog_), true);
+            add_bold(with_reason(what, "", catalog_));
         } else if (contradicts_judgement(decision)) {
-            add(decision_sentence(what, decision, event, nodes_, catalog_), true);
+            add_bold(decision_sentence(what, decision, event, nodes_, catalog_));
         } else if (const auto mistake = decision.event.mistakes.first()) {
-            add(with_reason(what, catalog_.fill("story.errs", {{"name", flaw_name(*mistake, catalog_)}}), catalog_),
-                true);
+            const std::string why = catalog_.fill("story.errs", {{"name", flaw_name(*mistake, catalog_)}});
+            add_bold(with_reason(what, why, catalog_));
         } else if (const auto rule = decision.broken_rule) {
-            add(with_reason(what, catalog_.fill("story.ignores", {{"name", flaw_name(*rule, catalog_)}}), catalog_),
-                true);
+            const std::string why = catalog_.fill("story.ignores", {{"name", flaw_name(*rule, catalog_)}});
+            add_bold(with_reason(what, why, catalog_));
         }
-        // Some flaws do their harm beside the event, where no event shows it.
+        // Some flaws have a harmful side effect that no event shows. The catalog has a sentence for each of these.
         for (const explore::Flaw& flaw : explore::flaws_of(history_.newest_world().config)) {
             const std::string key = flaw_key(flaw) + ".effect";
             if (catalog_.contains(key)) add(std::string(catalog_.get(key)));
         }
     }
 
-    void add(const std::string& sentence, bool is_bold = false) {
-        append_sentence(text_, is_bold ? "**" + sentence + "**" : sentence, catalog_);
+    void add(const std::string& sentence) { append_sentence(text_, sentence, catalog_); }
+
+    void add_bold(const std::string& sentence) { add("**" + sentence + "**"); }
+
+    void add_without_reason(const history::RecordedEvent& event) {
+        add(event_sentence(event, nodes_, /*gives_reason=*/false, catalog_));
     }
 
     history::RecordedEvent last_action() const {
         for (auto event = events_.end(); event != events_.begin();) {
-            if ((*--event).record.kind == Record::Kind::NodeEvent) return *event;
+            --event;
+            if ((*event).record.kind == Record::Kind::NodeEvent) return *event;
         }
         return events_.back();
     }
@@ -168,10 +169,20 @@ class StepNarrator {
         if (std::holds_alternative<sim::Copy>(input)) {
             add_about_message("story.duplicated", *event.page.referenced_message(event.record));
         } else if (restart != nullptr || is_kill || std::holds_alternative<sim::SetClock>(input)) {
-            const bool loses_state = is_kill ? event.page.unsaved_state_of(event.record).any()
-                                             : restart != nullptr && restart->fault != sim::StorageFault::None;
-            add(event_sentence(event, nodes_, true, catalog_), loses_state);
+            const bool loses_unsaved_state = is_kill && event.page.unsaved_state_of(event.record).any();
+            const bool has_damaged_disk = restart != nullptr && restart->fault != sim::StorageFault::None;
+            const std::string sentence = event_sentence(event, nodes_, /*gives_reason=*/true, catalog_);
+            if (loses_unsaved_state || has_damaged_disk) {
+                add_bold(sentence);
+            } else {
+                add(sentence);
+            }
         }
+    }
+
+    void add_client_event(const history::RecordedEvent& event) {
+        const sim::ClientEvent::Kind kind = event.page.client_event_of(event.record).kind;
+        if (kind == sim::ClientEvent::Kind::Done || kind == sim::ClientEvent::Kind::Retries) add_without_reason(event);
     }
 
     void add_about_message(std::string_view key, const history::MessageRef& message) {
@@ -184,7 +195,8 @@ class StepNarrator {
     // sender or receiver has acted since.
     void add_late_cause(const history::RecordedEvent& event) {
         const std::uint64_t cause = event.page.cause_of(event.record);
-        if (cause == 0 || std::exchange(mentioned_cause_, cause) == cause) return;
+        if (cause == 0 || cause == mentioned_cause_) return;
+        mentioned_cause_ = cause;
         const auto [page, delivery] = history_.event(cause);
         if (!delivery.is(sim::MessageEvent::Kind::Delivered) || delivery.is(Record::kFromClient)) return;
         const sim::Time sent = history_.event(page.cause_of(delivery)).record.at;
@@ -198,52 +210,77 @@ class StepNarrator {
     }
 
     void add_node_event(const history::RecordedEvent& event) {
-        using enum NodeEventKind;
         const Record& record = event.record;
         const bool deviates = record.is(Record::kIgnored);
-        const std::string node = node_name(record.node, catalog_);
-        const std::string term = std::to_string(record.term);
         if (deviates) add_late_cause(event);
-        const raft::Term newest = history_.roles().highest_win(record.at).term;
-        const bool acts_as_leader = record.is(AppendsRequest) || record.is(AnswersRead) || record.is(Commits);
-        if (acts_as_leader && record.role() == raft::Role::Leader && record.term < newest &&
-            !std::exchange(mentioned_old_leader_, true)) {
-            add(catalog_.fill("story.still_leads",
-                              {{"node", node}, {"term", term}, {"newer", std::to_string(newest)}}));
-        }
-        if (record.is(BecomesLeader)) {
-            const raft::NodeSet voters = voters_of(event);
-            const char* key = voters.empty()       ? "story.wins_alone"
-                              : voters.size() == 1 ? "story.wins_one"
-                                                   : "story.wins";
-            const std::string wins =
-                catalog_.fill(key, {{"node", node}, {"term", term}, {"voters", listed_names(voters, catalog_)}});
-            // A majority of some of the nodes needs its explanation.
-            const bool has_fewer_members =
-                value_of(event.page.node_event_of(record).reason, raft::Fact::Members).has_value();
-            const std::string why = has_fewer_members ? reason_of(event, nodes_, catalog_) : "";
-            deviates ? add_deviation(wins, event) : add(with_reason(wins, why, catalog_));
+        mention_old_leader(record);
+
+        if (record.is(NodeEventKind::BecomesLeader)) {
+            add_win(event);
         } else if (deviates) {
-            add_deviation(sentence_of(event.page, event.record, nodes_, catalog_).title, event);
-        } else if (record.is(StartsElection)) {
-            const bool is_implied = has_event(BecomesLeader, record.node, record.term) ||
-                                    has_event(StartsElection, record.node, record.term + 1);
-            if (!is_implied || deviates_as_candidate(record.node)) {
-                add(catalog_.fill("story.campaigns", {{"node", node}, {"term", term}}));
-            }
-        } else if (is_surprising_vote(history_, event) && !std::exchange(explained_vote_, true)) {
-            const history::Decision decision = history::decision_of(event.page.node_event_of(record), {});
-            add(decision_sentence(sentence_of(event.page, record, nodes_, catalog_).title, decision, event, nodes_,
-                                  catalog_));
-        } else if (record.is(ChangesMembers)) {
-            if (!appends_configuration()) add(event_sentence(event, nodes_, false, catalog_));
-        } else if (record.is(GrantsVote) ? !has_event(BecomesLeader, record.peer, record.term) : is_narrated(record)) {
-            add(event_sentence(event, nodes_, false, catalog_));
+            add_deviation(sentence_of(event.page, record, nodes_, catalog_).title, event);
+        } else if (record.is(NodeEventKind::StartsElection)) {
+            add_campaign(record);
+        } else if (!explained_vote_ && is_surprising_vote(history_, event)) {
+            explain_vote(event);
+        } else if (is_narrated(record)) {
+            add_without_reason(event);
         }
     }
 
-    static bool is_narrated(const Record& record) {
+    // Says, once in a step, that a node acts as leader although a later term has been won.
+    void mention_old_leader(const Record& record) {
         using enum NodeEventKind;
+        if (mentioned_old_leader_) return;
+        const raft::Term newest = history_.roles().highest_win(record.at).term;
+        const bool acts_as_leader = record.is(AppendsRequest) || record.is(AnswersRead) || record.is(Commits);
+        if (!acts_as_leader || record.role() != raft::Role::Leader || record.term >= newest) return;
+        mentioned_old_leader_ = true;
+        add(catalog_.fill("story.still_leads", {{"node", node_name(record.node, catalog_)},
+                                                {"term", std::to_string(record.term)},
+                                                {"newer", std::to_string(newest)}}));
+    }
+
+    void add_win(const history::RecordedEvent& event) {
+        const Record& record = event.record;
+        const raft::NodeSet voters = voters_of(event);
+        std::string_view key = voters.empty() ? "story.wins_alone" : "story.wins";
+        if (voters.size() == 1) key = "story.wins_one";
+        const std::string wins = catalog_.fill(key, {{"node", node_name(record.node, catalog_)},
+                                                     {"term", std::to_string(record.term)},
+                                                     {"voters", listed_names(voters, catalog_)}});
+        if (record.is(Record::kIgnored)) {
+            add_deviation(wins, event);
+            return;
+        }
+        // If not all nodes are members, the sentence explains why these votes are a majority.
+        const bool has_fewer_members =
+            value_of(event.page.node_event_of(record).reason, raft::Fact::Members).has_value();
+        const std::string why = has_fewer_members ? reason_of(event, nodes_, catalog_) : "";
+        add(with_reason(wins, why, catalog_));
+    }
+
+    // The start of an election goes without saying if the node wins it, or starts the next one, in the same step.
+    void add_campaign(const Record& record) {
+        const bool is_implied = has_event(NodeEventKind::BecomesLeader, record.node, record.term) ||
+                                has_event(NodeEventKind::StartsElection, record.node, record.term + 1);
+        if (is_implied && !deviates_as_candidate(record.node)) return;
+        add(catalog_.fill("story.campaigns",
+                          {{"node", node_name(record.node, catalog_)}, {"term", std::to_string(record.term)}}));
+    }
+
+    void explain_vote(const history::RecordedEvent& vote) {
+        explained_vote_ = true;
+        const history::Decision decision = history::decision_of(vote.page.node_event_of(vote.record), {});
+        const std::string what = sentence_of(vote.page, vote.record, nodes_, catalog_).title;
+        add(decision_sentence(what, decision, vote, nodes_, catalog_));
+    }
+
+    bool is_narrated(const Record& record) const {
+        using enum NodeEventKind;
+        // These two are left out if the sentence of a later event covers them.
+        if (record.is(ChangesMembers)) return !appends_configuration();
+        if (record.is(GrantsVote)) return !has_event(BecomesLeader, record.peer, record.term);
         constexpr std::array kNarrated{AppendsRequest, AppendsEntries, RemovesConflict,
                                        Commits,        LearnsCommit,   AnswersRead};
         return std::ranges::any_of(kNarrated, [&](NodeEventKind kind) { return record.is(kind); });
@@ -260,6 +297,20 @@ class StepNarrator {
     bool explained_vote_ = false;
     std::string text_;
 };
+
+std::string_view finding_key(const explore::Explorer& explorer, const explore::Finding& finding) {
+    if (explorer.was_broken()) return "verdict.was_broken";
+    if (finding.move_count == 0) return "verdict.no_move";
+    if (finding.moves.empty()) return "verdict.stall";
+    return finding.is_shortest ? "verdict.shortest" : "verdict.short";
+}
+
+// Returns the key for a search that has neither a finding nor a proof.
+std::string_view inconclusive_key(explore::Explorer::Status status) {
+    if (status == explore::Explorer::Status::Running) return "verdict.not_in_time";
+    if (status == explore::Explorer::Status::OutOfMemory) return "verdict.out_of_memory";
+    return "verdict.not_found";
+}
 
 std::string stall_key(explore::Stall stall) {
     switch (stall) {
@@ -278,6 +329,7 @@ std::string flaw_name(const explore::Flaw& flaw, const Catalog& catalog) {
 }
 
 std::string flaw_title(const explore::Flaw& flaw, const Catalog& catalog) {
+    // In the order of the alternatives of explore::Flaw.
     constexpr std::array kKeys{"break.title_of_rule", "break.title_of_mistake", "break.title_of_fault"};
     return catalog.fill(kKeys[flaw.index()], {{"name", flaw_name(flaw, catalog)}});
 }
@@ -291,6 +343,7 @@ FlawCard card_of(const explore::Flaw& flaw, const Catalog& catalog) {
 
 std::string card_text(const explore::Flaw& flaw, const Catalog& catalog) {
     const FlawCard card = card_of(flaw, catalog);
+    // In the order of the alternatives of explore::Flaw.
     constexpr std::array kKeys{"break.card_of_rule", "break.card_of_mistake", "break.card_of_fault"};
     return catalog.fill(kKeys[flaw.index()], {{"does", card.does}, {"says", card.says}, {"breaks", card.breaks}});
 }
@@ -300,8 +353,10 @@ std::vector<std::string> step_texts(const explore::Story& story, const Catalog& 
     texts.reserve(story.step_ends.size());
     sim::Time after = story.begin;
     const std::vector<history::JudgedStep> steps = history::judged_steps(story.run, after, story.run.known_until(0));
-    for (const sim::Time end : story.step_ends)
-        texts.push_back(StepNarrator(story.run.history(0), steps, std::exchange(after, end), end, catalog).text());
+    for (const sim::Time end : story.step_ends) {
+        texts.push_back(StepNarrator(story.run.history(0), steps, after, end, catalog).text());
+        after = end;
+    }
     return texts;
 }
 
@@ -377,20 +432,14 @@ std::string grouped_number(std::uint64_t number) {
 std::vector<std::string> verdict_of(const explore::Explorer& explorer, const Catalog& catalog) {
     using enum explore::Explorer::Status;
     if (const std::optional<explore::Finding>& finding = explorer.finding()) {
-        const char* key = explorer.was_broken()      ? "verdict.was_broken"
-                          : finding->move_count == 0 ? "verdict.no_move"
-                          : finding->moves.empty()   ? "verdict.stall"
-                          : finding->is_shortest     ? "verdict.shortest"
-                                                     : "verdict.short";
+        const std::string_view key = finding_key(explorer, *finding);
         return {catalog.fill(
             key, {{"moves", std::to_string(finding->move_count)}, {"bounds", bounds_text(finding->bounds, catalog)}})};
     }
     const bool has_goal = explorer.request().goal.has_value();
     std::vector<std::string> lines;
     if (explorer.status() != Proved) {
-        const char* key = explorer.status() == Running       ? "verdict.not_in_time"
-                          : explorer.status() == OutOfMemory ? "verdict.out_of_memory"
-                                                             : "verdict.not_found";
+        const std::string_view key = inconclusive_key(explorer.status());
         lines.push_back(catalog.fill(key, {{"states", grouped_number(explorer.state_count())}}));
     }
     if (const std::optional<explore::ProofGap> gap = explorer.proof_gap()) {

@@ -105,8 +105,9 @@ Sentence sentence_of_group(std::span<const AppliedInput> group, std::span<const 
     }
     const sim::Groups& after = group.back().groups;
     const sim::InputGroup summary = sim::input_group_of(inputs, nodes, after);
-    for (raft::NodeId node = 0; node < nodes && summary.nodes.size() == 1; ++node) {
-        if (summary.nodes.contains(node)) sentence.node = node;
+    for (raft::NodeId node = 0; node < nodes; ++node) {
+        const bool is_only_node = summary.nodes == raft::NodeSet{node};
+        if (is_only_node) sentence.node = node;
     }
     // The node is up until the last input, the kill, so its earlier events are listed first.
     if (summary.kind == GroupKind::KillAfterFirstCopy) sentence.number = group.back().sentence.number;

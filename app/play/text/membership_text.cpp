@@ -11,7 +11,7 @@ namespace {
 std::string catch_up_text(const raft::Node& leader, const render::Catalog& catalog) {
     raft::NodeSet behind;
     for (const raft::CatchUp& catch_up : leader.catching_up) {
-        // The record of a server outlasts the cancelling of its change.
+        // A server stays in this list even if the change that added it was cancelled.
         const raft::NodeId server = catch_up.server;
         if (!leader.target_members.contains(server) || leader.configuration.contains(server)) continue;
         if (leader.silence.silent.contains(server))

@@ -69,7 +69,8 @@ std::string_view variant_of(const raft::Judgement& judgement) {
             return value_of(judgement, Fact::MessageTerm) == value_of(judgement, Fact::CurrentTerm) ? ".no_member" : "";
         case raft::Rule::CommitOnlyOnMajority:
         case raft::Rule::CommitOnlyCurrentTerm:
-            return fact_is(Fact::Stored, 0) ? ".none" : fact_is(Fact::Stored, 1) ? ".one" : "";
+            if (fact_is(Fact::Stored, 0)) return ".none";
+            return fact_is(Fact::Stored, 1) ? ".one" : "";
         default: return "";
     }
 }
@@ -155,8 +156,8 @@ std::string judgement_key(raft::Rule rule, bool held) {
 std::string judgement_text(const raft::Judgement& judgement, raft::NodeSet holders, int nodes, const Catalog& catalog) {
     const std::string key = judgement_key(judgement.rule, judgement.held);
     const std::string variant = key + std::string(variant_of(judgement));
-    std::string text = fill_facts(std::string(catalog.get(catalog.contains(variant) ? variant : key)), judgement,
-                                  holders, nodes, catalog);
+    const std::string_view pattern = catalog.get(catalog.contains(variant) ? variant : key);
+    std::string text = fill_facts(std::string(pattern), judgement, holders, nodes, catalog);
     text += other_majority_clause(judgement, catalog);
     // An event of an imported trace may name the rule without all the facts that the text needs.
     if (text.find('{') == std::string::npos) return text;
@@ -233,9 +234,8 @@ std::string citation_of(raft::Rule rule, const Catalog& catalog) {
     std::string text(catalog.get(box_key(info.box)));
     if (info.number != 0) text += " " + std::to_string(info.number);
     const bool is_from_thesis = info.box == raft::Box::Members || info.box == raft::Box::LeadershipTransfer;
-    return text + " · " +
-           (is_from_thesis ? catalog.fill("box.section_of_thesis", {{"section", info.section}})
-                           : "§" + std::string(info.section));
+    if (is_from_thesis) return text + " · " + catalog.fill("box.section_of_thesis", {{"section", info.section}});
+    return text + " · §" + std::string(info.section);
 }
 
 std::string citation_of(raft::Mistake mistake, const Catalog& catalog) {
@@ -252,7 +252,7 @@ std::string citation_of(const history::Decision& decision, const Catalog& catalo
     // An election after a split vote follows from a rule for candidates (§5.2).
     if (event.kind == raft::NodeEventKind::StartsElection && value_of(event.reason, Fact::Votes))
         return std::string(catalog.get("box.candidates")) + " · §5.2";
-    // Steps 7 and 8 apply if step 6 does not.
+    // In Figure 13, the receiver's steps 7 and 8 (discard the log) apply if step 6 (keep it) does not.
     if (event.kind == raft::NodeEventKind::InstallsSnapshot && event.reason.rule == raft::Rule::KeepLogAfterSnapshot)
         return std::string(catalog.get("box.install_snapshot")) + " 7, 8 · §7";
     return citation_of(decision.rule(), catalog);

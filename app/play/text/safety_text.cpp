@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <optional>
 #include <string_view>
+#include <vector>
 
+#include "app/framework/text/languages.h"
 #include "app/framework/text/short_text.h"
 #include "app/play/text/rule_reason_text.h"
+#include "raft/core/join.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
@@ -39,18 +42,21 @@ Observation observe_election(const sim::World& world, const Win& win, const Cata
     return {win_text(still_leads ? "safety.see.leads" : "safety.see.led", win, catalog)};
 }
 
+std::string_view leaders_log_key(const raft::Node& leader, raft::Index length_when_elected) {
+    if (leader.log.last_index() == 0) return "safety.see.log_is_empty";
+    if (length_when_elected == 0) return "safety.see.log_was_empty";
+    if (leader.snapshot) return "safety.see.log_compacted";
+    if (length_when_elected == leader.log.last_index()) return "safety.see.log_is_the_same";
+    return "safety.see.log_grew";
+}
+
 // The log that the leader had when it was elected is a prefix of its current log (Leader Append-Only).
 Observation observe_leaders_log(const sim::World& world, const Win& win, const Catalog& catalog) {
     if (!why::leads(world, win)) return {win_text("safety.see.leads_no_more", win, catalog)};
     const raft::Log& current_log = world.servers[win.leader].node.log;
     const raft::Index length_when_elected = win.log.last_index();
     if (first_difference(current_log, win.log) <= length_when_elected) return {};
-    const bool compacted = static_cast<bool>(world.servers[win.leader].node.snapshot);
-    const std::string_view key = current_log.last_index() == 0                     ? "safety.see.log_is_empty"
-                                 : length_when_elected == 0                        ? "safety.see.log_was_empty"
-                                 : compacted                                       ? "safety.see.log_compacted"
-                                 : length_when_elected == current_log.last_index() ? "safety.see.log_is_the_same"
-                                                                                   : "safety.see.log_grew";
+    const std::string_view key = leaders_log_key(world.servers[win.leader].node, length_when_elected);
     return {catalog.fill(key, {{"leader", node_name(win.leader, catalog)},
                                {"term", std::to_string(win.term)},
                                {"then", std::to_string(length_when_elected)},
@@ -90,11 +96,11 @@ Observation observe_applied_entry(const sim::World& world, const Catalog& catalo
     const bool covered = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         return applied->nodes.contains(server.node.id) && server.node.snapshot.last_index() >= applied->index;
     });
-    return {
-        catalog.fill(covered                      ? "safety.see.applied_compacted"
-                     : applied->nodes.size() == 1 ? "safety.see.applied_by_one"
-                                                  : "safety.see.applied",
-                     {{"index", std::to_string(applied->index)}, {"holders", listed_names(applied->nodes, catalog)}})};
+    const bool can_compare = applied->nodes.size() > 1;
+    std::string_view key = can_compare ? "safety.see.applied" : "safety.see.applied_by_one";
+    if (covered) key = "safety.see.applied_compacted";
+    return {catalog.fill(
+        key, {{"index", std::to_string(applied->index)}, {"holders", listed_names(applied->nodes, catalog)}})};
 }
 
 Observation observe(Property property, const sim::World& world, const Win* win, const Catalog& catalog) {
@@ -115,10 +121,9 @@ Observation observe(Property property, const sim::World& world, const Win* win, 
 // Lists the flaws that undermine `guards`, the rules on which a property rests. A mistake that breaks only progress is
 // left out, because it obeys its rule too strictly.
 std::string names_of_flaws(raft::RuleSet guards, const raft::Options& options, const Catalog& catalog) {
-    std::string names;
+    std::vector<std::string> names;
     const auto add = [&](std::string_view key, std::string_view name) {
-        if (!names.empty()) names += catalog.get("act.comma");
-        names += catalog.fill(key, {{"name", name}});
+        names.push_back(catalog.fill(key, {{"name", name}}));
     };
     for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
         if (guards.contains(rule.rule) && options.disabled_rules.contains(rule.rule))
@@ -131,7 +136,7 @@ std::string names_of_flaws(raft::RuleSet guards, const raft::Options& options, c
             add("safety.mistake", mistake_name(mistake.mistake, catalog));
     }
     if (options.undermined_rules.has_any(guards)) add("break.disk_lost_data", "");
-    return names;
+    return raft::join(names, catalog.get("act.comma"));
 }
 
 // For an imported trace, describes only what its events show, since it is unknown which rules its nodes follow.
@@ -161,16 +166,12 @@ std::string why_it_holds(Property property, const sim::World& world, const Win* 
     const std::string flaws = names_of_flaws(why::guards_of(property, world), world.config.options, catalog);
     const Observation observation = observe(property, world, win, catalog);
     std::string text = observation.text;
-    const auto add = [&](std::string_view part) {
-        if (!text.empty()) text += catalog.get("safety.then");
-        text += part;
-    };
     if (flaws.empty()) {
-        // A mistake may undo the reason in a rule that is no guard.
+        // The usual reason may be false after any mistake, even one in a rule that does not guard this property.
         if (!observation.is_self_explanatory && world.config.options.mistakes.empty())
-            add(catalog.get(key_of(property, "because")));
+            append_sentence(text, catalog.get(key_of(property, "because")), catalog);
     } else if (world.node_count() > 1) { // a single node cannot contradict another
-        add(catalog.fill("safety.unguarded", {{"flaws", flaws}}));
+        append_sentence(text, catalog.fill("safety.unguarded", {{"flaws", flaws}}), catalog);
     }
     return text;
 }
@@ -208,11 +209,16 @@ ContradictionText text_of(const why::WrongAnswer& wrong, const Catalog& catalog)
                                   {"op", command_text(answer.command)},
                                   {"result", std::to_string(answer.result)}});
     };
-    return {wrong.earlier ? fill("safety.linearizable.first", *wrong.earlier) : std::string(),
-            fill(wrong.is_stale_read ? "safety.linearizable.second.stale"
-                 : wrong.is_proved   ? "safety.linearizable.second"
-                                     : "safety.linearizable.second.by_log",
-                 wrong.answer)};
+    ContradictionText text;
+    if (wrong.earlier) text.first = fill("safety.linearizable.first", *wrong.earlier);
+    if (wrong.is_stale_read) {
+        text.second = fill("safety.linearizable.second.stale", wrong.answer);
+    } else if (wrong.is_proved) {
+        text.second = fill("safety.linearizable.second", wrong.answer);
+    } else {
+        text.second = fill("safety.linearizable.second.by_log", wrong.answer);
+    }
+    return text;
 }
 
 std::string name_of(const why::WrongAnswer& wrong, const Catalog& catalog) {

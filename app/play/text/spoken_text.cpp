@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/play/text/target_facts.h"
+#include "raft/core/join.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "render/format.h"
@@ -14,15 +15,16 @@ constexpr raft::Index kMaxSpokenEntries = 5; // a listener could not remember a 
 
 std::string log_text(const sim::Server& server, const render::Catalog& catalog) {
     const raft::Log& log = sim::log_of(server);
-    std::string entries;
     const raft::Index last = log.last_index();
     const raft::Index snapshot_index = sim::snapshot_of(server).last_index();
-    for (raft::Index i = std::max(snapshot_index, last - std::min<raft::Index>(last, kMaxSpokenEntries)) + 1; i <= last;
-         ++i)
-        entries += (entries.empty() ? "" : ", ") + render::short_command(log.at(i).command);
+    const raft::Index last_omitted = std::max(snapshot_index, last - std::min(last, kMaxSpokenEntries));
+    std::vector<std::string> entries;
+    for (raft::Index index = last_omitted + 1; index <= last; ++index)
+        entries.push_back(render::short_command(log.at(index).command));
     std::string text;
     if (snapshot_index > 0) text = ". " + catalog.fill("spoken.snapshot", {{"index", std::to_string(snapshot_index)}});
-    return entries.empty() ? text : text + ". " + catalog.fill("spoken.log", {{"entries", entries}});
+    if (!entries.empty()) text += ". " + catalog.fill("spoken.log", {{"entries", raft::join(entries, ", ")}});
+    return text;
 }
 
 } // namespace
@@ -37,9 +39,7 @@ std::string spoken_timer(const sim::Server& server, sim::Time now, const render:
 std::string spoken_facts(const render::Target& target, const sim::World& world, const render::Catalog& catalog) {
     const std::vector<FactLine> facts = facts_of(target, world, catalog);
     if (facts.empty()) return {};
-    std::string text;
-    for (const FactLine& fact : facts)
-        text += (&fact == &facts.front() ? "" : ", ") + fact.name + " " + fact.value;
+    std::string text = raft::join(facts, ", ", [](const FactLine& fact) { return fact.name + " " + fact.value; });
     const auto* node = std::get_if<render::NodeTarget>(&target);
     if (node == nullptr) return text;
     const sim::Server& server = world.servers[node->node];
@@ -54,12 +54,13 @@ std::string spoken_text(const render::Target& target, const sim::World& world, c
 }
 
 std::string spoken_text(const AnswerText& answer) {
-    std::string text = answer.title;
-    for (const std::string& part : {answer.because, answer.details})
-        text += part.empty() ? "" : " " + part;
+    std::vector<std::string> parts{answer.title};
+    if (!answer.because.empty()) parts.push_back(answer.because);
+    if (!answer.details.empty()) parts.push_back(answer.details);
     for (const ReasonText& reason : answer.reasons)
-        text += " " + reason.text;
-    return answer.outcome.empty() ? text : text + " " + answer.outcome;
+        parts.push_back(reason.text);
+    if (!answer.outcome.empty()) parts.push_back(answer.outcome);
+    return raft::join(parts, " ");
 }
 
 } // namespace app

@@ -13,7 +13,7 @@ namespace app {
 // "Node B: role follower, term 2, value 7, … times out in 210 ms, log: SET 5, ADD 2". Empty if the target no longer
 // exists.
 std::string spoken_text(const render::Target& target, const sim::World& world, const render::Catalog& catalog);
-// The same without the title before the colon.
+// Like spoken_text(), but without the title before the colon.
 std::string spoken_facts(const render::Target& target, const sim::World& world, const render::Catalog& catalog);
 
 // Returns ", times out in 210 ms", or "" if the node's timer is not running.

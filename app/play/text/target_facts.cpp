@@ -8,6 +8,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/text/event_text.h"
 #include "app/play/text/trace_text.h"
+#include "raft/core/join.h"
 #include "raft/core/message.h"
 #include "raft/core/reflection.h"
 #include "raft/sim/capabilities.h"
@@ -125,7 +126,7 @@ void add_body(Lines& lines, const raft::ClientRequest& request, const Catalog& c
     add_fact(lines, catalog.get("facts.command"), command_text(request.command));
 }
 
-std::string_view message_key(raft::Outcome outcome) {
+std::string_view reply_outcome_key(raft::Outcome outcome) {
     switch (outcome) {
         case raft::Outcome::Done: return "facts.outcome_done";
         case raft::Outcome::NotLeader: return "facts.outcome_not_leader";
@@ -137,7 +138,7 @@ std::string_view message_key(raft::Outcome outcome) {
 
 void add_body(Lines& lines, const raft::ClientReply& reply, const Catalog& catalog) {
     add_fact(lines, catalog.get("facts.request"), std::to_string(reply.request), catalog.get("means.request"));
-    add_fact(lines, catalog.get("facts.outcome"), std::string(catalog.get(message_key(reply.outcome))));
+    add_fact(lines, catalog.get("facts.outcome"), std::string(catalog.get(reply_outcome_key(reply.outcome))));
     if (reply.outcome == raft::Outcome::Done) {
         add_fact(lines, catalog.get("facts.result"), std::to_string(reply.result));
     } else if (reply.outcome != raft::Outcome::TransfersLeadership) {
@@ -150,6 +151,17 @@ void add_body(Lines& lines, const auto& body, const Catalog& catalog) {
     each_field(body, [&](std::string_view name, const auto& value) {
         if (is_field_relevant(body, name)) add_field(name, value);
     });
+}
+
+void add_log_facts(Lines& lines, const raft::Node& node, const sim::World& world, const Catalog& catalog) {
+    const raft::Snapshot& snapshot = node.snapshot;
+    if (snapshot) {
+        add_fact(lines, catalog.get("facts.snapshot"),
+                 render::covered_text(snapshot.last_index()) + ' ' + render::snapshot_text(world, snapshot));
+    }
+    add_fact(lines, catalog.get("facts.log_length"), std::to_string(sim::count_entries(node.log, snapshot)));
+    if (sim::Capabilities(world).knows(sim::Detail::Commit, node.id))
+        add_fact(lines, catalog.get("facts.commit_index"), std::to_string(node.commit_index));
 }
 
 Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalog) {
@@ -188,15 +200,7 @@ Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalo
     if (sim::Capabilities(world).knows(sim::Detail::Value, id)) {
         add_fact(lines, catalog.get("facts.value"), std::to_string(server.node.machine.value));
     }
-    if (!sim::Capabilities(world).knows_log(id)) return lines;
-    const raft::Snapshot& snapshot = server.node.snapshot;
-    if (snapshot) {
-        add_fact(lines, catalog.get("facts.snapshot"),
-                 render::covered_text(snapshot.last_index()) + ' ' + render::snapshot_text(world, snapshot));
-    }
-    add_fact(lines, catalog.get("facts.log_length"), std::to_string(sim::count_entries(server.node.log, snapshot)));
-    if (!sim::Capabilities(world).knows(sim::Detail::Commit, id)) return lines;
-    add_fact(lines, catalog.get("facts.commit_index"), std::to_string(server.node.commit_index));
+    if (sim::Capabilities(world).knows_log(id)) add_log_facts(lines, server.node, world, catalog);
     return lines;
 }
 
@@ -408,10 +412,12 @@ std::string entry_range(raft::Index first, raft::Index last, const Catalog& cata
 std::string change_of_log(const raft::Log& before, const raft::Log& after, const Catalog& catalog) {
     const raft::Index unreported = before.last_index() == 0 ? sim::count_unreported_prefix(after) : 0;
     const raft::Index first_changed = std::max(raft::first_difference(before, after), unreported + 1);
-    std::string text;
-    if (first_changed <= before.last_index()) text = "− " + entry_range(first_changed, before.last_index(), catalog);
-    if (first_changed > after.last_index()) return text;
-    return text + (text.empty() ? "" : ", ") + "+ " + entry_range(first_changed, after.last_index(), catalog);
+    std::vector<std::string> changes;
+    if (first_changed <= before.last_index())
+        changes.push_back("− " + entry_range(first_changed, before.last_index(), catalog));
+    if (first_changed <= after.last_index())
+        changes.push_back("+ " + entry_range(first_changed, after.last_index(), catalog));
+    return raft::join(changes, ", ");
 }
 
 std::string state_of(const sim::Server& server, const Catalog& catalog) {
@@ -443,9 +449,9 @@ std::vector<FactLine> node_change_lines(const why::Change& change, const Catalog
     const raft::Index common_length = raft::first_difference(before.log, after.log) - 1;
     if (snapshot_replaced_log && common_length < before.log.last_index()) {
         lines.push_back({"log[]", "− " + entry_range(common_length + 1, before.log.last_index(), catalog)});
-    } else if (std::string text = change_of_log(before.log, after.log, catalog);
-               !snapshot_replaced_log && !text.empty()) {
-        lines.push_back({"log[]", std::move(text)});
+    } else if (!snapshot_replaced_log) {
+        std::string text = change_of_log(before.log, after.log, catalog);
+        if (!text.empty()) lines.push_back({"log[]", std::move(text)});
     }
     add_number("commitIndex", before.commit_index, after.commit_index);
     add_number("lastApplied", before.last_applied, after.last_applied);
@@ -462,7 +468,10 @@ std::vector<FactLine> node_change_lines(const why::Change& change, const Catalog
 
 void remove_unknown(const sim::World& world, raft::NodeId node, sim::Time at, std::vector<FactLine>& lines) {
     const bool is_first_report = node < raft::kMaxNodes && !sim::Capabilities(world).knew_state_before(node, at);
-    if (is_first_report) return lines.clear(); // The earlier state is unknown.
+    if (is_first_report) { // The earlier state is unknown.
+        lines.clear();
+        return;
+    }
     using sim::Detail;
     constexpr std::array kDetails{std::pair(std::string_view("votedFor"), Detail::VotedFor),
                                   std::pair(std::string_view("commitIndex"), Detail::Commit),

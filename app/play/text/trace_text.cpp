@@ -6,6 +6,7 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/text/node_letters.h"
+#include "raft/core/join.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/capabilities.h"
 #include "render/format.h"
@@ -19,7 +20,10 @@ LogClock::LogClock(const sim::World& world) {
 std::string LogClock::brief(sim::Time time) const {
     if (!start_) return seconds_text(time);
     const sim::Time ms = (*start_ + time) / sim::kMillisecond;
-    return fmt::format("{:02}:{:02}:{:02}.{:03}", ms / 3'600'000 % 24, ms / 60'000 % 60, ms / 1000 % 60, ms % 1000);
+    const sim::Time seconds = ms / 1000;
+    const sim::Time minutes = seconds / 60;
+    const sim::Time hours = minutes / 60;
+    return fmt::format("{:02}:{:02}:{:02}.{:03}", hours % 24, minutes % 60, seconds % 60, ms % 1000);
 }
 
 std::string LogClock::full(sim::Time time) const {
@@ -47,17 +51,20 @@ std::string trace_names_text(const sim::World& world, const render::Catalog& cat
 std::string trace_notes_text(const sim::World& world, const check::Verdict& verdict, const render::Catalog& catalog) {
     const sim::TraceSource* source = sim::Capabilities(world).source();
     if (source == nullptr) return {};
-    // A converter that has doubts says why in a note.
-    std::string text(verdict.has_judged_nothing() && !source->doubts_leaders ? catalog.get("trace.nothing_judged")
-                                                                             : "");
+    std::vector<std::string> sentences;
+    // If the converter doubts the leaders, one of its notes already says why nothing is judged.
+    if (verdict.has_judged_nothing() && !source->doubts_leaders)
+        sentences.emplace_back(catalog.get("trace.nothing_judged"));
     for (sim::TraceSource::Note note : source->notes) {
         const std::string key = "trace.note." + note.id;
-        note.values.resize(2);
-        if (!text.empty()) text += catalog.get("safety.then");
-        text += catalog.contains(key) ? catalog.fill(key, {{"first", note.values[0]}, {"second", note.values[1]}})
-                                      : note.text;
+        if (catalog.contains(key)) {
+            note.values.resize(2); // a note may have fewer values
+            sentences.push_back(catalog.fill(key, {{"first", note.values[0]}, {"second", note.values[1]}}));
+        } else if (!note.text.empty()) {
+            sentences.push_back(note.text);
+        }
     }
-    return text;
+    return raft::join(sentences, catalog.get("safety.then"));
 }
 
 } // namespace app

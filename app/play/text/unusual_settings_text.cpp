@@ -7,6 +7,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/text/flaw_text.h"
 #include "app/play/text/trace_text.h"
+#include "raft/core/join.h"
 #include "raft/core/rules.h"
 #include "raft/sim/capabilities.h"
 #include "raft/why/safety/voters.h"
@@ -54,12 +55,9 @@ std::string link_names(const std::vector<DirectedLink>& links, const Catalog& ca
     if (links.size() > kMaxNamedLinks) {
         return catalog.fill("conditions.links", {{"count", std::to_string(links.size())}});
     }
-    std::string text;
-    for (const DirectedLink& link : links) {
-        if (!text.empty()) text += ", ";
-        text += node_name(link.from, catalog) + " → " + node_name(link.to, catalog);
-    }
-    return text;
+    return raft::join(links, ", ", [&](const DirectedLink& link) {
+        return node_name(link.from, catalog) + " → " + node_name(link.to, catalog);
+    });
 }
 
 void add_loss(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
@@ -75,7 +73,9 @@ void add_loss(const sim::World& world, const Catalog& catalog, std::vector<std::
     const auto percent = [](int value) {
         return std::pair<std::string, std::string>("percent", std::to_string(value));
     };
-    if (std::ssize(lossy) == link_count && all_equal && (link_count == 0 || first_loss == client_loss)) {
+    const bool is_same_on_all_links = std::ssize(lossy) == link_count && all_equal;
+    const bool is_same_for_clients = link_count == 0 || first_loss == client_loss;
+    if (is_same_on_all_links && is_same_for_clients) {
         texts.push_back(catalog.fill("conditions.loss", {percent(client_loss)}));
         return;
     }
@@ -149,6 +149,19 @@ void add_clocks(const sim::World& world, const Catalog& catalog, std::vector<std
     }
 }
 
+// An imported trace has no settings. It shows the clock of its log and the names of its nodes instead.
+std::vector<std::string> imported_trace_settings(const sim::World& world, const Catalog& catalog) {
+    std::vector<std::string> texts;
+    texts.emplace_back(catalog.get("conditions.told"));
+    if (const LogClock clock(world); clock.is_known()) texts.push_back(clock.brief(world.now));
+    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+        const std::string name = name_in_trace(world, node);
+        const bool is_labelled_on_stage = !sim::Capabilities(world).label(node).empty();
+        if (!name.empty() && !is_labelled_on_stage) texts.push_back(render::node_name(node) + " = " + name);
+    }
+    return texts;
+}
+
 // "client 3: 20 requests/s", "4 clients: 50 requests/s".
 void add_loads(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
     int client_count = 0;
@@ -175,9 +188,10 @@ std::string timing_warning_text(const sim::TimingWarning& warning, const render:
 }
 
 bool has_link_latencies(const sim::World& world) {
-    return !links_where(world, [&](const DirectedLink& link) {
-                return world.network.latency(link.from, link.to) != nullptr;
-            }).empty();
+    const auto has_own_latency = [&](const DirectedLink& link) {
+        return world.network.latency(link.from, link.to) != nullptr;
+    };
+    return !links_where(world, has_own_latency).empty();
 }
 
 std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const sim::Timing& timing) {
@@ -193,18 +207,8 @@ std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const s
 }
 
 std::vector<std::string> unusual_settings(const sim::World& world, const Catalog& catalog) {
+    if (!sim::Capabilities(world).accepts_inputs()) return imported_trace_settings(world, catalog);
     std::vector<std::string> texts;
-    if (!sim::Capabilities(world).accepts_inputs()) {
-        texts.emplace_back(catalog.get("conditions.told"));
-        if (const LogClock clock(world); clock.is_known()) texts.push_back(clock.brief(world.now));
-        for (raft::NodeId node = 0; node < world.node_count(); ++node) {
-            // A label is drawn in its node.
-            const std::string name = name_in_trace(world, node);
-            if (!name.empty() && sim::Capabilities(world).label(node).empty())
-                texts.push_back(render::node_name(node) + " = " + name);
-        }
-        return texts;
-    }
     add_rules(world, catalog, texts);
     add_mistakes(world, catalog, texts);
     add_extensions(world, catalog, texts);

@@ -16,7 +16,7 @@ using check::Property;
 using render::ViolationMarks;
 using Targets = std::vector<sim::Target>;
 
-// Only the latest of these can be told apart in a picture.
+// Only this many of the newest answers and entries are considered, because a picture cannot show more.
 constexpr std::size_t kMaxWrongAnswers = 64;
 constexpr raft::Index kMaxSearchedEntries = 64;
 
@@ -25,7 +25,7 @@ bool has_entry(const sim::World& world, raft::NodeId node, raft::Index index, co
     return index >= 1 && index <= log.last_index() && log.at(index) == entry;
 }
 
-// The entry if the node still holds it, and the node.
+// Returns the items to mark: the node, preceded by the entry if the node still holds it.
 Targets targets_of(const sim::World& world, raft::NodeId node, raft::Index index, const raft::Entry& entry) {
     if (node >= world.servers.size()) return {};
     if (!has_entry(world, node, index, entry)) return {sim::NodeTarget{node}};
@@ -36,6 +36,7 @@ bool is_about_leader(Property property) {
     return property == Property::ElectionSafety || property == Property::LeaderCompleteness;
 }
 
+// Returns whether the violation happens now, or the offending entry or leader is still there.
 bool is_visible(const check::Violation& violation, const sim::World& world) {
     if (violation.at >= world.now) return violation.at == world.now;
     if (!is_about_leader(violation.property)) return has_entry(world, violation.node, violation.index, violation.found);
@@ -67,7 +68,7 @@ bool shows_answer(const sim::World& world, const history::Answer& answer) {
     return client != nullptr && client->state == sim::Client::State::Done && client->ended == answer.at;
 }
 
-// The client if it still shows the answer; otherwise the request's entry, in any log.
+// Returns the items to mark: the client if it still shows the answer, and otherwise the request's entry in every log.
 Targets targets_of(const sim::World& world, const history::Answer& answer, raft::RequestNumber request) {
     if (shows_answer(world, answer)) return {sim::ClientTarget{answer.client}};
     Targets targets;

@@ -8,12 +8,13 @@
 
 namespace app {
 
-// A violation is shown from its moment on, for as long as the world shows its second fact; of several, the latest.
+// A violation is shown from the moment at which it happens, for as long as the offending entry, leader or answer is
+// still there. If that is true of several, the latest is shown.
 // `wrong` is the history's first wrong answer, at any time, or nullptr.
 render::ViolationMarks violation_marks(const history::History& history, const sim::World& world,
                                        const why::WrongAnswer* wrong, const render::Catalog& catalog);
 
-// The same for a single picture: it searches for the wrong answer itself.
+// This overload searches for the wrong answer itself, which is fast enough for a single picture.
 render::ViolationMarks violation_marks(const history::History& history, const sim::World& world,
                                        const render::Catalog& catalog);
 

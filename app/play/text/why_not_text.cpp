@@ -8,6 +8,7 @@
 #include "app/play/text/input_group_text.h"
 #include "app/play/text/unusual_settings_text.h"
 #include "raft/core/foreign_command.h"
+#include "raft/core/join.h"
 #include "raft/core/message.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
@@ -155,31 +156,29 @@ std::string change_text(const why::Finding& finding, const sim::InputSequence& s
         return input_group_name(varied, varied.count_until(finding.inputs_at) - finding.inputs.size(), nodes, catalog);
     }
     // The inputs of a remedy may not form one input group, so name each of them.
-    std::string text;
-    for (const sim::Input& input : finding.inputs) {
+    return raft::join(finding.inputs, catalog.get("act.comma"), [&](const sim::Input& input) {
         const std::array single{sim::TimedInput{finding.inputs_at, input}};
-        if (!text.empty()) text += catalog.get("act.comma");
-        text += input_group_name(sim::InputSequence(single), 0, nodes, catalog);
-    }
-    return text;
+        return input_group_name(sim::InputSequence(single), 0, nodes, catalog);
+    });
 }
 
-// Returns the warning about the timing that bears on an outcome that is not reached. It follows the main reason.
+// Returns a warning about the timing that may explain why the claim does not become true.
 std::optional<sim::TimingWarning> timing_obstacle(std::span<const why::Statement> reasons, const sim::World& world) {
     using enum sim::TimingWarningKind;
     const bool loses_election = std::ranges::any_of(reasons, [](const why::Statement& reason) {
         return reason.kind == Kind::Votes || reason.kind == Kind::PreVotes;
     });
     const bool is_split = std::ranges::find(reasons, Kind::SplitVote, &why::Statement::kind) != reasons.end();
+    const sim::TimingWarningKind late_messages = loses_election ? VotesMayBeLate : HeartbeatsLate;
     for (const sim::TimingWarning& warning : timing_warnings(world, world.config.timing)) {
-        if (warning.kind == NobodyIsElected || warning.kind == (loses_election ? VotesMayBeLate : HeartbeatsLate) ||
-            (is_split && warning.kind == TimeoutsTooClose))
-            return warning;
+        if (warning.kind == NobodyIsElected || warning.kind == late_messages) return warning;
+        if (is_split && warning.kind == TimeoutsTooClose) return warning;
     }
     return std::nullopt;
 }
 
-// If there are too many reasons, those that only lead up to others go first, and then the last ones.
+// Returns at most `max_count` sentences. It first drops the minor reasons, which only lead up to others, and then cuts
+// off the end of the list.
 std::vector<ReasonText> shortened_reasons(std::vector<why::Statement> reasons, std::size_t max_count,
                                           const sim::World& world, const Catalog& catalog) {
     std::vector<ReasonText> texts = reason_texts(reasons, world, catalog);
@@ -193,7 +192,7 @@ std::vector<ReasonText> shortened_reasons(std::vector<why::Statement> reasons, s
     return texts;
 }
 
-// Returns whether a reason says nothing beyond a present one.
+// Returns whether a reason from the forecast only repeats `present`, a reason that holds now.
 bool repeats(const why::Statement& reason, const why::Statement& present) {
     const bool same_nodes = reason.nodes == present.nodes;
     const bool same_parties = same_nodes && reason.node == present.node;
@@ -223,7 +222,7 @@ bool repeats(const why::Statement& reason, const why::Statement& present) {
     }
 }
 
-// Returns the faults behind the main reason, and what the played run adds to them.
+// Returns the present reasons after the main one, followed by the reasons from the forecast that do not repeat them.
 std::vector<why::Statement> further_reasons(std::span<const why::Statement> present, const why::Answer& answer) {
     std::vector<why::Statement> reasons(present.begin() + (present.empty() ? 0 : 1), present.end());
     for (const why::Statement& reason : answer.statements) {
@@ -234,19 +233,49 @@ std::vector<why::Statement> further_reasons(std::span<const why::Statement> pres
     return reasons;
 }
 
-// That waiting does not help goes without saying after a lasting obstacle, unless a reason refers to the forecast.
-bool adds_something(const why::Statement& outcome, std::span<const why::Statement> present,
-                    std::span<const why::Statement> reasons, sim::Time now) {
+// Returns whether the outcome is worth a sentence. After a lasting obstacle it is obvious that waiting does not help,
+// so the outcome is then stated only if a reason refers to the future.
+bool is_worth_stating(const why::Statement& outcome, std::span<const why::Statement> present,
+                      std::span<const why::Statement> reasons, sim::Time now) {
     if (outcome.kind == Kind::Reached || present.empty()) return true;
     if (outcome.kind == Kind::NeverCommitted) return present.front().kind != outcome.kind;
     constexpr std::array kLasting{Kind::Stopped,      Kind::Paused,        Kind::Disconnected,  Kind::NoTimer,
                                   Kind::WonTerm,      Kind::TimedOutFirst, Kind::FewRunning,    Kind::GaveUp,
                                   Kind::EntryRemoved, Kind::RequestCut,    Kind::VotedForOther, Kind::VotedForItself,
                                   Kind::NewerLog};
-    return std::ranges::find_first_of(present, kLasting, {}, &why::Statement::kind) == present.end() ||
-           std::ranges::any_of(reasons, [now](const why::Statement& reason) {
-               return reason.time > now || reason.kind == Kind::NothingSent;
-           });
+    const bool has_lasting_obstacle =
+        std::ranges::find_first_of(present, kLasting, {}, &why::Statement::kind) != present.end();
+    const auto refers_to_future = [now](const why::Statement& reason) {
+        return reason.time > now || reason.kind == Kind::NothingSent;
+    };
+    return !has_lasting_obstacle || std::ranges::any_of(reasons, refers_to_future);
+}
+
+// Says what happens if the run goes on.
+std::string forecast_text(const why::Claim& claim, const why::Statement& outcome, const sim::World& world,
+                          bool omits_inputs, const Catalog& catalog) {
+    const bool is_reached = outcome.kind == Kind::Reached;
+    if (!is_reached && outcome.kind != Kind::NotReached)
+        return reason_texts(std::span(&outcome, 1), world, catalog).front().text;
+    const bool is_whole_trial = !is_reached && outcome.time == why::kTrialDuration;
+    const std::string time = seconds_text(outcome.time, /*decimals=*/is_whole_trial ? 0 : 3);
+    const std::string clause =
+        claim_text(claim, is_reached ? "then" : "not_within", world, catalog, time, outcome.peer);
+    return catalog.fill(omits_inputs ? "answer.without_inputs" : "answer.if_you_wait", {{"outcome", clause}});
+}
+
+// Returns the first count of votes or copies among the reasons.
+std::optional<AnswerText::Tally> first_tally(std::span<const why::Statement> reasons, const Catalog& catalog) {
+    for (const why::Statement& reason : reasons) {
+        if (reason.members.empty()) continue;
+        AnswerText::Tally tally{.counted = reason.nodes.intersection_with(reason.members),
+                                .members = reason.members,
+                                .label = std::string(catalog.get("why.majority"))};
+        if (reason.group != raft::Quorum::Group::Members)
+            tally.label = catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(reason.group))}});
+        return tally;
+    }
+    return std::nullopt;
 }
 
 } // namespace
@@ -264,21 +293,14 @@ AnswerText true_claim_text(const why::Claim& claim, const sim::World& world, con
 AnswerText answer_text(const why::Claim& claim, std::span<const why::Statement> present, const why::Answer& answer,
                        const sim::World& world, bool omits_inputs, const Catalog& catalog) {
     AnswerText text{.title = question_text(claim, world, catalog), .details = details_of(claim, world, catalog)};
-    const auto outcome_text = [&](const why::Statement& outcome) {
-        if (outcome.kind != Kind::Reached && outcome.kind != Kind::NotReached)
-            return reason_texts(std::span(&outcome, 1), world, catalog).front().text;
-        const int decimals = outcome.time == why::kTrialDuration && outcome.kind == Kind::NotReached ? 0 : 3;
-        const std::string clause = claim_text(claim, outcome.kind == Kind::Reached ? "then" : "not_within", world,
-                                              catalog, seconds_text(outcome.time, decimals), outcome.peer);
-        return catalog.fill(omits_inputs ? "answer.without_inputs" : "answer.if_you_wait", {{"outcome", clause}});
-    };
     if (!present.empty()) text.because = because_text(present.front(), world, catalog);
     std::vector<why::Statement> reasons = further_reasons(present, answer);
     const auto outcome = std::ranges::find_if(answer.statements, why::is_outcome, &why::Statement::kind);
     const bool has_outcome = outcome != answer.statements.end();
-    if (has_outcome && adds_something(*outcome, present, reasons, world.now)) text.outcome = outcome_text(*outcome);
-    const auto warning =
-        has_outcome && outcome->kind == Kind::NotReached ? timing_obstacle(answer.statements, world) : std::nullopt;
+    if (has_outcome && is_worth_stating(*outcome, present, reasons, world.now))
+        text.outcome = forecast_text(claim, *outcome, world, omits_inputs, catalog);
+    std::optional<sim::TimingWarning> warning;
+    if (has_outcome && outcome->kind == Kind::NotReached) warning = timing_obstacle(answer.statements, world);
     std::size_t lines_left = kMaxAnswerLines - (warning ? 1 : 0);
     for (const std::string* line : {&text.title, &text.details, &text.because, &text.outcome}) {
         if (!line->empty()) --lines_left;
@@ -290,15 +312,7 @@ AnswerText answer_text(const why::Claim& claim, std::span<const why::Statement> 
         text.because = catalog.get("safety.see.not_told");
 
     if (!present.empty()) reasons.insert(reasons.begin(), present.front());
-    const auto tally =
-        std::ranges::find_if(reasons, [](const why::Statement& reason) { return !reason.members.empty(); });
-    if (tally == reasons.end()) return text;
-    text.tally = {tally->nodes.intersection_with(tally->members), tally->members,
-                  std::string(catalog.get("why.majority"))};
-    if (tally->group != raft::Quorum::Group::Members) {
-        text.tally->label =
-            catalog.fill("why.majority_of", {{"deciders", catalog.get(quorum_group_key(tally->group))}});
-    }
+    text.tally = first_tally(reasons, catalog);
     return text;
 }
 

@@ -17,7 +17,7 @@
 
 namespace app {
 
-// A lecturer can read an answer aloud. Its title and details count too.
+// An answer is short enough for a lecturer to read aloud. The limit includes its title and details.
 inline constexpr std::size_t kMaxAnswerLines = 8;
 
 struct AnswerText {
