@@ -66,8 +66,8 @@ std::string label_html(std::string_view label) {
     return "<strong>" + escape_xml(label) + "</strong>";
 }
 
-std::string question_of(const lesson::CompiledLesson& lesson, std::size_t step, const Language& language,
-                        const sim::World& world) {
+std::string step_question_html(const lesson::CompiledLesson& lesson, std::size_t step, const Language& language,
+                               const sim::World& world) {
     const lesson::Question& question = *lesson.step(step).question;
     const lesson::PrintLabels labels = print_labels(language);
     std::string html =
@@ -83,6 +83,31 @@ std::string answer_html(const lesson::CompiledLesson& lesson, const lesson::Answ
     return "<p>" + label_html(labels.answer) +
            escape_xml(lesson::choice_text(lesson, answer.asked_at, answer.correct, labels, language.code)) + " – " +
            sentence_html(lesson, lesson.step(answer.asked_at).question->explanation, language, world) + "</p>";
+}
+
+// Returns the page up to its first chapter.
+std::string lesson_page_start(const lesson::Lesson& lesson, const std::string& language_code) {
+    const std::string title = escape_xml(lesson::strip_markup(localized_text(lesson.title, language_code)));
+    const std::string about = escape_xml(lesson::strip_markup(localized_text(lesson.about, language_code)));
+    // The placeholders are filled from the last to the first, because a value may contain the name of another.
+    std::string html(kHead);
+    html = replace_first(html, "{about}", about);
+    html = replace_first(html, "{title}", title);
+    html = replace_first(html, "{language}", language_code);
+    return html + symbol_style() + "\n</head>\n<body>\n<main>\n<h1>" + title + "</h1>\n<p>" + about + "</p>\n";
+}
+
+// Returns the text of a step, the answers that it decides, and its link. `world` is at the end of the step.
+std::string step_caption_html(const lesson::CompiledLesson& lesson, std::size_t index, const Language& language,
+                              const sim::World& world, const std::string& lesson_url) {
+    const lesson::Step& step = lesson.step(index);
+    std::string html = "<p>" + sentence_html(lesson, step.text, language, world) + "</p>";
+    for (const lesson::Answer& answer : lesson::answers_at(lesson, index))
+        html += answer_html(lesson, answer, language, world);
+    if (lesson_url.empty()) return html;
+    const std::string url = escape_xml(lesson_url + "&beat=" + step.id + "&lang=" + language.code);
+    const std::string label = escape_xml(language.catalog.get("lesson.play_here"));
+    return html + "<small><a href=\"" + url + "\">" + label + "</a></small>";
 }
 
 } // namespace
@@ -101,12 +126,7 @@ lesson::PrintLabels print_labels(const Language& language) {
 
 std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& language, const std::string& lesson_url) {
     const std::string& code = language.code;
-    const std::string title = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.title, code)));
-    const std::string about = escape_xml(lesson::strip_markup(localized_text(lesson.lesson.about, code)));
-    // From the end to the beginning, because a text may contain a placeholder's name.
-    std::string html = replace_first(
-        replace_first(replace_first(std::string(kHead), "{about}", about), "{title}", title), "{language}", code);
-    html += symbol_style() + "\n</head>\n<body>\n<main>\n<h1>" + title + "</h1>\n<p>" + about + "</p>\n";
+    std::string html = lesson_page_start(lesson.lesson, code);
     std::string previous_picture;
     std::optional<history::Run> episode;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
@@ -121,7 +141,7 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
             const sim::World& before = episode->at(lesson.steps[i].start);
             previous_picture =
                 picture_of(episode->history(0), before, question_focus_of(lesson, i, before), step, language.catalog);
-            html += previous_picture + "<figcaption>" + question_of(lesson, i, language, before) +
+            html += previous_picture + "<figcaption>" + step_question_html(lesson, i, language, before) +
                     "</figcaption>\n</figure>\n<figure>\n";
         }
         const sim::World& after = episode->at(lesson.steps[i].end);
@@ -130,13 +150,7 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
             picture_of(episode->history(0), after, focus_of(lesson, i, after), step, language.catalog);
         if (picture != previous_picture) html += picture;
         previous_picture = std::move(picture);
-        html += "<figcaption><p>" + sentence_html(lesson, step.text, language, after) + "</p>";
-        for (const lesson::Answer& answer : lesson::answers_at(lesson, i))
-            html += answer_html(lesson, answer, language, after);
-        if (!lesson_url.empty()) {
-            html += "<small><a href=\"" + escape_xml(lesson_url + "&beat=" + step.id + "&lang=" + code) + "\">" +
-                    escape_xml(language.catalog.get("lesson.play_here")) + "</a></small>";
-        }
+        html += "<figcaption>" + step_caption_html(lesson, i, language, after, lesson_url);
         html += "</figcaption>\n</figure>\n";
     }
     return html + "</main>\n</body>\n</html>\n";

@@ -55,9 +55,9 @@ std::optional<LessonPlayer::Choice> LessonPlayer::pending_choice() const {
     for (auto answer = answers_.rbegin(); answer != answers_.rend(); ++answer) {
         const auto& [asked_at, chosen] = *answer;
         const auto& question = lesson_.steps[asked_at].question;
-        const bool open =
-            question && (step_ < question->decided_at || (step_ == question->decided_at && phase_ == Phase::Playing));
-        if (open && chosen) return Choice{asked_at, *chosen};
+        if (!question || !chosen) continue;
+        const bool is_being_decided = step_ == question->decided_at && phase_ == Phase::Playing;
+        if (step_ < question->decided_at || is_being_decided) return Choice{asked_at, *chosen};
     }
     return std::nullopt;
 }
@@ -93,8 +93,10 @@ void LessonPlayer::show_episode(Session& session, std::size_t episode, sim::Time
     if (episode_ && changed) changed_runs_.insert_or_assign(*episode_, std::move(before));
     episode_ = episode;
     run_beside_.reset();
-    if (const auto& beside = lesson_.episodes[episode].beside)
-        run_beside_.emplace(beside->config, beside->inputs).at(lesson_.steps.back().end);
+    if (const auto& beside = lesson_.episodes[episode].beside) {
+        run_beside_.emplace(beside->config, beside->inputs);
+        run_beside_->at(lesson_.steps.back().end); // simulates it up to the end of the lesson
+    }
 }
 
 void LessonPlayer::set_speed(Session& session) {
@@ -111,22 +113,31 @@ void LessonPlayer::go_to(Session& session, std::size_t step, const LessonOptions
     step_ = std::min(step, lesson_.steps.size() - 1);
     forget_answers_from(step_);
     const bool asks = compiled_step().question && options.ask_first;
-    if (asks) return show(session, step_, Phase::Asking);
-    play(session);
+    if (asks) {
+        show(session, step_, Phase::Asking);
+    } else {
+        play(session);
+    }
 }
 
 void LessonPlayer::proceed(Session& session, const LessonOptions& options) {
-    if (taken_over()) return return_to_lesson(session);
+    if (taken_over()) {
+        return_to_lesson(session);
+        return;
+    }
     if (changed_just_now()) {
         since_automatic_change_ = kInfiniteSeconds; // only once: a second press is meant for the current state
         return;
     }
     switch (phase_) {
-        case Phase::Asking: answers_[step_] = std::nullopt; return play(session);
-        case Phase::Playing: return show(session, step_, Phase::Finished);
+        case Phase::Asking:
+            answers_[step_] = std::nullopt; // the question is skipped
+            play(session);
+            break;
+        case Phase::Playing: show(session, step_, Phase::Finished); break;
         case Phase::Finished:
             if (!is_last_step()) go_to(session, step_ + 1, options);
-            return;
+            break;
     }
 }
 
@@ -144,7 +155,10 @@ void LessonPlayer::forget_answers_from(std::size_t step) {
 }
 
 void LessonPlayer::go_back(Session& session) {
-    if (taken_over()) return return_to_lesson(session);
+    if (taken_over()) {
+        return_to_lesson(session);
+        return;
+    }
     if (step_ == 0) return;
     forget_answers_from(step_);
     show(session, step_ - 1, Phase::Finished);
@@ -169,7 +183,8 @@ void LessonPlayer::take_over(Session& session) {
 
 void LessonPlayer::return_to_lesson(Session& session) {
     if (!return_point_) return;
-    const ReturnPoint before = *std::exchange(return_point_, std::nullopt);
+    const ReturnPoint before = *return_point_;
+    return_point_.reset();
     since_automatic_change_ = kInfiniteSeconds;
     if (!session.undo_history().empty()) user_branch_ = UserBranch{*episode_, session.position()};
     if (episode_ != compiled_step().episode) show_episode(session, compiled_step().episode, before.position.at);
@@ -201,14 +216,17 @@ std::optional<Notice> LessonPlayer::apply(Session& session, const SessionAction&
         // Do not delete the current branch: the session would then show the lesson's own branch.
         const auto deleted = session.run().with_descendants(request->branch);
         if (!taken_over() || std::ranges::binary_search(deleted, session.position().branch)) return std::nullopt;
-        if (user_branch_ && user_branch_->episode == *episode_ &&
-            std::ranges::binary_search(deleted, user_branch_->position.branch))
-            user_branch_.reset();
+        const bool deletes_user_branch = user_branch_ && user_branch_->episode == *episode_ &&
+                                         std::ranges::binary_search(deleted, user_branch_->position.branch);
+        if (deletes_user_branch) user_branch_.reset();
     }
     if (taken_over()) return session.apply(action);
-    if (std::holds_alternative<RestoreBranch>(action) && user_branch_)
+
+    // From here on, the lesson is in control.
+    if (std::holds_alternative<RestoreBranch>(action) && user_branch_) {
         resume_branch(session, UserBranch(*user_branch_));
-    if (taken_over()) return std::nullopt;
+        return std::nullopt;
+    }
     if (is_playback(action)) return apply_playback(session, action);
     if (is_undo_or_redo(action)) return std::nullopt;
     if (const auto* group = std::get_if<ApplyInputs>(&action)) {
@@ -266,7 +284,10 @@ void LessonPlayer::advance(Session& session, double seconds, const LessonOptions
     if (!paused) visible_seconds_ += seconds;
     if (phase_ == Phase::Playing && session.now() >= compiled_step().end) {
         phase_ = Phase::Finished;
-        if (content().auto_advance && !is_last_step()) return go_to(session, step_ + 1, options);
+        if (content().auto_advance && !is_last_step()) {
+            go_to(session, step_ + 1, options);
+            return;
+        }
     }
     const bool reading_done = options.words_per_minute > 0 && visible_seconds_ >= options.reading_seconds;
     if (phase_ == Phase::Finished && reading_done && !is_last_step()) go_to(session, step_ + 1, options);

@@ -52,6 +52,7 @@ class LessonPlayer {
     // The run that the present episode shows beside its own, or nullptr. It is known up to the end of the lesson.
     const history::Run* run_beside() const { return run_beside_ ? &*run_beside_ : nullptr; }
     Phase phase() const { return phase_; }
+    // Returns whether the user has left the lesson's script for a branch of their own.
     bool taken_over() const { return return_point_.has_value(); }
     bool is_asking() const { return phase_ == Phase::Asking && !taken_over(); }
 

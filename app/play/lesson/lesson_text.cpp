@@ -13,11 +13,11 @@ namespace {
 void add_paragraphs(CardBody& body, const lesson::Texts& texts, const CardLanguages& languages) {
     const std::string first = localized_text(texts, languages.first);
     if (first.empty()) return;
-    body.paragraphs.push_back({first, false, false});
+    body.paragraphs.push_back({.text = first});
     if (languages.second.empty()) return;
     std::string second = localized_text(texts, languages.second);
     // If the lesson lacks the second language, the text would be the same: show it once.
-    if (second != first) body.paragraphs.push_back({std::move(second), false, true});
+    if (second != first) body.paragraphs.push_back({.text = std::move(second), .muted = true});
 }
 
 // A question with its compiled step, which holds the log entries that the user chooses from.
@@ -74,12 +74,13 @@ std::string answer_outcome_text(const QuestionContext& question, std::optional<s
     return catalog.fill("lesson.outcome_other", {{"choice", chosen_name}, {"right", correct_name}});
 }
 
+// Adds the question's explanation, and begins its first paragraph with the outcome in bold.
 void add_outcome(CardBody& body, const QuestionContext& question, std::optional<std::size_t> chosen,
                  std::size_t correct, const render::Catalog& catalog, const CardLanguages& languages) {
     const std::string outcome = answer_outcome_text(question, chosen, correct, catalog, languages);
     const std::size_t index = body.paragraphs.size();
     add_paragraphs(body, question.definition.explanation, languages);
-    if (body.paragraphs.size() == index) body.paragraphs.push_back({"", false, false});
+    if (body.paragraphs.size() == index) body.paragraphs.emplace_back();
     std::string& explanation = body.paragraphs[index].text;
     const bool spaced = !outcome.ends_with("。") && !render::is_chinese(render::first_character(explanation).code);
     explanation = "**" + outcome + "**" + (spaced ? " " : "") + explanation;
@@ -87,16 +88,16 @@ void add_outcome(CardBody& body, const QuestionContext& question, std::optional<
 
 void add_choice(CardBody& body, const QuestionContext& question, std::size_t chosen, const render::Catalog& catalog,
                 const CardLanguages& languages) {
-    body.paragraphs.push_back(
-        {catalog.fill("lesson.you_said", {{"choice", choice_name(question, chosen, catalog, languages)}}), true,
-         false});
+    const std::string name = choice_name(question, chosen, catalog, languages);
+    body.paragraphs.push_back({.text = catalog.fill("lesson.you_said", {{"choice", name}}), .small = true});
 }
 
 // The choice with the longest name, other than `excluded`.
-std::size_t longest_choice(const QuestionContext& question, std::size_t excluded, const render::Catalog& catalog,
-                           const CardLanguages& languages) {
+std::size_t longest_choice(const QuestionContext& question, std::optional<std::size_t> excluded,
+                           const render::Catalog& catalog, const CardLanguages& languages) {
     const std::size_t choices = question.definition.choices.size();
-    std::size_t longest = excluded == 0 && choices > 1 ? 1 : 0;
+    const bool skips_first = excluded == 0U && choices > 1;
+    std::size_t longest = skips_first ? 1 : 0;
     const auto length = [&](std::size_t choice) { return choice_name(question, choice, catalog, languages).size(); };
     for (std::size_t i = 0; i < choices; ++i) {
         if (i != excluded && length(i) > length(longest)) longest = i;
@@ -160,10 +161,11 @@ std::vector<CardBody> all_bodies(const lesson::CompiledLesson& lesson, const ren
                     compiled_question->correct, catalog, languages);
         bodies.push_back(std::move(decided));
         // Until that step, the card shows what the user chose.
-        const std::size_t longest = longest_choice(question, question.definition.choices.size(), catalog, languages);
+        const std::size_t longest = longest_choice(question, std::nullopt, catalog, languages);
         for (std::size_t pending = step; pending <= compiled_question->decided_at; ++pending) {
             CardBody waiting = bodies[pending];
             if (pending == compiled_question->decided_at && pending == step) {
+                // A step that decides its own question shows the question in place of its text.
                 waiting = {};
                 add_paragraphs(waiting, question.definition.text, languages);
             }

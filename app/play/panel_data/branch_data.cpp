@@ -30,28 +30,32 @@ std::vector<history::BranchId> other_branch_ids(const Session& session, bool in_
 
 } // namespace
 
-// The first input that differs from the parent's may be followed by inputs that the parent also has; those are skipped.
+// A branch is named after its first input that the parent lacks. If it has none, it is named after the first input of
+// the parent that it omits.
 std::string name_by_user_action(const history::Run& run, history::BranchId id, const render::Catalog& catalog) {
     if (id == 0) return std::string(catalog.get("futures.first"));
     const history::Run::Branch& branch = run.branch(id);
     const sim::InputSequence inputs = run.inputs(id);
     // A branch without a parent is compared with the root.
-    const sim::InputSequence other = run.inputs(branch.parent.value_or(0));
-    std::size_t first = branch.inherited;
-    while (first < inputs.size() && first < other.size() && inputs[first] == other[first])
-        ++first;
-    const bool lacks_last_action =
-        first == inputs.size() && first < other.size() && other.end_of_group(first) == other.size();
-    if (first == inputs.size() && !lacks_last_action) {
-        const sim::Time last = inputs.empty() ? 0 : inputs.back().at;
-        return catalog.fill("futures.nothing_done", {{"time", seconds_text(std::max(branch.forked_at, last))}});
+    const sim::InputSequence parent = run.inputs(branch.parent.value_or(0));
+    std::size_t shared = branch.inherited; // the number of inputs with which both begin
+    while (shared < inputs.size() && shared < parent.size() && inputs[shared] == parent[shared])
+        ++shared;
+
+    if (shared == inputs.size()) {
+        const bool lacks_only_last_action = shared < parent.size() && parent.end_of_group(shared) == parent.size();
+        if (!lacks_only_last_action) {
+            const sim::Time last = inputs.empty() ? 0 : inputs.back().at;
+            return catalog.fill("futures.nothing_done", {{"time", seconds_text(std::max(branch.forked_at, last))}});
+        }
     }
-    std::size_t first_new = first;
-    while (first_new < inputs.size() && has_input(other, inputs[first_new]))
+
+    std::size_t first_new = shared;
+    while (first_new < inputs.size() && has_input(parent, inputs[first_new]))
         ++first_new;
     const bool omitted = first_new == inputs.size();
-    const sim::InputSequence& source = omitted ? other : inputs;
-    const std::size_t index = omitted ? first : first_new;
+    const sim::InputSequence& source = omitted ? parent : inputs;
+    const std::size_t index = omitted ? shared : first_new;
     const std::string action_name = capitalized(input_group_name(source, index, run.config().options.nodes, catalog));
     return catalog.fill(omitted ? "futures.without" : "futures.name",
                         {{"time", seconds_text(source[index].at)}, {"what", action_name}});
@@ -122,7 +126,9 @@ const Comparison& ComparisonCache::get(const ComparisonKey& key, const history::
                                        const std::function<Comparison(const sim::World&)>& compute) {
     const std::pair source(key.other, key.version);
     const sim::Time keyframe = run.history(position.branch).keyframe_at_or_before(position.at).start.now();
-    if (cursor_ && cursor_source_ == source && keyframe <= cursor_->now() && cursor_->now() <= position.at) {
+    // Playing on is cheaper than a replay if the cursor is between the last keyframe and the wanted time.
+    const bool is_on_same_branch = cursor_ && cursor_source_ == source;
+    if (is_on_same_branch && keyframe <= cursor_->now() && cursor_->now() <= position.at) {
         cursor_->play(run.inputs(position.branch), position.at);
     } else {
         cursor_ = history::replay(run, position);
@@ -130,7 +136,7 @@ const Comparison& ComparisonCache::get(const ComparisonKey& key, const history::
     }
     const sim::World& world = cursor_->world();
     comparison_.get({key, version_of(world)}, [&] { return compute(world); });
-    comparison_.value().world.now = world.now;
+    comparison_.value().world.now = world.now; // time passes between events too
     return comparison_.value();
 }
 
@@ -138,8 +144,12 @@ const Comparison& compare(ComparisonCache& cache, const Session& session, histor
                           const render::Catalog& catalog, std::string_view language) {
     const history::Run& run = session.run();
     const bool caught_up = run.known_until(other) >= session.now();
-    const ComparisonKey key{session.identity(), run.identity(other), version_of(session.world()),
-                            caught_up,          session.version(),   std::string(language)};
+    const ComparisonKey key{.current = session.identity(),
+                            .other = run.identity(other),
+                            .current_world = version_of(session.world()),
+                            .caught_up = caught_up,
+                            .version = session.version(),
+                            .language = std::string(language)};
     return cache.get(key, run, {other, std::min(session.now(), run.known_until(other))},
                      [&](const sim::World& world) { return comparison_of(session, other, world, caught_up, catalog); });
 }

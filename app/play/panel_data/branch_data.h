@@ -49,7 +49,7 @@ struct Comparison {
     std::string other_event;
     std::vector<ComparedRow> rows;
     const history::History* history = nullptr; // of the other branch
-    bool is_part_of_lesson = false;            // which says itself what differs, and when the comparison ends
+    bool is_part_of_lesson = false;            // if so, the lesson explains the difference and ends the comparison
     mutable ViolationCache violation = {};     // of the other branch
 };
 

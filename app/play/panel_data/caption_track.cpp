@@ -11,6 +11,7 @@ namespace {
 // event has to wait for kUsualCaptionSeconds.
 constexpr double kMinCaptionSeconds = 1.5;
 constexpr double kUsualCaptionSeconds = 2.2;
+// A caption that has been visible for this long gets the tone Past.
 constexpr double kSecondsUntilPast = 6;
 
 // Of the highlights since the last caption, only this many of the newest are considered.
@@ -41,27 +42,31 @@ Relevance relevance_of(const history::History& history, const history::Highlight
 
 // Returns the time of the event that gets the next caption, among those after `announced_until` that have at least
 // this relevance.
-std::optional<sim::Time> next_news(const history::History& history, sim::Time announced_until, sim::Time now,
-                                   Relevance min_relevance) {
+std::optional<sim::Time> next_caption_time(const history::History& history, sim::Time announced_until, sim::Time now,
+                                           Relevance min_relevance) {
     const history::Highlights& highlights = history.highlights();
     const std::size_t first = highlights.first_after(announced_until);
     const std::size_t end = highlights.first_after(now);
     std::vector<const history::Highlight*> important;
     const history::Highlight* newest = nullptr;
-    for (std::size_t i = std::max(first, end - std::min(end, kMaxPendingHighlights)); i < end; ++i) {
+    const std::size_t oldest_considered = end - std::min(end, kMaxPendingHighlights);
+    for (std::size_t i = std::max(first, oldest_considered); i < end; ++i) {
         const history::Highlight& highlight = highlights.all()[i];
         const Relevance relevance = relevance_of(history, highlight);
         const bool repeats_caption = highlight.row < first && !highlight.starts_election;
         if (relevance < min_relevance || repeats_caption) continue;
         newest = &highlight;
         if (relevance == Relevance::Normal) continue;
+        // A row is represented by its newest highlight.
         if (!important.empty() && important.back()->row == highlight.row) important.pop_back();
         important.push_back(&highlight);
     }
     // If up to two important events are waiting, they get their captions in order. If there are more, only the newest
     // gets one, because the captions would otherwise fall far behind the picture.
-    if (!important.empty()) return (important.size() <= 2 ? important.front() : important.back())->at;
-    return newest != nullptr ? std::optional(newest->at) : std::nullopt;
+    if (important.size() > 2) return important.back()->at;
+    if (!important.empty()) return important.front()->at;
+    if (newest != nullptr) return newest->at;
+    return std::nullopt;
 }
 
 } // namespace
@@ -73,10 +78,14 @@ const Caption& CaptionTrack::update(const Frame& frame, const render::Catalog& c
         return caption_;
     }
     const sim::Time now = frame.world.now;
-    const std::tuple source{frame.history.identity(), frame.version, std::string(frame.language), frame.every_message};
-    const bool has_changed = std::exchange(source_, source) != source || now < announced_until_;
-    const bool has_paused_anew = frame.playback == Playback::Paused && (now != announced_until_ || !is_latest_event_);
-    if (has_changed || has_paused_anew) {
+    const Source source{.identity = frame.history.identity(),
+                        .version = frame.version,
+                        .language = std::string(frame.language),
+                        .every_message = frame.every_message};
+    const bool has_changed = source != source_ || now < announced_until_;
+    source_ = source;
+    const bool is_new_pause = frame.playback == Playback::Paused && (now != announced_until_ || !is_latest_event_);
+    if (has_changed || is_new_pause) {
         show_latest_event(frame, catalog);
     } else if (frame.playback == Playback::Playing) {
         show_news(frame, catalog);
@@ -114,7 +123,7 @@ void CaptionTrack::show_news(const Frame& frame, const render::Catalog& catalog)
     if (term && term != split_term_) {
         split_term_ = *term;
         show(caption_of_split_vote(frame.world, *term, catalog), frame.world.now);
-    } else if (const auto at = next_news(frame.history, announced_until_, frame.world.now, min_relevance)) {
+    } else if (const auto at = next_caption_time(frame.history, announced_until_, frame.world.now, min_relevance)) {
         show(caption_of_last_row(frame.history, *at, {}, catalog), *at);
     } else if (seconds_visible_ >= kSecondsUntilPast) {
         mark_as_past();

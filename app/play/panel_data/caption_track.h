@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <tuple>
 
 #include "app/play/text/caption_text.h"
 
@@ -31,6 +30,15 @@ class CaptionTrack {
     const Caption& update(const Frame& frame, const render::Catalog& catalog);
 
   private:
+    // What a caption is made from. If any of this changes, the caption is replaced at once.
+    struct Source {
+        history::Identity identity;
+        std::uint64_t version = 0;
+        std::string language;
+        bool every_message = false;
+        friend bool operator==(const Source&, const Source&) = default;
+    };
+
     void show_latest_event(const Frame& frame, const render::Catalog& catalog);
     void show_news(const Frame& frame, const render::Catalog& catalog);
     void show(Caption caption, sim::Time at);
@@ -40,8 +48,7 @@ class CaptionTrack {
     double seconds_visible_ = 0;
     sim::Time announced_until_ = -1; // no earlier event gets a caption
     raft::Term split_term_ = 0;      // the latest term whose split vote was announced
-    // What the caption was made from.
-    std::tuple<history::Identity, std::uint64_t, std::string, bool> source_;
+    Source source_;
     bool is_latest_event_ = false; // the caption is that of a run paused at `announced_until_`
 };
 

@@ -19,8 +19,10 @@ history::RowsAround moments_around(const history::History& history, sim::Time no
     };
     const std::uint64_t next = history.first_event_at(now + 1);
     const history::EventRange before(history, 1, next);
-    for (auto event = before.end(); event != before.begin() && found.rows.size() <= limits.before;)
-        add((*--event).record.at);
+    for (auto event = before.end(); event != before.begin() && found.rows.size() <= limits.before;) {
+        --event;
+        add((*event).record.at);
+    }
     if (found.rows.size() > limits.before) found.rows.pop_back();
     std::ranges::reverse(found.rows);
     found.past = found.rows.size();
@@ -55,18 +57,26 @@ bool has_stories(const EventListView& view) {
 
 EventListPlan plan_event_list(const history::History& history, const EventListView& view,
                               const render::Catalog& catalog) {
+    history::RowsAround rows;
+    if (view.every_message) {
+        rows = moments_around(history, view.now, view.limits);
+    } else {
+        rows =
+            history::rows_around(history.highlights(), view.now, view.limits.before, view.limits.after, view.expanded);
+    }
+    // Without later rows, the later part of the current row is dropped too.
+    if (view.limits.after == 0) rows.rows.resize(rows.past);
+
     EventListPlan plan{.inputs_identity = history.identity(),
-                       .rows = view.every_message
-                                   ? moments_around(history, view.now, view.limits)
-                                   : history::rows_around(history.highlights(), view.now, view.limits.before,
-                                                          view.limits.after, view.expanded),
+                       .rows = std::move(rows),
                        .headings = {},
                        .language = std::string(view.language),
                        .every_message = view.every_message,
                        .has_stories = has_stories(view),
                        .expanded = view.expanded};
-    if (view.limits.after == 0) plan.rows.rows.resize(plan.rows.past); // also the rest of the current row
     if (!plan.has_stories) plan.headings = headings_of(history, plan.rows, view.now, catalog);
+
+    // A run that is paused between two rows lists the minor events of that moment.
     const bool shows_details = view.paused && !view.every_message && plan.rows.past > 0;
     if (shows_details && plan.rows.rows[plan.rows.past - 1].to != view.now) plan.detailed_at = view.now;
     const bool at_end = !plan.rows.rows.empty() && plan.rows.rows.back().to == history.known_until();
@@ -74,17 +84,20 @@ EventListPlan plan_event_list(const history::History& history, const EventListVi
     return plan;
 }
 
+// A row of heartbeats may begin at the same time as another row, so it gets an odd id, and all others get even ones.
+std::uint64_t listed_row_id(const history::EventRow& row) {
+    const bool is_heartbeats = row.count == 0;
+    return 2 * static_cast<std::uint64_t>(row.from) + (is_heartbeats ? 1 : 0);
+}
+
 ListedEvent make_row(const history::History& history, const history::EventRow& row, bool every_message,
                      const render::Catalog& catalog) {
-    ListedEvent event{.at = row.to};
-    if (row.count == 0) {
-        event.id = 2 * static_cast<std::uint64_t>(row.from) + 1;
+    ListedEvent event{.id = listed_row_id(row), .at = row.to, .is_heartbeats = row.count == 0};
+    if (event.is_heartbeats) {
         event.sentences = {sentence_of_rounds(row, catalog)};
         event.weight = ListedEvent::Weight::Quiet;
-        event.is_heartbeats = true;
         return event;
     }
-    event.id = 2 * static_cast<std::uint64_t>(row.from);
     event.always_shows_details = every_message;
     if (every_message) {
         MomentText text = text_of_moment(history, row.from, true, catalog);
@@ -124,7 +137,8 @@ void add_later_lines(EventListData& data, const history::ExpandedRows& expanded,
                           .sentences = {{.title = std::string(catalog.get("panel.still_to_come"))}},
                           .weight = ListedEvent::Weight::Quiet,
                           .fold_key = kLaterEventsKey});
-    for (std::size_t i = data.past_count; i < data.rows.size() && expanded.contains(kLaterEventsKey); ++i)
+    if (!expanded.contains(kLaterEventsKey)) return;
+    for (std::size_t i = data.past_count; i < data.rows.size(); ++i)
         data.lines.push_back(data.rows[i]);
 }
 
@@ -158,17 +172,17 @@ const EventListData& list_events(EventListCache& cache, const history::History& 
                                  const render::Catalog& catalog) {
     constexpr sim::Time kHeadingInterval = 10 * sim::kMillisecond;
     const sim::Time heading_time = has_stories(view) ? 0 : view.now / kHeadingInterval; // stories have no headings
-    const std::tuple source{history.identity(),
-                            history.event_count(),
-                            history.first_event_at(view.now + 1),
-                            view.paused ? view.now : heading_time,
-                            std::string(view.language),
-                            view.every_message,
-                            view.paused,
-                            view.expanded,
-                            view.limits.before,
-                            view.limits.after};
-    if (std::exchange(cache.planned_for, source) == source) return cache.value();
+    EventListSource source{.inputs_identity = history.identity(),
+                           .event_count = history.event_count(),
+                           .next_event = history.first_event_at(view.now + 1),
+                           .time = view.paused ? view.now : heading_time,
+                           .language = std::string(view.language),
+                           .every_message = view.every_message,
+                           .paused = view.paused,
+                           .expanded = view.expanded,
+                           .limits = view.limits};
+    if (source == cache.planned_for) return cache.value();
+    cache.planned_for = std::move(source);
     EventListPlan plan = plan_event_list(history, view, catalog);
     return cache.get(plan, [&] { return build_list(history, plan, view.world, catalog); });
 }

@@ -1,14 +1,17 @@
-// The event list around the current time. Its rows are the steps that the arrow keys take. The Events tab shows lines
-// that are made of them: one for each story (event_stories.h), and one that unfolds the later events if they are known.
-// With every message, and for an imported trace, which may omit any part of a story, each row is a line, under headings
-// that summarize each period.
+// The event list around the current time. It has rows and lines:
+//
+// * A row is one step of the arrow keys.
+// * A line is what the Events tab shows. Usually it summarizes the rows of one story (event_stories.h), and a last line
+//   unfolds the later events if they are known.
+//
+// There are no stories if the list shows every message, or if the run is an imported trace, which may omit any part of
+// a story. Each row is then a line, under headings that summarize each period.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <vector>
 
 #include "app/framework/cached.h"
@@ -35,8 +38,9 @@ struct ListedEvent {
     bool steps_are_entries = false; // each step is a committed entry
     bool is_child = false;          // the row is one of the steps of an expanded row
     bool is_heartbeats = false;     // the row summarizes rounds of heartbeats
-    std::uint64_t fold_key = 0; // of a line that stands for others, which are listed if ExpandedRows has it; 0: none
-    bool is_in_story = false;   // the line is one of the events of an unfolded story
+    // Not 0 if the line summarizes other lines. Those are listed while ExpandedRows contains this key.
+    std::uint64_t fold_key = 0;
+    bool is_in_story = false; // the line is one of the events of an unfolded story
 };
 
 // The fold_key of the line that stands for the later events.
@@ -46,6 +50,7 @@ inline constexpr std::uint64_t kLaterEventsKey = ~std::uint64_t{0};
 struct RowLimits {
     std::size_t before = 120;
     std::size_t after = 60;
+    friend bool operator==(const RowLimits&, const RowLimits&) = default;
 };
 
 // The view settings of the list.
@@ -81,11 +86,23 @@ struct EventListData {
     std::size_t past_line_count = 0;
     std::size_t current_line = 0; // the past line that has the newest event; it need not be the last
 };
+
+// What a plan is made from. Between two events, only the durations in its headings change.
+struct EventListSource {
+    history::Identity inputs_identity;
+    std::uint64_t event_count = 0;
+    std::uint64_t next_event = 0; // the number of the first event after the current time
+    sim::Time time = 0;           // exact during a pause; otherwise it changes only as often as the headings must
+    std::string language;
+    bool every_message = false;
+    bool paused = false;
+    history::ExpandedRows expanded;
+    RowLimits limits;
+    friend bool operator==(const EventListSource&, const EventListSource&) = default;
+};
+
 struct EventListCache : Cached<EventListPlan, EventListData> {
-    // What the plan was made from. Between two events, only the durations in its headings change.
-    std::tuple<history::Identity, std::uint64_t, std::uint64_t, sim::Time, std::string, bool, bool,
-               history::ExpandedRows, std::size_t, std::size_t>
-        planned_for;
+    EventListSource planned_for;
 };
 
 const EventListData& list_events(EventListCache& cache, const history::History& history, const EventListView& view,

@@ -21,13 +21,18 @@ class StoryCollector {
         range_ = range;
         const bool is_load = range.count > 0 && highlight(0).similar_step == history::SimilarStep::LoadReplication;
         // Heartbeats only show that time passes, which is of interest while nothing else happens.
-        for (std::size_t i = 0; i < row.sentences.size() && (is_newest || !row.is_heartbeats); ++i) {
-            step_ = {index, i};
-            if (row.is_heartbeats || is_load || !add_to_story(row.sentences[i])) add_to_other();
+        const bool is_listed = is_newest || !row.is_heartbeats;
+        const bool may_belong_to_story = !row.is_heartbeats && !is_load;
+        if (is_listed) {
+            for (std::size_t i = 0; i < row.sentences.size(); ++i) {
+                step_ = {index, i};
+                const bool is_covered_by_story = may_belong_to_story && add_to_story(row.sentences[i]);
+                if (!is_covered_by_story) add_to_other();
+            }
         }
         if (range.count == 1 && !is_load) add_appends(range.from);
-        if (row.is_heartbeats || (range.count == 1 && highlight(0).is(history::EventKind::Fault)))
-            first_recent_row_ = index;
+        const bool is_fault = range.count == 1 && highlight(0).is(history::EventKind::Fault);
+        if (row.is_heartbeats || is_fault) first_recent_row_ = index;
     }
 
     const std::vector<EventStory>& stories() const { return stories_; }
@@ -35,6 +40,8 @@ class StoryCollector {
     std::size_t newest() const { return newest_; }
 
   private:
+    static constexpr raft::RequestNumber kOpenRequest = 0; // see find_request()
+
     const history::Highlight& highlight(std::size_t i) const { return history_.highlights().all()[range_.first + i]; }
 
     // Returns `node`, or the nodes of all moments if the row has several. `member` selects their node or their peer.
@@ -45,6 +52,7 @@ class StoryCollector {
         return nodes;
     }
 
+    // A story is recent if it has an event since the last fault, repair of a fault, or row of heartbeats.
     bool is_recent(const EventStory& story) const { return story.steps.back().row >= first_recent_row_; }
 
     // Adds the current sentence to the story, or to a new one if `story` is null.
@@ -65,9 +73,11 @@ class StoryCollector {
         return nullptr;
     }
 
+    // The sentences of one row that belong to no story share a line.
     void add_to_other() {
         EventStory* other = recent(StoryKind::Other);
-        add_step(other != nullptr && other->steps.back().row == step_.row ? other : nullptr, StoryKind::Other);
+        const bool is_same_row = other != nullptr && other->steps.back().row == step_.row;
+        add_step(is_same_row ? other : nullptr, StoryKind::Other);
     }
 
     // Returns false if the sentence needs a line of its own, because it belongs to no story or must not be overlooked.
@@ -77,49 +87,42 @@ class StoryCollector {
             add_client_event(page, record);
             return !history::is_wrong_answer(record, history_.operations());
         }
-        // A dropped change of members has the number of another event, but it has no node.
-        if (record.kind != Record::Kind::NodeEvent || (range_.count == 1 && sentence.node != record.node)) return false;
+        if (record.kind != Record::Kind::NodeEvent) return false;
+        // The sentence about an abandoned membership change borrows the number of another event, but has no node.
+        const bool is_abandoned_change = range_.count == 1 && sentence.node != record.node;
+        if (is_abandoned_change) return false;
         if (highlight(0).similar_step == history::SimilarStep::ElectionWithoutMajority) {
-            EventStory& story = add_step(recent(StoryKind::FutileElections), StoryKind::FutileElections);
-            for (std::size_t i = 0; i < range_.count; ++i) {
-                if (highlight(i).starts_election || highlight(i).starts_pre_vote)
-                    story.candidates.insert(highlight(i).node);
-            }
+            add_futile_elections();
             return true;
         }
-        return add_node_event(page, record) && !record.is(Record::kIgnored);
+        const bool has_story = add_node_event(page, record);
+        const bool breaks_rule = record.is(Record::kIgnored);
+        return has_story && !breaks_rule;
     }
 
+    // Returns whether the event belongs to a story, as do the other functions below that return bool.
     bool add_node_event(const history::Page& page, const Record& record) {
         using enum NodeEventKind;
         const raft::NodeEvent event = page.node_event_of(record);
         switch (event.kind) {
             case RequestsPreVotes: add_campaign(event.term + 1).candidates.insert(record.node); return true;
             case StartsElection: add_campaign(event.term).candidates.insert(record.node); return true;
-            case BecomesLeader: {
-                EventStory* election = find_election(event.term, raft::kNobody);
-                // If a rule is disabled, a term may have two winners, and each gets a line.
-                if (election != nullptr && election->leader != raft::kNobody) election = nullptr;
-                EventStory& won = add_step(election, StoryKind::Election);
-                won.term = event.term;
-                won.leader = record.node;
-                return true;
-            }
+            case BecomesLeader: add_win(event.term, record.node); return true;
             case GrantsVote:
-            case CountsVote: return add_if_known(find_election(event.term, raft::kNobody));
+            case CountsVote: return add_if_known(election_in(event.term));
             case RefusesVote:
             case GrantsPreVote:
             case RefusesPreVote:
-            case DisregardsCandidate: return add_if_known(find_election(0, event.peer));
+            case DisregardsCandidate: return add_if_known(election_of(event.peer));
             case CountsPreVote:
-            case CountsPreVoteRefusal: return add_if_known(find_election(0, record.node));
+            case CountsPreVoteRefusal: return add_if_known(election_of(record.node));
             case AdoptsTerm:
             case StepsDown: add_new_term(record); return true;
             case RedirectsClient:
             case RecognizesRetry:
             case RefusesRequest: {
                 const std::uint64_t cause = page.cause_of(record); // the delivery of the client's message
-                return cause != 0 && add_if_known(find_request(history_.event(cause).record.client, 0));
+                return cause != 0 && add_if_known(find_request(history_.event(cause).record.client, kOpenRequest));
             }
             case QueuesRead:
             case AnswersRead:
@@ -135,15 +138,10 @@ class StoryCollector {
                 repair.behind = repair.behind.union_with(nodes_of_row(event.peer, &history::Highlight::peer));
                 return true;
             }
-            case RemovesConflict: {
+            case RemovesConflict:
                 if (record.is(Record::kIgnored)) return false;
-                EventStory& repair = add_repair(event.peer);
-                repair.overwritten =
-                    repair.overwritten.union_with(nodes_of_row(record.node, &history::Highlight::node));
-                if (repair.removed.index == 0 || event.index < repair.removed.index)
-                    repair.removed = {event.index, value_of(event.reason, raft::Fact::FoundTerm).value_or(0)};
+                add_removal(event, record);
                 return true;
-            }
             default: return false;
         }
     }
@@ -155,31 +153,58 @@ class StoryCollector {
 
     // --- Elections ---
 
-    // Returns the newest election of the term or of the candidate, or nullptr.
-    EventStory* find_election(raft::Term term, raft::NodeId candidate) {
+    // Returns the newest election of the term, or nullptr.
+    EventStory* election_in(raft::Term term) {
         for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
-            const bool matches =
-                candidate == raft::kNobody ? story->term == term : story->candidates.contains(candidate);
-            if (matches && story->kind == StoryKind::Election) return &*story;
-            if (matches && candidate != raft::kNobody) return is_recent(*story) ? &*story : nullptr;
+            if (story->kind == StoryKind::Election && story->term == term) return &*story;
         }
         return nullptr;
     }
 
+    // Returns the newest story in which the node is a candidate, or nullptr. Futile elections count only while they are
+    // recent.
+    EventStory* election_of(raft::NodeId candidate) {
+        if (candidate == raft::kNobody) return nullptr;
+        for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
+            if (!story->candidates.contains(candidate)) continue;
+            const bool counts = story->kind == StoryKind::Election || is_recent(*story);
+            return counts ? &*story : nullptr;
+        }
+        return nullptr;
+    }
+
+    void add_win(raft::Term term, raft::NodeId winner) {
+        EventStory* election = election_in(term);
+        // If a rule is disabled, a term may have two winners, and each gets a line.
+        const bool has_winner = election != nullptr && election->leader != raft::kNobody;
+        EventStory& story = add_step(has_winner ? nullptr : election, StoryKind::Election);
+        story.term = term;
+        story.leader = winner;
+    }
+
+    void add_futile_elections() {
+        EventStory& story = add_step(recent(StoryKind::FutileElections), StoryKind::FutileElections);
+        for (std::size_t i = 0; i < range_.count; ++i) {
+            if (highlight(i).starts_election || highlight(i).starts_pre_vote)
+                story.candidates.insert(highlight(i).node);
+        }
+    }
+
     EventStory& add_campaign(raft::Term term) {
-        EventStory* election = find_election(term, raft::kNobody);
+        EventStory* election = election_in(term);
         const bool is_over = election != nullptr && election->leader != raft::kNobody && !is_recent(*election);
         EventStory& story = add_step(is_over ? nullptr : election, StoryKind::Election);
         story.term = term;
         return story;
     }
 
-    // A node that hears of a term during its election takes part in that. One that hears of it later has been away.
+    // A new term belongs to the story of its election while that is recent. If the node learns of the term only later,
+    // or was a leader until now, the event belongs to a repair.
     void add_new_term(const Record& record) {
         const auto& lane = history_.outline().lane(record.node);
         const auto span = std::ranges::lower_bound(lane, record.at, {}, &history::RoleSpan::from);
         const bool was_leader = span != lane.begin() && (span - 1)->role == raft::Role::Leader;
-        EventStory* election = find_election(record.term, raft::kNobody);
+        EventStory* election = election_in(record.term);
         if (!was_leader && election != nullptr && is_recent(*election)) {
             add_step(election, StoryKind::Election);
             return;
@@ -192,12 +217,13 @@ class StoryCollector {
 
     // --- Requests ---
 
-    // With `request` 0, returns the client's newest request.
+    // With kOpenRequest, returns the client's newest request that has not ended.
     EventStory* find_request(raft::ClientId client, raft::RequestNumber request) {
         for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
             if (story->kind != StoryKind::Request || story->client.client != client) continue;
             const bool is_open = story->client.kind < sim::ClientEvent::Kind::Done;
-            if (request == 0 ? is_open : story->client.request == request) return &*story;
+            const bool matches = request == kOpenRequest ? is_open : story->client.request == request;
+            if (matches) return &*story;
         }
         return nullptr;
     }
@@ -233,24 +259,26 @@ class StoryCollector {
 
     // A no-op entry belongs to the election of its leader.
     EventStory* story_of(const raft::Entry& entry) {
-        if (entry.command.op == raft::Op::NoOp) return find_election(entry.term, raft::kNobody);
+        if (entry.command.op == raft::Op::NoOp) return election_in(entry.term);
         return entry.request == 0 ? nullptr : find_request(entry.client, entry.request);
     }
 
     bool add_leader_event(const raft::NodeEvent& event) {
         EventStory* story = story_of(event.entry);
         if (event.kind != NodeEventKind::Commits) return add_if_known(story);
-        bool is_known = false;
+        bool commits_other_request = false;
         for (EventStory& request : stories_) {
             if (&request == story || request.appends.empty()) continue;
             // An earlier entry of the same leader is committed together with this one.
             const EventStory::Append& append = request.appends.back();
-            if (append.entry.term != event.entry.term || append.index < event.first || append.index > event.index)
-                continue;
-            add_step(&request, StoryKind::Request).was_committed = is_known = true;
+            const bool is_in_range = append.index >= event.first && append.index <= event.index;
+            if (append.entry.term != event.entry.term || !is_in_range) continue;
+            add_step(&request, StoryKind::Request);
+            request.was_committed = true;
+            commits_other_request = true;
         }
         if (story != nullptr) story->was_committed = true;
-        return add_if_known(story) || is_known;
+        return add_if_known(story) || commits_other_request;
     }
 
     // --- Repairs ---
@@ -261,6 +289,13 @@ class StoryCollector {
         EventStory& story = add_step(repair, StoryKind::Repair);
         story.leader = leader;
         return story;
+    }
+
+    void add_removal(const raft::NodeEvent& event, const Record& record) {
+        EventStory& repair = add_repair(event.peer);
+        repair.overwritten = repair.overwritten.union_with(nodes_of_row(record.node, &history::Highlight::node));
+        const bool is_lowest_index = repair.removed.index == 0 || event.index < repair.removed.index;
+        if (is_lowest_index) repair.removed = {event.index, value_of(event.reason, raft::Fact::FoundTerm).value_or(0)};
     }
 
     // An entry that arrives late is part of a repair, and no longer of its request.
@@ -274,7 +309,8 @@ class StoryCollector {
             return add_if_known(is_old && is_repaired ? repair : story);
         }
         const bool is_late = is_old && event.first <= history_.highlights().committed_at(record.at - 1);
-        if (!is_late && (repair == nullptr || !repair->behind.contains(record.node))) return add_if_known(story);
+        const bool is_catching_up = repair != nullptr && repair->behind.contains(record.node);
+        if (!is_late && !is_catching_up) return add_if_known(story);
         const raft::NodeSet nodes = nodes_of_row(record.node, &history::Highlight::node);
         repair = &add_repair(event.peer);
         repair->caught_up = repair->caught_up.union_with(nodes);
@@ -285,10 +321,9 @@ class StoryCollector {
     const history::History& history_;
     std::vector<EventStory> stories_;
     std::size_t newest_ = 0;
-    // A story is recent if it has an event since the last fault, repair of a fault, or row of heartbeats.
-    std::size_t first_recent_row_ = 0;
-    history::EventRow range_; // of the current row
-    EventStory::Step step_;   // the current sentence
+    std::size_t first_recent_row_ = 0; // see is_recent()
+    history::EventRow range_;          // of the current row
+    EventStory::Step step_;            // the current sentence
 };
 
 // Returns a line with the sentences that the steps from `next` on have in one row, and advances `next` past them.
@@ -303,6 +338,46 @@ ListedEvent line_of_row(const EventListData& data, const EventStory& story, std:
     return line;
 }
 
+// Adds a line for each row of the story. `fold_key` is that of its summary line, or 0 if it has none.
+void add_lines_of_rows(EventListData& data, const EventStory& story, std::uint64_t fold_key) {
+    std::size_t next = 0;
+    while (next < story.steps.size()) {
+        ListedEvent line = line_of_row(data, story, next);
+        line.id += fold_key;
+        line.is_in_story = fold_key != 0;
+        data.lines.push_back(std::move(line));
+    }
+}
+
+const Sentence& sentence_of_step(const EventListData& data, const EventStory::Step& step) {
+    return data.rows[step.row].sentences[step.sentence];
+}
+
+// Returns 0 for the events that belong to no story, which cannot be folded.
+std::uint64_t fold_key_of(const EventListData& data, const EventStory& story) {
+    // The shift keeps the key apart from the numbers of events in ExpandedRows, and from the ids of rows.
+    constexpr unsigned kFoldKeyShift = 38;
+    if (story.kind == StoryKind::Other) return 0;
+    return sentence_of_step(data, story.steps.front()).number << kFoldKeyShift;
+}
+
+// Returns the line that stands for a whole story, which began at the time `start`.
+ListedEvent story_summary_line(const EventListData& data, const EventStory& story, StorySummary summary,
+                               sim::Time start) {
+    if (summary.title.empty()) {
+        const Sentence& newest = sentence_of_step(data, story.steps.back());
+        summary.title = newest.title;
+        summary.tone = newest.tone;
+    }
+    const Sentence& first = sentence_of_step(data, story.steps.front());
+    const std::uint64_t key = fold_key_of(data, story);
+    ListedEvent line{.id = key, .at = start, .always_shows_details = true, .fold_key = key};
+    line.sentences.push_back(
+        {.number = first.number, .node = first.node, .tone = summary.tone, .title = summary.title});
+    if (!summary.note.empty()) line.details.push_back(summary.note);
+    return line;
+}
+
 } // namespace
 
 void add_story_lines(EventListData& data, std::span<const history::EventRow> ranges, const history::History& history,
@@ -313,27 +388,14 @@ void add_story_lines(EventListData& data, std::span<const history::EventRow> ran
     const std::span<const EventStory> stories = collector.stories();
     for (std::size_t i = 0; i < stories.size(); ++i) {
         const EventStory& story = stories[i];
-        const auto sentence_at = [&](const EventStory::Step& step) -> const Sentence& {
-            return data.rows[step.row].sentences[step.sentence];
-        };
-        const Sentence& first = sentence_at(story.steps.front());
-        // The shift keeps the key apart from the numbers of events in ExpandedRows, and from the ids of rows.
-        const std::uint64_t key = story.kind == StoryKind::Other ? 0 : first.number << 38U;
-        if (key != 0) {
+        const std::uint64_t fold_key = fold_key_of(data, story);
+        const bool has_summary = fold_key != 0;
+        if (has_summary) {
             StorySummary summary = summary_of_last(stories.first(i + 1), history, world, catalog);
-            const Sentence& newest = sentence_at(story.steps.back());
-            if (summary.title.empty()) summary = {newest.title, newest.tone, summary.note};
-            ListedEvent& line = data.lines.emplace_back(ListedEvent{
-                .id = key, .at = ranges[story.steps.front().row].from, .always_shows_details = true, .fold_key = key});
-            line.sentences.push_back(
-                {.number = first.number, .node = first.node, .tone = summary.tone, .title = summary.title});
-            if (!summary.note.empty()) line.details.push_back(summary.note);
+            const sim::Time start = ranges[story.steps.front().row].from;
+            data.lines.push_back(story_summary_line(data, story, std::move(summary), start));
         }
-        for (std::size_t next = 0; next < story.steps.size() && (key == 0 || expanded.contains(key));) {
-            ListedEvent& line = data.lines.emplace_back(line_of_row(data, story, next));
-            line.id += key;
-            line.is_in_story = key != 0;
-        }
+        if (!has_summary || expanded.contains(fold_key)) add_lines_of_rows(data, story, fold_key);
         if (i == collector.newest()) data.current_line = data.lines.size() - 1;
     }
 }

@@ -13,7 +13,8 @@ RolesData roles_data(const history::History& history, sim::Time now, std::option
         if (transition == nullptr) continue;
         data.transitions[id] = *transition;
         const bool is_newer = !data.node || data.transitions[*data.node]->number < transition->number;
-        if (id == node.value_or(id) && is_newer) data.node = id;
+        const bool is_selected = !node || id == *node;
+        if (is_selected && is_newer) data.node = id;
     }
     if (!data.node) return data;
     const history::RecordedEvent event = history.event(data.transitions[*data.node]->number);
@@ -26,6 +27,10 @@ namespace {
 // At most about this many events are read to find individual occurrences. Beyond that, only time ranges are reported.
 constexpr std::size_t kMaxEventsRead = 30'000;
 
+bool includes_node(const RulesView& view, raft::NodeId node) {
+    return !view.node || *view.node == node;
+}
+
 std::optional<RulesData::LatestUse> latest_use(const history::History& history, const RulesView& view, sim::Time at,
                                                const render::Catalog& catalog) {
     std::optional<RulesData::LatestUse> newest;
@@ -35,7 +40,7 @@ std::optional<RulesData::LatestUse> latest_use(const history::History& history, 
     for (const auto& [page, record] : events) {
         const history::JudgedRules judged = history::judged_rules(page, record);
         if (record.at != at) continue;
-        if (!judged.all().contains(*view.expanded) || record.node != view.node.value_or(record.node)) continue;
+        if (!judged.all().contains(*view.expanded) || !includes_node(view, record.node)) continue;
         newest = RulesData::LatestUse{.sentence = sentence_of(page, record, world.node_count(), catalog),
                                       .ignored = judged.ignored.contains(*view.expanded),
                                       .decided = record.rule == *view.expanded};
@@ -67,14 +72,19 @@ class OccurrenceFinder {
         const raft::Rule rule = *view_.expanded;
         const history::RuleUses& before = keyframe.derived.rules;
         if (before.use_of(rule, view_.node).count() == after.use_of(rule, view_.node).count()) return;
-        if (events_read_ < kMaxEventsRead) return read(keyframe);
+        if (events_read_ < kMaxEventsRead) {
+            read(keyframe);
+            return;
+        }
+        // Too many events have been read, so each node gets only the range of time that contains its uses.
         for (raft::NodeId node = 0; node < history_.newest_world().node_count(); ++node) {
             const history::RuleUse old_use = before.use_of(rule, node);
             const history::RuleUse new_use = after.use_of(rule, node);
-            if (node != view_.node.value_or(node) || new_use.count() == old_use.count()) continue;
+            if (!includes_node(view_, node) || new_use.count() == old_use.count()) continue;
             const bool once = new_use.count() == old_use.count() + 1;
-            add(once ? new_use.last() : keyframe.start.now(), std::min(new_use.last(), until), node,
-                new_use.last_held >= new_use.last_failed);
+            const sim::Time from = once ? new_use.last() : keyframe.start.now();
+            const bool held = new_use.last_held >= new_use.last_failed;
+            add(from, std::min(new_use.last(), until), node, held);
         }
     }
 
@@ -82,8 +92,7 @@ class OccurrenceFinder {
         const history::Page& page = history_.page_of(keyframe);
         for (const history::Record& record : page.records()) {
             const history::JudgedRules judged = history::judged_rules(page, record);
-            const bool node_matches = record.node == view_.node.value_or(record.node);
-            if (node_matches && judged.all().contains(*view_.expanded))
+            if (includes_node(view_, record.node) && judged.all().contains(*view_.expanded))
                 add(record.at, record.at, record.node, judged.held.contains(*view_.expanded));
         }
         events_read_ += page.size();
@@ -125,7 +134,9 @@ const SafetyData& safety_data(SafetyCache& cache, const Session& session) {
         // A client has one open request at a time.
         const auto after = std::ranges::upper_bound(client.all, session.now(), {}, &history::Operation::started);
         const auto sent = static_cast<std::size_t>(after - client.all.begin());
-        if (sent > 0) key.requests += 2 * sent - (client.all[sent - 1].ended <= session.now() ? 0 : 1);
+        const bool is_last_open = sent > 0 && client.all[sent - 1].ended > session.now();
+        const std::size_t completed = is_last_open ? sent - 1 : sent;
+        key.requests += sent + completed;
     }
     return cache.get(key, [&] {
         SafetyData data;

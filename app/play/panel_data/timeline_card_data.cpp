@@ -31,12 +31,16 @@ void CausePath::add(const history::RecordedEvent& event, std::uint64_t effect) {
     render::CausePoint point = point_of(event.record);
     const auto later = point_at_.find(effect);
     const bool has_effect = later != point_at_.end();
-    if (!has_lane(point) || (!has_effect && !points.empty())) return;
+    if (!has_lane(point)) return;
+    // Only the first point, which is the explained event itself, leads to no other.
+    if (!has_effect && !points.empty()) return;
+    if (has_effect && is_same_position(points[later->second], point)) {
+        point_at_[event.number()] = later->second;
+        return;
+    }
     if (has_effect) point.effect = later->second;
-    const std::size_t index =
-        has_effect && is_same_position(points[later->second], point) ? later->second : points.size();
-    point_at_[event.number()] = index;
-    if (index == points.size()) points.push_back(point);
+    point_at_[event.number()] = points.size();
+    points.push_back(point);
 }
 
 namespace {
@@ -110,9 +114,10 @@ std::uint64_t describe_request(TimelineCard& card, const Session& session, const
     const sim::Time at = ended ? item.ended : item.at;
     for (const auto& [page, record] : history.events(at, at)) {
         if (record.kind != history::Record::Kind::Client || record.client != client) continue;
-        // The next request may follow at once.
+        // The next request may start at the moment at which this one ends.
         const bool is_start = static_cast<sim::ClientEvent::Kind>(record.subkind) == sim::ClientEvent::Kind::Asks;
-        if (is_start != ended) number = page.number_of(record);
+        const bool is_of_this_request = ended ? !is_start : is_start;
+        if (is_of_this_request) number = page.number_of(record);
     }
     return number;
 }
@@ -166,7 +171,10 @@ TimelineCard make_timeline_card(const Session& session, const TimelineCardKey& k
             card.lines = {{std::string(catalog.get("facts.moment")), seconds_text(item.at)}};
             break;
         }
-        case TimelineItemKind::Commit: number = commit_event_number(session, hovered); [[fallthrough]];
+        case TimelineItemKind::Commit:
+            number = commit_event_number(session, hovered);
+            describe_moment(card, session, hovered, catalog);
+            break;
         case TimelineItemKind::PartitionLine:
         case TimelineItemKind::Mark: describe_moment(card, session, hovered, catalog); break;
     }
@@ -181,8 +189,11 @@ const TimelineCard* timeline_card(TimelineCardCache& cache, const Session& sessi
                                   const std::optional<HoveredItem>& hovered, sim::Time earliest, const Catalog& catalog,
                                   std::string_view language) {
     if (!hovered || !session.run().has(hovered->branch)) return nullptr;
-    const TimelineCardKey key{*hovered, session.run().identity(hovered->branch), hovered->item.ended <= session.now(),
-                              earliest, std::string(language)};
+    const TimelineCardKey key{.hovered = *hovered,
+                              .inputs_identity = session.run().identity(hovered->branch),
+                              .ended = hovered->item.ended <= session.now(),
+                              .earliest = earliest,
+                              .language = std::string(language)};
     return &cache.get(key, [&] { return make_timeline_card(session, key, catalog); });
 }
 

@@ -73,7 +73,8 @@ std::optional<Sentence> newest_event(const Session& session, const EventListData
                                      std::optional<raft::NodeId> node, const render::Catalog& catalog) {
     const std::optional<Sentence> listed = newest_listed(session.history(), list, node, catalog);
     const std::optional<Sentence> input = newest_input(session.history(), session.now(), node, catalog);
-    return input && (!listed || listed->at < input->at) ? input : listed;
+    const bool is_input_newer = input && (!listed || listed->at < input->at);
+    return is_input_newer ? input : listed;
 }
 
 // Adds the flaws that have led to the event, unless its sentence names them already.
@@ -120,7 +121,7 @@ std::optional<ExplainedEvent> explain_idle_input(const Session& session, const s
     const sim::InputSequence inputs = session.run().inputs(session.position().branch).until(session.now());
     if (inputs.empty() || (newest && newest->at > inputs.back().at)) return std::nullopt;
     const auto idle = why::newest_input_if_idle(session.run(), session.position());
-    if (!idle || idle->node != node.value_or(idle->node)) return std::nullopt;
+    if (!idle || (node && idle->node != *node)) return std::nullopt;
     return ExplainedEvent{.sentence = {.at = idle->input.at,
                                        .title = input_text(idle->input.input, session.world().node_count(), catalog),
                                        .detail = idle_input_text(*idle, catalog)}};
@@ -146,7 +147,33 @@ AnswerText answer_of(const Session& session, const why::Claim& claim, const std:
     if (session.playing()) remove_momentary(answer.statements);
     const auto present = why::present_reasons(session.run(), session.position(), world, claim, answer);
     const sim::Time end = answer.reached.value_or(world.now + why::kTrialDuration);
-    return answer_text(claim, present, answer, world, inputs.count_until(end) > inputs.count_until(world.now), catalog);
+    const bool omits_inputs = inputs.count_until(end) > inputs.count_until(world.now);
+    return answer_text(claim, present, answer, world, omits_inputs, catalog);
+}
+
+std::optional<Sentence> cached_newest_event(WhyCache& cache, const Session& session, const EventListData& list,
+                                            const ViewState& view_state, std::string_view language,
+                                            const render::Catalog& catalog) {
+    const auto node = view_state.selected_node();
+    NewestEventKey key{.inputs_identity = session.identity(),
+                       .world = version_of(session.world()),
+                       .listed_rows = list.past_count,
+                       .minor_events = view_state.minor_events,
+                       .playing = session.playing(),
+                       .node = node,
+                       .language = std::string(language)};
+    return cache.newest_event.get(std::move(key), [&] { return newest_event(session, list, node, catalog); });
+}
+
+// Returns nullopt if no trials can run: while time runs, and in an imported trace, which cannot be simulated further.
+std::optional<WhatIfTrials::Question> trial_question_of(const Session& session, const why::Claim& claim,
+                                                        std::string_view language) {
+    if (session.playing() || !sim::Capabilities(session.world()).can_simulate()) return std::nullopt;
+    return WhatIfTrials::Question{.inputs_identity = session.identity(),
+                                  .now = session.now(),
+                                  .version = session.version(),
+                                  .claim = claim,
+                                  .language = std::string(language)};
 }
 
 } // namespace
@@ -156,18 +183,10 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
     const sim::World& world = session.world();
     const bool has_question = view_state.question && why::is_applicable(*view_state.question, world);
     std::optional<Sentence> sentence;
-    if (!has_question) {
-        const auto node = view_state.selected_node();
-        sentence = cache.newest_event.get({session.identity(), version_of(world), list.past_count,
-                                           view_state.minor_events, session.playing(), node, std::string(language)},
-                                          [&] { return newest_event(session, list, node, catalog); });
-    }
-    // An imported trace cannot be simulated further.
+    if (!has_question) sentence = cached_newest_event(cache, session, list, view_state, language, catalog);
+
     std::optional<WhatIfTrials::Question> trial_question;
-    if (has_question && !session.playing() && sim::Capabilities(world).can_simulate()) {
-        trial_question = {session.identity(), session.now(), session.version(), *view_state.question,
-                          std::string(language)};
-    }
+    if (has_question) trial_question = trial_question_of(session, *view_state.question, language);
     cache.trials.set_question(session, std::move(trial_question));
     cache.trials.advance(session, catalog);
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
@@ -226,7 +245,9 @@ void WhatIfTrials::advance(const Session& session, const render::Catalog& catalo
         inquiry_.reset();
         what_if_.emplace(session.run(), session.position(), question_->claim, *answer_);
     }
-    if (!what_if_ || !what_if_->advance(session.run(), kWhyEventsPerFrame)) return;
+    if (!what_if_) return;
+    const bool is_finished = what_if_->advance(session.run(), kWhyEventsPerFrame);
+    if (!is_finished) return;
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
     for (const why::Finding& finding : what_if_->findings())
         results_.push_back({finding, finding_text(finding, question_->claim, inputs, session.world(), catalog)});
