@@ -187,8 +187,8 @@ bool includes_target_member(const sim::World& world, raft::NodeSet nodes) {
 Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes) {
     if (!membership_obstacle(world).empty()) return {};
     const raft::NodeSet members = target_members(world);
-    return set_members(world, includes_target_member(world, nodes) ? members.without(nodes) : members.union_with(nodes),
-                       false);
+    const bool leave = includes_target_member(world, nodes);
+    return set_members(world, leave ? members.without(nodes) : members.union_with(nodes), /*jointly=*/false);
 }
 
 Inputs set_members(const sim::World& world, raft::NodeSet nodes, bool jointly) {
@@ -200,7 +200,7 @@ Inputs cancel_membership_change(const sim::World& world) {
     const auto leader = sim::current_leader(world);
     if (!leader) return {};
     const raft::Node& node = world.servers[*leader].node;
-    return node.target_members.empty() ? Inputs{} : set_members(world, node.configuration.members, false);
+    return node.target_members.empty() ? Inputs{} : set_members(world, node.configuration.members, /*jointly=*/false);
 }
 
 Inputs transfer_leadership_to(const sim::World& world, raft::NodeSet nodes) {
@@ -252,7 +252,8 @@ std::vector<ClientCommand> client_commands(const render::Catalog& catalog, const
     const bool can_retry = sim::has_effect(world, sim::Retry{client.id});
     std::vector<ClientCommand> commands;
     const bool is_next_of_load = can_retry && client.state != sim::Client::State::Waiting;
-    const std::string_view help = is_next_of_load ? "help.next_of_load" : can_retry ? "help.retry" : "help.retry_idle";
+    std::string_view help = can_retry ? "help.retry" : "help.retry_idle";
+    if (is_next_of_load) help = "help.next_of_load";
     commands.push_back(
         {imgui_label(catalog, is_next_of_load ? "menu.next_of_load" : "menu.retry", "retry"), {}, catalog.get(help)});
     if (can_retry) commands.back().actions = {ApplyInputs{sim::Retry{client.id}}};

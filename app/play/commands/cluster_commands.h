@@ -28,7 +28,7 @@ LinkState link_state(const sim::World& world, raft::NodeId from, raft::NodeId to
 // For a click on a link: cuts an intact link, and restores any other.
 sim::Input toggle_link(const sim::World& world, raft::NodeId from, raft::NodeId to);
 
-// The same for one direction of the link.
+// Like toggle_link(), but only for the direction from `from` to `to`.
 sim::Input toggle_link_one_way(const sim::World& world, raft::NodeId from, raft::NodeId to);
 
 // A partition that the menu offers: the leader in a minority, the leader alone, followers in a minority, or each node

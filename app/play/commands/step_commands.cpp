@@ -7,6 +7,7 @@
 namespace app {
 namespace {
 
+// Applies the input for the choice at `index`. If that choice was selected, the one below it is selected next.
 Actions apply_choice(const ManualMode& manual, std::size_t index, const sim::Input& input,
                      const ViewState& view_state) {
     Actions actions{ApplyInputs{input}};
@@ -94,11 +95,13 @@ Outcome next_event(const CommandState& state) {
     const auto manual = manual_mode(state);
     if (manual && session.waits_for_user()) return trigger_if_any(*manual, 0, state.view_state);
     const bool has_more = session.has_input_after(session.now()) || sim::next_due(state.world) != sim::kNever;
-    return has_more ? Outcome{{step_action(state.view_state, true)}} : unavailable("keys.why_quiet");
+    if (!has_more) return unavailable("keys.why_quiet");
+    return {{step_action(state.view_state, /*forward=*/true)}};
 }
 
 Outcome previous_event(const CommandState& state) {
-    return state.session.now() > 0 ? Outcome{{step_action(state.view_state, false)}} : unavailable("keys.why_start");
+    if (state.session.now() == 0) return unavailable("keys.why_start");
+    return {{step_action(state.view_state, /*forward=*/false)}};
 }
 
 Outcome step_to(StepKind kind, const CommandState& state, bool forward) {

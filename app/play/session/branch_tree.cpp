@@ -29,8 +29,11 @@ std::vector<BranchRow> full_tree(const history::Run& run) {
     std::vector<history::BranchId> stack;
     for (history::BranchId id = run.branch_count(); id-- > 0;) {
         if (!run.has(id)) continue;
-        const auto parent = run.forked_from(id);
-        (parent ? children[*parent] : stack).push_back(id);
+        if (const auto parent = run.forked_from(id)) {
+            children[*parent].push_back(id);
+        } else {
+            stack.push_back(id);
+        }
     }
     std::vector<std::size_t> row_of(run.branch_count(), 0);
     std::vector<BranchRow> rows;
@@ -65,7 +68,7 @@ std::vector<BranchRow> branch_tree(const Session& session, bool in_lesson) {
     std::size_t distinct_count = 0;
     for (std::size_t i = 0; i < tree.size(); ++i) {
         const bool distinct = is_distinct(run, tree[i].branch, in_lesson);
-        distinct_count += distinct ? 1 : 0;
+        if (distinct) ++distinct_count;
         included[i] = distinct || tree[i].branch == session.position().branch;
     }
     return distinct_count < 2 ? std::vector<BranchRow>() : filter_rows(tree, included);
@@ -81,6 +84,7 @@ std::vector<BranchRow> nearest_branches(const std::vector<BranchRow>& tree, hist
         included[row] = true;
         found.push_back(row);
     };
+    // A breadth-first search from the current branch.
     const auto start = std::ranges::find(tree, current, &BranchRow::branch);
     if (start != tree.end()) include(static_cast<std::size_t>(start - tree.begin()));
     for (std::size_t i = 0; i < found.size() && found.size() < max_rows; ++i) {
@@ -89,6 +93,7 @@ std::vector<BranchRow> nearest_branches(const std::vector<BranchRow>& tree, hist
             if (tree[row].parent_row == found[i]) include(row);
         }
     }
+    // The branches under other roots fill any remaining space.
     for (std::size_t row = 0; row < tree.size(); ++row)
         include(row);
     return filter_rows(tree, included);

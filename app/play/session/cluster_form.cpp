@@ -29,14 +29,16 @@ FieldBounds bounds_of(ClusterField field) {
     switch (field) {
         case ClusterField::ElectionMin:
         case ClusterField::ElectionMax:
-        case ClusterField::Heartbeat: return {true, kMs, sim::kMaxTiming, 10 * kMs};
+        case ClusterField::Heartbeat: return {.is_time = true, .min = kMs, .max = sim::kMaxTiming, .step = 10 * kMs};
         case ClusterField::LatencyMin:
         case ClusterField::LatencyMax:
-        case ClusterField::Disk: return {true, 0, sim::kMaxTiming, kMs};
-        case ClusterField::Loss: return {false, 0, 100, 5};
-        case ClusterField::SnapshotEvery: return {false, 0, sim::kMaxSnapshotInterval, 1};
-        case ClusterField::SnapshotParts: return {false, 1, file::kMaxSnapshotParts, 1};
-        case ClusterField::Seed: return {false, 0, kMaxInt64, 1};
+        case ClusterField::Disk: return {.is_time = true, .min = 0, .max = sim::kMaxTiming, .step = kMs};
+        case ClusterField::Loss: return {.is_time = false, .min = 0, .max = 100, .step = 5};
+        case ClusterField::SnapshotEvery:
+            return {.is_time = false, .min = 0, .max = sim::kMaxSnapshotInterval, .step = 1};
+        case ClusterField::SnapshotParts:
+            return {.is_time = false, .min = 1, .max = file::kMaxSnapshotParts, .step = 1};
+        case ClusterField::Seed: return {.is_time = false, .min = 0, .max = kMaxInt64, .step = 1};
     }
     return {};
 }
@@ -183,7 +185,10 @@ void step_field(ClusterForm& form, ClusterField field, int direction) {
     const std::int64_t value = std::clamp(current.value.value_or(bounds.min), bounds.min, bounds.max);
     // Round to the next multiple of the step: from 1 ms to 10 ms, not to 11.
     std::int64_t next = value / bounds.step * bounds.step;
-    if (direction > 0) next = next > bounds.max - bounds.step ? bounds.max : next + bounds.step;
+    if (direction > 0) {
+        const bool would_exceed_max = next > bounds.max - bounds.step; // the sum could overflow
+        next = would_exceed_max ? bounds.max : next + bounds.step;
+    }
     if (direction < 0 && next == value) next -= bounds.step;
     form.text(field) = format_value(bounds, std::clamp(next, bounds.min, bounds.max));
 }

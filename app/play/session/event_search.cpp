@@ -118,31 +118,34 @@ EventSearch::EventSearch(const history::Run& run, history::BranchTime from, Watc
 }
 
 EventSearch::Status EventSearch::advance(std::uint64_t events) {
+    return std::visit([&](auto& watch) { return advance_with(watch, events); }, watch_);
+}
+
+template <class AnyWatch>
+EventSearch::Status EventSearch::advance_with(AnyWatch& watch, std::uint64_t events) {
     const sim::InputSequence inputs(inputs_);
     const std::uint64_t before = cursor_.world().events;
-    return std::visit(
-        [&](auto& watch) {
-            while (cursor_.world().events - before < events) {
-                const sim::Time next = cursor_.next_time(inputs);
-                quiescent_ = next == sim::kNever;
-                if (next > latest_) {
-                    if constexpr (std::is_same_v<std::remove_cvref_t<decltype(watch)>, RowWatch>) {
-                        if (watch.row.partial_end) at_ = *watch.row.partial_end;
-                        if (watch.row.partial_end) return Status::Found;
-                    }
-                    return Status::NotFound;
-                }
-                cursor_.play(inputs, next, sim::Listener(watch));
-                at_ = std::max(from_, next);
-                if (next <= from_) continue;
-                if (const std::optional<sim::Time> time = watch.match_time(cursor_.world(), from_)) {
-                    at_ = *time;
-                    return Status::Found;
-                }
-            }
-            return Status::Searching;
-        },
-        watch_);
+    while (cursor_.world().events - before < events) {
+        const sim::Time next = cursor_.next_time(inputs);
+        quiescent_ = next == sim::kNever;
+        if (next > latest_) return finish_without_match();
+        cursor_.play(inputs, next, sim::Listener(watch));
+        at_ = std::max(from_, next);
+        if (next <= from_) continue;
+        if (const std::optional<sim::Time> time = watch.match_time(cursor_.world(), from_)) {
+            at_ = *time;
+            return Status::Found;
+        }
+    }
+    return Status::Searching;
+}
+
+// A row that never stops repeating is never complete, so its partial end serves as the match.
+EventSearch::Status EventSearch::finish_without_match() {
+    const auto* row_watch = std::get_if<RowWatch>(&watch_);
+    if (row_watch == nullptr || !row_watch->row.partial_end) return Status::NotFound;
+    at_ = *row_watch->row.partial_end;
+    return Status::Found;
 }
 
 namespace {

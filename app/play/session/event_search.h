@@ -98,6 +98,10 @@ class EventSearch {
     static Watch watch_for(const SearchTarget& target, const sim::World& initial, const sim::World& world);
     EventSearch(const history::Run& run, history::BranchTime from, Watch watch, sim::Time latest, bool from_beginning);
 
+    template <class AnyWatch>
+    Status advance_with(AnyWatch& watch, std::uint64_t events);
+    Status finish_without_match();
+
     std::vector<sim::TimedInput> inputs_;
     sim::Cursor cursor_;
     Watch watch_;

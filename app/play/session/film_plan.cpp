@@ -17,13 +17,15 @@ namespace {
 constexpr double kMaxFilmSeconds = 600;
 
 std::optional<sim::Time> parse_seconds(const std::string& typed) {
-    constexpr int kDecimals = 6;
+    constexpr int kDecimals = 6; // sim::Time counts microseconds
     constexpr std::size_t kMaxDigits = 15;
     const auto scaled = file::scaled_integer(file::normalize_text(typed), kDecimals, kMaxDigits);
     const auto* digits = std::get_if<std::string>(&scaled);
-    sim::Time time = -1;
-    if (digits != nullptr) std::from_chars(digits->data(), digits->data() + digits->size(), time);
-    return time >= 0 && time <= sim::kLatest ? std::optional(time) : std::nullopt;
+    if (digits == nullptr) return std::nullopt;
+    sim::Time time = 0;
+    const std::errc error = std::from_chars(digits->data(), digits->data() + digits->size(), time).ec;
+    if (error != std::errc() || time < 0 || time > sim::kLatest) return std::nullopt;
+    return time;
 }
 
 Notice film_error(std::string key) {
@@ -63,8 +65,8 @@ FilmMoments::FilmMoments(const FilmTimes& times, const history::Run& run, SlowMo
     while (at < static_cast<double>(times.to)) {
         times_.push_back(static_cast<sim::Time>(at));
         cursor.play(inputs, times_.back());
-        at +=
-            slowed_speed(times.speed, slow_motion, cursor.world()) * static_cast<double>(sim::kSecond) / kFilmFrameRate;
+        const double speed = slowed_speed(times.speed, slow_motion, cursor.world());
+        at += speed * static_cast<double>(sim::kSecond) / kFilmFrameRate;
     }
     times_.push_back(times.to);
 }
@@ -82,7 +84,8 @@ double FilmMoments::seconds_frozen(int frame) const {
 // joined without a jump.
 render::Motion FilmMoments::motion(int frame, const sim::World& world, const sim::InputSequence& inputs) const {
     render::Pause pause = render::Pause::settled_at(times_.front());
-    if (world.now == times_.back()) pause = {world.now, seconds_frozen(frame), times_.front()};
+    if (world.now == times_.back())
+        pause = {.at = world.now, .seconds = seconds_frozen(frame), .settled_until = times_.front()};
     return {.pause = pause, .approaches = approaches_of(inputs, world, times_.back())};
 }
 

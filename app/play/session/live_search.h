@@ -9,9 +9,9 @@ namespace app {
 
 class LiveSearch {
   public:
-    // At 60 frames per second, the search gives up after half a minute, or after eight seconds.
-    static constexpr int kFramesForCounterexample = 1800;
-    static constexpr int kFramesForHint = 480;
+    // The number of frames after which a search gives up.
+    static constexpr int kFramesForCounterexample = 1800; // half a minute at 60 frames per second
+    static constexpr int kFramesForHint = 480;            // eight seconds
 
     explicit LiveSearch(explore::Request request, int max_frames = kFramesForCounterexample)
         : explorer_(with_memory_limit(std::move(request))), max_frames_(max_frames) {}
@@ -34,7 +34,7 @@ class LiveSearch {
     static constexpr std::uint64_t kWorkPerFrame = 60'000; // a few milliseconds
 
     static explore::Request with_memory_limit(explore::Request request) {
-        request.max_bytes = std::size_t{200} << 20U; // a phone's browser must hold it
+        request.max_bytes = std::size_t{200} * 1024 * 1024; // the search must fit into a phone's browser
         return request;
     }
 

@@ -12,7 +12,8 @@ namespace {
 constexpr double kEpsilon = 1e-6;
 
 std::string format_number(double value) {
-    if (value >= 10 || std::abs(value - std::round(value)) < 0.05) return fmt::format("{:.0f}", value);
+    const bool is_nearly_whole = std::abs(value - std::round(value)) < 0.05; // its decimal would be 0
+    if (value >= 10 || is_nearly_whole) return fmt::format("{:.0f}", value);
     return fmt::format("{:.1f}", value);
 }
 
@@ -23,14 +24,15 @@ double clamp_speed(double speed) {
 }
 
 double next_faster(double speed) {
-    const auto* const found = std::ranges::find_if(kSpeeds, [&](double s) { return s > speed * (1 + kEpsilon); });
+    const auto* const found =
+        std::ranges::find_if(kSpeeds, [&](double preset) { return preset > speed * (1 + kEpsilon); });
     return found == kSpeeds.end() ? kFastest : *found;
 }
 
 double next_slower(double speed) {
     double slower = kSlowest;
-    for (const double s : kSpeeds) {
-        if (s < speed * (1 - kEpsilon)) slower = s;
+    for (const double preset : kSpeeds) {
+        if (preset < speed * (1 - kEpsilon)) slower = preset;
     }
     return slower;
 }
@@ -45,8 +47,8 @@ double speed_at(double position) {
 
 double snapped_speed_at(double position) {
     constexpr double kSnapDistance = 0.012;
-    for (const double s : kSpeeds) {
-        if (std::abs(slider_position(s) - position) < kSnapDistance) return s;
+    for (const double preset : kSpeeds) {
+        if (std::abs(slider_position(preset) - position) < kSnapDistance) return preset;
     }
     return speed_at(position);
 }

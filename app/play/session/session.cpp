@@ -73,10 +73,11 @@ Session::Session(const file::Scenario& scenario)
 
 sim::Time Session::end() const {
     const bool recorded = branch_ == recorded_branch_ || undo_.is_undone_prefix_of(branch_, recorded_branch_);
-    const sim::Time end =
-        std::max({now_, run_.known_until(branch_), recorded ? recorded_until_.value_or(0) : sim::Time{0}});
+    sim::Time end = std::max(now_, run_.known_until(branch_));
+    if (recorded && recorded_until_) end = std::max(end, *recorded_until_);
     const sim::InputSequence inputs = run_.inputs(branch_);
-    return inputs.empty() ? end : std::max(end, inputs.back().at);
+    if (!inputs.empty()) end = std::max(end, inputs.back().at);
+    return end;
 }
 
 bool Session::has_input_after(sim::Time t) const {
@@ -84,19 +85,21 @@ bool Session::has_input_after(sim::Time t) const {
     return !inputs.empty() && inputs.back().at > t;
 }
 
-// The search goes through all inputs, and every frame needs its result.
+// The result is cached, because every frame needs it, and finding it reads all inputs.
 bool Session::ends_in_manual_mode() const {
     const auto inputs = run_.inputs(branch_);
     const std::pair source(identity(), inputs.size());
-    if (std::exchange(last_time_mode_source_, source) != source)
+    if (source != last_time_mode_source_) {
+        last_time_mode_source_ = source;
         last_time_mode_ = inputs.time_mode_after(run_.config().time_mode);
+    }
     return last_time_mode_ == sim::TimeMode::Manual;
 }
 
 // Returns the time up to which playback may run. In manual mode and in imported traces, that is end().
 sim::Time Session::playback_limit() const {
-    const bool manual = ends_in_manual_mode();
-    return manual || !sim::Capabilities(run_.config()).can_simulate() ? end() : sim::kLatest;
+    const bool can_play_on = !ends_in_manual_mode() && sim::Capabilities(run_.config()).can_simulate();
+    return can_play_on ? sim::kLatest : end();
 }
 
 bool Session::waits_for_user() const {
@@ -115,13 +118,17 @@ void Session::continue_seek() {
     const sim::Time target = *seek_target_;
     bool reached = simulate_until(target);
     // The engine stops at each violation, but a seek must continue past them.
-    for (std::size_t passed = 0; !reached && seek_target_ && history().violations().size() > passed;) {
-        passed = history().violations().size();
+    std::size_t passed_violations = 0;
+    while (!reached && seek_target_ && history().violations().size() > passed_violations) {
+        passed_violations = history().violations().size();
         reached = simulate_until(target);
     }
     now_ = reached ? target : run_.known_until(branch_);
     if (reached) seek_target_.reset();
-    if (!seek_target_ && rewind_to_) now_ = std::min(now_, *std::exchange(rewind_to_, std::nullopt));
+    if (!seek_target_ && rewind_to_) {
+        now_ = std::min(now_, *rewind_to_);
+        rewind_to_.reset();
+    }
     if (now_ != before) pause_ = render::Pause::settled_at(now_);
 }
 
@@ -211,6 +218,22 @@ Session::Result Session::handle(CancelSeek) {
     return {};
 }
 
+// Records those inputs of the action that have an effect, as one group. Returns the index of the first of them among
+// the inputs of the branch, or nullopt if none has an effect.
+std::optional<std::size_t> Session::record_inputs(const ApplyInputs& action) {
+    std::optional<std::size_t> first;
+    for (const sim::Input& input : action.inputs) {
+        if (!sim::has_effect(current_world(), input)) continue;
+        const bool continues_group = first.has_value();
+        if (!continues_group && current_world().config.time_mode == sim::TimeMode::Manual) advance_manual_clock();
+        switch_branch(run_.record(position(), input, continues_group));
+        if (!continues_group) first = run_.inputs(branch_).size() - 1;
+        if (const auto* set_mode = std::get_if<sim::SetTimeMode>(&input))
+            playing_ = set_mode->time_mode == sim::TimeMode::Timed;
+    }
+    return first;
+}
+
 Session::Result Session::handle(const ApplyInputs& action) {
     if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
     const auto impossible = [&](const sim::Input& input) { return !sim::valid(world_, input); };
@@ -222,23 +245,17 @@ Session::Result Session::handle(const ApplyInputs& action) {
     const std::size_t later_actions = count_actions(inputs, inputs.count_until(before.at));
     const bool in_past = before.at < run_.known_until(branch_);
     const sim::MessageId first_new_message = world_.network.next_id();
-    std::optional<std::size_t> first;
-    for (const sim::Input& input : action.inputs) {
-        if (!sim::has_effect(current_world(), input)) continue;
-        if (!first && current_world().config.time_mode == sim::TimeMode::Manual) advance_manual_clock();
-        switch_branch(run_.record(position(), input, first.has_value()));
-        if (!first) first = run_.inputs(branch_).size() - 1;
-        if (const auto* set_mode = std::get_if<sim::SetTimeMode>(&input))
-            playing_ = set_mode->time_mode == sim::TimeMode::Timed;
-    }
+    const std::optional<std::size_t> first = record_inputs(action);
     if (!first) return {};
 
     undo_.add({.before = before, .after = branch_, .input = *first, .dropped_actions = later_actions, .at = now_});
     ++version_;
     if (!playing_ && now_ > before.at) {
+        // The manual clock has advanced, which is played like a step.
         step_origins_.push_back(before.at);
         play_step_from(before.at);
     } else if (!playing_) {
+        // No time has passed, so only what the action has caused is animated.
         pause_ = {.at = now_, .settled_until = now_ - 1, .first_new_message = first_new_message};
     }
     if (later_actions == 0) return {};
@@ -289,7 +306,9 @@ Session::Result Session::handle(const ShowVariation& action) {
 Session::Result Session::handle(const SetBookmark& set) {
     const auto it = std::ranges::lower_bound(bookmarks_, set.at, {}, &sim::Bookmark::at);
     const bool exists = it != bookmarks_.end() && it->at == set.at;
-    if (exists ? set.name == it->name : !set.name) return {};
+    // An action without a name removes the bookmark.
+    const bool changes_nothing = exists ? set.name == it->name : !set.name;
+    if (changes_nothing) return {};
     if (!set.name) {
         bookmarks_.erase(it);
     } else if (exists) {
@@ -368,9 +387,11 @@ void Session::make_undoable(std::size_t first) {
     sim::TimeMode time_mode = inputs.first(first).time_mode_after(run_.config().time_mode);
     sim::for_each_input_group(inputs, first, [&](std::size_t i, std::size_t size) {
         const sim::Time at = inputs[i].at;
-        const bool manual =
-            time_mode == sim::TimeMode::Manual && at >= kManualStep && (i == 0 || inputs[i - 1].at <= at - kManualStep);
-        steps.push_back({.before = {branch_, manual ? at - kManualStep : at}, .after = branch_, .input = i, .at = at});
+        // An action in manual mode has advanced the clock, and undoing it takes that time back.
+        const sim::Time previous_input_at = i == 0 ? 0 : inputs[i - 1].at;
+        const bool advanced_clock = time_mode == sim::TimeMode::Manual && previous_input_at <= at - kManualStep;
+        const sim::Time before = advanced_clock ? at - kManualStep : at;
+        steps.push_back({.before = {branch_, before}, .after = branch_, .input = i, .at = at});
         for (std::size_t j = i; j < i + size; ++j) {
             if (const auto* set = std::get_if<sim::SetTimeMode>(&inputs[j].input)) time_mode = set->time_mode;
         }
@@ -384,6 +405,10 @@ void Session::tick(double seconds, double speed) {
         step_->advance(seconds);
         now_ = step_->now();
         if (step_->is_over()) step_.reset();
+    } else if (seek_target_) {
+        continue_seek();
+    } else if (search_) {
+        continue_search();
     } else {
         advance_time(seconds, speed);
     }
@@ -392,18 +417,19 @@ void Session::tick(double seconds, double speed) {
 }
 
 void Session::advance_time(double seconds, double speed) {
-    if (seek_target_) return continue_seek();
-    if (search_) return continue_search();
     if (!playing_ || seconds * speed <= 0) return;
     const double elapsed = seconds * speed * static_cast<double>(sim::kSecond) + remainder_;
     const double whole_micros = std::floor(elapsed);
     remainder_ = elapsed - whole_micros;
     const auto step = static_cast<sim::Time>(std::min(whole_micros, static_cast<double>(sim::kLatest)));
-    const sim::Time stop = std::min(stop_ && *stop_ >= now_ ? *stop_ : sim::kLatest, playback_limit());
-    const sim::Time last = std::min(stop, pause_at_.value_or(sim::kLatest));
+    sim::Time last = std::min(playback_limit(), sim::kLatest); // playback pauses when it gets here
+    if (stop_ && *stop_ >= now_) last = std::min(last, *stop_);
+    if (pause_at_) last = std::min(last, *pause_at_);
     const sim::Time until = std::min(now_ + step, last);
     // If a frame cannot simulate all its events, simulated time passes more slowly.
-    const sim::Time before = std::exchange(now_, simulate_until(until) ? until : run_.known_until(branch_));
+    const sim::Time before = now_;
+    const bool reached = simulate_until(until);
+    now_ = reached ? until : run_.known_until(branch_);
     // A lesson decides itself where to stop.
     const bool is_violated = !stop_ && pause_at_violation(before);
     if (now_ != last && !is_violated) return;
@@ -415,7 +441,8 @@ void Session::advance_time(double seconds, double speed) {
 bool Session::pause_at_violation(sim::Time after) {
     std::string id;
     const auto consider = [&](sim::Time at, std::string_view property) {
-        if (at <= after || at > now_ || (at == now_ && !id.empty())) return;
+        if (at <= after || at > now_) return;
+        if (at == now_ && !id.empty()) return; // of simultaneous violations, the first is reported
         now_ = at;
         id = property;
     };
@@ -470,7 +497,7 @@ void Session::show(history::BranchTime position) {
     search_.reset();
     undo_.reset();
     playing_ = false;
-    run_.at(position);
+    run_.at(position); // simulates all the way now, where a seek could take several frames
     go_to(position.at);
     world_ = current_world();
 }
@@ -478,16 +505,16 @@ void Session::show(history::BranchTime position) {
 // Deleted branches are omitted and the others renumbered.
 file::Scenario Session::scenario() const {
     file::Scenario scenario{.name = name_, .config = run_.config(), .inputs = run_.branch(0).inputs, .until = end()};
-    std::vector<std::size_t> numbers(run_.branch_count(), 0);
+    std::vector<std::size_t> number_in_file(run_.branch_count(), 0);
     for (history::BranchId id = 1; id < run_.branch_count(); ++id) {
         const history::Run::Branch& branch = run_.branch(id);
         if (branch.deleted) continue;
         const auto parent_id = run_.forked_from(id);
-        const auto parent = parent_id ? std::optional(numbers[*parent_id]) : std::nullopt;
+        const auto parent = parent_id ? std::optional(number_in_file[*parent_id]) : std::nullopt;
         scenario.branches.push_back({branch.name, parent, branch.forked_at, branch.inputs});
-        numbers[id] = scenario.branches.size();
+        number_in_file[id] = scenario.branches.size();
     }
-    scenario.current_branch = numbers[branch_];
+    scenario.current_branch = number_in_file[branch_];
     scenario.bookmarks = bookmarks_;
     const history::History& known = history();
     const sim::InputSequence inputs = run_.inputs(branch_);

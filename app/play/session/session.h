@@ -169,6 +169,7 @@ class Session {
     Result handle(Redo);
 
     const sim::World& current_world() { return run_.at(position()); }
+    std::optional<std::size_t> record_inputs(const ApplyInputs& action);
     void advance_manual_clock();
     void switch_branch(history::BranchId branch);
     void show_after_undo(std::optional<history::BranchTime> target);
@@ -223,6 +224,8 @@ class Session {
     std::uint64_t version_ = 1;
     std::map<history::BranchId, sim::Time> last_time_on_;
     std::vector<sim::Bookmark> bookmarks_;
+
+    // The cache of ends_in_manual_mode().
     mutable std::pair<history::Identity, std::size_t> last_time_mode_source_; // a branch, and its number of inputs
     mutable sim::TimeMode last_time_mode_ = sim::TimeMode::Timed;
 };

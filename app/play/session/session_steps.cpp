@@ -52,13 +52,15 @@ struct LastOccurrence {
     std::optional<sim::Time> operator()(const MessageTo& message) const {
         const history::EventRange events = history.events(std::max<sim::Time>(0, now - kMessageHorizon), now - 1);
         for (auto event = events.end(); event != events.begin();) {
-            const history::Record& record = (*--event).record;
+            --event;
+            const history::Record& record = (*event).record;
             if (record.is(sim::MessageEvent::Kind::Delivered) && record.node == message.node) return record.at;
         }
         return std::nullopt;
     }
     std::optional<sim::Time> operator()(const RuleApplied& applied) const {
-        const sim::Time last = now == 0 ? -1 : history.rules_at(now - 1).use_of(applied.rule, applied.node).last();
+        if (now == 0) return std::nullopt;
+        const sim::Time last = history.rules_at(now - 1).use_of(applied.rule, applied.node).last();
         return last < 0 ? std::nullopt : std::optional(last);
     }
 };
@@ -66,9 +68,9 @@ struct LastOccurrence {
 } // namespace
 
 std::optional<Session::Progress> Session::progress() const {
-    if (seek_target_) return Progress{seek_start_, *seek_target_, now_, false};
+    if (seek_target_) return Progress{.from = seek_start_, .to = *seek_target_, .now = now_, .is_search = false};
     if (!search_) return std::nullopt;
-    return Progress{search_->from(), search_->latest(), search_->at(), true};
+    return Progress{.from = search_->from(), .to = search_->latest(), .now = search_->at(), .is_search = true};
 }
 
 void Session::step_to(sim::Time at) {
@@ -76,7 +78,7 @@ void Session::step_to(sim::Time at) {
     const render::Pause pause = pause_;
     go_to(at);
     if (!seek_target_ && now_ > from) {
-        pause_ = pause; // a step is not a jump
+        pause_ = pause; // go_to() has put the picture at rest, which is right only for a jump
         play_step_from(from);
     }
     world_ = current_world();
@@ -86,9 +88,10 @@ void Session::step_to(sim::Time at) {
 void Session::play_step_from(sim::Time from) {
     if (!plays_steps_) return;
     std::vector branches{branch_};
-    if (compared_branch_ && run_.has(*compared_branch_) && advance_other_branch(*compared_branch_) &&
-        run_.known_until(*compared_branch_) >= now_)
-        branches.push_back(*compared_branch_);
+    if (compared_branch_ && run_.has(*compared_branch_)) {
+        const bool is_done = advance_other_branch(*compared_branch_); // also true if the run is full
+        if (is_done && run_.known_until(*compared_branch_) >= now_) branches.push_back(*compared_branch_);
+    }
     StepPlayback step(run_, branches, {from, now_});
     if (step.is_over()) return;
     step_ = std::move(step);

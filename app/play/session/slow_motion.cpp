@@ -49,10 +49,11 @@ class IsNews {
 
     bool operator()(const raft::ClientRequest& request) const { return is_first_attempt(request.client); }
     bool operator()(const raft::ClientReply& reply) const {
-        const sim::Client* client = sim::find_client(world_, reply.client);
-        return reply.outcome == raft::Outcome::Done ? !client->recent.from_load : is_first_attempt(reply.client);
+        if (reply.outcome != raft::Outcome::Done) return is_first_attempt(reply.client);
+        return !sim::find_client(world_, reply.client)->recent.from_load;
     }
     bool operator()(const raft::AppendEntries& request) const {
+        // The reply will depose the sender.
         if (message_.term < receiver().current_term) return reply_can_arrive();
         if (deposes_receiver()) return true;
         const raft::Log& log = receiver().log;
@@ -62,8 +63,10 @@ class IsNews {
         if (!has_entry(request.prev_log_index, request.prev_log_term))
             return is_early_probe(message_.from, request.prev_log_index) && reply_can_arrive();
         const raft::EntryRange entries = request.entries.entries();
-        if (entries.size() == 0 || has_entry(request.prev_log_index + entries.size(), entries[entries.size() - 1].term))
-            return false;
+        if (entries.size() == 0) return false;
+        const bool has_all_entries =
+            has_entry(request.prev_log_index + entries.size(), entries[entries.size() - 1].term);
+        if (has_all_entries) return false;
         const bool overwrites =
             log.last_index() > request.prev_log_index && !has_entry(request.prev_log_index + 1, entries[0].term);
         return overwrites || !is_under_load();
@@ -95,20 +98,23 @@ class IsNews {
     bool is_under_load() const {
         return std::ranges::any_of(world_.clients, [](const sim::Client& client) { return client.load.is_active(); });
     }
+    // Returns whether the leader has only begun to search for the last entry that it shares with a follower.
     bool is_early_probe(raft::NodeId leader, raft::Index index) const {
         return index + kMaxSlowProbes > world_.servers[leader].node.log.last_index() && !is_under_load();
     }
-    // A client that finds no leader keeps trying. It begins with a request and perhaps one redirect.
+    // A client that finds no leader keeps trying, and only its first attempt is news.
     bool is_first_attempt(raft::ClientId id) const {
         const sim::Client* client = sim::find_client(world_, id);
-        return !client->recent.from_load && world_.now - client->since <= 3 * world_.config.timing.latency.max;
+        constexpr int kMessagesOfAttempt = 3; // the request, a redirect, and the request to the leader
+        const sim::Time attempt_duration = kMessagesOfAttempt * world_.config.timing.latency.max;
+        return !client->recent.from_load && world_.now - client->since <= attempt_duration;
     }
 
     const sim::World& world_;
     const raft::Message& message_;
 };
 
-bool has_just_lost_something(const sim::World& world, const sim::Server& server) {
+bool was_just_deposed_or_overwritten(const sim::World& world, const sim::Server& server) {
     const auto is_recent = [&](sim::Time at) { return at > server.up_since && world.now - at < kLingerTime; };
     const auto leads_its_term = [&](const sim::Server& other) {
         return other.node.role == raft::Role::Leader && other.node.current_term == server.node.current_term;
@@ -136,7 +142,7 @@ double slowed_speed(double speed, SlowMotion slow_motion, const sim::World& worl
     if (is_voting(world)) return std::min(speed, kVotingSpeed);
     if (slow_motion == SlowMotion::Elections || !sim::Capabilities(world).can_simulate()) return speed;
     for (const sim::Server& server : world.servers) {
-        if (has_just_lost_something(world, server)) return kLingerSpeed;
+        if (was_just_deposed_or_overwritten(world, server)) return kLingerSpeed;
     }
     for (const sim::InFlight* in_flight : world.network.in_flight()) {
         const raft::Message& message = in_flight->message;

@@ -16,10 +16,10 @@ constexpr double kFadeSeconds = 0.1;
 constexpr double kTimeLapseSeconds = 0.35;
 constexpr double kSecondsAfterTimeLapse = 0.75;
 
-// A message must take at least this many real seconds to travel its path, and a timeout ring to run down.
-constexpr double kRoutineSeconds = 4.0 / 60; // anything faster would seem to jump
-constexpr double kNewsSeconds = 0.45;
-constexpr double kElectionRingSeconds = 0.8;
+// The minimum real seconds for a message to travel its path, or for a ring to run down.
+constexpr double kRoutineSeconds = 4.0 / 60; // any message or heartbeat ring; in under four frames it would jump
+constexpr double kNewsSeconds = 0.45;        // a message whose arrival gets a row in the event list
+constexpr double kElectionRingSeconds = 0.8; // the ring of an election timeout
 
 // A step shows at most this many of its last events, and passes the earlier ones in the time-lapse. This bounds the
 // work of planning it.
@@ -36,8 +36,12 @@ struct Stretch {
     // real time. The stretch ends where that movement begins or ends, and slows down if it overlaps the movement.
     void make_visible(sim::Range during, double min_seconds) {
         if (during.max <= span.min) return;
-        span.max = std::min(span.max, during.min > span.min ? during.min : during.max);
-        if (during.min > span.min) return;
+        const bool begins_later = during.min > span.min;
+        if (begins_later) {
+            span.max = std::min(span.max, during.min);
+            return;
+        }
+        span.max = std::min(span.max, during.max);
         seconds_per_tick = std::max(seconds_per_tick, min_seconds / static_cast<double>(during.max - during.min));
     }
 };
@@ -51,14 +55,14 @@ bool has_highlight_at(const history::History& history, sim::Time at) {
 void make_world_visible(Stretch& stretch, const sim::World& world, const history::History& history,
                         sim::Time step_end) {
     for (const sim::InFlight* message : world.network.in_flight()) {
-        if (message->due == sim::kNever) {
+        if (message->due == sim::kNever) { // in manual mode, a message only leaves its sender, and then waits
             stretch.make_visible({message->sent, message->sent + render::kDepartureTime}, kNewsSeconds / 2);
             continue;
         }
         const bool is_news = !message->lost && message->due <= step_end && has_highlight_at(history, message->due);
         const sim::Progress progress = sim::progress_at(*message, world.now);
-        stretch.make_visible({message->due - progress.elapsed - progress.remaining, message->due},
-                             is_news ? kNewsSeconds : kRoutineSeconds);
+        const sim::Time flight_time = progress.elapsed + progress.remaining;
+        stretch.make_visible({message->due - flight_time, message->due}, is_news ? kNewsSeconds : kRoutineSeconds);
     }
     if (!sim::Capabilities(world).knows_timing()) return;
     const sim::Timing& timing = world.config.timing;
@@ -84,7 +88,8 @@ std::vector<Stretch> stretches_of(const history::Run& run, std::span<const histo
             const sim::InputSequence inputs = run.inputs(branches[i]);
             cursors[i].play(inputs, now);
             const sim::World& world = cursors[i].world();
-            stretch.span.max = std::min(stretch.span.max, std::max(now + 1, cursors[i].next_time(inputs)));
+            const sim::Time next_event = std::max(now + 1, cursors[i].next_time(inputs));
+            stretch.span.max = std::min(stretch.span.max, next_event);
             make_world_visible(stretch, world, run.history(branches[i]), span.max);
             for (const render::Approach& approach : approaches_of(inputs, world))
                 stretch.make_visible(approach.during, kNewsSeconds);
@@ -155,11 +160,13 @@ StepPlayback::StepPlayback(const history::Run& run, std::span<const history::Bra
         keyframes_.push_back({keyframes_.back().seconds + seconds, at, opacity});
     };
     if (start > span.min) {
+        // The time-lapse: fade out, pass the skipped time, and fade in again.
         add_keyframe(kFadeSeconds, span.min, 0);
         add_keyframe(kTimeLapseSeconds, start, 0);
         add_keyframe(kFadeSeconds / 2, start, 0); // so that no frame shows both the time-lapse and what follows
         add_keyframe(kFadeSeconds, start, 1);
     }
+    // A very short step is slowed down to take kMinStepSeconds.
     const double seconds = seconds_of(stretches);
     const double scale = seconds > 0 ? std::max(1.0, kMinStepSeconds / seconds) : 1;
     for (const Stretch& stretch : stretches)

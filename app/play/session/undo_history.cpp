@@ -39,6 +39,7 @@ std::optional<history::BranchTime> UndoHistory::go_to(history::Run& run, std::si
     const std::size_t before = std::exchange(done_, steps);
     const Step& nearest = steps_[std::min(steps, before)];
     const bool one_step = steps + 1 == before || steps == before + 1;
+    // Undoing or redoing the deletion of another branch leaves the user where they are.
     if (one_step && !nearest.deleted.empty() && !nearest.changes_branch()) return std::nullopt;
 
     if (temporary_branch_) run.drop_newest(*temporary_branch_);
@@ -49,10 +50,13 @@ std::optional<history::BranchTime> UndoHistory::go_to(history::Run& run, std::si
     } else if (!steps_[steps].extends_branch()) {
         current = steps_[steps].before.branch;
     } else {
+        // A branch cannot lose inputs, so a temporary one is shown, which ends before the undone action.
         current = run.fork_before(steps_[steps].after, steps_[steps].input);
         temporary_branch_ = current;
     }
-    return history::BranchTime{current, steps < before ? steps_[steps].before.at : steps_[steps - 1].at};
+    const bool is_undo = steps < before;
+    const sim::Time at = is_undo ? steps_[steps].before.at : steps_[steps - 1].at;
+    return history::BranchTime{current, at};
 }
 
 } // namespace app

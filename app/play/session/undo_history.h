@@ -53,6 +53,7 @@ class UndoHistory {
     }
 
   private:
+    // Undoes or redoes steps until this many are in effect.
     std::optional<history::BranchTime> go_to(history::Run& run, std::size_t steps);
 
     std::vector<Step> steps_;
