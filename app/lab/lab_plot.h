@@ -22,7 +22,7 @@ struct TrialId {
 };
 
 struct PlotRequest {
-    // The curve of the first result stands out, and its trials are the dots. There must be one.
+    // The curve of the first result stands out, and its trials are the dots. The list must not be empty.
     std::vector<const LabResult*> results;
     // Results that differ only in this setting form one curve. Without it, each is drawn as a distribution.
     std::optional<lab::Setting> sweep = {};

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/play/text/unusual_settings_text.h"
+#include "raft/core/join.h"
 #include "raft/file/text/numbers.h"
 
 namespace app {
@@ -10,7 +11,7 @@ namespace {
 
 using lab::Setting;
 
-// The dialog for a new cluster has names for these.
+// These settings have the same names as in the dialog for a new cluster.
 constexpr std::array<std::pair<Setting, std::string_view>, 11> kSetupKeys{{
     {Setting::Preset, "setup.like"},
     {Setting::Nodes, "setup.nodes"},
@@ -25,17 +26,42 @@ constexpr std::array<std::pair<Setting, std::string_view>, 11> kSetupKeys{{
     {Setting::BackUp, "setup.back_up"},
 }};
 
+// Formats a number that is given in thousandths, as every lab::Amount is: 1500 becomes "1.5".
+std::string thousandths_text(std::int64_t thousandths) {
+    return file::write_milliseconds(thousandths);
+}
+
+lab::Amount round_to_three_digits(lab::Amount amount) {
+    lab::Amount step = 1;
+    while (amount / step >= 1000)
+        step *= 10;
+    return (amount + step / 2) / step * step;
+}
+
+// "150–300 ms", or "2 s".
+std::string time_setting_text(lab::Value value) {
+    const bool has_whole_milliseconds = value.min % sim::kMillisecond == 0 && value.max % sim::kMillisecond == 0;
+    const bool in_seconds = value.min >= sim::kSecond && has_whole_milliseconds;
+    const auto number = [&](sim::Time time) { return thousandths_text(in_seconds ? time / sim::kMillisecond : time); };
+    const std::string unit = in_seconds ? " s" : " ms";
+    if (value.min == value.max) return number(value.max) + unit;
+    return number(value.min) + "–" + number(value.max) + unit;
+}
+
+// Formats a confidence interval: "140–146 ms", "990 ms–1.02 s".
 std::string interval_text(const lab::Estimate& estimate, lab::Unit unit) {
     std::string low = amount_text(estimate.low, unit);
     if (estimate.high == lab::kUnfinished) return "≥ " + low;
     std::string high = amount_text(estimate.high, unit);
     if (low == high) return high;
     const std::size_t space = low.find(' ');
-    if (space != std::string::npos && high.ends_with(low.substr(space))) low.resize(space);
+    const bool has_same_unit = space != std::string::npos && high.ends_with(low.substr(space));
+    if (has_same_unit) low.resize(space);
     return low + "–" + high;
 }
 
-// Returns an empty text if the sentence needs a statistic that the trials do not support.
+// Replaces the placeholders of statistics, such as {mean}, by their values. If the trials do not support one of them,
+// it becomes an ellipsis while they are running, and afterwards the result is an empty text.
 std::string with_statistics(std::string sentence, const lab::Summary& summary, lab::Unit unit, bool is_running) {
     for (const lab::StatisticInfo& statistic : lab::kStatistics) {
         const std::string placeholder = '{' + std::string(statistic.name) + '}';
@@ -51,15 +77,17 @@ std::string with_statistics(std::string sentence, const lab::Summary& summary, l
 } // namespace
 
 std::string amount_text(lab::Amount amount, lab::Unit unit) {
-    lab::Amount step = 1;
-    while (amount / step >= 1000)
-        step *= 10;
-    const lab::Amount rounded = (amount + step / 2) / step * step;
-    if (unit == lab::Unit::Count) return file::write_milliseconds(amount % lab::kOne == 0 ? amount : rounded);
-    if (unit != lab::Unit::Milliseconds)
-        return file::write_milliseconds(rounded == lab::kHundredPercent ? amount : rounded) + " %";
-    return rounded < sim::kSecond ? file::write_milliseconds(rounded) + " ms"
-                                  : file::write_milliseconds(rounded / 1000) + " s";
+    const lab::Amount rounded = round_to_three_digits(amount);
+    if (unit == lab::Unit::Count) {
+        const bool is_whole_number = amount % lab::kOne == 0;
+        return thousandths_text(is_whole_number ? amount : rounded);
+    }
+    if (unit == lab::Unit::Milliseconds) {
+        if (rounded < sim::kSecond) return thousandths_text(rounded) + " ms";
+        return thousandths_text(rounded / sim::kMillisecond) + " s";
+    }
+    const bool would_read_as_all = rounded == lab::kHundredPercent;
+    return thousandths_text(would_read_as_all ? amount : rounded) + " %";
 }
 
 std::string count_text(std::uint64_t count) {
@@ -81,29 +109,23 @@ std::string setting_value_text(Setting setting, lab::Value value, const render::
     const std::string plain = lab::write_value(setting, value);
     if (setting == Setting::Preset && plain != "none") return std::string(catalog.get("setup.like_" + plain));
     if (info.has_names() || plain == info.name_of_zero) return std::string(catalog.get("lab.value." + plain));
-    if (!info.is_time()) return plain + (info.kind == lab::SettingInfo::Kind::Percent ? " %" : "");
-    const bool in_seconds =
-        value.min >= sim::kSecond && value.min % sim::kMillisecond == 0 && value.max % sim::kMillisecond == 0;
-    const auto number = [&](sim::Time time) { return file::write_milliseconds(in_seconds ? time / 1000 : time); };
-    return (value.min == value.max ? "" : number(value.min) + "–") + number(value.max) + (in_seconds ? " s" : " ms");
+    if (info.is_time()) return time_setting_text(value);
+    return info.kind == lab::SettingInfo::Kind::Percent ? plain + " %" : plain;
 }
 
 std::string settings_text(const lab::Settings& settings, std::span<const Setting> listed,
                           const render::Catalog& catalog) {
-    std::string text;
-    for (const Setting setting : listed) {
-        text += text.empty() ? "" : " · ";
-        text += catalog.fill("lab.pair", {{"name", setting_name(setting, catalog)},
-                                          {"value", setting_value_text(setting, settings.get(setting), catalog)}});
-    }
-    return text;
+    return raft::join(listed, " · ", [&](Setting setting) {
+        return catalog.fill("lab.pair", {{"name", setting_name(setting, catalog)},
+                                         {"value", setting_value_text(setting, settings.get(setting), catalog)}});
+    });
 }
 
 std::string statistic_name(lab::Statistic statistic, const render::Catalog& catalog) {
     if (statistic == lab::Statistic::Mean) return std::string(catalog.get("lab.mean"));
     if (statistic == lab::Statistic::P50) return std::string(catalog.get("lab.median"));
-    return catalog.fill("lab.percentile",
-                        {{"percent", file::write_milliseconds(lab::Amount{100} * lab::info(statistic).per_mille)}});
+    const lab::Amount percent = lab::kOne * lab::info(statistic).per_mille / 10;
+    return catalog.fill("lab.percentile", {{"percent", thousandths_text(percent)}});
 }
 
 std::string formula_name(lab::Formula formula, const render::Catalog& catalog) {
@@ -134,14 +156,14 @@ std::string result_sentence(const lab::Experiment& experiment, const lab::Summar
 std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const render::Catalog& catalog) {
     std::string text = catalog.fill(
         "lab.counts", {{"trials", count_text(summary.sorted().size())}, {"count", count_text(summary.unfinished())}});
-    std::string intervals;
+    std::vector<std::string> intervals;
     for (const lab::Statistic statistic : {lab::Statistic::P50, lab::Statistic::P99, lab::Statistic::Mean}) {
         const auto estimate = summary.estimate(statistic);
         if (!estimate || (unit == lab::Unit::Percent && statistic != lab::Statistic::Mean)) continue;
-        intervals += (intervals.empty() ? "" : " · ") + statistic_name(statistic, catalog) + ' ' +
-                     interval_text(*estimate, unit);
+        intervals.push_back(statistic_name(statistic, catalog) + ' ' + interval_text(*estimate, unit));
     }
-    if (!intervals.empty()) append_sentence(text, catalog.fill("lab.confidence", {{"intervals", intervals}}), catalog);
+    if (!intervals.empty())
+        append_sentence(text, catalog.fill("lab.confidence", {{"intervals", raft::join(intervals, " · ")}}), catalog);
     return text;
 }
 
@@ -159,6 +181,7 @@ std::string unstable_timing_text(const lab::Settings& settings, const render::Ca
     sim::Config config;
     settings.apply_to(config);
     const std::vector<sim::TimingWarning> warnings = sim::timing_warnings(config.timing, config.options.nodes);
+    // The kinds of warnings are ordered, beginning with the most serious.
     const bool is_unstable = !warnings.empty() && warnings.front().kind <= sim::TimingWarningKind::HeartbeatsLate;
     return is_unstable ? timing_warning_text(warnings.front(), catalog) : "";
 }

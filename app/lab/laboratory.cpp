@@ -8,13 +8,15 @@ namespace {
 
 constexpr std::uint64_t kEventsPerSlice = 1000;
 
-// It leaves out the inputs that prepare the measurement, and shows only the first few timeouts of an unfinished trial.
+// Returns the part of a trial that its preview shows. That part leaves out the inputs that prepare the measurement, and
+// covers only the first few election timeouts of an unfinished trial.
 sim::Range preview_range(const lab::Recording& recording) {
     constexpr int kTimeouts = 8;
+    constexpr sim::Time kMinMargin = sim::kMillisecond / 10;
     auto [from, to] = recording.highlight;
     if (recording.outcome.value == lab::kUnfinished)
         to = std::min(to, from + kTimeouts * recording.scenario.config.timing.election.max);
-    const sim::Time margin = std::max<sim::Time>((to - from) / 10, 100);
+    const sim::Time margin = std::max((to - from) / 10, kMinMargin);
     sim::Time start = std::max<sim::Time>(0, from - margin);
     for (const sim::TimedInput& input : recording.scenario.inputs) {
         if (input.at < recording.measurement.min) start = std::max(start, input.at + 1);
@@ -28,6 +30,7 @@ Laboratory::Laboratory(lab::Experiment experiment) : experiment_(std::move(exper
     show(first_view(experiment_));
 }
 
+// Returns the settings of every result in the plot, without duplicates, beginning with those of the view.
 std::vector<lab::Settings> Laboratory::needed_settings() const {
     std::vector<lab::Settings> curves = view_.kept;
     curves.insert(curves.begin(), view_.settings);
@@ -52,9 +55,17 @@ void Laboratory::show(LabView view) {
         preview_.reset();
     }
     view_ = std::move(view);
-    if (!view_.sweep && experiment_.unit == lab::Unit::YesOrNo)
-        view_.sweep = experiment_.sliders.front(); // it has no distribution to draw
+    // An experiment that measures yes or no has no distribution to draw, so it always shows a sweep.
+    if (!view_.sweep && experiment_.unit == lab::Unit::YesOrNo) view_.sweep = experiment_.sliders.front();
     ++version_;
+    update_jobs();
+    drop_surplus_trials();
+    summarize();
+}
+
+// Makes one job for each of the needed settings, and reuses existing jobs. If the view's own settings cannot be played,
+// it sets the refusal and leaves no jobs.
+void Laboratory::update_jobs() {
     refusal_.reset();
     std::vector<std::unique_ptr<Job>> earlier = std::exchange(jobs_, {});
     for (const lab::Settings& settings : needed_settings()) {
@@ -67,18 +78,22 @@ void Laboratory::show(LabView view) {
         // A sweep leaves out the values that the other settings do not allow.
         auto plan = lab::make_plan(experiment_, settings);
         if (auto* valid = std::get_if<lab::Plan>(&plan)) {
-            jobs_.push_back(std::make_unique<Job>(Job{std::move(*valid), {{settings}, experiment_.unit}}));
+            LabResult empty_result(lab::Sample{settings}, experiment_.unit);
+            jobs_.push_back(std::make_unique<Job>(Job{.plan = std::move(*valid), .result = std::move(empty_result)}));
         } else if (jobs_.empty()) {
             refusal_ = std::get<lab::Refusal>(plan);
             return;
         }
     }
+}
+
+// A reused job may have played more trials than the view now asks for.
+void Laboratory::drop_surplus_trials() {
     for (const auto& job : jobs_) {
         if (job->played() <= view_.trials) continue;
         job->result.sample.outcomes.resize(view_.trials);
         job->trial.reset();
     }
-    summarize();
 }
 
 // The jobs take turns in doubling their trials, so that the whole plot appears at once and then sharpens.
@@ -96,12 +111,14 @@ void Laboratory::work(const std::function<bool()>& has_time) {
         continue_preview();
     for (Job* job = next_job(); job != nullptr && has_time(); job = next_job()) {
         if (!job->trial) job->trial.emplace(job->plan, job->played() + 1);
-        if (!job->trial->play(kEventsPerSlice)) continue;
+        const bool has_ended = job->trial->play(kEventsPerSlice);
+        if (!has_ended) continue;
         job->result.sample.outcomes.push_back(job->trial->outcome());
         job->trial.reset();
     }
     summarize();
-    // These suffice for a short trial, whose preview then follows a slider without flickering.
+    // The preview gets a few slices even if the time is up. They suffice for a short trial, whose preview then follows
+    // a slider without flickering.
     constexpr int kExtraSlices = 6;
     for (int i = 0; i < kExtraSlices && lacks_preview(); ++i)
         continue_preview();
@@ -146,13 +163,13 @@ bool Laboratory::lacks_preview() const {
 
 void Laboratory::continue_preview() {
     if (next_preview_) {
-        if (next_preview_->run.play_towards({0, next_preview_->range.max}, kEventsPerSlice) ||
-            next_preview_->run.full())
-            preview_ = std::move(next_preview_);
+        const bool has_reached_end = next_preview_->run.play_towards({0, next_preview_->range.max}, kEventsPerSlice);
+        if (has_reached_end || next_preview_->run.full()) preview_ = std::move(next_preview_);
         return;
     }
     if (!recorder_) recorder_.emplace(jobs_.front()->plan, *selected_trial(), true);
-    if (!recorder_->play(kEventsPerSlice)) return;
+    const bool is_recorded = recorder_->play(kEventsPerSlice);
+    if (!is_recorded) return;
     const lab::Recording recording = recorder_->recording();
     recorder_.reset();
     next_preview_ = std::make_unique<TrialPreview>(TrialPreview{

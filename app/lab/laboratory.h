@@ -14,7 +14,7 @@ namespace app {
 // The selected trial, played again with its history.
 struct TrialPreview {
     lab::Recording recording;
-    sim::Range range; // that is worth showing
+    sim::Range range; // the part of the trial that is worth showing
     history::Run run;
 };
 
@@ -24,7 +24,7 @@ class Laboratory {
 
     const lab::Experiment& experiment() const { return experiment_; }
     const LabView& view() const { return view_; }
-    // Trials that the new view also needs are kept.
+    // Switches to another view. Trials that the new view also needs are kept.
     void show(LabView view);
 
     // Plays slices of well under a millisecond while `has_time` returns true.
@@ -38,12 +38,13 @@ class Laboratory {
     const LabResult& result() const { return jobs_.front()->result; }
     // The share of all trials that has been played, from 0 to 1.
     double progress() const;
-    // It is valid until the next call of show().
+    // The request points to the results, so it is valid only until the next call of show().
     PlotRequest plot_request() const;
     // Returns nullptr until one is ready. While trials are running, it may be that of an earlier extreme trial.
     const TrialPreview* preview() const { return preview_.get(); }
 
   private:
+    // The trials for one combination of settings.
     struct Job {
         lab::Plan plan;
         LabResult result;
@@ -53,6 +54,8 @@ class Laboratory {
     };
 
     std::vector<lab::Settings> needed_settings() const;
+    void update_jobs();
+    void drop_surplus_trials();
     Job* next_job() const;
     std::optional<lab::TrialNumber> selected_trial() const;
     bool lacks_preview() const;
@@ -62,7 +65,7 @@ class Laboratory {
     lab::Experiment experiment_;
     LabView view_;
     std::optional<lab::Refusal> refusal_;
-    std::vector<std::unique_ptr<Job>> jobs_; // that of the view's settings is first
+    std::vector<std::unique_ptr<Job>> jobs_; // the first job has the view's own settings
     std::uint64_t version_ = 0;
 
     // A preview is first recorded, then played into its history, and then shown.

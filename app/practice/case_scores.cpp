@@ -27,12 +27,17 @@ KindScore score_of(const CaseScores& scores, lesson::QuestionKind kind) {
 }
 
 void count_answer(CaseScores& scores, lesson::QuestionKind kind, std::string_view id, bool is_right) {
+    const std::uint32_t question_number = score_of(scores, kind).asked + 1;
     CaseScore& score = scores[std::string(id)];
-    score = {score.asked + 1, score.right + (is_right ? 1 : 0), score_of(scores, kind).asked + 1, !is_right};
+    ++score.asked;
+    if (is_right) ++score.right;
+    score.last_asked = question_number;
+    score.was_wrong = !is_right;
 }
 
 std::string_view next_case(const CaseScores& scores, lesson::QuestionKind kind) {
     const std::uint32_t asked = score_of(scores, kind).asked;
+    // Cases that are due for another try come first. Apart from that, the case that has waited longest does.
     return std::ranges::min(practice::cases_of(kind), {}, [&](std::string_view id) {
         const CaseScore score = score_of_case(scores, id);
         const bool is_due = score.was_wrong && score.last_asked < asked;

@@ -1,4 +1,5 @@
-// The score of random questions, and the case that comes next.
+// Keeps the score of random questions, and chooses the next one. Each kind of question has several cases, which are the
+// situations that it can ask about.
 #pragma once
 
 #include <cstdint>
@@ -12,8 +13,8 @@ namespace app {
 struct CaseScore {
     std::uint32_t asked = 0;
     std::uint32_t right = 0;
-    std::uint32_t last_asked = 0; // the number of that question among those of its kind, from 1
-    bool was_wrong = false;       // the last time
+    std::uint32_t last_asked = 0; // the number of its latest question among all of its kind; 0: never asked
+    bool was_wrong = false;       // the answer to that question was wrong
 };
 
 using CaseScores = std::map<std::string, CaseScore, std::less<>>; // by the id of the case

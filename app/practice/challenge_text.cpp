@@ -25,22 +25,17 @@ std::string message_text(const raft::Message& message, const Catalog& catalog) {
                                   {"last", to_string(last)},
                                   {"type", raft::kBodyNames[message.body.index()]}});
     };
-    return std::visit(raft::Overloaded{
-                          [&](const raft::RequestVoteReply& reply) {
-                              return fill(reply.vote_granted ? "move.vote" : "move.refusal");
-                          },
-                          [&](const raft::AppendEntries& request) {
-                              const raft::Index count = request.entries.size();
-                              if (count == 0) return fill("move.heartbeat");
-                              return fill(count == 1 ? "move.entry" : "move.entries", request.prev_log_index + 1,
-                                          request.prev_log_index + count, request.entries.entries()[0].term);
-                          },
-                          [&](const raft::AppendEntriesReply& reply) {
-                              return fill(reply.success ? "move.reply" : "move.rejection");
-                          },
-                          [&](const auto&) { return fill("move.message"); },
-                      },
-                      message.body);
+    if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body))
+        return fill(vote->vote_granted ? "move.vote" : "move.refusal");
+    if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body))
+        return fill(reply->success ? "move.reply" : "move.rejection");
+    if (const auto* request = std::get_if<raft::AppendEntries>(&message.body)) {
+        if (request->entries.empty()) return fill("move.heartbeat");
+        const raft::Index first = request->prev_log_index + 1;
+        const raft::Index last = request->prev_log_index + request->entries.size();
+        return fill(first == last ? "move.entry" : "move.entries", first, last, request->entries.entries()[0].term);
+    }
+    return fill("move.message");
 }
 
 // Messages in flight that would have the same text are numbered in the order in which they were sent.
@@ -68,7 +63,27 @@ std::string bold(const std::string& text) {
     return "**" + text + "**";
 }
 
-// Explains a move in which no node decides anything. Of a reboot, the crash matters only if it loses state.
+// Puts the other notable events of a step before and after the sentences about its event at the index `explained`.
+void add_other_events(MoveReason& reason, const history::History& history, const history::JudgedStep& step,
+                      std::size_t explained, const Catalog& catalog) {
+    const std::string space(catalog.get("safety.then"));
+    for (std::size_t i = 0; i < step.events.size(); ++i) {
+        if (i == explained || !is_worth_a_sentence(step.events[i].kind)) continue;
+        const auto [page, record] = history.event(step.first_event + i);
+        const std::string title = sentence_of(page, record, history.newest_world().node_count(), catalog).title;
+        const std::string sentence = catalog.fill("story.sentence", {{"what", title}});
+        if (i < explained) {
+            reason.what.insert(0, sentence + space);
+            reason.sentence.insert(0, sentence + space);
+        } else {
+            reason.what += space + sentence;
+            reason.sentence += space + sentence;
+        }
+    }
+}
+
+// Explains a move in which no node decides anything, by its last input. A reboot is a crash and a restart; if the crash
+// loses state, it is explained instead of the restart.
 MoveReason input_reason(const history::History& history, sim::Time at, const Catalog& catalog) {
     const sim::World& world = history.newest_world();
     MoveReason reason;
@@ -81,6 +96,7 @@ MoveReason input_reason(const history::History& history, sim::Time at, const Cat
         if (record.is_input<sim::Kill>() || record.is_input<sim::Restart>())
             reason.rule = catalog.get("story.persistent_state");
         if (record.is_input<sim::Kill>() && page.unsaved_state_of(record).any()) {
+            // A correct node loses state only if its disk is slow, and has then told nobody about that state.
             reason.is_flawed =
                 world.config.timing.disk == 0 || world.config.options.mistakes.has(raft::MistakeInfo::SendsBeforeWrite);
             break;
@@ -110,10 +126,12 @@ std::string move_text(const practice::PlayerMove& player_move, const practice::A
         return catalog.fill(added.empty() ? "move.remove" : "move.add",
                             {{"node", name}, {"server", raft::names_of(changed)}});
     }
+    if (move.kind == FireTimer && node.role == raft::Role::Leader)
+        return catalog.fill("move.heartbeats", {{"node", name}});
+    // The keys of all other moves are named after the first word of the move in a file.
     const std::string written = practice::write_move(player_move);
-    const bool sends_heartbeats = move.kind == FireTimer && node.role == raft::Role::Leader;
-    return catalog.fill("move." + (sends_heartbeats ? "heartbeats" : written.substr(0, written.find(' '))),
-                        {{"node", name}});
+    const std::string verb = written.substr(0, written.find(' '));
+    return catalog.fill("move." + verb, {{"node", name}});
 }
 
 std::string message_fields_text(const raft::Message& message, const Catalog& catalog) {
@@ -160,20 +178,13 @@ MoveReason move_reason(const history::History& history, sim::Time at, std::span<
         const history::RecordedEvent event = history.event(step.first_event + decision->position);
         const std::string what = sentence_of(event.page, event.record, world.node_count(), catalog).title;
         const std::optional<raft::Mistake> mistake = decision->event.mistakes.first();
-        MoveReason reason{catalog.fill("story.sentence", {{"what", what}}),
-                          decision_sentence(bold(what), *decision, event, world.node_count(), catalog),
-                          decision_rule(*decision, catalog), decision->broken_rule.has_value()};
+        MoveReason reason{.what = catalog.fill("story.sentence", {{"what", what}}),
+                          .sentence = decision_sentence(bold(what), *decision, event, world.node_count(), catalog),
+                          .rule = decision_rule(*decision, catalog),
+                          .is_flawed = decision->broken_rule.has_value()};
         if (mistake && !contradicts_judgement(*decision))
             reason.mistake = catalog.fill("practice.code_does", {{"does", card_of(*mistake, catalog).does}});
-        for (std::size_t i = 0; i < step.events.size(); ++i) {
-            const auto [page, record] = history.event(step.first_event + i);
-            if (i == decision->position || !is_worth_a_sentence(step.events[i].kind)) continue;
-            const std::string change = catalog.fill(
-                "story.sentence", {{"what", sentence_of(page, record, world.node_count(), catalog).title}});
-            const std::string space(catalog.get("safety.then"));
-            for (std::string* text : {&reason.what, &reason.sentence})
-                i < decision->position ? text->insert(0, change + space) : text->append(space + change);
-        }
+        add_other_events(reason, history, step, decision->position, catalog);
         return reason;
     }
     const bool is_delivery = std::ranges::any_of(history.events(at, at), [](const history::RecordedEvent& event) {
@@ -181,7 +192,7 @@ MoveReason move_reason(const history::History& history, sim::Time at, std::span<
     });
     if (steps.empty() || !is_delivery) return input_reason(history, at, catalog);
     const std::string text = catalog.fill("move.no_news", {{"node", render::node_name(steps.front().node)}});
-    return {text, text};
+    return {.what = text, .sentence = text};
 }
 
 std::string dead_end_text(const practice::DeadEnd& dead_end, const Catalog& catalog) {

@@ -21,10 +21,10 @@ std::string node_state_text(const sim::Server& server, const render::Catalog& ca
 
 struct MoveReason {
     std::string what;         // a sentence without the reason
-    std::string sentence;     // the same with the reason
+    std::string sentence;     // that sentence with the reason
     std::string rule = {};    // may be empty
     bool is_flawed = false;   // a missing rule or a mistake has acted
-    std::string mistake = {}; // what its code does, if the sentence does not show that
+    std::string mistake = {}; // what the mistaken code does, unless the sentence already shows that
 };
 
 // Explains the move at the time `at`. `steps` are the steps that nodes took because of that move.

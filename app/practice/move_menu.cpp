@@ -8,10 +8,15 @@ namespace {
 using practice::PlayerMove;
 using Kind = explore::Move::Kind;
 
-// The longer a move stays possible, the earlier it is listed: any node can crash, and the last member cannot leave.
-int rank_in_menu(const PlayerMove& local) {
-    if (local.move.kind == Kind::Crash || local.move.kind == Kind::Kill) return 0;
-    return local.move.kind == Kind::ChangeMembers && !local.move.members.contains(local.move.node) ? 2 : 1;
+// The order of a node's local moves. Those that stay possible longest come first, so that they keep their positions:
+// any node can crash, whereas the last member cannot leave.
+enum class MenuRank { Crash, Other, LeaveCluster };
+
+MenuRank rank_in_menu(const PlayerMove& local) {
+    const explore::Move& move = local.move;
+    if (move.kind == Kind::Crash || move.kind == Kind::Kill) return MenuRank::Crash;
+    if (move.kind == Kind::ChangeMembers && !move.members.contains(move.node)) return MenuRank::LeaveCluster;
+    return MenuRank::Other;
 }
 
 } // namespace
@@ -49,10 +54,13 @@ MoveMenu move_menu(const practice::Attempt& attempt, const MoveMenu& previous) {
             const raft::Message& message = attempt.message_of(move)->message;
             const raft::NodeId peer = message.from == owner ? message.to : message.from;
             const bool is_new = move.move.message >= previous.messages_sent;
-            if (is_new ? !is_reply(message.body) || !moves.exchanges[peer]
-                       : previous.nodes[owner].exchanges[peer] == move)
-                moves.exchanges[peer] = move;
-            moves.other_messages.push_back(move);
+            if (is_new) {
+                // A new request always takes the peer's slot, but a new reply only takes a free one.
+                if (!is_reply(message.body) || !moves.exchanges[peer]) moves.exchanges[peer] = move;
+            } else if (previous.nodes[owner].exchanges[peer] == move) {
+                moves.exchanges[peer] = move; // an older message keeps the slot that it had
+            }
+            moves.other_messages.push_back(move); // removed below if it ends up in a slot
         }
     }
     for (NodeMoves& moves : menu.nodes) {

@@ -11,18 +11,18 @@ namespace app {
 
 // A request and its reply both belong to the node that sent the request. Messages are listed by their deliveries.
 struct NodeMoves {
-    std::optional<practice::PlayerMove> timer; // or the restart of a stopped node
-    // By peer: the newest request, and then its reply.
+    std::optional<practice::PlayerMove> timer; // fires the node's timer, or restarts the node if it is stopped
+    // One slot for each peer. It holds the newest request to that peer, and later the reply to it.
     std::array<std::optional<practice::PlayerMove>, raft::kMaxNodes> exchanges;
-    std::vector<practice::PlayerMove> local_moves;
-    std::vector<practice::PlayerMove> other_messages; // the oldest first
+    std::vector<practice::PlayerMove> local_moves;    // the other moves that involve no message, such as a crash
+    std::vector<practice::PlayerMove> other_messages; // the messages without a slot, the oldest first
 
     std::size_t message_count() const;
 };
 
 struct MoveMenu {
     std::vector<NodeMoves> nodes;
-    std::uint32_t messages_sent = 0;
+    std::uint32_t messages_sent = 0; // so far in the attempt; the next menu recognizes new messages by it
 };
 
 // `previous` is the menu before the attempt's last move.

@@ -55,21 +55,31 @@ TermTable leader_table(const Quiz& quiz, const raft::Node& leader) {
     return table;
 }
 
+raft::Index last_index_before_term(const practice::Terms& terms, raft::Term term) {
+    return static_cast<raft::Index>(std::ranges::lower_bound(terms, term) - terms.begin());
+}
+
+// Highlights the entries that show why the logs cannot occur.
 void highlight_obstacle(TermTable& table, const practice::Obstacle& obstacle) {
     using enum practice::Obstacle::Kind;
-    const auto fork = static_cast<std::size_t>(
-        practice::common_prefix_length(table.rows[obstacle.node].terms, table.rows[obstacle.other].terms));
+    const raft::Index last_shared =
+        practice::common_prefix_length(table.rows[obstacle.node].terms, table.rows[obstacle.other].terms);
     for (TermTable::Row& row : table.rows) {
-        const bool is_named = row.node == obstacle.node || row.node == obstacle.other;
-        const auto count_before_term = [&] {
-            return static_cast<raft::Index>(std::ranges::lower_bound(row.terms, obstacle.term) - row.terms.begin());
-        };
-        if (obstacle.kind == TermsDecrease && is_named) row.highlighted = {obstacle.index - 1, obstacle.index};
-        if (obstacle.kind == LogMatching && is_named) row.highlighted = {fork + 1, obstacle.index};
-        if (obstacle.kind == TwoLeaders && is_named)
-            row.highlighted = {std::max<raft::Index>(fork, count_before_term()) + 1};
-        if (obstacle.kind == NoElection && (row.node == obstacle.node || obstacle.refusers.contains(row.node)))
-            row.highlighted = {count_before_term()};
+        if (obstacle.kind == NoElection) {
+            // The candidate and its voters would have compared these entries.
+            const bool is_involved = row.node == obstacle.node || obstacle.refusers.contains(row.node);
+            if (is_involved) row.highlighted = {last_index_before_term(row.terms, obstacle.term)};
+            continue;
+        }
+        if (row.node != obstacle.node && row.node != obstacle.other) continue;
+        if (obstacle.kind == TermsDecrease) {
+            row.highlighted = {obstacle.index - 1, obstacle.index};
+        } else if (obstacle.kind == LogMatching) {
+            row.highlighted = {last_shared + 1, obstacle.index};
+        } else if (obstacle.kind == TwoLeaders) {
+            // This is the first entry of the term that the two logs do not share.
+            row.highlighted = {std::max(last_shared, last_index_before_term(row.terms, obstacle.term)) + 1};
+        }
     }
 }
 
@@ -79,7 +89,8 @@ void highlight_reason(TermTable& table, const raft::Judgement& reason) {
         if (reason.rule == raft::Rule::VoteOnlyIfUpToDate) row.highlighted = {row.terms.size()};
         if (const auto index = value_of(reason, raft::Fact::PrevIndex)) row.highlighted = {*index};
         const auto entry = value_of(reason, raft::Fact::EntryIndex);
-        if (entry && (reason.held || reason.rule != raft::Rule::RemoveConflicts)) row.highlighted = {*entry};
+        const bool found_no_conflict = reason.rule == raft::Rule::RemoveConflicts && !reason.held;
+        if (entry && !found_no_conflict) row.highlighted = {*entry};
     }
 }
 
@@ -114,15 +125,16 @@ TermTable table_of(const Quiz& quiz) {
 
 TermTable answered_table_of(const Quiz& quiz) {
     using enum Quiz::Kind;
-    TermTable table =
-        quiz.is_about_reply() && !quiz.is_about_rejection() ? leader_table(quiz, quiz.after) : table_of(quiz);
+    const bool is_about_acknowledgment = quiz.is_about_reply() && !quiz.is_about_rejection();
+    TermTable table = is_about_acknowledgment ? leader_table(quiz, quiz.after) : table_of(quiz);
     if (quiz.possibility.obstacle) highlight_obstacle(table, *quiz.possibility.obstacle);
     if (quiz.kind == Electable || quiz.kind == Safe) add_voters(table, quiz.logs);
     if (quiz.kind == Safe) table.safe = practice::safe_entries(quiz.logs);
     if (quiz.kind == Repair) {
         const raft::Index kept =
             practice::common_prefix_length(quiz.logs[quiz.leader].terms, quiz.logs[quiz.follower].terms);
-        table.rows[quiz.leader].highlighted = table.rows[quiz.follower].highlighted = {kept};
+        table.rows[quiz.leader].highlighted = {kept};
+        table.rows[quiz.follower].highlighted = {kept};
     }
     if (quiz.is_about_message() && quiz.kind != Read) highlight_reason(table, quiz.reason);
     if (quiz.retry) table.rows.push_back(request_row(quiz.node.id, *quiz.retry));
@@ -134,7 +146,7 @@ TermTable answered_table_of(const Quiz& quiz) {
 std::string question_as_text(const practice::Quiz& quiz, const render::Catalog& catalog) {
     std::string text;
     for (const render::TermTable::Row& row : table_of(quiz).rows) {
-        // The facts describe the message.
+        // The row of the message is left out, because the facts below describe it.
         if (row.note_key != "quiz.row_message")
             text += raft::name_of(row.node) + (": " + practice::write_terms(row.terms)) + ". ";
     }

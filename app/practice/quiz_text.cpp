@@ -17,6 +17,7 @@ using practice::Quiz;
 using render::Catalog;
 using std::to_string;
 
+// Returns the two facts of a question about a reply: the state of the leader, and the reply that it gets.
 std::vector<std::string> leader_facts(const Quiz& quiz, const Catalog& catalog) {
     const raft::Node& node = quiz.node;
     const auto& reply = std::get<raft::AppendEntriesReply>(quiz.message.body);
@@ -35,10 +36,9 @@ std::vector<std::string> leader_facts(const Quiz& quiz, const Catalog& catalog) 
     std::string state = fill("quiz.leader_state", node.commit_index);
     std::string message = fill("quiz.acknowledgment", reply.match_index);
     if (quiz.kind == Quiz::Kind::Quorum) {
-        append_sentence(state,
-                        fill(node.configuration.is_joint() ? "quiz.joint_entry" : "quiz.change_entry",
-                             node.configuration_index, node.configuration.members, raft::initial_members(node.options)),
-                        catalog);
+        const std::string_view key = node.configuration.is_joint() ? "quiz.joint_entry" : "quiz.change_entry";
+        const raft::NodeSet old_members = raft::initial_members(node.options);
+        append_sentence(state, fill(key, node.configuration_index, node.configuration.members, old_members), catalog);
     }
     if (quiz.kind == Quiz::Kind::Read) {
         const raft::Round round = node.reads.waiting.front().round;
@@ -80,13 +80,14 @@ std::string step_outcome(const Quiz& quiz, const Catalog& catalog) {
 
 std::string step_reason(const Quiz& quiz, const Catalog& catalog) {
     std::string text;
-    // The reason speaks of the node's term after it has adopted that of the request.
-    if (!quiz.is_about_reply() && quiz.after.current_term > quiz.node.current_term &&
-        (value_of(quiz.reason, raft::Fact::CurrentTerm) || !quiz.decision.conditions.empty())) {
+    // If the reason mentions the node's term, the reader must first learn that the request has increased it.
+    const bool adopts_term = !quiz.is_about_reply() && quiz.after.current_term > quiz.node.current_term;
+    const bool mentions_term = value_of(quiz.reason, raft::Fact::CurrentTerm) || !quiz.decision.conditions.empty();
+    if (adopts_term && mentions_term) {
         text = catalog.fill("quiz.adopts",
                             {{"node", render::node_name(quiz.node.id)}, {"term", to_string(quiz.after.current_term)}});
     }
-    // The engine's rejections carry more than those of Figure 2, which the question shows.
+    // A retry has its own text, because the usual reason quotes fields that a rejection in Figure 2 does not have.
     const std::string why = quiz.retry
                                 ? std::string(catalog.get("quiz.backs_up"))
                                 : reason_text(quiz.decision, quiz.reason.counted, quiz.node.options.nodes, catalog);
@@ -108,35 +109,49 @@ std::string step_rule(const Quiz& quiz, const Catalog& catalog) {
                                       {"rule", std::string(catalog.get(rule_key(rule) + ".says"))}});
 }
 
-// Explains the first node about which `given` is wrong. If there is none, it takes the loser with the longest log,
-// which is the most tempting.
-std::string election_reason(const practice::Logs& logs, std::string_view given, const Catalog& catalog) {
-    const raft::NodeSet electable = practice::electable_nodes(logs);
-    std::optional<raft::NodeId> loser;
+// Returns the first node that the student's answer wrongly includes or omits.
+std::optional<raft::NodeId> first_misjudged_node(const practice::Logs& logs, raft::NodeSet electable,
+                                                 std::string_view given) {
+    if (given.empty()) return std::nullopt;
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
-        if (!given.empty() && (given.find(raft::name_of(node)) != std::string_view::npos) != electable.contains(node)) {
-            if (electable.contains(node)) {
-                return catalog.fill("exam.can_win",
-                                    {{"node", render::node_name(node)},
-                                     {"voters", listed_names(practice::voters_of(logs, node), catalog)}});
-            }
-            loser = node;
-            break;
-        }
-        if (!electable.contains(node) && (!loser || logs[node].terms.size() > logs[*loser].terms.size())) loser = node;
+        const bool is_named = given.find(raft::name_of(node)) != std::string_view::npos;
+        if (is_named != electable.contains(node)) return node;
     }
-    if (!loser) return std::string(catalog.get("exam.up_to_date"));
-    const raft::NodeSet refusers =
-        raft::NodeSet::first(static_cast<int>(logs.size())).without(practice::voters_of(logs, *loser));
-    return catalog.fill("quiz.cannot_win",
-                        {{"node", render::node_name(*loser)}, {"nodes", listed_names(refusers, catalog)}});
+    return std::nullopt;
 }
 
+std::optional<raft::NodeId> loser_with_longest_log(const practice::Logs& logs, raft::NodeSet electable) {
+    std::optional<raft::NodeId> loser;
+    for (raft::NodeId node = 0; node < logs.size(); ++node) {
+        if (electable.contains(node)) continue;
+        if (!loser || logs[node].terms.size() > logs[*loser].terms.size()) loser = node;
+    }
+    return loser;
+}
+
+// Explains the first node about which `given` is wrong. If there is none, it takes the loser with the longest log,
+// which is the most tempting wrong answer.
+std::string election_reason(const practice::Logs& logs, std::string_view given, const Catalog& catalog) {
+    const raft::NodeSet electable = practice::electable_nodes(logs);
+    std::optional<raft::NodeId> node = first_misjudged_node(logs, electable, given);
+    if (!node) node = loser_with_longest_log(logs, electable);
+    if (!node) return std::string(catalog.get("exam.up_to_date"));
+
+    const std::string name = render::node_name(*node);
+    const raft::NodeSet voters = practice::voters_of(logs, *node);
+    if (electable.contains(*node))
+        return catalog.fill("exam.can_win", {{"node", name}, {"voters", listed_names(voters, catalog)}});
+    const raft::NodeSet refusers = raft::NodeSet::first(static_cast<int>(logs.size())).without(voters);
+    return catalog.fill("quiz.cannot_win", {{"node", name}, {"nodes", listed_names(refusers, catalog)}});
+}
+
+// Names the node whose election would overwrite the first unsafe entry. If no single election does, it states the rule.
 std::string threat_reason(const Quiz& quiz, const Catalog& catalog) {
     const std::optional<practice::PlayedRun> loss = practice::run_of(quiz);
     if (!loss || loss->leaderships.size() > 1) return std::string(catalog.get("quiz.rule_safe"));
     const practice::Terms safe = practice::safe_entries(quiz.logs);
-    const raft::Term term = quiz.logs[*practice::holder_of_next_entry(quiz.logs, safe)].terms[safe.size()];
+    const raft::NodeId holder = *practice::holder_of_next_entry(quiz.logs, safe);
+    const raft::Term term = quiz.logs[holder].terms[safe.size()];
     return catalog.fill("quiz.threat", {{"node", render::node_name(loss->leaderships.front().leader)},
                                         {"index", to_string(safe.size() + 1)},
                                         {"term", to_string(term)}});
@@ -209,8 +224,8 @@ std::string choice_text(const Quiz& quiz, const std::string& choice, const Catal
 
 std::string_view quiz_legend(const Quiz& quiz, const Catalog& catalog) {
     if (!quiz.is_about_message()) return catalog.get("quiz.legend");
-    return catalog.get(quiz.is_about_reply() && !quiz.is_about_rejection() ? "quiz.legend_leader"
-                                                                           : "quiz.legend_message");
+    const bool is_about_acknowledgment = quiz.is_about_reply() && !quiz.is_about_rejection();
+    return catalog.get(is_about_acknowledgment ? "quiz.legend_leader" : "quiz.legend_message");
 }
 
 std::string quiz_reason(const Quiz& quiz, const Catalog& catalog, std::string_view given) {

@@ -14,13 +14,13 @@ std::vector<std::string> quiz_facts(const practice::Quiz& quiz, const render::Ca
 std::string quiz_question(const practice::Quiz& quiz, const render::Catalog& catalog);
 // How to read the question's table.
 std::string_view quiz_legend(const practice::Quiz& quiz, const render::Catalog& catalog);
-// `choice` is one of the quiz's, or an answer that joins several.
+// Returns the label of one of the quiz's choices, or of an answer that combines several, such as "AC".
 std::string choice_text(const practice::Quiz& quiz, const std::string& choice, const render::Catalog& catalog);
 
-// What decides the answer.
+// Explains why the correct answer is correct.
 // `given` is the student's answer, if there is one.
 std::string quiz_reason(const practice::Quiz& quiz, const render::Catalog& catalog, std::string_view given = {});
-// The rule behind that reason, or the full answer. It may be empty, and may run the engine.
+// Returns the rule behind quiz_reason(), or the full solution, or an empty text. It may run the engine.
 std::string quiz_details(const practice::Quiz& quiz, const render::Catalog& catalog);
 
 } // namespace app
