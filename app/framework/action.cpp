@@ -3,7 +3,7 @@
 namespace app {
 
 std::string text_of(const Notice& notice, const render::Catalog& catalog) {
-    std::string text(catalog.get(notice.key));
+    std::string text = render::pluralize(catalog.get(notice.key), render::plural_form_of(notice.values));
     for (const auto& [name, value] : notice.values) {
         const std::string placeholder = "{" + name + "}";
         if (const auto at = text.find(placeholder); at != std::string::npos)

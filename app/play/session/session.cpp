@@ -260,8 +260,7 @@ Session::Result Session::handle(const ApplyInputs& action) {
     }
     if (later_actions == 0) return {};
     // If nothing later was simulated yet, only scripted inputs are abandoned and the past does not change.
-    const std::string key = in_past ? "app.future_cut" : "app.plan_left";
-    return Notice{.key = later_actions == 1 ? key + "_one" : key,
+    return Notice{.key = in_past ? "app.future_cut" : "app.plan_left",
                   .values = {{"count", std::to_string(later_actions)}},
                   .offer = Notice::Offer::ReplacedBranch};
 }
@@ -343,8 +342,7 @@ Session::Result Session::handle(const DeleteBranch& action) {
         switch_branch(step.after);
         go_to(last_time_on(branch_));
     }
-    return Notice{.key = count == 1 ? "futures.deleted" : "futures.deleted_several",
-                  .values = {{"count", std::to_string(count)}}};
+    return Notice{.key = "futures.deleted", .values = {{"count", std::to_string(count)}}};
 }
 
 Session::Result Session::handle(Undo) {

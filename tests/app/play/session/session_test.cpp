@@ -100,7 +100,8 @@ TEST(Session, counts_dropped_inputs_by_group) {
     session.apply(app::GoTo{300 * kMs});
     const auto notice = session.apply(app::ApplyInputs{sim::Isolate{3}});
     ASSERT_TRUE(notice);
-    EXPECT_EQ(notice->key, "app.future_cut_one");
+    EXPECT_EQ(notice->key, "app.future_cut");
+    EXPECT_EQ(notice->values.front().second, "1");
     EXPECT_EQ(session.undo_history().dropped_actions(), 1U);
 }
 

@@ -56,8 +56,7 @@ void add_general_texts(Registry& registry) {
     registry.general_texts({"gesture.*", "timeline.and_more", "faults.why_*"});
     // About the program, its files and its view.
     registry.general_texts({"help.*", "error.*", "keys.*", "spoken.types*", "sought.select_first", "compared.act_there",
-                            "compared.on_its_way", "futures.deleted*", "futures.shown", "timeline.no_heartbeats",
-                            "timeline.only_of"});
+                            "compared.on_its_way", "futures.shown", "timeline.no_heartbeats", "timeline.only_of"});
     registry.general_texts({"app.changed_meanwhile", "app.copied*", "app.exported", "app.first_of", "app.keyboard",
                             "app.looks_ahead", "app.no_key_yet", "app.plays_differently", "app.run_is_full",
                             "app.saved", "app.way"});

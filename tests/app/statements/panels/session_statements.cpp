@@ -312,7 +312,6 @@ void add_comparison_predicates(Registry& registry) {
              }},
             {"app.future_cut app.plan_left",
              [](const Seen& s) { return s.number("count") == actions_after(s, s.place.from); }},
-            {"app.future_cut_one app.plan_left_one", [](const Seen& s) { return actions_after(s, s.place.from) == 1; }},
             {"futures.name futures.without", [](const Seen& s) { return s.says_time("time", s.place.from); }},
             {"futures.nothing_done", [](const Seen& s) { return s.says_time("time", s.place.from); }},
         });
@@ -380,8 +379,8 @@ void check_changed_past(Moment& moment) {
 const Registration kSessionStatements([](Registry& registry) {
     add_search_predicates(registry);
     add_comparison_predicates(registry);
-    registry.rare({"app.plan_left_one", "compared.committed_before", "compared.no_value", "compared.not_again",
-                   "compared.same_so_far"});
+    registry.rare_in_one_form({"app.plan_left"});
+    registry.rare({"compared.committed_before", "compared.no_value", "compared.not_again", "compared.same_so_far"});
     registry.source("searches", check_searches);
     registry.source("uses of rules", check_rule_uses);
     registry.source("comparison", check_comparison);
