@@ -66,7 +66,7 @@ if(SD_BUS_INCLUDE)
 endif()
 raftarium_tests(app picture_checks heap_size app_platform app_cli ${desktop_stand_in})
 add_dependencies(app_tests raftarium) # which one of them starts
-raftarium_tests(compatibility app_model)
+raftarium_tests(compatibility app_ui)
 
 add_custom_target(program_tests)
 add_dependencies(program_tests raftarium)

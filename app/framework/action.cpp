@@ -12,6 +12,10 @@ std::string text_of(const Notice& notice, const render::Catalog& catalog) {
     return text;
 }
 
+Notice error_notice(std::string_view key, std::string what) {
+    return {.is_error = true, .key = std::string(key), .values = {{"what", std::move(what)}}};
+}
+
 namespace {
 
 // Constructs the result in place, because moving or assigning a large variant is slow to compile.

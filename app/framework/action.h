@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -36,6 +37,7 @@
 
 namespace app {
 
+class Screen;
 enum class Command : std::uint8_t;
 
 // A message to the user, stored as a catalog key and its values so that it can be displayed in whichever language is
@@ -54,6 +56,8 @@ struct Notice {
 };
 
 std::string text_of(const Notice& notice, const render::Catalog& catalog);
+// `what` replaces {what} in the text of the key.
+Notice error_notice(std::string_view key, std::string what);
 
 struct MessageTo { // a message arrives at the node
     raft::NodeId node = 0;
@@ -406,14 +410,14 @@ using SettingsAction = std::variant<SwitchLanguage, SwitchTheme, TextLarger, Tex
 
 // --- File actions, handled by Program ---
 
-struct OpenScenario { // Opens any file, or adds it to the hand-ins that are being marked.
+struct OpenScenario { // Opens a file of any type.
     std::string path;
 };
-struct OpenLesson { // Opens a file, never for marking. A lesson resumes, or begins at the chapter.
+struct OpenLesson { // Opens a lesson or another item of the course. A lesson resumes, or begins at the chapter.
     std::string path;
     std::optional<std::size_t> chapter;
 };
-struct OpenDropped { // Opens the first of the dropped files.
+struct OpenDropped { // Opens the first of the files, unless a screen or a feature takes them all.
     std::vector<std::string> paths;
 };
 struct Save {}; // Saves to the run's own file, or asks for a name if it has none.
@@ -427,7 +431,13 @@ struct OfferTextFile { // Asks where to save this text.
 struct SaveTextFile { // Answers that question.
     std::string path;
 };
-struct OpenLink { // see files/share_link.h
+struct OpenLink { // see share_link.h
+    std::string text;
+};
+struct OpenPastedText { // Opens a text that is not a link.
+    std::string text;
+};
+struct ShareText { // Offers a link that carries this file. Requires WindowContext::can_share.
     std::string text;
 };
 struct ShareRun {};    // Copies a link to the current view.
@@ -454,6 +464,9 @@ struct PlayOn { // Opens a run that has been playing elsewhere, at the time `at`
     sim::Config config;
     std::vector<sim::TimedInput> inputs;
     sim::Time at = 0;
+};
+struct OpenPausedRun { // Opens a run that has no file.
+    file::Scenario scenario;
 };
 struct WatchRun { // Opens a run and plays this part of it, at a speed that suits its length.
     file::Scenario scenario;
@@ -491,12 +504,18 @@ using FileAction =
     std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun, PasteRun,
                  ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun, ContinueEarlierRun,
                  CreateCluster, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch, PlayOn, WatchRun,
-                 WatchLesson, OfferTextFile, SaveTextFile, ReadLesson>;
+                 WatchLesson, OfferTextFile, SaveTextFile, ReadLesson, OpenPastedText, ShareText, OpenPausedRun>;
 
 // --- Navigation between screens, handled by Program ---
 
 struct GoBack {};
-struct ShowPlace { // by its id in places()
+struct PushScreen { // Does nothing if that screen is already shown.
+    std::shared_ptr<Screen> screen;
+};
+struct ReplaceScreen { // Takes the place of the top screen, so Back does not return to that.
+    std::shared_ptr<Screen> screen;
+};
+struct ShowPlace { // by Place::id
     std::string id;
 };
 struct ShowTopic {
@@ -504,12 +523,20 @@ struct ShowTopic {
 };
 struct ShowRun {}; // Returns from a page to the run that was shown last.
 struct OpenNextItem {};
-struct OpenExam {};
 
-using NavigationAction = std::variant<GoBack, ShowPlace, ShowTopic, ShowRun, OpenNextItem, OpenExam>;
+using NavigationAction = std::variant<GoBack, PushScreen, ReplaceScreen, ShowPlace, ShowTopic, ShowRun, OpenNextItem>;
 
-// The base of actions that a screen defines and handles by itself. They need no entry in this file.
+// The base of actions that a screen or a feature defines and handles by itself. They need no entry in this file.
 struct ScreenAction {};
+
+// --- What the program tells the top screen ---
+
+struct ApplyLinkParameters : ScreenAction { // Follows the link that has opened the screen.
+    std::string parameters;                 // see ShareLink::screen_parameters
+};
+struct TextFileSaved : ScreenAction { // Follows an OfferTextFile if the user has saved its text.
+    std::string text;
+};
 
 // --- Actions handled by the window ---
 
@@ -526,18 +553,27 @@ struct CreateSituation {
     sim::Situation situation;
 };
 
+// A group is a variant of actions, or their base class.
+template <class T, class Group>
+inline constexpr bool kIsInGroup = std::is_base_of_v<Group, T>;
+template <class T, class... Members>
+inline constexpr bool kIsInGroup<T, std::variant<Members...>> = (std::is_same_v<T, Members> || ...);
+
+template <class T, class... Groups>
+inline constexpr bool kIsInAnyGroup = (kIsInGroup<T, Groups> || ...);
+
+template <class T>
+concept AnyAction =
+    kIsInAnyGroup<std::remove_cvref_t<T>, ScreenAction, SessionAction, ViewAction, LessonAction, SettingsAction,
+                  FileAction, PracticeAction, NavigationAction, WindowAction, CreateSituation>;
+
 // Holds any single action. The action is type-erased because copying a large variant is slow to compile; this way,
 // panels and tests can create actions without instantiating the group variants.
 class Action {
   public:
-    template <class T, class = std::enable_if_t<!std::is_same_v<std::remove_cvref_t<T>, Action>>>
+    template <class T, class = std::enable_if_t<AnyAction<T>>>
     Action(T&& action) // NOLINT(google-explicit-constructor): every action converts
-        : value_(std::forward<T>(action)) {
-        static_assert(
-            kIsInAny<std::remove_cvref_t<T>, ScreenAction, SessionAction, ViewAction, LessonAction, SettingsAction,
-                     FileAction, PracticeAction, NavigationAction, WindowAction, CreateSituation>,
-            "expected an action");
-    }
+        : value_(std::forward<T>(action)) {}
 
     // Returns a copy of the action if it belongs to `Group`, which is one of the variants above.
     template <class Group>
@@ -547,15 +583,12 @@ class Action {
     const T* get_if() const {
         return std::any_cast<T>(&value_);
     }
+    template <class T>
+    bool is() const {
+        return get_if<T>() != nullptr;
+    }
 
   private:
-    template <class T, class Group>
-    struct IsIn : std::is_base_of<Group, T> {};
-    template <class T, class... Ts>
-    struct IsIn<T, std::variant<Ts...>> : std::bool_constant<(std::is_same_v<T, Ts> || ...)> {};
-    template <class T, class... Groups>
-    static constexpr bool kIsInAny = (IsIn<T, Groups>::value || ...);
-
     std::any value_;
 };
 using Actions = std::vector<Action>;

@@ -1,20 +1,13 @@
 #include "app/framework/course.h"
 
 #include <algorithm>
-#include <deque>
 
-#include "app/lab/experiment_files.h"
-#include "app/play/files/open_document.h"
-#include "app/play/lesson/counterexample.h"
-#include "app/play/text/flaw_text.h"
-#include "app/practice/practice_text.h"
+#include "app/framework/feature.h"
+#include "raft/core/join.h"
 #include "raft/file/text/field.h"
-#include "render/thumbnail.h"
 
 namespace app {
 namespace {
-
-constexpr std::string_view kExamId = "practice";
 
 template <class Visitor>
 void for_each_object(const file::Field& list, const Visitor& visit) {
@@ -26,14 +19,21 @@ std::string picture_in(const file::Fields& fields) {
     return fields["picture"].present() ? fields["picture"].text("an item, such as \"scenario=story\"") : "";
 }
 
-std::vector<std::string> ideas_in(const file::Field& list) {
-    std::vector<std::string> ideas;
-    for (std::size_t i = 0; list.present() && i < list.list("a list of ideas").size(); ++i)
-        ideas.push_back(list.element(i).name("the id of an idea"));
-    return ideas;
+// Reads a list of names, which may be missing.
+std::vector<std::string> listed_names(const file::Field& list, std::string_view expected_list,
+                                      std::string_view expected_name) {
+    if (!list.present()) return {};
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < list.list(expected_list).size(); ++i)
+        names.push_back(list.element(i).name(expected_name));
+    return names;
 }
 
-CourseItem read_item(const file::Fields& fields) {
+std::vector<std::string> ideas_in(const file::Field& list) {
+    return listed_names(list, "a list of ideas", "the id of an idea");
+}
+
+CourseItem read_item(const file::Fields& fields, const std::set<std::string_view>& kinds) {
     constexpr int kMaxMinutes = 600;
     CourseItem item{.picture = picture_in(fields)};
     if (fields["minutes"].present()) item.minutes = static_cast<int>(fields["minutes"].integer(1, kMaxMinutes));
@@ -47,39 +47,14 @@ CourseItem read_item(const file::Fields& fields) {
             if (chapters[idea].present()) item.chapters[idea] = chapters[idea].name("the id of a chapter");
         }
     }
-    for (std::size_t kind = 0; kind < kItemKinds.size(); ++kind) {
-        if (!fields[kItemKinds[kind]].present()) continue;
-        fields.allow_only({kItemKinds[kind], "minutes", "picture", "core", "card", "teaches", "needs", "chapters"});
-        item.kind = static_cast<ItemKind>(kind);
-        item.id = fields[kItemKinds[kind]].text("an id");
+    for (const std::string_view kind : kinds) {
+        if (!fields[kind].present()) continue;
+        fields.allow_only({kind, "minutes", "picture", "core", "card", "teaches", "needs", "chapters"});
+        item.kind = kind;
+        item.id = fields[kind].text("an id");
     }
-    if (item.id.empty())
-        fields.as_field().reject("a key lesson, scenario, challenge, question, breaks, trace, lab or exam");
+    if (item.id.empty()) fields.as_field().reject("one of the keys " + raft::join(kinds, ", "));
     return item;
-}
-
-// Returns the most interesting of the moments at which a lesson's steps end, or of evenly spaced moments of a run.
-std::optional<sim::World> picture_moment(const OpenedFile& opened) {
-    std::optional<sim::World> best;
-    const auto consider = [&best](const sim::World& world) {
-        if (!best || render::thumbnail_interest(world) >= render::thumbnail_interest(*best)) best = world;
-    };
-    if (const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened)) {
-        std::deque<history::Run> runs;
-        std::ranges::transform(lesson->episodes, std::back_inserter(runs), &lesson::CompiledEpisode::run);
-        for (const lesson::CompiledStep& step : lesson->steps)
-            consider(runs[step.episode].at(step.end));
-    }
-    const auto* trace = std::get_if<EventFileRun>(&opened);
-    if (const auto* scenario = trace != nullptr ? &trace->scenario : std::get_if<file::Scenario>(&opened)) {
-        constexpr sim::Time kMoments = 60;
-        constexpr sim::Time kMaxLength = 10 * sim::kSecond; // playing more would delay a frame
-        const sim::Time end = scenario->until.value_or(scenario->inputs.empty() ? 0 : scenario->inputs.back().at);
-        history::Run run(scenario->config, scenario->inputs);
-        for (sim::Time i = 0; i <= kMoments; ++i)
-            consider(run.at(std::min(end, kMaxLength) * i / kMoments));
-    }
-    return best;
 }
 
 const CourseItem* successor_in(const std::vector<const CourseItem*>& items, const CourseItem* item) {
@@ -88,10 +63,6 @@ const CourseItem* successor_in(const std::vector<const CourseItem*>& items, cons
 }
 
 } // namespace
-
-std::string item_key(ItemKind kind, std::string_view id) {
-    return std::string(kItemKinds[static_cast<std::size_t>(kind)]).append("=").append(id);
-}
 
 std::vector<const CourseItem*> Topic::items() const {
     std::vector<const CourseItem*> all;
@@ -114,30 +85,46 @@ const Topic::Section* Topic::section_of(const CourseItem* item) const {
     return found == sections.end() ? nullptr : &*found;
 }
 
-Course::Course(std::filesystem::path assets, const Languages& languages, const LessonLibrary& lessons,
-               const ScenarioLibrary& scenarios, const Practice& practice)
-    : assets_(std::move(assets)), languages_(languages), lessons_(lessons), scenarios_(scenarios), practice_(practice) {
+void Course::load(const Workspace& workspace) {
+    workspace_ = &workspace;
+    for (const Feature& feature : workspace.features) {
+        for (const auto make_kind : feature.item_kinds) {
+            std::unique_ptr<ItemKind> kind = make_kind(workspace);
+            const std::string_view name = kind->name();
+            kinds_.emplace(name, std::move(kind));
+        }
+    }
     read_file();
-    add_derived_topics();
+    add_unlisted_items();
+    const auto is_scenario = [](const CourseItem& item) { return item.kind == kScenarioKind; };
+    topics_.push_back({.id = "scenarios", .place = "play", .sections = sections_by_topic(is_scenario)});
     add_core_path();
 }
 
 lesson::Texts Course::texts_of(const std::string& key) const {
-    return in_all_languages(languages_, [&](const render::Catalog& catalog) { return catalog.get(key); });
+    return in_all_languages(workspace_->languages, [&](const render::Catalog& catalog) { return catalog.get(key); });
 }
 
 void Course::read_file() {
-    const auto text = read_text_file((assets_ / "course.json").string());
+    const auto text = read_text_file((workspace_->assets / "course.json").string());
     const auto* json = std::get_if<std::string>(&text);
     const auto parsed = json != nullptr ? file::parse_json(*json) : std::get<file::Problem>(text);
     file::FirstProblem problem;
     const file::Fields root(file::Field(std::get_if<file::JsonValue>(&parsed), "", problem));
+
+    // The program may be built without the feature of an optional kind. Its items are then left out without an error.
+    const std::vector<std::string> optional_kinds =
+        listed_names(root["optional_kinds"], "a list of kinds", "the name of a kind");
+    std::set<std::string_view> allowed_kinds(optional_kinds.begin(), optional_kinds.end());
+    for (const auto& [name, kind] : kinds_)
+        allowed_kinds.insert(name);
+
     for_each_object(root["topics"], [&](const file::Fields& fields) {
         topics_.push_back({fields["id"].name("an id"), fields["place"].name("a place"), picture_in(fields)});
         for_each_object(fields["sections"], [&](const file::Fields& section_fields) {
             Topic::Section section{texts_of("section." + section_fields["id"].name("an id")), {}};
             for_each_object(section_fields["items"], [&](const file::Fields& item) {
-                if (const CourseItem* added = add_item(read_item(item))) section.items.push_back(added);
+                if (const CourseItem* added = add_item(read_item(item, allowed_kinds))) section.items.push_back(added);
             });
             if (!section.items.empty()) topics_.back().sections.push_back(std::move(section));
         });
@@ -147,62 +134,58 @@ void Course::read_file() {
 
 // Returns nullptr if the item does not exist. An item that is listed again stays as it was listed first.
 const CourseItem* Course::add_item(CourseItem item) {
-    using enum ItemKind;
-    if (item.kind == Lesson) item.path = lessons_.path_of(item.id);
-    if (item.kind == Scenario) item.path = (assets_ / "scenarios" / (item.id + ".json")).string();
-    if (item.kind == Experiment) item.path = experiment_path(assets_, item.id).string();
-    if (item.kind == Trace) item.path = (assets_ / "traces" / (item.id + ".jsonl")).string();
-    if (item.kind == Counterexample && explore::find_flaw(item.id))
-        item.path = counterexample_path(assets_, item.id).string();
-    std::error_code error;
-    const bool exists = std::filesystem::is_regular_file(item.path, error) || exercise(item) != nullptr ||
-                        (item.kind == Question && std::ranges::count(lesson::kQuestionKinds, item.id) > 0) ||
-                        (item.kind == Exam && item.id == kExamId);
-    return exists ? &items_.try_emplace(item.key(), item).first->second : nullptr;
+    const auto found = kinds_.find(item.kind);
+    if (found == kinds_.end()) return nullptr;
+    const ItemKind& kind = *found->second;
+    item.kind = kind.name(); // the caller's string may not last
+    item.path = kind.path_of(item.id).string();
+    if (!kind.exists(item)) return nullptr;
+    return &items_.try_emplace(item.key(), item).first->second;
 }
 
-void Course::add_derived_topics() {
+// Lessons and scenarios that the file does not list go into the topic "own". Other such items are in no topic, but
+// their links still open them.
+void Course::add_unlisted_items() {
     topics_.push_back({"own", "learn"});
-    std::vector<std::string> own = lessons_.names();
+    std::vector<std::string> own = workspace_->lessons.names();
     std::erase_if(own, [&](const std::string& name) {
-        return find(item_key(ItemKind::Lesson, name)) != nullptr || lessons_.find(name) == nullptr;
+        return find(item_key(kLessonKind, name)) != nullptr || workspace_->lessons.find(name) == nullptr;
     });
-    std::ranges::stable_sort(own, {}, [&](const std::string& name) { return lessons_.find(name)->order; });
+    std::ranges::stable_sort(own, {}, [&](const std::string& name) { return workspace_->lessons.find(name)->order; });
     for (const std::string& name : own)
         add_own_lesson(name);
-    for (const LibraryScenario& scenario : scenarios_.scenarios())
-        add_own(add_item({ItemKind::Scenario, scenario.id}), "");
-
-    Topic scenarios{"scenarios", "play"};
-    for (const Topic& listed : topics_) {
-        Topic::Section section{texts_of("topic." + listed.id), listed.items()};
-        std::erase_if(section.items,
-                      [&](auto* item) { return item->kind != ItemKind::Scenario || topic_of(item) != &listed; });
-        if (!section.items.empty()) scenarios.sections.push_back(std::move(section));
+    for (const auto& [name, kind] : kinds_) {
+        for (const std::string& id : kind->shipped_ids()) {
+            const CourseItem* item = add_item({name, id});
+            if (name == kScenarioKind) add_own(item, "");
+        }
     }
-    topics_.push_back(std::move(scenarios));
-    // A challenge that has a successor is in no topic, but its links still open it.
-    for (const practice::Exercise& task : practice_.shipped().exercises)
-        add_item({ItemKind::Challenge, task.id});
+}
+
+// Returns the wanted items, with a section for each topic. An item appears only under the first topic that lists it.
+std::vector<Topic::Section> Course::sections_by_topic(const std::function<bool(const CourseItem&)>& is_wanted) const {
+    std::vector<Topic::Section> sections;
+    for (const Topic& listed : topics_) {
+        Topic::Section section{texts_of("topic." + listed.id), {}};
+        for (const CourseItem* item : listed.items()) {
+            if (is_wanted(*item) && topic_of(item) == &listed) section.items.push_back(item);
+        }
+        if (!section.items.empty()) sections.push_back(std::move(section));
+    }
+    return sections;
 }
 
 void Course::add_core_path() {
-    // The link to the exam works even if the file does not list it.
-    add_item({ItemKind::Exam, std::string(kExamId)});
     Topic path{std::string(kCorePath), "learn"};
-    for (const Topic& listed : topics_) {
-        Topic::Section section{texts_of("topic." + listed.id), listed.items()};
-        std::erase_if(section.items,
-                      [&](auto* item) { return !item->is_core || item == exam() || topic_of(item) != &listed; });
-        if (!section.items.empty()) path.sections.push_back(std::move(section));
-    }
-    if (!path.sections.empty()) path.sections.push_back({texts_of("kind.exam"), {exam()}});
+    path.sections = sections_by_topic([&](const CourseItem& item) { return item.is_core && &item != exam(); });
+    if (!path.sections.empty() && exam() != nullptr) path.sections.push_back({texts_of("kind.exam"), {exam()}});
     topics_.push_back(std::move(path));
 }
 
 void Course::add_own_lesson(const std::string& name) {
-    const LibraryLesson* lesson = find(item_key(ItemKind::Lesson, name)) == nullptr ? lessons_.find(name) : nullptr;
-    if (lesson != nullptr) add_own(add_item({ItemKind::Lesson, name}), lesson->topic);
+    if (find(item_key(kLessonKind, name)) != nullptr) return;
+    const LibraryLesson* lesson = workspace_->lessons.find(name);
+    if (lesson != nullptr) add_own(add_item({kLessonKind, name}), lesson->topic);
 }
 
 // Appends an item that no topic has to "own", and to the topic that its file names.
@@ -238,7 +221,7 @@ const CourseItem* Course::item_at(const std::string& path) const {
 }
 
 const CourseItem* Course::exam() const {
-    return find(item_key(ItemKind::Exam, kExamId));
+    return find(item_key(kExamKind, kExamId));
 }
 
 const CourseItem* Course::lesson_about(std::string_view idea) const {
@@ -262,6 +245,7 @@ const CourseItem* Course::after(const CourseItem* item, const Topic* list) const
         return other != item && (other->is_core || !other->has_card || topic_of(other) != own);
     });
     if (const CourseItem* next = successor_in(deeper, item)) return next;
+    // At the end of its topic, the item leads to the first card of the next one.
     for (const Topic& later : std::span(own + 1, &core_path())) {
         const std::vector<const CourseItem*> cards = later.cards();
         if (later.is_subject() && !cards.empty() && topic_of(cards.front()) == &later) return cards.front();
@@ -270,7 +254,7 @@ const CourseItem* Course::after(const CourseItem* item, const Topic* list) const
 }
 
 const CourseItem* Course::position_on_path() const {
-    const LessonProgress& progress = lessons_.progress();
+    const LessonProgress& progress = workspace_->lessons.progress();
     std::vector<const CourseItem*> path = core_path().items();
     // The search begins at the item that was opened last or, after a detour, at the furthest one that was begun. The
     // exam does not count, because a student may look at it at any time.
@@ -278,7 +262,7 @@ const CourseItem* Course::position_on_path() const {
     for (auto stop = path.begin(); stop != path.end() && *stop != exam(); ++stop) {
         const CourseItem& item = **stop;
         const bool is_last_opened = item.key() == progress.last_item;
-        const bool is_begun = is_done(item) || (item.kind == ItemKind::Lesson && progress.find(item.id) != nullptr);
+        const bool is_begun = is_done(item) || (item.kind == kLessonKind && progress.find(item.id) != nullptr);
         if (is_last_opened || is_begun) start = stop;
         if (is_last_opened) break;
     }
@@ -289,82 +273,19 @@ const CourseItem* Course::position_on_path() const {
 }
 
 const CourseItem* Course::detour() const {
-    const CourseItem* item = find(lessons_.progress().last_item);
+    const CourseItem* item = find(workspace_->lessons.progress().last_item);
     while (item != nullptr && !item->is_core && is_done(*item))
         item = after(item);
     return item == nullptr || item->is_core || item == position_on_path() ? nullptr : item;
 }
 
-const practice::Exercise* Course::exercise(const CourseItem& item) const {
-    const std::vector<practice::Exercise>& all = practice_.shipped().exercises;
-    const auto found = std::ranges::find(all, item.id, &practice::Exercise::id);
-    return item.kind != ItemKind::Challenge || found == all.end() ? nullptr : &*found;
-}
-
-// If the file is broken, the result is empty; opening the item reports the problem.
-const lab::Experiment& Course::experiment(const CourseItem& item) const {
-    const auto [entry, is_new] = experiments_.try_emplace(&item);
-    if (!is_new) return entry->second;
-    auto loaded = load_experiment(item.path);
-    if (auto* read = std::get_if<lab::Experiment>(&loaded)) entry->second = std::move(*read);
-    return entry->second;
-}
-
-bool Course::is_done(const CourseItem& item) const {
-    if (item.kind == ItemKind::Challenge) return practice_.work_on(practice_.shipped()).finished.contains(item.id);
-    return item.kind == ItemKind::Lesson ? lessons_.is_finished(item.id)
-                                         : lessons_.progress().done_items.contains(item.key());
-}
-
-Rating Course::rating(const CourseItem& item) const {
-    return exercise(item) == nullptr ? Rating::None : practice_.work_on(practice_.shipped()).rating_of(*exercise(item));
-}
-
-std::string Course::title(const CourseItem& item, const Language& language) const {
-    const render::Catalog& catalog = language.catalog;
-    switch (item.kind) {
-        case ItemKind::Lesson:
-            return lessons_.find(item.id) == nullptr ? item.id
-                                                     : localized_text(lessons_.find(item.id)->title, language.code);
-        case ItemKind::Challenge: return exercise_title(*exercise(item), language.code, catalog);
-        case ItemKind::Question: return std::string(catalog.get("quiz.kind_" + item.id));
-        case ItemKind::Counterexample: return flaw_title(*explore::find_flaw(item.id), catalog);
-        case ItemKind::Trace: return std::string(catalog.get("trace." + item.id));
-        case ItemKind::Experiment:
-            return experiment(item).title.empty() ? item.id : localized_text(experiment(item).title, language.code);
-        case ItemKind::Exam: return std::string(catalog.get("practice_exam.title"));
-        case ItemKind::Scenario: break;
-    }
-    const auto scenario = std::ranges::find(scenarios_.scenarios(), item.id, &LibraryScenario::id);
-    return scenario_title(catalog, item.id, scenario == scenarios_.scenarios().end() ? item.id : scenario->name);
-}
-
-std::string Course::about(const CourseItem& item, const Language& language) const {
-    if (const LibraryLesson* lesson = item.kind == ItemKind::Lesson ? lessons_.find(item.id) : nullptr)
-        return localized_text(lesson->about, language.code);
-    if (item.kind == ItemKind::Challenge)
-        return lesson::strip_markup(localized_text(exercise(item)->text, language.code));
-    if (item.kind == ItemKind::Counterexample)
-        return lesson::strip_markup(card_text(*explore::find_flaw(item.id), language.catalog));
-    if (item.kind == ItemKind::Experiment)
-        return lesson::strip_markup(localized_text(experiment(item).about, language.code));
-    const std::string key = "scenario." + item.id + ".look";
-    return item.kind == ItemKind::Scenario && language.catalog.contains(key) ? std::string(language.catalog.get(key))
-                                                                             : "";
-}
-
 Action Course::action_to_open(const CourseItem& item, std::optional<std::size_t> chapter) const {
-    if (item.kind == ItemKind::Challenge)
-        return OpenTask{static_cast<std::size_t>(exercise(item) - practice_.shipped().exercises.data())};
-    if (item.kind == ItemKind::Exam) return OpenExam{};
-    if (item.kind != ItemKind::Question) return OpenLesson{item.path, chapter};
-    const auto index = std::ranges::find(lesson::kQuestionKinds, item.id) - lesson::kQuestionKinds.begin();
-    return OpenRandomQuestion{static_cast<lesson::QuestionKind>(index)};
+    return kind_of(item).action_to_open(item, chapter);
 }
 
 Action Course::action_to_review(const CourseItem& lesson, std::string_view idea) const {
     const auto id = lesson.chapters.find(idea);
-    const LibraryLesson* summary = id == lesson.chapters.end() ? nullptr : lessons_.find(lesson.id);
+    const LibraryLesson* summary = id == lesson.chapters.end() ? nullptr : workspace_->lessons.find(lesson.id);
     for (std::size_t chapter = 0; summary != nullptr && chapter < summary->chapters.size(); ++chapter) {
         if (summary->chapters[chapter].id == id->second) return action_to_open(lesson, chapter);
     }
@@ -381,11 +302,7 @@ const sim::World* Course::picture(std::string_view key) const {
 
 void Course::prepare_picture() {
     const CourseItem* item = std::exchange(missing_picture_, nullptr);
-    if (item == nullptr) return;
-    const practice::Exercise* task = exercise(*item);
-    pictures_[item] =
-        picture_moment(task == nullptr ? open_file(item->path)
-                                       : file::Scenario{.config = task->setup.config, .inputs = task->setup.inputs});
+    if (item != nullptr) pictures_[item] = kind_of(*item).picture(*item);
 }
 
 } // namespace app

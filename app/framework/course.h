@@ -3,39 +3,9 @@
 
 #include <map>
 
-#include "app/framework/action.h"
-#include "app/framework/lesson_library.h"
-#include "app/play/files/scenario_library.h"
-#include "app/practice/practice.h"
-#include "raft/lab/experiment.h"
+#include "app/framework/course_item.h"
 
 namespace app {
-
-enum class ItemKind : std::uint8_t { Lesson, Scenario, Challenge, Question, Counterexample, Trace, Experiment, Exam };
-// In the order of ItemKind. The course file, links, the progress file and catalog keys ("kind.NAME") use these names.
-inline constexpr std::array<std::string_view, 8> kItemKinds{"lesson", "scenario", "challenge", "question",
-                                                            "breaks", "trace",    "lab",       "exam"};
-
-// Returns a key such as "lesson=walkthrough", which is also the link to a shipped item.
-std::string item_key(ItemKind kind, std::string_view id);
-
-struct CourseItem {
-    ItemKind kind{};
-    std::string id;      // the path for a lesson from outside the assets
-    std::string path;    // empty for challenges, questions and the exam
-    int minutes = 0;     // an estimate; 0: unknown
-    std::string picture; // the key of an item whose picture it borrows; may be empty
-
-    bool is_core = false; // it is on the core path
-    bool has_card = true; // on the page of its topic; otherwise only menus and links lead to it
-    // The ids of ideas. The course's order must teach each idea before an item needs it.
-    std::vector<std::string> teaches = {};
-    std::vector<std::string> needs = {};
-    // Maps an idea to the id of the chapter that teaches it, unless that is the lesson's first one.
-    std::map<std::string, std::string, std::less<>> chapters = {};
-
-    std::string key() const { return item_key(kind, id); }
-};
 
 // The id of the list of all core items.
 inline constexpr std::string_view kCorePath = "core";
@@ -61,21 +31,21 @@ struct Topic {
 
 class Course {
   public:
-    // The arguments must outlive the course. Items whose files are missing are left out.
-    Course(std::filesystem::path assets, const Languages& languages, const LessonLibrary& lessons,
-           const ScenarioLibrary& scenarios, const Practice& practice);
+    Course() = default;
     Course(const Course&) = delete;
     Course& operator=(const Course&) = delete;
 
+    // Reads the course file. Call it once, after the features are set up. Items that do not exist are left out.
+    void load(const Workspace& workspace);
     // What is wrong with the course file, if anything.
     const std::optional<file::Problem>& problem() const { return problem_; }
-    // Those of the file, and then "own", "scenarios" and the core path.
+    // Returns the topics of the file, and then "own", "scenarios" and the core path.
     const std::vector<Topic>& topics() const { return topics_; }
     // The core path has a section with the core items of each topic, and ends with the exam. It is empty if no item is
     // core.
     const Topic& core_path() const { return topics_.back(); }
-    const CourseItem* exam() const; // is never null
     // These return nullptr if there is none. An item's own topic is the first one that lists it.
+    const CourseItem* exam() const;
     const Topic* topic(std::string_view id) const;
     const Topic* topic_of(const CourseItem* item) const;
     const CourseItem* find(std::string_view key) const;
@@ -91,14 +61,15 @@ class Course {
     const CourseItem* position_on_path() const;
     // Returns the item at which the user can continue what they last did beside the core path, or nullptr.
     const CourseItem* detour() const;
-    bool is_done(const CourseItem& item) const;
-    Rating rating(const CourseItem& item) const;
-    std::string title(const CourseItem& item, const Language& language) const;
-    std::string about(const CourseItem& item, const Language& language) const;
+
+    const ItemKind& kind_of(const CourseItem& item) const { return *kinds_.at(item.kind); }
+    bool is_done(const CourseItem& item) const { return kind_of(item).is_done(item); }
+    std::string title(const CourseItem& item, const Language& language) const {
+        return kind_of(item).title(item, language);
+    }
     Action action_to_open(const CourseItem& item, std::optional<std::size_t> chapter = {}) const; // see OpenLesson
     // Opens the lesson at the chapter that teaches the idea.
     Action action_to_review(const CourseItem& lesson, std::string_view idea) const;
-    const practice::Exercise* exercise(const CourseItem& item) const;
 
     // Adds a lesson, by its name in the library, unless the course has it.
     void add_own_lesson(const std::string& name);
@@ -111,23 +82,19 @@ class Course {
 
   private:
     void read_file();
-    void add_derived_topics();
+    void add_unlisted_items();
+    std::vector<Topic::Section> sections_by_topic(const std::function<bool(const CourseItem&)>& is_wanted) const;
     void add_core_path();
     const CourseItem* add_item(CourseItem item);
     void add_own(const CourseItem* item, std::string_view topic_id);
-    const lab::Experiment& experiment(const CourseItem& item) const;
     lesson::Texts texts_of(const std::string& key) const;
 
-    std::filesystem::path assets_;
-    const Languages& languages_;
-    const LessonLibrary& lessons_;
-    const ScenarioLibrary& scenarios_;
-    const Practice& practice_;
+    const Workspace* workspace_ = nullptr;
+    std::map<std::string_view, std::unique_ptr<ItemKind>> kinds_; // by name
     std::optional<file::Problem> problem_;
     std::map<std::string, CourseItem, std::less<>> items_; // by key
     std::vector<Topic> topics_;
     std::map<const CourseItem*, std::optional<sim::World>> pictures_;
-    mutable std::map<const CourseItem*, lab::Experiment> experiments_; // those that were read
     mutable const CourseItem* missing_picture_ = nullptr;
 };
 

@@ -6,23 +6,38 @@
 #include <charconv>
 #include <utility>
 
-#include "app/framework/lesson_library.h"
-#include "app/lab/lab_view.h"
-#include "app/play/lesson/counterexample.h"
-#include "app/practice/assignment_files.h"
 #include "app/system/base64_zlib.h"
+#include "raft/core/join.h"
 #include "raft/file/text/numbers.h"
+#include "raft/file/text/typed_text.h"
 
 namespace app {
 namespace {
 
 constexpr std::size_t kMaxRunBytes = std::size_t{16} << 20U; // bytes of the unpacked run
 
-constexpr std::array<std::string_view, 12> kParameters{
-    "run=", "lesson=", "scenario=", "breaks=", "challenge=", "beat=",
-    "at=",  "lang=",   "theme=",    "tab=",    "why=",       "panels="};
+// The keys that belong to no feature.
+constexpr std::array<std::string_view, 4> kContentKeys{"run", "lesson", "scenario", "breaks"};
+constexpr std::array<std::string_view, 2> kPageKeys{"place", "topic"};
+constexpr std::array<std::string_view, 7> kOptionKeys{"beat", "at", "lang", "theme", "tab", "why", "panels"};
 
-constexpr std::array<std::string_view, 6> kPageParameters{"lab=", "place=", "topic=", "question=", "trace=", "exam="};
+bool is_key_among(std::span<const std::string_view> keys, std::string_view name) {
+    return std::ranges::find(keys, name) != keys.end();
+}
+
+const LinkKey* find_link_key(Features features, std::string_view name) {
+    for (const Feature& feature : features) {
+        const auto key = std::ranges::find(feature.link_keys, name, &LinkKey::name);
+        if (key != feature.link_keys.end()) return &*key;
+    }
+    return nullptr;
+}
+
+bool is_read_by_screen(Features features, std::string_view name) {
+    return std::ranges::any_of(features, [&](const Feature& feature) {
+        return feature.is_screen_parameter != nullptr && feature.is_screen_parameter(name);
+    });
+}
 
 bool is_word_char(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
@@ -81,12 +96,15 @@ std::optional<why::Claim> parse_question(std::string_view text) {
     const auto* const name = std::ranges::find(why::kClaimNames, next());
     if (name == why::kClaimNames.end()) return std::nullopt;
     why::ClaimParts parts;
-    for (bool first = true; !text.empty();) {
+    bool has_node = false;
+    while (!text.empty()) {
         const std::string_view part = next();
         if (part.size() == 1 && raft::name_of(0) <= part[0] && part[0] < raft::name_of(raft::kMaxNodes)) {
-            (std::exchange(first, false) ? parts.node : parts.candidate) =
-                static_cast<raft::NodeId>(part[0] - raft::name_of(0));
+            raft::NodeId& node = has_node ? parts.candidate : parts.node;
+            node = static_cast<raft::NodeId>(part[0] - raft::name_of(0));
+            has_node = true;
         } else if (const auto number = parse_integer<std::uint32_t>(part)) {
+            // A question has at most one number, and takes the part that it needs.
             parts.index = parts.client = *number;
             parts.message = *number;
         } else {
@@ -116,18 +134,24 @@ file::Problem problem_with(std::string_view name, std::string_view expected) {
 }
 
 // Reads a parameter that says what the link opens. An error here is fatal, since there would be nothing to show.
-std::optional<file::Problem> read_content(ShareLink& link, std::string_view name, std::string_view value) {
+std::optional<file::Problem> read_content(ShareLink& link, std::string_view name, std::string_view value,
+                                          Features features) {
     if (name == "run") {
         auto run = unpack(value, kMaxRunBytes);
         if (!run) return problem_with(name, "a run as “Share” packs it; the link may have been cut off");
         link.run = std::move(*run);
+        return std::nullopt;
+    }
+    const std::string id = to_lower(value);
+    if (!is_plain_name(id)) return problem_with(name, "the name of one that comes with the program");
+    if (name == "lesson") {
+        link.lesson = id;
+    } else if (name == "scenario") {
+        link.scenario = id;
+    } else if (name == "breaks") {
+        link.counterexample = id;
     } else {
-        const std::string file = to_lower(value);
-        if (!is_plain_name(file)) return problem_with(name, "the name of one that comes with the program");
-        (name == "lesson"      ? link.lesson
-         : name == "scenario"  ? link.scenario
-         : name == "challenge" ? link.challenge
-                               : link.counterexample) = file;
+        link.task = {*find_link_key(features, name), id};
     }
     return std::nullopt;
 }
@@ -158,67 +182,70 @@ bool read_option(ShareLink& link, std::string_view name, std::string_view value)
         if (tab != kTabNames.end()) link.tab = static_cast<Tab>(tab - kTabNames.begin());
         return link.tab.has_value();
     }
-    if (name == "why") return (link.question = parse_question(value)).has_value();
-    if (name == "panels") return link.no_panels = to_lower(value) == "none";
+    if (name == "why") {
+        link.question = parse_question(value);
+        return link.question.has_value();
+    }
+    if (name == "panels") {
+        link.no_panels = to_lower(value) == "none";
+        return link.no_panels;
+    }
     return true; // unknown parameters are ignored: a newer version may write them
 }
 
 } // namespace
 
-bool is_link(std::string_view text) {
+bool is_link(std::string_view text, Features features) {
     if (text.find('#') == std::string_view::npos) return false;
     constexpr std::size_t kMaxNameLength = 40; // enough for the name of the first parameter
     const std::string parameters = parameters_of(text.substr(0, text.rfind('#') + kMaxNameLength));
-    const auto is_first = [&](std::string_view parameter) { return parameters.starts_with(parameter); };
-    return std::ranges::any_of(kParameters, is_first) || std::ranges::any_of(kPageParameters, is_first);
+    const std::size_t equals = parameters.find('=');
+    if (equals == std::string::npos) return false;
+    const std::string name = parameters.substr(0, equals);
+    return is_key_among(kContentKeys, name) || is_key_among(kPageKeys, name) || is_key_among(kOptionKeys, name) ||
+           find_link_key(features, name) != nullptr;
 }
 
-std::variant<ShareLink, file::Problem> read_link(std::string_view text) {
+std::variant<ShareLink, file::Problem> read_link(std::string_view text, Features features) {
     ShareLink link;
-    const std::string all = parameters_of(text);
-    std::string_view parameters = all;
-    while (!parameters.empty()) {
-        std::string_view parameter = parameters.substr(0, parameters.find('&'));
-        parameters.remove_prefix(std::min(parameters.size(), parameter.size() + 1));
+    bool has_content = false;
+    std::vector<std::string_view> screen_parameters;
+    const std::string parameters = parameters_of(text);
+    for (std::string_view parameter : file::split_at(parameters, '&')) {
         if (parameter.starts_with("amp;")) parameter.remove_prefix(4); // "&amp;" copied from HTML source
         const std::size_t equals = parameter.find('=');
         if (equals == std::string_view::npos) continue;
         const std::string name = to_lower(parameter.substr(0, equals));
         const std::string_view value = parameter.substr(equals + 1);
-        if (name == "run" || name == "lesson" || name == "scenario" || name == "breaks" || name == "challenge") {
-            if (auto problem = read_content(link, name, value)) return *problem;
-        } else if (std::ranges::count(kPageParameters, name + '=') > 0) {
+        const LinkKey* feature_key = find_link_key(features, name);
+        const bool is_task = feature_key != nullptr && feature_key->task_file != nullptr;
+        if (is_key_among(kContentKeys, name) || is_task) {
+            if (auto problem = read_content(link, name, value, features)) return *problem;
+            has_content = true;
+        } else if (is_key_among(kPageKeys, name) || feature_key != nullptr) {
             link.page = to_lower(parameter);
-        } else if (is_view_parameter(name)) {
-            link.lab_parameters.append(link.lab_parameters.empty() ? "" : "&").append(parameter);
+        } else if (is_read_by_screen(features, name)) {
+            screen_parameters.push_back(parameter);
         } else if (!read_option(link, name, value)) {
             link.ignored.emplace_back(parameter);
         }
     }
-    if (!(link.run + link.lesson + link.scenario + link.counterexample + link.challenge).empty()) link.page.clear();
+    link.screen_parameters = raft::join(screen_parameters, "&");
+    if (has_content) link.page.clear();
     return link;
 }
 
-std::string file_of(const ShareLink& link, const std::filesystem::path& assets) {
-    if (!link.run.empty() || !link.page.empty()) return {};
-    if (!link.challenge.empty()) return challenges_path(assets).string();
-    if (!link.counterexample.empty()) return counterexample_path(assets, link.counterexample).string();
-    if (!link.scenario.empty()) return (assets / "scenarios" / (link.scenario + ".json")).string();
-    const std::string lesson = link.lesson.empty() ? std::string(kFirstLesson) : link.lesson;
-    return (assets / "lessons" / (lesson + ".json")).string();
-}
-
 std::string link_parameters(const ShareLink& link) {
-    std::string parameters = link.page;
-    if (!link.lab_parameters.empty()) parameters += (parameters.empty() ? "" : "&") + link.lab_parameters;
+    std::vector<std::string> parameters;
+    if (!link.page.empty()) parameters.push_back(link.page);
+    if (!link.screen_parameters.empty()) parameters.push_back(link.screen_parameters);
     const auto add = [&](std::string_view name, std::string_view value) {
-        if (!value.empty())
-            parameters += (parameters.empty() ? "" : "&") + std::string(name) + "=" + std::string(value);
+        if (!value.empty()) parameters.push_back(std::string(name).append("=").append(value));
     };
     add("lesson", link.lesson);
     add("scenario", link.scenario);
     add("breaks", link.counterexample);
-    add("challenge", link.challenge);
+    if (link.task) add(link.task->key.name, link.task->id);
     if (link.step) add("beat", std::to_string(*link.step));
     if (link.at) add("at", file::write_milliseconds(*link.at));
     add("lang", link.language);
@@ -226,63 +253,7 @@ std::string link_parameters(const ShareLink& link) {
     if (link.tab) add("tab", kTabNames[static_cast<std::size_t>(*link.tab)]);
     if (link.question) add("why", question_parameter(*link.question));
     if (link.no_panels) add("panels", "none");
-    return parameters;
-}
-
-namespace {
-
-// Returns the problem, if any, that prevented opening the link's run, lesson or scenario.
-std::optional<file::Problem> problem_of(const OpenedShareLink& result) {
-    const auto* problem = std::get_if<file::Problem>(&result.opened);
-    if (problem == nullptr) return std::nullopt;
-    const ShareLink& link = result.link;
-    if (problem->location != "reading") {
-        return file::Problem{(result.path.empty() ? "link: run" : result.path) + ": " + problem->location,
-                             problem->message};
-    }
-    if (!link.counterexample.empty())
-        return file::Problem{"link: breaks", "there is no \"" + link.counterexample + "\""};
-    const bool is_lesson = link.scenario.empty();
-    return file::Problem{is_lesson ? "link: lesson" : "link: scenario",
-                         "there is no \"" + (is_lesson ? link.lesson : link.scenario) + "\""};
-}
-
-// Resolves a step id to its number, and clamps a step number to the lesson's range.
-void resolve_step(ShareLink& link, const OpenedFile& opened) {
-    if (!link.step && link.step_id.empty()) return;
-    const std::string parameter =
-        (link.challenge.empty() ? "beat=" : "challenge=") + (link.step ? std::to_string(*link.step) : link.step_id);
-    const auto step = std::exchange(link.step, std::nullopt);
-    const std::string id = std::exchange(link.step_id, {});
-    const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened);
-    const std::size_t steps = lesson == nullptr ? 0 : lesson->steps.size();
-    if (steps > 0 && step) link.step = std::clamp<std::uint64_t>(*step, 1, steps);
-    if (const auto found = lesson != nullptr && !step ? lesson->find_step(id) : std::nullopt) link.step = *found + 1;
-    if (!link.step || (step && link.step != step)) link.ignored.push_back(parameter);
-}
-
-} // namespace
-
-std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, const std::filesystem::path& assets,
-                                                       const Languages& languages) {
-    auto parsed = read_link(text);
-    if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
-    OpenedShareLink result{.link = std::get<ShareLink>(std::move(parsed)), .path = {}, .opened = {}};
-    result.path = file_of(result.link, assets);
-    if (result.link.page.empty())
-        result.opened = result.path.empty() ? open_text(result.link.run) : open_file(result.path);
-    if (auto problem = problem_of(result)) return std::move(*problem);
-    ShareLink& link = result.link;
-    if (link.run.empty() && !link.counterexample.empty()) tell_as_lesson(result.opened, languages);
-    if (!link.challenge.empty() && link.challenge != kAllChallenges) link.step_id = link.challenge;
-    resolve_step(link, result.opened);
-    // The challenge is opened by itself, so that Back does not lead to their list.
-    if (const auto* all = std::get_if<lesson::CompiledLesson>(&result.opened);
-        all != nullptr && link.run.empty() && !link.challenge.empty() && link.step)
-        link.page = "challenge=" + all->step(static_cast<std::size_t>(*std::exchange(link.step, std::nullopt) - 1)).id;
-    if (!link.language.empty() && languages.find(link.language) == nullptr)
-        link.ignored.push_back("lang=" + std::exchange(link.language, {}));
-    return result;
+    return raft::join(parameters, "&");
 }
 
 void apply_link(const ShareLink& link, Settings& settings) {
@@ -294,10 +265,7 @@ void apply_link(const ShareLink& link, Settings& settings) {
 
 std::optional<Notice> notice_about(const ShareLink& link) {
     if (link.ignored.empty()) return std::nullopt;
-    std::string parts;
-    for (const std::string& part : link.ignored)
-        parts += (parts.empty() ? "" : ", ") + part;
-    return Notice{.is_error = true, .key = "error.link_part", .values = {{"what", parts}}};
+    return error_notice("error.link_part", raft::join(link.ignored, ", "));
 }
 
 } // namespace app

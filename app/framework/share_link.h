@@ -22,24 +22,32 @@
 #include <vector>
 
 #include "app/framework/action.h"
+#include "app/framework/feature.h"
 #include "app/framework/text/languages.h"
 #include "app/framework/user_settings.h"
-#include "app/play/files/open_document.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/time.h"
 #include "raft/why/answers/claim.h"
 
 namespace app {
 
-inline constexpr std::string_view kAllChallenges = "all";
+// A task in a shipped file, such as "challenge=split-the-vote".
+struct LinkedTask {
+    LinkKey key;    // has a task_file
+    std::string id; // or kAllTasks
+};
+inline constexpr std::string_view kAllTasks = "all";
 
 struct ShareLink {
-    std::string run;    // the unpacked text of a scenario or lesson file
-    std::string lesson; // without a run, this or `scenario` names a bundled file; if all are empty, the walkthrough
-    std::string scenario;
-    std::string counterexample;        // or this, by the id of its flaw
-    std::string challenge;             // or this, by its id
-    std::string page;                  // or a whole parameter that the program resolves, such as "topic=safety"
+    // What the link opens. If it names nothing, it opens the first lesson.
+    std::string run;            // the unpacked text of a file
+    std::string lesson;         // the name of a shipped file
+    std::string scenario;       // likewise
+    std::string counterexample; // the id of its flaw
+    std::optional<LinkedTask> task;
+    std::string page; // a whole parameter that the program resolves, such as "topic=safety"
+
+    // How it is shown.
     std::optional<std::uint64_t> step; // of the lesson, counted from 1
     std::string step_id;               // the step by its id; only in hand-written links
     std::optional<sim::Time> at;       // where the run is paused
@@ -48,33 +56,19 @@ struct ShareLink {
     std::optional<why::Claim> question; // the question in the Why tab
     std::optional<bool> dark;
     bool no_panels = false;           // hide the panels, for an <iframe> in another page
-    std::string lab_parameters;       // the view of an experiment (lab_view.h)
+    std::string screen_parameters;    // those that the opened screen reads itself, joined by '&'
     std::vector<std::string> ignored; // parameters that were not understood, for a notice
 };
 
 // Returns whether the text contains '#' followed by a share link parameter.
-bool is_link(std::string_view text);
+bool is_link(std::string_view text, Features features);
 
 // Reads a link from an untrusted source: every value is checked, and the size of the unpacked run is limited. Fails
 // only if the run, or the name of a lesson or scenario, is broken.
-std::variant<ShareLink, file::Problem> read_link(std::string_view text);
-
-// The path of the lesson or scenario that the link names; empty if the run is in the link.
-std::string file_of(const ShareLink& link, const std::filesystem::path& assets);
+std::variant<ShareLink, file::Problem> read_link(std::string_view text, Features features);
 
 // The parameters of a link without the run, which the caller packs and adds.
 std::string link_parameters(const ShareLink& link);
-
-struct OpenedShareLink {
-    ShareLink link;
-    std::string path; // the bundled file; empty if the link contains the run
-    OpenedFile opened;
-};
-
-// Opens a share link: reads the run, lesson or scenario that it names. Options that cannot be honored, such as an
-// unknown language, are skipped and listed in ShareLink::ignored.
-std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, const std::filesystem::path& assets,
-                                                       const Languages& languages);
 
 // Returns a notice that lists the ignored parts of the link, if any.
 std::optional<Notice> notice_about(const ShareLink& link);

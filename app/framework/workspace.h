@@ -13,6 +13,7 @@
 namespace app {
 
 class Course;
+struct Feature;
 
 // Holds one object of each type. A feature keeps here what its screens share, so that the program need not know it.
 class SharedState {
@@ -41,6 +42,7 @@ struct Workspace {
     const Settings& settings;
     LessonLibrary& lessons;
     const Course& course;
+    const std::vector<Feature>& features;
     SharedState& shared;
 
     const Language& language() const { return languages.get(settings.language); }

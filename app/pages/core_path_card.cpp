@@ -19,7 +19,7 @@ void draw_stop(const Style& style, const Course& course, const CourseItem& item,
                float max_radius) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     const render::Theme& theme = style.theme;
-    const float radius = item.kind == ItemKind::Lesson ? max_radius : max_radius * 0.7F;
+    const float radius = item.kind == kLessonKind ? max_radius : max_radius * 0.7F;
     const float line = std::max(1.5F, style.em * 0.11F);
     if (is_current) {
         draw.AddCircleFilled(center, max_radius + 2 * line, to_u32(theme.text));

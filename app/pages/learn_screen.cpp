@@ -19,7 +19,7 @@ namespace {
 struct PlayWithCluster : ScreenAction {};
 
 std::string continue_text(const Style& style, const Workspace& workspace, const CourseItem& item) {
-    const std::size_t step = item.kind == ItemKind::Lesson ? workspace.lessons.resume_step(item.id) : 0;
+    const std::size_t step = item.kind == kLessonKind ? workspace.lessons.resume_step(item.id) : 0;
     return style.catalog.fill(
         step > 0 ? "course.continue_at" : "course.continue",
         {{"title", workspace.course.title(item, workspace.language())}, {"step", std::to_string(step + 1)}});
@@ -29,7 +29,7 @@ std::string continue_text(const Style& style, const Workspace& workspace, const 
 const CourseItem* item_of_main_button(const Course& course) {
     if (const CourseItem* item = course.position_on_path()) return item;
     const std::vector<const CourseItem*> path = course.core_path().items();
-    return path.empty() ? course.find(item_key(ItemKind::Lesson, kFirstLesson)) : path.back();
+    return path.empty() ? course.find(item_key(kLessonKind, kFirstLesson)) : path.back();
 }
 
 std::string main_button_text(const Style& style, const Workspace& workspace) {
@@ -98,10 +98,10 @@ void LearnScreen::tick(const Style& /*style*/, double seconds) {
 bool LearnScreen::apply(const Action& action, Actions& consequences) {
     if (const auto* inputs = action.get_if<ApplyInputs>()) {
         cluster_.apply(*inputs);
-    } else if (action.get_if<ContinueLesson>() != nullptr) {
+    } else if (action.is<ContinueLesson>()) {
         const Course& course = workspace().course;
         if (const CourseItem* item = item_of_main_button(course)) consequences.push_back(course.action_to_open(*item));
-    } else if (action.get_if<PlayWithCluster>() != nullptr) {
+    } else if (action.is<PlayWithCluster>()) {
         consequences.emplace_back(PlayOn{cluster_.run().config(), current_inputs(cluster_.scenario()), cluster_.now()});
     } else {
         return false;

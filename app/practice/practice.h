@@ -16,6 +16,9 @@
 
 namespace app {
 
+inline constexpr std::string_view kChallengeKind = "challenge";
+inline constexpr std::string_view kQuestionKind = "question";
+
 struct OpenExercise {
     enum class Source : std::uint8_t { Shipped, Assignment, Random, Review };
     Source source = Source::Shipped;

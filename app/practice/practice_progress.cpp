@@ -137,4 +137,11 @@ std::optional<FileProblem> PracticeProgress::save() {
     return problem && std::exchange(problem_reported_, true) ? std::nullopt : problem;
 }
 
+std::string stars_text(Rating rating) {
+    std::string text;
+    for (const Rating mark : {Rating::Solved, Rating::WithoutHints, Rating::AtPar})
+        text += rating >= mark ? "★" : "☆";
+    return text;
+}
+
 } // namespace app

@@ -16,6 +16,9 @@ namespace app {
 // The marks that a challenge earns. Each includes those before it, and its value is their number.
 enum class Rating : std::uint8_t { None, Solved, WithoutHints, AtPar };
 
+// Returns "★★☆" for WithoutHints.
+std::string stars_text(Rating rating);
+
 // The work of one student on one assignment.
 struct Work {
     practice::Answers answers;

@@ -1,29 +1,36 @@
 #include "app/program/features.h"
 
-#include "app/lab/ui/lab_screen.h"
-#include "app/pages/learn_screen.h"
-#include "app/pages/teach_screen.h"
-#include "app/pages/your_raft_screen.h"
-#include "app/play/ui/run_screen.h"
-#include "app/practice/ui/practice_screen.h"
-
 namespace app {
-namespace {
 
-template <class T>
-std::shared_ptr<Screen> make(const Workspace& workspace) {
-    return std::make_shared<T>(workspace);
+// Declares and calls the function that returns a feature's table, so that a feature takes one line and no header.
+#define RAFTARIUM_ADD_FEATURE(list, function) \
+    extern Feature function();                \
+    (list).push_back(function())
+
+// The features are set up, asked about files and shown in the top bar in this order.
+const std::vector<Feature>& features() {
+    static const std::vector<Feature> kFeatures = [] {
+        std::vector<Feature> all;
+        RAFTARIUM_ADD_FEATURE(all, learn_feature);
+        RAFTARIUM_ADD_FEATURE(all, play_feature);
+        RAFTARIUM_ADD_FEATURE(all, practice_feature);
+        RAFTARIUM_ADD_FEATURE(all, lab_feature);
+        RAFTARIUM_ADD_FEATURE(all, teach_feature);
+        RAFTARIUM_ADD_FEATURE(all, your_raft_feature);
+        return all;
+    }();
+    return kFeatures;
 }
 
-} // namespace
+#undef RAFTARIUM_ADD_FEATURE
 
 const std::vector<Place>& places() {
-    static const std::vector<Place> kPlaces{
-        {"learn", make<LearnScreen>}, // the home page
-        {"play", make<RunScreen>},    // until the user opens another run
-        {"practice", make<PracticeScreen>}, {"lab", make<LabScreen>},
-        {"teach", make<TeachScreen>},       {"your-raft", make<YourRaftScreen>},
-    };
+    static const std::vector<Place> kPlaces = [] {
+        std::vector<Place> all;
+        for (const Feature& feature : features())
+            all.insert(all.end(), feature.places.begin(), feature.places.end());
+        return all;
+    }();
     return kPlaces;
 }
 

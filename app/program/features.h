@@ -1,18 +1,13 @@
-// The places that the top bar offers.
+// The features that the program is built with.
 #pragma once
 
-#include <memory>
-
-#include "app/framework/ui/screen.h"
+#include "app/framework/feature.h"
 
 namespace app {
 
-struct Place {
-    std::string id; // in links; the catalog has "place.ID" and "place.ID.about"
-    std::shared_ptr<Screen> (*make_screen)(const Workspace&);
-};
+const std::vector<Feature>& features();
 
-// In the order of the top bar.
+// Returns the places of all features, in the order of the top bar.
 const std::vector<Place>& places();
 
 } // namespace app

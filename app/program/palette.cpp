@@ -64,6 +64,13 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuCont
         add(tool_card(style, "place." + place.id, {ShowPlace{place.id}}));
     std::ranges::for_each(homework_cards(style, context.commands.world), add);
     add(tool_card(style, "exam.title", {ShowPractice{PracticePage::Logs}}));
+    for (const FeatureCommand& command : offered_commands(context.workspace)) {
+        const std::string about = command.label + ".about";
+        entries.push_back({.id = command.label,
+                           .title = std::string(style.text(command.label)),
+                           .outcome = outcome_of(command, context.commands.world),
+                           .keywords = std::string(style.catalog.contains(about) ? style.text(about) : "")});
+    }
     add_commands(style, context, entries);
     for (const Topic& topic : course.topics()) {
         if (!topic.sections.empty()) add(card_of(style, course, topic));
@@ -78,7 +85,7 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuCont
         }
     }
     for (const explore::Flaw& flaw : explore::all_flaws()) {
-        const std::string key = item_key(ItemKind::Counterexample, explore::id_of(flaw));
+        const std::string key = item_key(kCounterexampleKind, explore::id_of(flaw));
         if (course.find(key) == nullptr)
             entries.push_back({key, flaw_title(flaw, style.catalog), "", {{ShowWhatBreaks{{flaw}}}}});
     }

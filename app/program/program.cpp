@@ -6,7 +6,6 @@
 
 #include "app/framework/text/languages.h"
 #include "app/framework/ui/focus_watch.h"
-#include "app/lab/ui/experiment_screen.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "app/system/os/system.h"
 
@@ -52,21 +51,31 @@ Program::Program(Startup startup)
       settings_(startup.settings, startup.saved_settings.value_or(startup.settings), startup.folders.settings_file()),
       lessons_(startup.assets, startup.folders.progress_file()),
       recent_files_(startup.folders.recent_file()),
-      workspace_{startup.assets, startup.folders, languages_, settings(), lessons_, course_, shared_},
+      workspace_{startup.assets, startup.folders, languages_, settings(), lessons_, course_, features(), shared_},
       play_(shared_.emplace<PlayState>(workspace_, startup.offers_last_run)),
       practice_(shared_.emplace<Practice>(shipped_challenges(workspace_.assets, startup.notice),
                                           startup.folders.practice_file(), languages_)) {
     play_.run = std::make_shared<RunScreen>(workspace_);
     view_state_.tab = settings().tab;
     play_.autosave.refresh_earlier(session());
+    for (const Feature& feature : features()) {
+        if (feature.set_up == nullptr) continue;
+        if (auto notice = feature.set_up(workspace_)) startup.notice = std::move(notice);
+    }
+    course_.load(workspace_);
+    open_first_screen(startup);
+    if (const auto& problem = course_.problem())
+        show_error(view_state_, "error.open", problem_line((workspace_.assets / "course.json").string(), *problem));
+    if (startup.notice) show_notice(view_state_, std::move(*startup.notice));
+}
+
+void Program::open_first_screen(Startup& startup) {
     if (startup.page == "place=play" && play_.autosave.offered() != nullptr) {
         apply(ContinueLastRun{}); // as after a reload of the web page
     } else if (!startup.page.empty()) {
         open_page(startup.page);
-    } else if (startup.has_hand_ins) {
-        open_hand_ins({&startup.file, 1});
-    } else if (startup.experiment) {
-        open(std::move(*startup.experiment), startup.file);
+    } else if (startup.opening) {
+        apply(*startup.opening);
     } else if (startup.lesson) {
         open(std::move(*startup.lesson), startup.file, {});
     } else {
@@ -78,18 +87,13 @@ Program::Program(Startup startup)
         push(screen_of_place("learn"));
     }
     add_recent_file(startup.file);
-    if (!startup.lab_parameters.empty()) apply(ApplyLabParameters{{}, startup.lab_parameters});
+    if (!startup.screen_parameters.empty()) apply(ApplyLinkParameters{{}, startup.screen_parameters});
     if (startup.step) go_to_step(*startup.step);
     if (startup.at) {
         apply(PlayOrPause{});
         apply(GoTo{*startup.at});
     }
     if (startup.question) apply(AskWhyNot{startup.question});
-    if (const auto& problem = course_.problem()) {
-        show_error(view_state_, "error.open",
-                   (workspace_.assets / "course.json").string() + ": " + problem->location + ": " + problem->message);
-    }
-    if (startup.notice) show_notice(view_state_, std::move(*startup.notice));
 }
 
 void Program::follow_system_theme(bool dark) {
@@ -205,7 +209,7 @@ void Program::frame(double seconds) {
     if (auto feedback = practice_.teaching().take_feedback())
         apply(OfferTextFile{feedback->file_name, std::move(feedback->text)});
     course_.prepare_picture();
-    if (const CourseItem* item = top.item(); item != nullptr && item->kind != ItemKind::Trace) {
+    if (const CourseItem* item = top.item(); item != nullptr && course_.kind_of(*item).counts_as_progress()) {
         if (const auto problem = lessons_.save_item(item->key(), top.is_finished()))
             show_error(view_state_, "error.settings", problem->message);
     }
@@ -275,9 +279,19 @@ std::optional<FileProblem> Program::close() {
 
 void Program::apply(const Action& action) {
     Actions consequences;
-    if (stack_.empty() || !stack_.back().screen->apply(action, consequences)) dispatch(action);
+    if (!offer_to_screen_and_features(action, consequences)) dispatch(action);
     for (const Action& consequence : consequences)
         apply(consequence);
+}
+
+// Returns whether one of them has taken the action.
+bool Program::offer_to_screen_and_features(const Action& action, Actions& consequences) {
+    Screen* const top = stack_.empty() ? nullptr : stack_.back().screen.get();
+    if (top != nullptr && top->apply(action, consequences)) return true;
+    for (const Feature& feature : features()) {
+        if (feature.apply != nullptr && feature.apply(workspace_, top, action, consequences)) return true;
+    }
+    return false;
 }
 
 void Program::dispatch(const Action& action) {

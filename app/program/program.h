@@ -21,6 +21,7 @@
 #include "app/play/session/view_state.h"
 #include "app/play/ui/run_screen.h"
 #include "app/practice/practice.h"
+#include "app/program/features.h"
 #include "app/program/input_queue.h"
 #include "app/program/main_window.h"
 #include "app/program/media_export.h"
@@ -91,6 +92,8 @@ class Program {
     ShareLink link() const { return screen().link(); }
 
   private:
+    void open_first_screen(Startup& startup);
+    bool offer_to_screen_and_features(const Action& action, Actions& consequences);
     // Passes the action to the handler of its group. Actions of a screen mean nothing while another one is shown.
     void dispatch(const Action& action);
     void handle(const NavigationAction& action);
@@ -100,11 +103,11 @@ class Program {
     void handle(const PracticeAction& action);
 
     void push(std::shared_ptr<Screen> screen);
+    void go_back();
     // Keeps the first `count` entries of the stack, and then adds `added` unless it is null.
     void change_stack(std::size_t count, std::shared_ptr<Screen> added);
     std::shared_ptr<Screen> screen_of_place(const std::string& id);
     void open_page(const std::string& parameter);
-    void open_exam();
     const CourseItem* next_item() const;
     Document& document() const { return play_.run->document(); }
     WindowContext window_context(double seconds) const;
@@ -117,7 +120,6 @@ class Program {
     bool open(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
               std::string_view error_key);
     void open(const file::Scenario& scenario, const std::string& file, const CourseItem* item = nullptr);
-    void open(lab::Experiment experiment, const std::string& file);
     void watch(const WatchRun& run);
     bool open_desktop_dialog(Dialog dialog);
     void on_dialog_answer(const FileDialogAnswer& answer);
@@ -150,6 +152,7 @@ class Program {
     void read_lesson();
     void copy_run();
     void paste_run();
+    void open_pasted_text(std::string_view text);
     void open_link(std::string_view text);
     void export_picture(const ExportPicture& picture);
     void record(const RecordFilm& film);
@@ -179,6 +182,7 @@ class Program {
     RecentFiles recent_files_;
     std::optional<LiveSearch> search_; // for a counterexample, while its dialog is open
     OfferTextFile offered_file_;       // waits for its file dialog
+    Course course_;
     SharedState shared_;
     Workspace workspace_;
     PlayState& play_; // is a part of shared_
@@ -186,7 +190,6 @@ class Program {
     Practice& practice_;
     std::optional<practice::HandIn>
         lone_hand_in_; // that was opened last; the students' copy of its assignment resumes it
-    Course course_{workspace_.assets, languages_, lessons_, play_.scenarios, practice_};
 
     struct Visit {
         std::shared_ptr<Screen> screen;

@@ -19,7 +19,7 @@ file::Scenario current_branch_of(const Session& session) {
 void Program::show_what_breaks(const ShowWhatBreaks& action) {
     if (action.flaws.size() == 1 && !action.from_here) {
         if (const CourseItem* stored =
-                course_.find(item_key(ItemKind::Counterexample, explore::id_of(action.flaws.front()))))
+                course_.find(item_key(kCounterexampleKind, explore::id_of(action.flaws.front()))))
             return apply(course_.action_to_open(*stored));
     }
     explore::Request request{.flaws = action.flaws};

@@ -2,9 +2,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/framework/share_link.h"
 #include "app/framework/text/short_text.h"
-#include "app/lab/ui/experiment_screen.h"
+#include "app/play/files/open_link.h"
 #include "app/play/lesson/counterexample.h"
 #include "app/play/lesson/lesson_page.h"
 #include "app/program/file_dialog.h"
@@ -37,6 +36,12 @@ void Program::handle(const FileAction& action) {
                    [&](const OpenLink& link) { open_link(link.text); },
                    [&](ShareRun) {
                        if (share_) share_(link());
+                   },
+                   [&](const ShareText& file) { share_({.run = file.text}); },
+                   [&](const OpenPastedText& pasted) { open_pasted_text(pasted.text); },
+                   [&](const OpenPausedRun& run) {
+                       open(run.scenario, "");
+                       session().set_playing(false);
                    },
                    [&](CopyRun) { copy_run(); },
                    [&](PasteRun) { paste_run(); },
@@ -101,8 +106,8 @@ void Program::on_dialog_answer(const FileDialogAnswer& answer) {
 }
 
 bool Program::open(const std::string& path, std::optional<std::size_t> chapter) {
-    OpenedFile opened = open_file(path);
-    if (!counterexample_id(workspace_.assets, path).empty()) tell_as_lesson(opened, languages_);
+    OpenedFile opened = open_file(path, features());
+    if (!counterexample_id(workspace_.assets, path).empty()) convert_to_lesson(opened, languages_);
     if (!open(std::move(opened), path, chapter, "error.open")) return false;
     add_recent_file(path);
     return true;
@@ -119,7 +124,7 @@ bool Program::open(OpenedFile opened, const std::string& path, std::optional<std
                    [&](const file::Scenario& scenario) { open(scenario, path); },
                    [&](const EventFileRun& run) { open(run.scenario, "", course_.item_at(path)); },
                    [&](lesson::CompiledLesson& lesson) { open(std::move(lesson), path, chapter); },
-                   [&](lab::Experiment& experiment) { open(std::move(experiment), path); },
+                   [&](const Action& opening) { apply(opening); },
                    [&](const file::Problem&) {},
                },
                opened);
@@ -131,11 +136,7 @@ void Program::open(const file::Scenario& scenario, const std::string& file, cons
     Document opened(scenario, {file, id}, document().speed_of_next_run());
     if (scenario.now) opened.session().show_as_saved(*scenario.now);
     push(std::make_shared<RunScreen>(workspace_, std::move(opened),
-                                     item != nullptr ? item : course_.find(item_key(ItemKind::Scenario, id))));
-}
-
-void Program::open(lab::Experiment experiment, const std::string& file) {
-    push(std::make_shared<ExperimentScreen>(workspace_, std::move(experiment), course_.item_at(file)));
+                                     item != nullptr ? item : course_.find(item_key(kScenarioKind, id))));
 }
 
 void Program::watch(const WatchRun& run) {
@@ -190,7 +191,7 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
     // A finished lesson restarts from the beginning.
     const std::size_t step = chapter ? lesson.first_step(*chapter) : saved_step + 1 == steps ? 0 : saved_step;
     course_.add_own_lesson(name);
-    const CourseItem* item = name.empty() ? course_.item_at(file) : course_.find(item_key(ItemKind::Lesson, name));
+    const CourseItem* item = name.empty() ? course_.item_at(file) : course_.find(item_key(kLessonKind, name));
     push(std::make_shared<RunScreen>(workspace_,
                                      Document(std::move(lesson), {file, name}, document().speed_of_next_run()), item));
     apply(GoToStep{step});
@@ -211,7 +212,7 @@ void Program::add_recent_file(const std::string& path) {
     const CourseItem* item = course_.item_at(path);
     const bool bundled = !play_.scenarios.id_of(path).empty() || lessons_.name_of(path) != path ||
                          path == challenges_path(workspace_.assets).string() ||
-                         (item != nullptr && item->kind != ItemKind::Lesson);
+                         (item != nullptr && item->kind != kLessonKind);
     if (path.empty() || path == "-" || bundled) return;
     if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
 }
@@ -250,7 +251,7 @@ void Program::read_lesson() {
     const Language& language = languages_.get(settings().language);
     const CourseItem* item = screen().item();
     // The course also lists the user's own lessons, with their paths as ids.
-    const bool is_shipped = item != nullptr && item->kind == ItemKind::Lesson && lessons_.has(item->id);
+    const bool is_shipped = item != nullptr && item->kind == kLessonKind && lessons_.has(item->id);
     const std::string stem = item != nullptr ? std::filesystem::path(item->id).stem().string() : "lesson";
     const std::string name = stem + "." + language.code + ".html";
     if (has_reading_pages_ && is_shipped) return apply(OpenUrl{"reading/" + name + "#" + lesson()->content().id});
@@ -266,11 +267,15 @@ void Program::paste_run() {
     if (open_clipboard_ && open_clipboard_()) return;
     const char* const pasted = ImGui::GetClipboardText();
     const std::string_view text = pasted == nullptr ? "" : pasted;
-    if (is_link(text)) return open_link(text);
+    if (is_link(text, features())) return open_link(text);
     if (practice::contains_hand_in(text)) return paste_hand_ins(text);
     if (practice() != nullptr && practice()->page() == PracticePage::Logs)
         return handle(PracticeAction(EditLogs{std::string(text)}));
-    OpenedFile opened = open_text(text);
+    apply(OpenPastedText{std::string(text)});
+}
+
+void Program::open_pasted_text(std::string_view text) {
+    OpenedFile opened = open_text(text, features());
     // If the clipboard holds unrelated text, a parse error would not help the user.
     const bool failed = std::holds_alternative<file::Problem>(opened);
     if (failed && !file::looks_like_run(text))
@@ -279,7 +284,7 @@ void Program::paste_run() {
 }
 
 void Program::open_link(std::string_view text) {
-    auto result = app::open_link(text, workspace_.assets, languages_);
+    auto result = app::open_link(text, workspace_.assets, languages_, features());
     if (const auto* problem = std::get_if<file::Problem>(&result)) {
         return show_error(view_state_, "error.link", problem->location + ": " + problem->message);
     }
@@ -291,7 +296,7 @@ void Program::open_link(std::string_view text) {
     const bool is_open = lesson() != nullptr && !is_on_page() && !path.empty() && document().origin().file == path;
     if (!link.page.empty()) open_page(link.page);
     if (!is_open && link.page.empty()) open(std::move(opened), path, {}, "error.link");
-    if (!link.lab_parameters.empty()) apply(ApplyLabParameters{{}, link.lab_parameters});
+    if (!link.screen_parameters.empty()) apply(ApplyLinkParameters{{}, link.screen_parameters});
     if (link.tab == Tab::Logs) {
         view_state_.log_table = true;
     } else if (link.tab) {

@@ -1,9 +1,6 @@
 // The stack of screens: going to a place, a topic or the next item, and going back.
 #include <algorithm>
 
-#include "app/pages/topic_screen.h"
-#include "app/practice/ui/exam_screen.h"
-#include "app/program/features.h"
 #include "app/program/program.h"
 
 namespace app {
@@ -28,6 +25,13 @@ void Program::push(std::shared_ptr<Screen> screen) {
     if (stack_.empty() || stack_.back().screen != screen) change_stack(stack_.size(), std::move(screen));
 }
 
+void Program::go_back() {
+    if (can_go_back()) return change_stack(stack_.size() - 1, nullptr);
+    // A screen that the program started with leads up to its place.
+    std::shared_ptr<Screen> place = screen_of_place(screen().place());
+    if (place && place.get() != &screen()) change_stack(0, std::move(place));
+}
+
 bool Program::return_to(int visit) {
     const auto count = static_cast<std::size_t>(std::ranges::find(stack_, visit, &Visit::number) - stack_.begin()) + 1;
     if (count < stack_.size()) change_stack(count, nullptr);
@@ -47,17 +51,9 @@ std::shared_ptr<Screen> Program::screen_of_place(const std::string& id) {
 void Program::open_page(const std::string& parameter) {
     const std::string id = parameter.substr(parameter.find('=') + 1);
     if (parameter.starts_with("place=") && screen_of_place(id)) return push(screen_of_place(id));
-    if (const Topic* topic = parameter.starts_with("topic=") ? course_.topic(id) : nullptr)
-        return push(std::make_shared<TopicScreen>(workspace_, *topic));
+    if (parameter.starts_with("topic=")) return apply(ShowTopic{id});
     if (const CourseItem* item = course_.find(parameter)) return apply(course_.action_to_open(*item));
     show_error(view_state_, "error.link_part", parameter);
-}
-
-void Program::open_exam() {
-    auto source = load_exam_source(workspace_.assets);
-    if (const auto* problem = std::get_if<file::Problem>(&source))
-        return show_error(view_state_, "error.open", problem->location + ": " + problem->message);
-    push(std::make_shared<ExamScreen>(workspace_, std::get<ExamSource>(std::move(source))));
 }
 
 // Follows the list from which the user came, such as a lecture plan.
@@ -70,16 +66,17 @@ const CourseItem* Program::next_item() const {
 
 void Program::handle(const NavigationAction& action) {
     std::visit(raft::Overloaded{
-                   [&](GoBack) {
-                       // A screen that the program started with leads up to its place.
-                       if (can_go_back()) return change_stack(stack_.size() - 1, nullptr);
-                       if (auto place = screen_of_place(screen().place()); place && place.get() != &screen())
-                           change_stack(0, std::move(place));
+                   [&](GoBack) { go_back(); },
+                   [&](const PushScreen& pushed) { push(pushed.screen); },
+                   [&](const ReplaceScreen& replacement) {
+                       const int number = visit(); // the browser's history keeps its entry
+                       change_stack(stack_.size() - 1, replacement.screen);
+                       stack_.back().number = number;
                    },
                    [&](const ShowPlace& place) { open_page("place=" + place.id); },
-                   [&](const ShowTopic& topic) { open_page("topic=" + topic.id); },
+                   // Learn opens the topics that exist, so only an unknown one arrives here.
+                   [&](const ShowTopic& topic) { show_error(view_state_, "error.link_part", "topic=" + topic.id); },
                    [&](ShowRun) { push(play_.run); },
-                   [&](OpenExam) { open_exam(); },
                    [&](OpenNextItem) {
                        if (const CourseItem* next = next_item()) return apply(course_.action_to_open(*next, 0));
                        apply(screen().item() == nullptr ? Action(GoBack{}) : ShowPlace{screen().place()});

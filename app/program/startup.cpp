@@ -6,7 +6,8 @@
 #include "app/framework/share_link.h"
 #include "app/framework/user_json.h"
 #include "app/homework/download_reader.h"
-#include "app/play/files/open_document.h"
+#include "app/play/files/open_link.h"
+#include "app/program/features.h"
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
 #include "app/system/os/system.h"
@@ -29,8 +30,86 @@ Settings stored_settings(const UserFolders& folders, const Languages& languages,
     return settings;
 }
 
-std::string error_line(const std::string& name, const file::Problem& problem) {
-    return (name.empty() ? std::string() : name + ": ") + problem.location + ": " + problem.message;
+// Each of the following functions that can fail returns one line that says what is wrong.
+using StartupError = std::optional<std::string>;
+
+void start_with(Startup& startup, const std::string& path, OpenedFile opened) {
+    startup.file = path;
+    if (auto* scenario = std::get_if<file::Scenario>(&opened)) startup.scenario = std::move(*scenario);
+    if (auto* run = std::get_if<EventFileRun>(&opened)) {
+        startup.scenario = std::move(run->scenario);
+        startup.file.clear(); // saving must not replace that file
+    }
+    if (auto* lesson = std::get_if<lesson::CompiledLesson>(&opened)) startup.lesson = std::move(*lesson);
+    if (auto* action = std::get_if<Action>(&opened)) startup.opening = std::move(*action);
+}
+
+// The link's step and time go into the request, unless the command line has given its own.
+StartupError start_with_link(Startup& startup, StartupRequest& request) {
+    auto result = open_link(*request.file, startup.assets, startup.languages, features());
+    if (const auto* problem = std::get_if<file::Problem>(&result)) return problem_line("", *problem);
+    auto& [link, path, opened] = std::get<OpenedShareLink>(result);
+    start_with(startup, path, std::move(opened));
+    apply_link(link, startup.settings);
+    startup.page = link.page;
+    startup.screen_parameters = link.screen_parameters;
+    startup.question = link.question;
+    startup.notice = notice_about(link);
+    if (!request.step) request.step = link.step;
+    if (!request.at && !startup.lesson) request.at = link.at;
+    return std::nullopt;
+}
+
+StartupError start_with_file(Startup& startup, const std::string& path) {
+    OpenedFile opened = open_file(path, features());
+    if (const auto* problem = std::get_if<file::Problem>(&opened)) {
+        if (peek({&path, 1}).rows.empty()) return problem_line(path, *problem);
+        startup.opening = OpenScenario{path};
+    }
+    start_with(startup, path, std::move(opened));
+    return std::nullopt;
+}
+
+StartupError choose_first_screen(Startup& startup, StartupRequest& request) {
+    if (request.file && is_link(*request.file, features())) return start_with_link(startup, request);
+    if (request.file) return start_with_file(startup, lesson_path(*request.file));
+    const bool implies_first_lesson =
+        request.step || request.at || request.picture || request.present || request.is_embedded;
+    if (implies_first_lesson) return start_with_file(startup, file_of({}, startup.assets));
+    startup.page = "place=learn";
+    return std::nullopt;
+}
+
+StartupError override_settings(Startup& startup, const StartupRequest& request) {
+    if (request.language) {
+        const Language* language = startup.languages.find(*request.language);
+        if (language == nullptr) {
+            return "--lang: \"" + *request.language + "\" is not understood, expected " + startup.languages.codes() +
+                   ", see raftarium --help";
+        }
+        startup.settings.language = language->code;
+    }
+    if (request.dark) startup.settings.dark = *request.dark;
+    if (request.present) startup.settings.presenting = true;
+    return std::nullopt;
+}
+
+StartupError choose_first_moment(Startup& startup, const StartupRequest& request) {
+    const bool is_file = request.file && !is_link(*request.file, features());
+    const std::string path = is_file ? lesson_path(*request.file) : startup.file;
+    if (request.at && !request.picture) {
+        if (startup.lesson) return path + ": --at: is for a scenario, expected --beat for a lesson";
+        startup.at = request.at;
+    }
+    if (request.step) {
+        const std::size_t steps = startup.lesson ? startup.lesson->steps.size() : 0;
+        if (*request.step < 1 || *request.step > steps) {
+            const std::string range = steps > 0 ? ", from 1 to " + std::to_string(steps) : "";
+            return path + ": --beat: is " + std::to_string(*request.step) + ", expected a step of a lesson" + range;
+        }
+        startup.step = *request.step - 1;
+    }
+    return std::nullopt;
 }
 
 } // namespace
@@ -43,85 +122,18 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     }
     auto languages = Languages::load(*assets);
     if (auto* error = std::get_if<std::string>(&languages)) return std::move(*error);
-    auto& known_languages = std::get<Languages>(languages);
+
+    Startup startup{.assets = *assets, .languages = std::get<Languages>(std::move(languages))};
     const UserFolders folders = user_folders(os::environment_variable);
-    const Settings saved_settings = stored_settings(folders, known_languages, request);
-    Settings settings = saved_settings;
-    std::string path;
-    std::string page;
-    std::string lab_parameters;
-    OpenedFile opened;
-    std::optional<why::Claim> question;
-    std::optional<Notice> notice;
-    if (request.file && is_link(*request.file)) {
-        auto result = open_link(*request.file, *assets, known_languages);
-        if (const auto* problem = std::get_if<file::Problem>(&result)) return error_line("", *problem);
-        OpenedShareLink& link = std::get<OpenedShareLink>(result);
-        path = std::move(link.path);
-        opened = std::move(link.opened);
-        // Options of the command line take precedence over the link.
-        apply_link(link.link, settings);
-        page = link.link.page;
-        lab_parameters = link.link.lab_parameters;
-        question = link.link.question;
-        notice = notice_about(link.link);
-        if (!request.step) request.step = link.link.step;
-        const bool is_scenario = !std::holds_alternative<lesson::CompiledLesson>(opened);
-        if (!request.at && is_scenario) request.at = link.link.at;
-    } else if (!request.file && !request.step && !request.at && !request.picture && !request.present &&
-               !request.is_embedded) {
-        page = "place=learn";
-    } else {
-        path = request.file ? lesson_path(*request.file) : file_of({}, *assets);
-        opened = open_file(path);
-        const auto* problem = std::get_if<file::Problem>(&opened);
-        if (problem != nullptr && peek({&path, 1}).rows.empty()) return error_line(path, *problem);
-    }
-    if (request.language) {
-        const Language* language = known_languages.find(*request.language);
-        if (language == nullptr) {
-            return "--lang: \"" + *request.language + "\" is not understood, expected " + known_languages.codes() +
-                   ", see raftarium --help";
-        }
-        settings.language = language->code;
-    }
-    settings.dark = request.dark.value_or(settings.dark);
-    if (request.present) settings.presenting = true;
-    Startup startup{.assets = *assets,
-                    .languages = std::move(known_languages),
-                    // Taking a picture must not change the user's files.
-                    .folders = request.picture ? UserFolders{} : folders,
-                    .settings = std::move(settings),
-                    .file = path,
-                    .scenario = {},
-                    .offers_last_run = (!request.file || !page.empty()) && !request.picture,
-                    .paint_png = {}};
-    startup.saved_settings = saved_settings;
+    if (!request.picture) startup.folders = folders; // taking a picture must not change the user's files
+    startup.settings = stored_settings(folders, startup.languages, request);
+    startup.saved_settings = startup.settings;
     startup.is_embedded = request.is_embedded;
-    startup.page = std::move(page);
-    startup.lab_parameters = std::move(lab_parameters);
-    startup.has_hand_ins = std::holds_alternative<file::Problem>(opened);
-    startup.question = question;
-    startup.notice = std::move(notice);
-    if (auto* scenario = std::get_if<file::Scenario>(&opened)) startup.scenario = std::move(*scenario);
-    if (auto* run = std::get_if<EventFileRun>(&opened)) {
-        startup.scenario = std::move(run->scenario);
-        startup.file.clear();
-    }
-    if (auto* lesson = std::get_if<lesson::CompiledLesson>(&opened)) startup.lesson = std::move(*lesson);
-    if (auto* experiment = std::get_if<lab::Experiment>(&opened)) startup.experiment = std::move(*experiment);
-    if (request.at && !request.picture) {
-        if (startup.lesson) return path + ": --at: is for a scenario, expected --beat for a lesson";
-        startup.at = request.at;
-    }
-    if (request.step) {
-        const std::size_t steps = startup.lesson ? startup.lesson->steps.size() : 0;
-        if (*request.step < 1 || *request.step > steps) {
-            return path + ": --beat: is " + std::to_string(*request.step) + ", expected a step of a lesson" +
-                   (steps > 0 ? ", from 1 to " + std::to_string(steps) : "");
-        }
-        startup.step = *request.step - 1;
-    }
+
+    if (const StartupError error = choose_first_screen(startup, request)) return *error;
+    if (const StartupError error = override_settings(startup, request)) return *error;
+    if (const StartupError error = choose_first_moment(startup, request)) return *error;
+    startup.offers_last_run = (!request.file || !startup.page.empty()) && !request.picture;
     return startup;
 }
 

@@ -50,14 +50,12 @@ struct Startup {
     bool is_embedded = false;       // in a frame of another web page
     std::string page = {};          // replaces the scenario and the lesson; see ShareLink::page
 
-    bool has_hand_ins = false; // in `file`; they replace the scenario
-
     // Replaces the scenario. Starts at `step`, or where the user left the lesson.
     std::optional<lesson::CompiledLesson> lesson = std::nullopt;
     std::optional<std::size_t> step = std::nullopt;
 
-    std::optional<lab::Experiment> experiment = std::nullopt; // also replaces the scenario
-    std::string lab_parameters = {};                          // see ShareLink
+    std::optional<Action> opening = std::nullopt; // opens a file of a feature instead of the scenario
+    std::string screen_parameters = {};           // see ShareLink
 
     // The saved settings, if some of `settings` apply to this session only.
     std::optional<Settings> saved_settings = std::nullopt;

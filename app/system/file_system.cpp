@@ -146,4 +146,9 @@ std::variant<std::string, file::Problem> read_text_file_or_line(const std::strin
     return decoded_text(read_whole_file_or_line(path, suffices));
 }
 
+std::string problem_line(const std::string& path, const file::Problem& problem) {
+    const std::string prefix = path.empty() ? "" : path + ": ";
+    return prefix + problem.location + ": " + problem.message;
+}
+
 } // namespace app

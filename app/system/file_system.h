@@ -63,6 +63,9 @@ struct FileProblem {
     std::string message;
 };
 
+// Returns "PATH: LOCATION: MESSAGE". An empty path is left out.
+std::string problem_line(const std::string& path, const file::Problem& problem);
+
 // Reads all bytes of a file; "-" is standard input.
 std::variant<std::string, FileProblem> read_whole_file(const std::string& path, std::size_t max_size = kMaxFileSize);
 

@@ -159,7 +159,7 @@ Interface::Interface(Setup setup)
     std::optional<lesson::CompiledLesson> lesson;
     if (!setup.lesson.empty()) lesson = shipped_lesson(setup.lesson);
     program_ = std::make_unique<app::Program>(
-        app::Startup{.assets = assets(),
+        app::Startup{.assets = setup.assets.empty() ? assets() : setup.assets,
                      .languages = languages(),
                      .folders = {folder_ / "config", folder_ / "state"},
                      .settings = setup.settings,

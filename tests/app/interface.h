@@ -46,7 +46,8 @@ struct Setup {
     app::OpenDesktopDialog open_desktop_dialog = {};
     app::PointingDevice pointing_device = app::PointingDevice::Mouse;
     std::function<void()> before_first_frame = {};
-    std::string page = {}; // such as "place=learn"; it opens instead of the scenario
+    std::string page = {};             // such as "place=learn"; it opens instead of the scenario
+    std::filesystem::path assets = {}; // the shipped ones if empty
 };
 
 // Loads a shipped lesson. Throws if it has errors.

@@ -8,6 +8,8 @@
 
 #include "app/framework/share_link.h"
 #include "app/play/files/open_document.h"
+#include "app/play/files/open_link.h"
+#include "app/program/features.h"
 #include "raft/file/scenario/fingerprint.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/cursor.h"
@@ -63,7 +65,7 @@ std::string worlds_of_links(const std::string& name, const std::string& links) {
     const auto languages = app::Languages::load(assets);
     std::string text;
     for (const std::string& link : golden::lines_of(links)) {
-        const auto read = app::open_link(link, assets, std::get<app::Languages>(languages));
+        const auto read = app::open_link(link, assets, std::get<app::Languages>(languages), app::features());
         const auto* opened = std::get_if<app::OpenedShareLink>(&read);
         text += fmt::format("{} {}", name, opened != nullptr ? app::link_parameters(opened->link) : "is refused");
         const auto* run =

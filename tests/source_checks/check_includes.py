@@ -47,8 +47,6 @@ for position, subfolder in enumerate(PLAY):
     APP[f"app/play/{subfolder}"] = APP["app/play"] + [f"app/play/{lower}" for lower in PLAY[:position]]
 for folder_of_app, lower_folders in APP.items():
     MAY_INCLUDE[folder_of_app] = ["raft", "render", "third_party/fonts", "third_party/imgui", *lower_folders]
-# The list of features is the only file of the window that may include all of them.
-FEATURE_LIST = "app/program/features.cpp"
 # The folders that draw with Dear ImGui. No other folder may include them.
 SCREENS = [f"{folder}/ui" for folder in APP] + ["app/pages"]
 UI = [*SCREENS, "app/program", "app/platform"]
@@ -57,33 +55,12 @@ SYSTEM = ["app/system/os", "app/platform/desktop/os"]
 UPWARD_INCLUDES = {("raft/file/scenario/scenario.cpp", "raft/file/import/trace_json.h")}
 # These hubs still know the features above them.
 UPWARD_INCLUDES |= {
+    ("app/framework/ui/cards.h", "app/practice/practice.h"),
     ("app/framework/action.h", "app/practice/practice_action.h"),
-    ("app/framework/course.cpp", "app/lab/experiment_files.h"),
-    ("app/framework/course.cpp", "app/play/files/open_document.h"),
-    ("app/framework/course.cpp", "app/play/lesson/counterexample.h"),
-    ("app/framework/course.cpp", "app/play/text/flaw_text.h"),
-    ("app/framework/course.cpp", "app/practice/practice_text.h"),
-    ("app/framework/course.h", "app/play/files/scenario_library.h"),
-    ("app/framework/course.h", "app/practice/practice.h"),
-    ("app/framework/share_link.cpp", "app/lab/lab_view.h"),
-    ("app/framework/share_link.cpp", "app/play/lesson/counterexample.h"),
-    ("app/framework/share_link.cpp", "app/practice/assignment_files.h"),
-    ("app/framework/share_link.h", "app/play/files/open_document.h"),
-    ("app/play/commands/command_table.cpp", "app/lab/experiment_files.h"),
-    ("app/play/commands/command_table.cpp", "app/lab/lab_view.h"),
     ("app/practice/practice.h", "app/homework/challenge_maker.h"),
     ("app/practice/practice.h", "app/homework/teaching.h"),
-    ("app/program/features.cpp", "app/lab/ui/lab_screen.h"),
-    ("app/program/features.cpp", "app/pages/learn_screen.h"),
-    ("app/program/features.cpp", "app/pages/teach_screen.h"),
-    ("app/program/features.cpp", "app/pages/your_raft_screen.h"),
-    ("app/program/features.cpp", "app/practice/ui/practice_screen.h"),
     ("app/program/palette.cpp", "app/pages/teach_screen.h"),
-    ("app/program/program.cpp", "app/lab/ui/experiment_screen.h"),
     ("app/program/program.h", "app/practice/practice.h"),
-    ("app/program/program_files.cpp", "app/lab/ui/experiment_screen.h"),
-    ("app/program/program_navigation.cpp", "app/pages/topic_screen.h"),
-    ("app/program/program_navigation.cpp", "app/practice/ui/exam_screen.h"),
     ("app/program/program_practice.cpp", "app/practice/practice_text.h"),
     ("app/program/program_practice.cpp", "app/practice/answer_lessons.h"),
     ("app/program/program_practice.cpp", "app/practice/ui/practice_screen.h"),
@@ -160,8 +137,6 @@ def problem_of_include(path, bracket, header):
         return "write the path from the root of the repository"
     if is_in(header, UI) and not is_in(path, UI):
         return "only the code that draws with Dear ImGui may include such code"
-    if path == FEATURE_LIST and header.endswith(("_feature.h", "_features.h")):
-        return None
     allowed = [folder, *MAY_INCLUDE[folder]]
     if not is_in(header, allowed):
         return f"{folder} may include only {', '.join(allowed)}"

@@ -16,10 +16,6 @@ constexpr float kCardPadding = 0.6F;
 constexpr float kCardTextGap = 0.3F;
 constexpr float kCardProgressHeight = 0.35F;
 
-std::string kind_name(const CourseItem& item) {
-    return std::string(kItemKinds[static_cast<std::size_t>(item.kind)]);
-}
-
 TextStyle card_title_style(const Style& style, const Card& card) {
     return {style, card.item == nullptr ? kTitle : kNormal, render::Weight::SemiBold};
 }
@@ -59,8 +55,9 @@ void draw_grid_card(const Style& style, const Course& course, const Card& card, 
     if (!ImGui::IsItemVisible()) return;
     const bool is_hovered = ImGui::IsItemHovered();
     if (is_hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    const std::string about =
-        is_hovered && card.item != nullptr ? course.about(*card.item, style.languages.get(style.language)) : "";
+    const std::string about = is_hovered && card.item != nullptr
+                                  ? course.kind_of(*card.item).about(*card.item, style.languages.get(style.language))
+                                  : "";
     if (!about.empty()) item_tooltip(style, about);
 
     CardLayout layout = layout_of(style, card, size.x);
@@ -116,18 +113,11 @@ render::Box card_frame(const Style& style, ImVec2 size, bool is_hovered, bool is
             {is_hovered || is_highlighted ? theme.text : theme.border, is_highlighted ? 2.0F : 1.0F}};
 }
 
-std::string stars_text(Rating rating) {
-    std::string text;
-    for (const Rating mark : {Rating::Solved, Rating::WithoutHints, Rating::AtPar})
-        text += rating >= mark ? "★" : "☆";
-    return text;
-}
-
 Card card_of(const Style& style, const Course& course, const CourseItem& item) {
-    std::string caption(style.text("kind." + kind_name(item)));
+    std::string caption(style.text("kind." + std::string(item.kind)));
     if (item.minutes > 0)
         caption += " · " + style.catalog.fill("course.minutes", {{"minutes", std::to_string(item.minutes)}});
-    if (course.rating(item) != Rating::None) caption += " · " + stars_text(course.rating(item));
+    if (const std::string rating = course.kind_of(item).rating_text(item); !rating.empty()) caption += " · " + rating;
     return {item.key(), course.title(item, style.languages.get(style.language)),
             caption,    {course.action_to_open(item)},
             item.key(), &item};
@@ -165,7 +155,7 @@ std::vector<Card> topic_cards(const Style& style, const Course& course, std::str
 }
 
 std::string next_item_text(const Style& style, const Course& course, const CourseItem& item) {
-    return style.catalog.fill("kind." + kind_name(item) + ".next",
+    return style.catalog.fill("kind." + std::string(item.kind) + ".next",
                               {{"title", course.title(item, style.languages.get(style.language))}});
 }
 

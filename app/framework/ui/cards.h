@@ -3,6 +3,7 @@
 
 #include "app/framework/course.h"
 #include "app/framework/ui/page_widgets.h"
+#include "app/practice/practice.h"
 
 namespace app {
 
@@ -37,8 +38,5 @@ void topic_sections(const Style& style, const Course& course, const Topic* topic
 
 // A row that continues each of the latest unfinished assignments.
 void unfinished_homework_rows(const Style& style, const Practice& practice, std::size_t max_count, Actions& actions);
-
-// "★★☆".
-std::string stars_text(Rating rating);
 
 } // namespace app

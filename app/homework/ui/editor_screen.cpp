@@ -222,15 +222,14 @@ class EditorPage {
     void draw_challenges(const Topic::Section& section) {
         bool has_heading = false;
         for (const CourseItem* item : section.items) {
-            const practice::Exercise* exercise = context_.window.course.exercise(*item);
-            if (exercise == nullptr) continue;
+            if (item->kind != kChallengeKind) continue;
             if (!std::exchange(has_heading, true)) section_heading(style_, context_.text(section.title));
-            const auto chosen = std::ranges::find(draft_.tasks, exercise->id, &DraftTask::id);
+            const auto chosen = std::ranges::find(draft_.tasks, item->id, &DraftTask::id);
             const bool is_chosen = chosen != draft_.tasks.end();
-            if (list_row(style_, {.id = "choose_" + exercise->id,
-                                  .text = exercise_title(*exercise, style_.language, style_.catalog),
+            if (list_row(style_, {.id = "choose_" + item->id,
+                                  .text = context_.window.course.title(*item, style_.languages.get(style_.language)),
                                   .mark = is_chosen ? CheckMark::Done : CheckMark::Open}))
-                is_chosen ? void(draft_.tasks.erase(chosen)) : draft_.tasks.push_back(shipped_task(exercise->id));
+                is_chosen ? void(draft_.tasks.erase(chosen)) : draft_.tasks.push_back(shipped_task(item->id));
         }
     }
 

@@ -82,7 +82,7 @@ ShareLink ExperimentScreen::link() const {
     ShareLink link{.language = workspace().settings.language};
     if (item_ == nullptr) link.run = file::compact_json(lab_.experiment().json);
     if (item_ != nullptr) link.page = item_->key();
-    if (part_ != Part::Prediction) link.lab_parameters = view_parameters(lab_.experiment(), lab_.view());
+    if (part_ != Part::Prediction) link.screen_parameters = view_parameters(lab_.experiment(), lab_.view());
     return link;
 }
 
@@ -90,7 +90,7 @@ std::string ExperimentScreen::address() const {
     if (item_ == nullptr) return {};
     return link_parameters({.page = item_->key(),
                             .language = workspace().settings.language,
-                            .lab_parameters = part_ == Part::Prediction ? "" : settled_parameters_});
+                            .screen_parameters = part_ == Part::Prediction ? "" : settled_parameters_});
 }
 
 render::Scene ExperimentScreen::picture(const Style& style, render::Rect area) const {
@@ -126,7 +126,7 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
         prediction_ = *predict;
         part_ = Part::Trial;
         consequences.emplace_back(ShowView{{}, answer_view(experiment), true});
-    } else if (const auto* link = action.get_if<ApplyLabParameters>()) {
+    } else if (const auto* link = action.get_if<ApplyLinkParameters>()) {
         ShareLink rest;
         const LabView view = read_view(experiment, link->parameters, rest.ignored);
         settled_parameters_ = view_parameters(experiment, view);
@@ -134,19 +134,19 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
         if (const auto notice = notice_about(rest)) consequences.emplace_back(ShowNotice{*notice});
     } else if (const auto* wanted = action.get_if<ShowPart>()) {
         part_ = wanted->part;
-    } else if (action.get_if<ContinueLesson>() != nullptr) {
+    } else if (action.is<ContinueLesson>()) {
         go_forward(consequences);
     } else if (const auto* answer = action.get_if<ChooseAnswer>()) {
         if (part_ == Part::Prediction && answer->choice < experiment.prediction->choices.size())
             consequences.emplace_back(Predict{{}, answer->choice});
-    } else if (action.get_if<LessonBack>() != nullptr) {
+    } else if (action.is<LessonBack>()) {
         go_back();
-    } else if (action.get_if<SaveTrials>() != nullptr) {
+    } else if (action.is<SaveTrials>()) {
         std::vector<lab::Sample> samples;
         for (const LabResult* result : lab_.plot_request().results)
             samples.push_back(result->sample);
         consequences.emplace_back(OfferTextFile{experiment.id + ".csv", lab::write_csv(experiment, samples)});
-    } else if (action.get_if<CopyLink>() != nullptr) {
+    } else if (action.is<CopyLink>()) {
         ImGui::SetClipboardText(('#' + link_parameters(this->link())).c_str());
         consequences.emplace_back(ShowNotice{{.key = "lab.link_copied"}});
     } else {

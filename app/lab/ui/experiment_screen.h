@@ -7,11 +7,6 @@
 
 namespace app {
 
-// Shows the view that a link describes (lab_view.h), without asking for a prediction.
-struct ApplyLabParameters : ScreenAction {
-    std::string parameters;
-};
-
 class ExperimentScreen final : public Screen {
   public:
     // `item` is what the experiment is in the course; it is null for a teacher's own.

@@ -5,6 +5,9 @@
 
 namespace app {
 
+// Opens an experiment with the settings of the run that was shown last.
+struct MeasureCluster : ScreenAction {};
+
 class LabScreen final : public Screen {
   public:
     using Screen::Screen;

@@ -3,8 +3,6 @@
 #include <algorithm>
 
 #include "app/framework/text/short_text.h"
-#include "app/lab/experiment_files.h"
-#include "app/lab/lab_view.h"
 #include "app/play/commands/cluster_commands.h"
 #include "app/play/commands/step_commands.h"
 #include "app/play/panel_data/branch_data.h"
@@ -69,10 +67,6 @@ Outcome faster(State s) {
 }
 Outcome heal(State s) {
     return only_if(sim::has_effect(s.world, sim::Heal{}), ApplyInputs{sim::Heal{}}, "keys.why_heal");
-}
-Outcome measure_cluster(State s) {
-    return {{OpenLink{link_to_measure(kFirstExperiment, cluster_settings(s.world))},
-             ShowNotice{{.key = "lab.from_cluster"}}}};
 }
 Outcome undo(State s) {
     if (s.is_on_page) return {{UndoAnswer{}}};
@@ -391,7 +385,6 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>, WorksOnPages},
     {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>, WorksOnPages},
     {Command::ShowTimeline, {}, "", "menu.timeline", always<ToggleTimeline>, WorksOnPages},
-    {Command::MeasureCluster, {}, "", "menu.measure", measure_cluster, ChangesCluster | WorksOnPages},
     {Command::ExportStage, {}, "", "menu.export_stage", open_or_close<Dialog::ExportStage>},
     {Command::Film, {}, "", "menu.film", open_or_close<Dialog::Film>},
     {Command::EveryMessage, {}, "", "panel.every_message", always<ToggleMinorEvents>},
@@ -467,6 +460,13 @@ Outcome outcome_of(Command command, const CommandState& state) {
     Outcome outcome = entry.outcome(state);
     if (!entry.works_on_screen(state)) outcome.actions.insert(outcome.actions.begin(), ShowRun{});
     return outcome;
+}
+
+Outcome outcome_of(const FeatureCommand& command, const sim::World& world) {
+    if (command.needs_simulated_run) {
+        if (auto why_not = read_only_reason(world)) return {.actions = {}, .why_not = std::move(why_not)};
+    }
+    return {{command.action}};
 }
 
 void append(Actions& actions, Outcome outcome) {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "app/framework/action.h"
+#include "app/framework/feature.h"
 #include "app/play/lesson/lesson_player.h"
 #include "app/play/panel_data/why_data.h"
 #include "app/play/session/view_state.h"
@@ -90,7 +91,6 @@ enum class Command : std::uint8_t {
     PressedKeys,
     ReducedMotion,
     ShowTimeline,
-    MeasureCluster,
     ExportStage,
     Film,
     EveryMessage,
@@ -166,6 +166,7 @@ std::vector<KeyGroup> key_groups();
 
 // Returns what the command does at this moment, or why it is unavailable.
 Outcome outcome_of(Command command, const CommandState& state);
+Outcome outcome_of(const FeatureCommand& command, const sim::World& world);
 
 // Returns a notice if the cluster cannot be changed because the run is an imported trace.
 std::optional<Notice> read_only_reason(const sim::World& world);

@@ -9,6 +9,7 @@
 #include "app/framework/lesson_library.h"
 #include "app/play/lesson/counterexample.h"
 #include "app/system/file_system.h"
+#include "raft/core/join.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/import/trace_json.h"
@@ -79,7 +80,7 @@ std::variant<file::Scenario, file::Problem> load_scenario(const std::string& pat
 std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
                                                                      std::optional<file::ForeignLog> format) {
     std::vector<file::TraceFile> files;
-    std::string skipped;
+    std::vector<std::string> skipped;
     for (const std::string& path : paths) {
         const bool in_folder = is_folder(path);
         const std::size_t before = files.size();
@@ -89,7 +90,7 @@ std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<c
             if (!in_folder || file::is_importable(std::get<file::TraceFile>(read).text)) {
                 files.push_back(std::get<file::TraceFile>(std::move(read)));
             } else {
-                skipped += (skipped.empty() ? "" : ", ") + std::filesystem::path(name).filename().string();
+                skipped.push_back(std::filesystem::path(name).filename().string());
             }
         }
         if (files.size() > before) continue;
@@ -99,8 +100,10 @@ std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<c
     }
     auto imported = file::import_files(files, format);
     auto* run = std::get_if<file::ImportedRun>(&imported);
-    if (run != nullptr && !skipped.empty())
-        run->add_note({"other_files", "left out, as no trace or known log: " + skipped, {skipped}});
+    if (run != nullptr && !skipped.empty()) {
+        const std::string names = raft::join(skipped, ", ");
+        run->add_note({"other_files", "left out, as no trace or known log: " + names, {names}});
+    }
     return imported;
 }
 
@@ -118,12 +121,15 @@ OpenedFile as_imported(Loaded loaded) {
 }
 
 // `path` is needed because a lesson's translations are stored next to its file.
-OpenedFile open_contents(std::string_view text, const std::string& path) {
+OpenedFile open_contents(std::string_view text, const std::string& path, Features features) {
     if (lesson::is_lesson(text)) return open_lesson(text, path);
     auto parsed = raftarium::parse_run(text);
-    if (std::holds_alternative<file::Problem>(parsed) && lab::is_experiment(text))
-        return std::visit([](auto result) -> OpenedFile { return result; }, lab::read_experiment(text));
-    if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
+    if (auto* problem = std::get_if<file::Problem>(&parsed)) {
+        const auto opening = find_opening(features, &FileTypes::from_unknown_text, text, path);
+        if (!opening) return std::move(*problem);
+        if (const auto* action = std::get_if<Action>(&*opening)) return *action;
+        return std::get<file::Problem>(*opening);
+    }
     auto& scenario = std::get<file::Scenario>(parsed);
     // Saving must not replace a converted log either.
     const bool is_log = !sim::Capabilities(scenario.config).can_simulate() &&
@@ -134,22 +140,22 @@ OpenedFile open_contents(std::string_view text, const std::string& path) {
 
 } // namespace
 
-OpenedFile open_file(const std::string& path) {
+OpenedFile open_file(const std::string& path, Features features) {
     if (is_folder(path)) return as_imported(load_scenario(path));
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
-    return open_contents(std::get<std::string>(text), path);
+    return open_contents(std::get<std::string>(text), path, features);
 }
 
-void tell_as_lesson(OpenedFile& opened, const Languages& languages) {
+void convert_to_lesson(OpenedFile& opened, const Languages& languages) {
     if (const auto* scenario = std::get_if<file::Scenario>(&opened))
         opened = counterexample_lesson(*scenario, languages);
 }
 
-OpenedFile open_text(std::string_view text) {
+OpenedFile open_text(std::string_view text, Features features) {
     const auto plain = file::decode_text(std::string(text));
     if (const auto* problem = std::get_if<file::Problem>(&plain)) return *problem;
-    return open_contents(std::get<std::string>(plain), "-");
+    return open_contents(std::get<std::string>(plain), "-", features);
 }
 
 } // namespace app

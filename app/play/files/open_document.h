@@ -1,5 +1,5 @@
-// Opens a file or a pasted text: a scenario, a saved run, the events of a run, an imported trace, a lesson or an
-// experiment. A folder of trace files opens as one run.
+// Opens a file or a pasted text: a scenario, a saved run, the events of a run, an imported trace, a lesson or a file of
+// a feature. A folder of trace files opens as one run.
 #pragma once
 
 #include <optional>
@@ -9,11 +9,11 @@
 #include <variant>
 #include <vector>
 
+#include "app/framework/feature.h"
 #include "app/framework/text/languages.h"
 #include "raft/file/import/trace_files.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/problem.h"
-#include "raft/lab/experiment.h"
 #include "raft/lesson/compile.h"
 
 namespace app {
@@ -30,16 +30,17 @@ struct EventFileRun {
     file::Scenario scenario;
 };
 
-using OpenedFile = std::variant<file::Scenario, EventFileRun, lesson::CompiledLesson, lab::Experiment, file::Problem>;
+// An Action opens a file of a feature.
+using OpenedFile = std::variant<file::Scenario, EventFileRun, lesson::CompiledLesson, Action, file::Problem>;
 
 // Opens a path, or "-" for standard input. A text with chapters is a lesson; errors in a lesson are reported in the
 // CompiledLesson. If the file cannot be read, the problem's `location` is "reading".
-OpenedFile open_file(const std::string& path);
+OpenedFile open_file(const std::string& path, Features features = {});
 
 // Opens a text. A lesson opened this way has no translations.
-OpenedFile open_text(std::string_view text);
+OpenedFile open_text(std::string_view text, Features features = {});
 
 // Replaces a scenario that the explorer wrote by its lesson; see counterexample_lesson.
-void tell_as_lesson(OpenedFile& opened, const Languages& languages);
+void convert_to_lesson(OpenedFile& opened, const Languages& languages);
 
 } // namespace app

@@ -28,6 +28,15 @@ void branch_submenus(const Style& style, const RunContext& context, Actions& act
     submenu_of_rows(style, style.imgui_label("menu.compare", "compare"), comparisons, actions);
 }
 
+void feature_item(const Style& style, const RunContext& context, const FeatureCommand& command, Actions& actions) {
+    const std::optional<Notice> why_not = outcome_of(command, context.world).why_not;
+    menu_rows(
+        style,
+        {{.label = style.imgui_label(command.label, command.label), .action = command.action, .enabled = !why_not}},
+        actions);
+    explain_disabled(style, why_not, actions);
+}
+
 void lesson_items(const Style& style, const RunContext& context, Actions& actions) {
     const lesson::CompiledLesson& compiled = context.lesson->lesson();
     std::vector<MenuRow> chapters;
@@ -65,13 +74,15 @@ std::vector<MenuRow> lesson_option_rows(const Style& style, const Settings& sett
     return rows;
 }
 
-void run_menu_items(const Style& style, const RunContext& context, Actions& actions) {
+void run_menu_items(const Style& style, const RunContext& context, std::span<const FeatureCommand> feature_commands,
+                    Actions& actions) {
     if (context.lesson != nullptr) {
         lesson_items(style, context, actions);
     } else {
         command_item(style, context, Command::NewCluster, actions);
         command_item(style, context, Command::AddServer, actions);
-        command_item(style, context, Command::MeasureCluster, actions);
+        for (const FeatureCommand& command : feature_commands)
+            feature_item(style, context, command, actions);
         menu_rows(style, {{style.imgui_label("topic.scenarios", "scenarios"), ShowTopic{"scenarios"}}}, actions);
         recent_submenu(style, context.window.recent_files, context.earlier_runs, actions);
     }

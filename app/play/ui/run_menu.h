@@ -5,7 +5,8 @@
 
 namespace app {
 
-void run_menu_items(const Style& style, const RunContext& context, Actions& actions);
+void run_menu_items(const Style& style, const RunContext& context, std::span<const FeatureCommand> feature_commands,
+                    Actions& actions);
 std::vector<MenuRow> lesson_option_rows(const Style& style, const Settings& settings);
 
 } // namespace app

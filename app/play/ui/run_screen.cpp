@@ -103,7 +103,7 @@ bool RunScreen::is_unchanged() const {
 std::optional<ShareLink> RunScreen::link_to_step() const {
     if (lesson() == nullptr || item_ == nullptr || item_->id == item_->path) return std::nullopt;
     ShareLink link{.step = lesson()->step() + 1, .language = settings().language};
-    (item_->kind == ItemKind::Lesson ? link.lesson : link.counterexample) = item_->id;
+    (item_->kind == kLessonKind ? link.lesson : link.counterexample) = item_->id;
     return link;
 }
 

@@ -32,7 +32,7 @@ class RunScreen final : public Screen {
     double seconds_until_change() const override;
     ScreenLayout draw(const Style& style, const WindowContext& window, Actions& actions) override;
     void menu_items(const Style& style, const WindowContext& window, Actions& actions) const override {
-        run_menu_items(style, context(window), actions);
+        run_menu_items(style, context(window), offered_commands(workspace(), "play"), actions);
     }
     bool apply(const Action& action, Actions& consequences) override;
 

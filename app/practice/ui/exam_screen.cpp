@@ -110,7 +110,7 @@ void ExamScreen::save(ExamTry changed, Actions& consequences) {
 
 bool ExamScreen::apply(const Action& action, Actions& consequences) {
     note_key(keys_, action);
-    if (action.get_if<BeginTry>() != nullptr) {
+    if (action.is<BeginTry>()) {
         save(next_try(current_try()), consequences);
     } else if (const auto* given = action.get_if<AnswerExamQuestion>()) {
         ExamTry changed = current_try();
@@ -118,9 +118,9 @@ bool ExamScreen::apply(const Action& action, Actions& consequences) {
         save(std::move(changed), consequences);
     } else if (const auto* turn = action.get_if<TurnToPage>()) {
         page_ = turn->page;
-    } else if (action.get_if<LessonBack>() != nullptr) {
+    } else if (action.is<LessonBack>()) {
         if (page_ > 0) --page_;
-    } else if (action.get_if<FinishTry>() != nullptr) {
+    } else if (action.is<FinishTry>()) {
         ExamTry changed = current_try();
         changed.is_finished = true;
         save(std::move(changed), consequences);

@@ -4,6 +4,7 @@
 #include "app/framework/ui/page_screen.h"
 #include "app/framework/ui/screen.h"
 #include "app/practice/exam.h"
+#include "app/practice/practice.h"
 #include "render/stage_scene.h"
 
 namespace app {

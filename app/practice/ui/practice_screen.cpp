@@ -20,7 +20,7 @@ void home_page(const PracticeContext& context) {
     const Course& course = context.window.course;
     const Topic* topic = course.topic("challenges");
     std::vector<const CourseItem*> tasks = topic == nullptr ? std::vector<const CourseItem*>() : topic->items();
-    std::erase_if(tasks, [](const CourseItem* item) { return item->kind != ItemKind::Challenge; });
+    std::erase_if(tasks, [](const CourseItem* item) { return item->kind != kChallengeKind; });
     const auto is_done = [&](const CourseItem* item) { return course.is_done(*item); };
     const auto done = std::ranges::count_if(tasks, is_done);
     const auto next = std::ranges::find_if_not(tasks, is_done);
@@ -113,12 +113,12 @@ ShareLink PracticeScreen::link() const {
 const CourseItem* PracticeScreen::item() const {
     if (const auto* question = std::get_if<OpenRandomQuestion>(&opening_)) {
         return workspace().course.find(
-            item_key(ItemKind::Question, lesson::kQuestionKinds[static_cast<std::size_t>(question->kind)]));
+            item_key(kQuestionKind, lesson::kQuestionKinds[static_cast<std::size_t>(question->kind)]));
     }
     const auto* open = std::get_if<OpenTask>(&opening_);
     const std::vector<practice::Exercise>& shipped = practice_.shipped().exercises;
     if (open == nullptr || !open->is_shipped || open->index >= shipped.size()) return nullptr;
-    return workspace().course.find(item_key(ItemKind::Challenge, shipped[open->index].id));
+    return workspace().course.find(item_key(kChallengeKind, shipped[open->index].id));
 }
 
 bool PracticeScreen::is_finished() const {
@@ -144,7 +144,7 @@ bool PracticeScreen::apply(const Action& action, Actions& consequences) {
         return true;
     }
     note_key(memory_.keys, action);
-    if (action.get_if<LessonBack>() != nullptr && task() != nullptr && !is_finished() &&
+    if (action.is<LessonBack>() && task() != nullptr && !is_finished() &&
         std::holds_alternative<ChallengePlayer>(task()->player))
         consequences.emplace_back(UndoAnswer{});
     if (action.get_if<ContinueTask>() == nullptr || task() == nullptr) return false;

@@ -5,6 +5,7 @@
 #include "app/framework/ui/page_widgets.h"
 #include "app/framework/ui/screen.h"
 #include "app/play/session/session.h"
+#include "app/practice/practice.h"
 
 namespace app {
 

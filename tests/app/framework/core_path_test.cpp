@@ -29,7 +29,7 @@ TEST(CorePath, takes_two_hours_in_which_lessons_and_tasks_alternate) {
     int minutes = 0;
     for (std::size_t i = 0; i < path.size(); ++i) {
         if (path[i]->is_core) minutes += path[i]->minutes;
-        EXPECT_EQ(path[i]->kind == app::ItemKind::Lesson, i % 2 == 0) << path[i]->key();
+        EXPECT_EQ(path[i]->kind == app::kLessonKind, i % 2 == 0) << path[i]->key();
     }
     EXPECT_THAT(minutes, testing::AllOf(testing::Gt(90), testing::Le(120)));
 }
@@ -50,7 +50,7 @@ TEST(CorePath, nothing_is_tested_before_it_is_taught) {
         }
         for (const app::CourseItem* item : topic.items()) {
             if (!item->has_card) order.push_back(item);
-            EXPECT_EQ(item->teaches.empty(), item->kind != app::ItemKind::Lesson) << item->key();
+            EXPECT_EQ(item->teaches.empty(), item->kind != app::kLessonKind) << item->key();
             EXPECT_EQ(item->needs.empty(), item == course.core_path().items().front()) << item->key();
         }
         EXPECT_THAT(untaught_ideas(order), testing::IsEmpty()) << topic.id;

@@ -44,9 +44,9 @@ TEST(Course, everything_shipped_is_in_a_topic_and_opens_from_its_card_or_from_th
             const int topic_page = ui.program().visit();
             if (item->has_card) {
                 ui.choose({item->key()});
-            } else if (item->kind == app::ItemKind::Scenario) {
+            } else if (item->kind == app::kScenarioKind) {
                 ui.choose({"topic.scenarios", item->key()});
-            } else if (item->kind == app::ItemKind::Lesson) {
+            } else if (item->kind == app::kLessonKind) {
                 const app::CourseItem* sibling = course.topic(topic)->section_of(item)->items.front();
                 ui.choose({sibling->key(), "title_menu", "related", item->key()});
             } else {
@@ -77,10 +77,10 @@ TEST(Course, each_topic_has_three_challenges_and_practice_lists_them_all) {
     const app::Course& course = ui.program().course();
     for (const std::string_view topic : lesson::kTopics) {
         const std::vector<const app::CourseItem*> items = course.topic(topic)->items();
-        EXPECT_GE(std::ranges::count(items, app::ItemKind::Challenge, &app::CourseItem::kind), 3) << topic;
+        EXPECT_GE(std::ranges::count(items, app::kChallengeKind, &app::CourseItem::kind), 3) << topic;
         for (const app::CourseItem* item : items) {
             EXPECT_EQ(course.topic("challenges")->section_of(item) != nullptr,
-                      item->kind == app::ItemKind::Challenge || item->kind == app::ItemKind::Question)
+                      item->kind == app::kChallengeKind || item->kind == app::kQuestionKind)
                 << item->key();
         }
     }
@@ -189,15 +189,25 @@ TEST(Course, a_file_without_core_items_leads_through_all_its_topics_and_still_ha
     std::ofstream(folder.path() / "course.json") << R"({"topics": [
         {"id": "elections", "place": "learn", "sections": [{"id": "start", "items": [{"lesson": "walkthrough"}]}]},
         {"id": "log", "place": "learn", "sections": [{"id": "repair", "items": [{"lesson": "log-repair"}]}]}]})";
-    app::LessonLibrary lessons(folder.path(), {});
-    const app::ScenarioLibrary scenarios(folder.path());
-    const app::Practice practice({}, {}, languages());
-    const app::Course course(folder.path(), languages(), lessons, scenarios, practice);
+    Interface ui({.assets = folder.path()});
+    const app::Course& course = ui.program().course();
     EXPECT_THAT(course.core_path().sections, testing::IsEmpty());
     EXPECT_NE(course.find("exam=practice"), nullptr);
     EXPECT_EQ(course.after(course.find("lesson=walkthrough")), course.find("lesson=log-repair"));
-    lessons.save_item("lesson=log-repair", false);
+    ui.apply(app::OpenLink{"#lesson=log-repair"});
     EXPECT_EQ(course.detour(), course.find("lesson=log-repair"));
+}
+
+TEST(Course, leaves_out_the_items_of_a_missing_feature_only_if_their_kind_is_optional) {
+    const TempFolder folder;
+    for (const std::string kind : {"video", "vidoe"}) {
+        std::ofstream(folder.path() / "course.json") << R"({"optional_kinds": ["video"], "topics": [
+            {"id": "log", "place": "learn", "sections": [{"id": "repair", "items": [{")" +
+                                                            kind + R"(": "a"}]}]}]})";
+        Interface ui({.assets = folder.path()});
+        EXPECT_THAT(ui.program().course().topic("log")->items(), testing::IsEmpty());
+        EXPECT_EQ(ui.program().course().problem().has_value(), kind == "vidoe");
+    }
 }
 
 TEST(Course, a_damaged_file_names_its_problem_and_loses_no_lesson) {
@@ -205,10 +215,8 @@ TEST(Course, a_damaged_file_names_its_problem_and_loses_no_lesson) {
     std::filesystem::create_directory(folder.path() / "lessons");
     std::filesystem::copy(assets() / "lessons" / "timing.json", folder.path() / "lessons");
     std::ofstream(folder.path() / "course.json") << R"({"topics": [{"id": "a", "place": "learn", "sections": 3}]})";
-    const app::LessonLibrary lessons(folder.path(), {});
-    const app::ScenarioLibrary scenarios(folder.path());
-    const app::Practice practice({}, {}, languages());
-    const app::Course course(folder.path(), languages(), lessons, scenarios, practice);
+    Interface ui({.assets = folder.path()});
+    const app::Course& course = ui.program().course();
     EXPECT_EQ(course.problem().value().location, "topics[0].sections");
     EXPECT_EQ(course.topic_of(course.find("lesson=timing")), course.topic("own"));
 }

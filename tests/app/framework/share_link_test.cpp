@@ -5,6 +5,8 @@
 #include <gtest/gtest.h>
 #include <zlib.h>
 
+#include "app/play/files/open_link.h"
+#include "app/program/features.h"
 #include "app/program/startup.h"
 #include "app/system/base64_zlib.h"
 #include "raft/file/scenario/scenario.h"
@@ -39,7 +41,7 @@ std::string packed(const std::string& text) {
 }
 
 std::string problem_with(std::string_view text) {
-    const auto parsed = app::read_link(text);
+    const auto parsed = app::read_link(text, app::features());
     const auto* problem = std::get_if<file::Problem>(&parsed);
     return problem == nullptr ? std::string() : problem->location;
 }
@@ -51,7 +53,7 @@ std::string link_to_a_run() {
 }
 
 TEST(ShareLink, carries_the_run_its_time_and_the_view) {
-    const auto parsed = app::read_link(link_to_a_run());
+    const auto parsed = app::read_link(link_to_a_run(), app::features());
     const ShareLink& link = std::get<ShareLink>(parsed);
     EXPECT_NE(link.run.find("\"kill\""), std::string::npos);
     EXPECT_EQ(link.at, 450 * kMs);
@@ -61,7 +63,7 @@ TEST(ShareLink, carries_the_run_its_time_and_the_view) {
 
 TEST(ShareLink, parameters_round_trip) {
     const ShareLink original{.lesson = "walkthrough", .step = 42, .language = "zh", .dark = true, .no_panels = true};
-    const auto parsed = app::read_link("#" + app::link_parameters(original));
+    const auto parsed = app::read_link("#" + app::link_parameters(original), app::features());
     const ShareLink& reread = std::get<ShareLink>(parsed);
     EXPECT_EQ(reread.lesson, original.lesson);
     EXPECT_EQ(reread.step, original.step);
@@ -87,7 +89,7 @@ lesson::CompiledLesson timing_lesson() {
 std::string canonical_form(const std::string& link) {
     const std::filesystem::path assets = tests::source_folder() / "assets";
     const auto languages = app::Languages::load(assets);
-    const auto parsed = app::open_link(link, assets, std::get<app::Languages>(languages));
+    const auto parsed = app::open_link(link, assets, std::get<app::Languages>(languages), app::features());
     const auto* opened = std::get_if<app::OpenedShareLink>(&parsed);
     if (opened == nullptr) return "is refused";
     std::string text = app::link_parameters(opened->link);
@@ -134,7 +136,7 @@ TEST(ShareLink, damaged_link_opens_or_is_rejected) {
             if (random.chance(20)) text.resize(index + 1);
             text[std::min(index, text.size() - 1)] = static_cast<char>(random.between(32, 126));
         }
-        const auto parsed = app::read_link(text);
+        const auto parsed = app::read_link(text, app::features());
         if (const auto* link = std::get_if<ShareLink>(&parsed)) {
             const auto opened = app::open_text(link->run);
             refused += std::holds_alternative<file::Problem>(opened) ? 1 : 0;

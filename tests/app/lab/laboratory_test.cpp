@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "app/lab/lab_text.h"
+#include "app/program/features.h"
 #include "tests/app/interface.h"
 #include "tests/lab/experiments.h"
 #include "tests/picture/scene_checks.h"
@@ -81,9 +82,9 @@ TEST(Laboratory, a_link_carries_the_whole_view) {
         view.trials = 123;
         view.trial = 45;
         const auto link = std::get<app::ShareLink>(
-            app::read_link("#lab=x&" + app::view_parameters(experiment, view) + "&down=x&lang=zh"));
+            app::read_link("#lab=x&" + app::view_parameters(experiment, view) + "&down=x&lang=zh", app::features()));
         std::vector<std::string> ignored;
-        EXPECT_EQ(app::read_view(experiment, link.lab_parameters, ignored), view) << id;
+        EXPECT_EQ(app::read_view(experiment, link.screen_parameters, ignored), view) << id;
         EXPECT_THAT(ignored, testing::ElementsAre("down=x"));
     }
 }

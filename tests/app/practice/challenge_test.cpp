@@ -135,7 +135,7 @@ TEST(Challenges, after_the_first_three_are_not_won_without_thought) {
     Interface ui({.page = "place=practice"});
     const app::Course& course = ui.program().course();
     std::vector<const app::CourseItem*> items = course.topic("challenges")->items();
-    std::erase_if(items, [](const app::CourseItem* item) { return item->kind != app::ItemKind::Challenge; });
+    std::erase_if(items, [](const app::CourseItem* item) { return item->kind != app::kChallengeKind; });
     for (const practice::Exercise& exercise : challenges()) {
         if (std::ranges::count(std::span(items).first(3), exercise.id, &app::CourseItem::id) > 0) continue;
         SCOPED_TRACE(exercise.id);
@@ -363,7 +363,10 @@ TEST(Challenges, a_win_is_replayed_once) {
 TEST(Challenges, hints_lead_to_the_goal_and_cost_two_stars_until_it_is_solved_without_them) {
     const TempFolder folder;
     const app_tests::Setup setup{.folder = folder.path(), .page = "challenge=split-the-vote"};
-    const auto rating = [](Interface& ui) { return ui.program().course().rating(*ui.program().screen().item()); };
+    const auto rating = [](Interface& ui) {
+        const app::CourseItem& item = *ui.program().screen().item();
+        return ui.program().course().kind_of(item).rating_text(item);
+    };
     {
         Interface ui(setup);
         ui.click("practice.hint");
@@ -376,7 +379,7 @@ TEST(Challenges, hints_lead_to_the_goal_and_cost_two_stars_until_it_is_solved_wi
             ui.click(practice::write_move(player_of(ui).hinted_move().value()));
             if (player_of(ui).prediction()) ui.click("quiz.no");
         }
-        EXPECT_EQ(rating(ui), Rating::Solved);
+        EXPECT_EQ(rating(ui), app::stars_text(Rating::Solved));
         ui.choose({"menu.undo", "practice.restart"});
     }
     Interface ui(setup);
@@ -386,7 +389,7 @@ TEST(Challenges, hints_lead_to_the_goal_and_cost_two_stars_until_it_is_solved_wi
         for (const std::string& move :
              answer_of(challenge_named("split-the-vote"), std::string("timeout A, timeout B, ") + detour + ending))
             click_move(ui, move);
-        EXPECT_EQ(rating(ui), expected);
+        EXPECT_EQ(rating(ui), app::stars_text(expected));
         ui.click("practice.restart");
     }
 }

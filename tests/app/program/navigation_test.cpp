@@ -118,7 +118,7 @@ TEST(Navigation, every_place_and_topic_has_a_link_and_suits_a_finger) {
     for (const app::Topic& topic : ui.program().course().topics())
         links.push_back("topic=" + topic.id);
     for (const std::string& link : links) {
-        EXPECT_TRUE(app::is_link("https://example.org/#" + link));
+        EXPECT_TRUE(app::is_link("https://example.org/#" + link, app::features()));
         ui.apply(app::OpenLink{"#" + link});
         EXPECT_EQ(address_of(ui), link);
         EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty()) << link;

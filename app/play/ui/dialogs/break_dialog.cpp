@@ -92,7 +92,7 @@ void BreakDialog::flaw_row(const Style& style, const Course& course, const explo
                        to_u32(is_hovered ? style.theme.border : style.theme.sunken), style.em * 0.3F);
     const float radius = style.em * 0.26F;
     const ImVec2 center{corner.x + padding + radius, corner.y + height / 2};
-    if (const CourseItem* item = course.find(item_key(ItemKind::Counterexample, id)); item && course.is_done(*item)) {
+    if (const CourseItem* item = course.find(item_key(kCounterexampleKind, id)); item && course.is_done(*item)) {
         draw_check_mark(style, center, CheckMark::Done);
     } else {
         draw.AddTriangleFilled(

@@ -175,7 +175,7 @@ TEST(ExperimentScreen, saves_its_plot_its_trials_its_link_and_its_file) {
     ui.apply(app::SaveTextFile{path("own.json")});
     ui.apply(app::OpenScenario{path("own.json")});
     EXPECT_TRUE(ui.exists("predict0"));
-    EXPECT_TRUE(std::holds_alternative<lab::Experiment>(app::open_text(ui.program().link().run)));
+    EXPECT_TRUE(std::holds_alternative<lab::Experiment>(lab::read_experiment(ui.program().link().run)));
     ui.apply(app::PasteRun{});
     EXPECT_EQ(lab_of(ui).view(), view);
 }

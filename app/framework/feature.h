@@ -1,0 +1,106 @@
+// A feature, such as the laboratory, tells the program in one table what it offers. The top bar, the palette, links,
+// the course and the opening of files read these tables. app/program/features.cpp lists the features.
+#pragma once
+
+#include <memory>
+#include <span>
+
+#include "app/framework/action.h"
+#include "app/framework/course_item.h"
+#include "app/framework/workspace.h"
+
+namespace app {
+
+// An entry of the top bar.
+struct Place {
+    std::string id; // in links; the catalog has "place.ID" and "place.ID.about"
+    std::shared_ptr<Screen> (*make_screen)(const Workspace&);
+};
+
+// A command without a key. Those with keys are in one table, so that no key is taken twice (command_table.h).
+struct FeatureCommand {
+    std::string label; // a catalog key; LABEL.about may describe the command
+    Action action;
+    // The palette offers every command. The place with this id offers it too; "play" does so in the menu of a run.
+    std::string_view place = {};
+    bool needs_simulated_run = false;               // it is unavailable while the last run is an imported trace
+    bool (*is_offered)(const Workspace&) = nullptr; // null: always
+};
+
+// The link "#NAME=ID" opens the course's item of the kind NAME.
+struct LinkKey {
+    std::string_view name;
+    // Is set if the items are the tasks of one shipped file. "#NAME=all" then opens that file.
+    std::filesystem::path (*task_file)(const std::filesystem::path& assets) = nullptr;
+};
+
+// Each function returns the action that opens what it is given, or nullopt if that is not the feature's. Like every
+// action, it goes to the top screen first.
+struct FileTypes {
+    using Opening = std::variant<Action, file::Problem>;
+
+    // These two are asked before the program tries to read anything as a run or a lesson.
+    std::optional<Action> (*from_paths)(std::span<const std::string> paths) = nullptr;
+    std::optional<Action> (*from_pasted_text)(std::string_view text) = nullptr;
+    // This one is asked about a text that is neither a run nor a lesson.
+    std::optional<Opening> (*from_unknown_text)(std::string_view text, const std::string& path) = nullptr;
+    // This one is asked before a lesson is played. `path` is empty for a lesson without a file.
+    std::optional<Action> (*from_lesson)(const Workspace&, const lesson::Lesson&, const std::string& path) = nullptr;
+};
+
+// Unfinished work that the home page offers to continue.
+struct Reminder {
+    std::string id; // a part of the ids of its buttons
+    lesson::Texts title;
+    Action open;
+    Action dismiss;
+};
+
+// Every member may be empty or null.
+struct Feature {
+    // Adds the feature's state to Workspace::shared, once at the start. Returns a notice if something cannot be read.
+    std::optional<Notice> (*set_up)(const Workspace&) = nullptr;
+    std::vector<Place> places = {};
+    std::vector<std::unique_ptr<ItemKind> (*)(const Workspace&)> item_kinds = {};
+    std::vector<FeatureCommand> commands = {};
+    std::vector<LinkKey> link_keys = {};
+    // Returns whether one of the feature's screens reads this parameter of a link; see ApplyLinkParameters.
+    bool (*is_screen_parameter)(std::string_view name) = nullptr;
+    FileTypes file_types = {};
+    std::vector<Reminder> (*reminders)(const Workspace&) = nullptr;
+    // Like Screen::apply, for the actions that the top screen has not taken. `top` is null before the first screen
+    // opens.
+    bool (*apply)(const Workspace&, const Screen* top, const Action&, Actions& consequences) = nullptr;
+};
+using Features = std::span<const Feature>;
+
+// --- For writing a feature ---
+
+template <class T>
+std::shared_ptr<Screen> make_screen(const Workspace& workspace) {
+    return std::make_shared<T>(workspace);
+}
+
+template <class T>
+std::unique_ptr<ItemKind> make_item_kind(const Workspace& workspace) {
+    return std::make_unique<T>(workspace);
+}
+
+// --- For asking all features ---
+
+// Returns the commands that are offered now: all of them, or those of one place.
+std::vector<FeatureCommand> offered_commands(const Workspace& workspace, std::optional<std::string_view> place = {});
+
+// Calls one function of FileTypes for each feature that has it, and returns the first result.
+template <class Function, class... Arguments>
+std::invoke_result_t<Function, const Arguments&...> find_opening(Features features, Function FileTypes::*member,
+                                                                 const Arguments&... arguments) {
+    for (const Feature& feature : features) {
+        const Function function = feature.file_types.*member;
+        if (function == nullptr) continue;
+        if (auto opening = function(arguments...)) return opening;
+    }
+    return std::nullopt;
+}
+
+} // namespace app

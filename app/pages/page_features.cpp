@@ -1,0 +1,33 @@
+// What the pages Learn, Teach and Your Raft offer to the program.
+#include "app/framework/feature.h"
+#include "app/pages/learn_screen.h"
+#include "app/pages/teach_screen.h"
+#include "app/pages/topic_screen.h"
+#include "app/pages/your_raft_screen.h"
+
+namespace app {
+namespace {
+
+bool show_topic(const Workspace& workspace, const Screen* /*top*/, const Action& action, Actions& consequences) {
+    const auto* show = action.get_if<ShowTopic>();
+    const Topic* topic = show == nullptr ? nullptr : workspace.course.topic(show->id);
+    if (topic == nullptr) return false;
+    consequences.emplace_back(PushScreen{std::make_shared<TopicScreen>(workspace, *topic)});
+    return true;
+}
+
+} // namespace
+
+Feature learn_feature() {
+    return {.places = {{"learn", make_screen<LearnScreen>}}, .apply = show_topic};
+}
+
+Feature teach_feature() {
+    return {.places = {{"teach", make_screen<TeachScreen>}}};
+}
+
+Feature your_raft_feature() {
+    return {.places = {{"your-raft", make_screen<YourRaftScreen>}}};
+}
+
+} // namespace app
