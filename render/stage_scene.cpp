@@ -62,7 +62,8 @@ StageAreas areas_of(const View& view, Rect whole) {
         areas.table = {areas.ring.right(), whole.y, whole.width - areas.ring.width, whole.height};
         areas.violation = violation_strip(view, areas.table);
     }
-    // A caption below the table leaves the nodes in their seats. Only if it has no place there must they make way.
+    // A caption below the table does not move the nodes. Only if it has no place there does it take space from the
+    // ring.
     if (areas.violation.height <= 0) {
         areas.violation = violation_strip(view, whole);
         areas.ring.height -= areas.violation.height;
@@ -89,6 +90,7 @@ void apply_camera(const StageCanvas& canvas, Rect area) {
     scene.area = zoomed_area;
     apply_zoom(scene, viewport);
     if (zoomed_area == area) return;
+    // Whatever the zoom has moved into the table's area is covered, and cannot be clicked.
     std::erase_if(scene.hits, [&](const HitArea& hit) {
         return !zoomed_area.contains(hit.rect ? hit.rect->center() : between(hit.a, hit.b, 0.5F));
     });
@@ -133,6 +135,17 @@ void draw_time_lapse_icon(const StageCanvas& canvas, float opacity) {
     }
 }
 
+// Draws the messages. While time passes too quickly to follow them, they fade into the icon for fast-forward.
+void draw_traffic(const StageCanvas& canvas, const std::vector<ClientPosition>& clients, const PathContext& paths) {
+    const float opacity = canvas.view.motion_opacity();
+    if (opacity > 0) {
+        const std::size_t first_shape = canvas.scene.shapes.size();
+        draw_messages(canvas, place_messages(canvas.world, canvas.layout, clients, paths));
+        if (opacity < 1) fade(std::span(canvas.scene.shapes).subspan(first_shape), opacity);
+    }
+    if (opacity < 1) draw_time_lapse_icon(canvas, 1 - opacity);
+}
+
 } // namespace
 
 Scene stage_scene(const sim::World& world, const View& view, Rect area) {
@@ -156,31 +169,33 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
     FreeSpace space(below_leases);
     const StageThemes themes = stage_themes(view, world);
     const StageCanvas canvas{world, view, themes.normal, *view.catalog, layout, scene, space, themes};
-    for (const NodeLayout& seat : layout.nodes) {
-        space.occupy(seat.label);
-        space.occupy_disc(seat.center, layout.outer_radius());
+    for (const NodeLayout& node_layout : layout.nodes) {
+        space.occupy(node_layout.label);
+        space.occupy_disc(node_layout.center, layout.outer_radius());
     }
     space.occupy(layout.log_table);
 
     const std::vector<ClientPosition> clients = place_clients(world, layout, view);
     std::vector<PartitionCuts> cuts = cut_positions(canvas, groups, partition_lines);
-    if (view.visible.links) draw_links(canvas, groups, cuts.front().positions);
-    const Rect caption = view.visible.links ? draw_partition(canvas, groups, partition_lines) : Rect{};
+    Rect caption;
+    if (view.visible.links) {
+        draw_links(canvas, groups, cuts.front().positions);
+        caption = draw_partition(canvas, groups, partition_lines);
+    }
     for (raft::NodeId node = 0; node < world.node_count(); ++node) {
         draw_node(canvas, node);
         if (view.visible.logs && layout.has_logs_in_labels()) draw_log(canvas, node);
     }
     if (view.visible.clients) draw_clients(canvas, clients);
     draw_leases(canvas, lease_area);
-    const Motion* motion = view.motion ? &*view.motion : nullptr;
-    const float opacity = view.motion_opacity();
-    if (opacity > 0) {
-        const std::size_t first_shape = scene.shapes.size();
-        draw_messages(canvas, place_messages(world, layout, clients,
-                                             {below_leases, std::move(cuts), caption, motion, view.reduced_motion}));
-        if (opacity < 1) fade(std::span(scene.shapes).subspan(first_shape), opacity);
-    }
-    if (opacity < 1) draw_time_lapse_icon(canvas, 1 - opacity);
+    const PathContext paths{.area = below_leases,
+                            .cuts = std::move(cuts),
+                            .caption = caption,
+                            .motion = view.motion ? &*view.motion : nullptr,
+                            .reduced_motion = view.reduced_motion};
+    draw_traffic(canvas, clients, paths);
+
+    // The camera zooms only what has been drawn so far.
     apply_camera(canvas, areas.table.width > 0 ? bounding_rect(area, areas.table) : area);
     scene.area = view.log_panel.width > 0 ? bounding_rect(whole_area, panels_of(view)) : whole_area;
     draw_table(canvas, areas);

@@ -46,10 +46,10 @@ void draw_halo(Scene& scene, const Theme& theme, Point center, float radius, flo
 }
 
 void draw_halo(Scene& scene, const Theme& theme, Rect rect, float em) {
-    scene.shapes.emplace_back(Box{rect,
-                                  0.45F * em,
-                                  faded(theme.accent, 0.7F * glow_opacity(theme)),
-                                  {faded(theme.accent, kOutlineOpacity), 0.12F * em}});
+    scene.shapes.emplace_back(Box{.rect = rect,
+                                  .rounding = 0.45F * em,
+                                  .fill = faded(theme.accent, 0.7F * glow_opacity(theme)),
+                                  .stroke = {faded(theme.accent, kOutlineOpacity), 0.12F * em}});
     scene.halos.push_back(rect);
 }
 

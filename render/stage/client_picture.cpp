@@ -238,10 +238,10 @@ std::vector<ClientPosition> place_clients(const sim::World& world, const StageLa
     const float spacing = client_spacing(layout);
     const float top = area.y + kOverflowLineHeight * layout.em + client_radius(layout);
     const float bottom = std::max(top, area.bottom() - spacing + client_radius(layout) + 0.6F * layout.em);
-    const float preferred = std::clamp(layout.nodes.front().center.y - layout.em, top, bottom);
-    const float first_y = top + std::fmod(preferred - top, spacing);
-    const auto slots = static_cast<std::size_t>((bottom - first_y) / spacing) + 1;
-    const auto first_slot = static_cast<std::size_t>((preferred - top) / spacing);
+    const float client_1_y = std::clamp(layout.nodes.front().center.y - layout.em, top, bottom);
+    const float top_slot_y = top + std::fmod(client_1_y - top, spacing);
+    const auto slots = static_cast<std::size_t>((bottom - top_slot_y) / spacing) + 1;
+    const auto client_1_slot = static_cast<std::size_t>((client_1_y - top) / spacing);
 
     // A client's number decides its slot, so it stays there whichever node it asks and while other clients come or go.
     // Only if there are more clients than slots can it find its slot taken, and then it uses the next free one.
@@ -251,11 +251,11 @@ std::vector<ClientPosition> place_clients(const sim::World& world, const StageLa
     std::vector<ClientPosition> positions;
     positions.reserve(clients.size());
     for (const sim::Client* client : clients) {
-        std::size_t slot = (first_slot + client->id + slots - 1) % slots;
+        std::size_t slot = (client_1_slot + client->id + slots - 1) % slots;
         while (is_taken[slot])
             slot = (slot + 1) % slots;
         is_taken[slot] = true;
-        positions.push_back({client->id, {area.center().x, first_y + spacing * static_cast<float>(slot)}});
+        positions.push_back({client->id, {area.center().x, top_slot_y + spacing * static_cast<float>(slot)}});
     }
     return positions;
 }

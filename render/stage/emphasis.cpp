@@ -41,18 +41,19 @@ const raft::Entry* entry_at(const sim::World& world, const Target& target) {
     return entry->index >= 1 && entry->index <= log.last_index() ? &log.at(entry->index) : nullptr;
 }
 
-// A term stands for its entries and for the nodes that are in it.
+// Returns whether the pointer is on a symbol in a sentence that refers to the target. The symbol of a term refers to
+// its entries and to the nodes that are in that term.
 bool is_hovered_in_sentence(const View& view, const sim::World& world, const Target& target) {
     if (!view.hovered_mention) return false;
     const Mention& mention = *view.hovered_mention;
-    const bool is_term = mention.kind == Mention::Kind::Term;
-    if (const raft::Entry* entry = entry_at(world, target)) {
-        return is_term ? entry->term == mention.number()
-                       : mention.kind == Mention::Kind::Entry && short_command(entry->command) == mention.text;
-    }
+    const raft::Entry* entry = entry_at(world, target);
     const auto* node = std::get_if<NodeTarget>(&target);
-    if (node == nullptr || mention.kind == Mention::Kind::Entry) return false;
-    return mention.number() == (is_term ? world.servers[node->node].node.current_term : node->node);
+    if (mention.kind == Mention::Kind::Entry) return entry != nullptr && short_command(entry->command) == mention.text;
+    if (mention.kind == Mention::Kind::Term) {
+        if (entry != nullptr) return entry->term == mention.number();
+        return node != nullptr && world.servers[node->node].node.current_term == mention.number();
+    }
+    return node != nullptr && node->node == mention.number();
 }
 
 // Returns the two ends of a link or of a message in flight.
@@ -67,30 +68,37 @@ std::vector<Target> ends_of(const sim::World& world, const Target* target) {
     return {end(in_flight->message.from), end(in_flight->message.to)};
 }
 
+bool is_message_part_of_subject(const View& view, const sim::World& world, const Target& message) {
+    for (const Target& end : ends_of(world, &message)) {
+        if (std::holds_alternative<ClientTarget>(end) && is_highlighted(view, end)) return true;
+    }
+    const bool highlights_messages = std::ranges::any_of(view.highlighted, [](const sim::TextTarget& highlighted) {
+        return std::get_if<MessageTarget>(std::get_if<Target>(&highlighted)) != nullptr;
+    });
+    // While a step plays, all its messages show how the subject comes about, unless it points at particular ones.
+    const bool is_playing = view.step && world.now < view.step->end;
+    return is_playing && !highlights_messages;
+}
+
+// Returns whether a highlighted link or message begins or ends at the target.
+bool is_end_of_highlighted(const View& view, const sim::World& world, const Target& target) {
+    return std::ranges::any_of(view.highlighted, [&](const sim::TextTarget& highlighted) {
+        return std::ranges::count(ends_of(world, std::get_if<Target>(&highlighted)), target) > 0;
+    });
+}
+
 // Returns whether the target is needed to understand what is highlighted.
 bool is_part_of_subject(const View& view, const sim::World& world, const Target& target) {
     const std::optional<raft::NodeId> node = sim::node_of(target);
-    const bool is_subject = node && view.step && view.step->nodes.contains(*node);
+    const bool is_node_of_step = node && view.step && view.step->nodes.contains(*node);
     if (const raft::Entry* entry = entry_at(world, target)) {
         if (is_highlighted(view, *node, NodePart::Log) || view.is_about(short_command(entry->command))) return true;
         // matchIndex and nextIndex refer to the leader's log.
         if (view.step && view.step->marks.match_index && sim::leader_even_if_paused(world) == node) return true;
-        return !highlights_logs(view) && (is_subject || is_highlighted(view, *node, NodePart::Node));
+        return !highlights_logs(view) && (is_node_of_step || is_highlighted(view, *node, NodePart::Node));
     }
-    if (std::holds_alternative<MessageTarget>(target)) {
-        for (const Target& end : ends_of(world, &target)) {
-            if (std::holds_alternative<ClientTarget>(end) && is_highlighted(view, end)) return true;
-        }
-        const bool is_about_others = std::ranges::any_of(view.highlighted, [](const sim::TextTarget& highlighted) {
-            return std::get_if<MessageTarget>(std::get_if<Target>(&highlighted)) != nullptr;
-        });
-        // While a step plays, its messages show how the subject comes about.
-        const bool is_playing = view.step && world.now < view.step->end;
-        return is_playing && !is_about_others;
-    }
-    return is_subject || std::ranges::any_of(view.highlighted, [&](const sim::TextTarget& highlighted) {
-               return std::ranges::count(ends_of(world, std::get_if<Target>(&highlighted)), target) > 0;
-           });
+    if (std::holds_alternative<MessageTarget>(target)) return is_message_part_of_subject(view, world, target);
+    return is_node_of_step || is_end_of_highlighted(view, world, target);
 }
 
 class IsVisible {
@@ -156,17 +164,16 @@ bool is_highlighted(const View& view, raft::NodeId node, NodePart part) {
 
 bool highlights_logs(const View& view) {
     return std::ranges::any_of(view.highlighted, [](const sim::TextTarget& highlighted) {
-        const auto* part = std::get_if<PartTarget>(&highlighted);
-        return part != nullptr ? part->part == NodePart::Log
-                               : std::holds_alternative<EntryTarget>(std::get<Target>(highlighted));
+        if (const auto* part = std::get_if<PartTarget>(&highlighted)) return part->part == NodePart::Log;
+        return std::holds_alternative<EntryTarget>(std::get<Target>(highlighted));
     });
 }
 
 bool has_halo(const View& view, const sim::World& world, const Target& target) {
     if (is_hovered_in_sentence(view, world, target)) return true;
-    const auto* node = std::get_if<NodeTarget>(&target);
-    return !view.dim_rest &&
-           (node != nullptr ? is_highlighted(view, node->node, NodePart::Node) : is_highlighted(view, target));
+    if (view.dim_rest) return false;
+    if (const auto* node = std::get_if<NodeTarget>(&target)) return is_highlighted(view, node->node, NodePart::Node);
+    return is_highlighted(view, target);
 }
 
 bool is_emphasized(const View& view, const sim::World& world, const Target& target) {

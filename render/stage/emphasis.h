@@ -14,12 +14,15 @@ bool is_highlighted(const View& view, raft::NodeId node, NodePart part);
 // Returns whether any log or entry is highlighted.
 bool highlights_logs(const View& view);
 
-// Returns whether the target has a halo: the pointer is on its name in a sentence, or it is highlighted and no dimming
-// shows that.
+// Returns whether the target has a halo. It has one while the pointer is on its name in a sentence, and while it is
+// highlighted in a view that does not dim the rest.
 bool has_halo(const View& view, const sim::World& world, const Target& target);
 
-// Returns whether the target keeps its colours while others are dimmed, because it is highlighted or belongs to
-// something that is, a lesson's step is about it, it is part of a violation, or it differs from the compared world.
+// Returns whether the target keeps its colours while others are dimmed. It does so if:
+// * it is highlighted, or belongs to something that is,
+// * a lesson's step is about it,
+// * it is part of a violation, or
+// * it differs from the compared world.
 bool is_emphasized(const View& view, const sim::World& world, const Target& target);
 
 bool is_client_message(const raft::Message& message);

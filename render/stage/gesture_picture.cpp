@@ -60,8 +60,9 @@ std::vector<LinkTarget> links_crossed(const Scene& scene, Point from, Point to) 
         // A link counts up to the centres of its nodes, so that a line which grazes a node misses none of its links.
         const HitArea* first = hit_area_of(scene, NodeTarget{link->from});
         const HitArea* second = hit_area_of(scene, NodeTarget{link->to});
-        if (crossing(first != nullptr ? first->a : area.a, second != nullptr ? second->a : area.b, from, to))
-            links.push_back(*link);
+        const Point link_start = first != nullptr ? first->a : area.a;
+        const Point link_end = second != nullptr ? second->a : area.b;
+        if (crossing(link_start, link_end, from, to)) links.push_back(*link);
     }
     return links;
 }

@@ -18,13 +18,13 @@ constexpr float kLeaseMargin = 0.4F;
 constexpr float kLeaseTextWidth = 7.5F;
 constexpr float kMaxLeaseWidth = 36;
 
-bool leads(const sim::Server& server) {
+bool is_running_leader(const sim::Server& server) {
     return server.up && server.node.role == raft::Role::Leader;
 }
 
 bool has_successor(const sim::World& world, const sim::Server& leader) {
     return std::ranges::any_of(world.servers, [&](const sim::Server& other) {
-        return leads(other) && other.node.current_term > leader.node.current_term;
+        return is_running_leader(other) && other.node.current_term > leader.node.current_term;
     });
 }
 
@@ -33,7 +33,8 @@ float full_lease(const sim::World& world, const sim::Server& leader) {
     return static_cast<float>(std::max<sim::Time>(from_node_time(leader, lease_duration(world.config.timing)), 1));
 }
 
-// `longest` is the time for which the row has space.
+// Draws a row with the leader, the time that its lease has left, and a bar. A lease of the duration `longest` fills the
+// row.
 void draw_lease(const StageCanvas& canvas, const sim::Server& leader, Rect row, float longest) {
     const sim::World& world = canvas.world;
     const Theme& theme = canvas.theme;
@@ -68,8 +69,8 @@ void draw_lease(const StageCanvas& canvas, const sim::Server& leader, Rect row, 
 
 float leases_height(const sim::World& world, const View& view) {
     if (!view.visible.roles || !world.config.options.extensions.contains(raft::Rule::ReadByLease)) return 0;
-    // A second leader must not move the nodes.
-    const auto rows = std::max<std::ptrdiff_t>(2, std::ranges::count_if(world.servers, leads));
+    // There is always space for two rows, so that a second leader does not move the nodes.
+    const auto rows = std::max<std::ptrdiff_t>(2, std::ranges::count_if(world.servers, is_running_leader));
     return (kLeaseMargin + kLeasePitch * static_cast<float>(rows)) * view.font_size;
 }
 
@@ -77,13 +78,13 @@ void draw_leases(const StageCanvas& canvas, Rect area) {
     if (area.height <= 0) return;
     float longest = 0;
     for (const sim::Server& server : canvas.world.servers) {
-        if (leads(server)) longest = std::max(longest, full_lease(canvas.world, server));
+        if (is_running_leader(server)) longest = std::max(longest, full_lease(canvas.world, server));
     }
     const float em = canvas.view.font_size;
     const float width = std::min(kMaxLeaseWidth * em, area.width - 2 * em);
     Rect row{area.center().x - width / 2, area.y + kLeaseMargin * em, width, kLeasePitch * em};
     for (const sim::Server& server : canvas.world.servers) {
-        if (!leads(server)) continue;
+        if (!is_running_leader(server)) continue;
         draw_lease(canvas, server, row, longest);
         row.y += row.height;
     }

@@ -105,12 +105,12 @@ void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const 
         canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, {edge, canvas.em(0.86F)}});
         canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, {canvas.theme.background, canvas.em(0.6F)}});
     }
-    const auto weighted = [&](Stroke stroke) {
+    const auto thicker_if_highlighted = [&](Stroke stroke) {
         if (canvas.view.dim_rest && canvas.is_highlighted(target)) stroke.width *= 2.4F;
         return stroke;
     };
     if (forward_cut && backward_cut) {
-        canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, weighted(cut_stroke(canvas))});
+        canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, thicker_if_highlighted(cut_stroke(canvas))});
         // Between groups, the line of the partition is the marker.
         if (groups.by_node[a] == groups.by_node[b])
             draw_cut_marker(canvas, between(ends.from, ends.to, cuts.fraction(a, b)));
@@ -119,7 +119,7 @@ void draw_link(const StageCanvas& canvas, raft::NodeId a, raft::NodeId b, const 
     } else if (backward_cut) {
         draw_one_way_cut(canvas, ends.to, ends.from, cuts.fraction(b, a));
     } else {
-        canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, weighted(working_stroke(canvas))});
+        canvas.scene.shapes.emplace_back(Line{ends.from, ends.to, thicker_if_highlighted(working_stroke(canvas))});
     }
     canvas.scene.hits.push_back(
         {.target = target, .a = ends.from, .b = ends.to, .radius = canvas.em(0.5F), .rect = {}});

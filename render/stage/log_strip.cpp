@@ -10,9 +10,9 @@ namespace {
 
 // Returns the box of this width in the label's row of entries, at the end that is next to the node.
 Rect strip_box(const StageCanvas& canvas, raft::NodeId node, float width) {
-    const NodeLayout& seat = canvas.layout_of(node);
-    return {seat.side == Side::Left ? seat.label.right() - width : seat.label.x, seat.label.y + canvas.em(kEntryTop),
-            width, canvas.em(kEntryHeight)};
+    const NodeLayout& node_layout = canvas.layout_of(node);
+    const float left = node_layout.side == Side::Left ? node_layout.label.right() - width : node_layout.label.x;
+    return {left, node_layout.label.y + canvas.em(kEntryTop), width, canvas.em(kEntryHeight)};
 }
 
 void draw_empty_log(const StageCanvas& canvas, const LogRow& row) {
@@ -28,19 +28,26 @@ void draw_empty_log(const StageCanvas& canvas, const LogRow& row) {
 
 void draw_log(const StageCanvas& canvas, raft::NodeId node) {
     const LogRow row = log_row_of(canvas.world, canvas.view, node);
-    if (row.last + row.removed.last == 0 && canvas.is_highlighted(node, NodePart::Log))
-        return draw_empty_log(canvas, row);
+    const bool is_empty = row.last == 0 && row.removed.last == 0;
+    if (is_empty && canvas.is_highlighted(node, NodePart::Log)) {
+        draw_empty_log(canvas, row);
+        return;
+    }
 
     const Rect label = canvas.layout_of(node).label;
-    const LogCanvas logs{canvas.scene,           canvas.view, canvas.themes, canvas.space, canvas.em(kEntryHeight),
-                         small_text_size(canvas)};
-    LogColumns columns = log_columns(logs, {&row, 1}, label.width, Commands::Newest);
+    const LogCanvas logs{.scene = canvas.scene,
+                         .view = canvas.view,
+                         .themes = canvas.themes,
+                         .space = canvas.space,
+                         .height = canvas.em(kEntryHeight),
+                         .text_size = small_text_size(canvas)};
+    LogColumns columns = log_columns(logs, std::span(&row, 1), label.width, Commands::Newest);
     const Rect box = strip_box(canvas, node, columns.width);
     draw_log_row(logs, row, columns, {box.x, box.y});
 
-    const LogColumn* tallied = columns.find(tallied_index(canvas, node));
-    const std::optional<float> tally_x =
-        tallied == nullptr ? std::nullopt : std::optional(box.x + tallied->x + tallied->width / 2);
+    std::optional<float> tally_x;
+    if (const LogColumn* tallied = columns.find(tallied_index(canvas, node)))
+        tally_x = box.x + tallied->x + tallied->width / 2;
     const bool replaces_indexes = draw_tally(canvas.for_target(NodeTarget{node}), node, tally_x);
     if (replaces_indexes) return;
     // An entry that the log has lost comes to rest in the place of its index.
@@ -48,7 +55,8 @@ void draw_log(const StageCanvas& canvas, raft::NodeId node) {
     const float height = 2 * (y - box.bottom());
     draw_removed(logs, row, columns, {box.x, box.y}, {.top = y - 0.55F * height, .height = 0.9F * height});
     std::erase_if(columns.columns, [&](const LogColumn& column) { return row.removed.contains(column.index); });
-    draw_indexes(logs, columns, {box.x, y}, columns.find(row.snapshot.last) != nullptr, row.is_dimmed);
+    const bool begins_with_snapshot = columns.find(row.snapshot.last) != nullptr;
+    draw_indexes(logs, columns, {box.x, y}, begins_with_snapshot, row.is_dimmed);
 }
 
 } // namespace render

@@ -134,9 +134,11 @@ class LabelPlacer {
         };
         const float own_gap = gap(message) + canvas_.em(0.2F);
         return std::ranges::none_of(messages_, [&](const LabeledMessage& other) {
+            if (&other == &message) return false;
+            if (shares_label(message, other)) return gap(other) < gap(message);
             const bool is_rival = other.color == message.color && other.texts.priority >= message.texts.priority;
             const float min_gap = is_rival ? own_gap : 0.5F * own_gap;
-            return &other != &message && gap(other) < (shares_label(message, other) ? gap(message) : min_gap);
+            return gap(other) < min_gap;
         });
     }
 
@@ -168,7 +170,8 @@ class LabelPlacer {
                 const float offset = min_offset + canvas_.em(kDistanceStep * static_cast<float>(step));
                 for (const bool on_links : {false, true}) {
                     for (const Anchor& anchor : kAnchors) {
-                        if ((anchor.side.x * right.x + anchor.side.y * right.y > 0) != on_right) continue;
+                        const bool is_anchor_on_right = dot(anchor.side, right) > 0;
+                        if (is_anchor_on_right != on_right) continue;
                         const Rect box{at.x + offset * anchor.side.x - width * anchor.left,
                                        at.y + offset * anchor.side.y - height * anchor.above, width, height};
                         if (!space.is_free(box) || (!on_links && space.is_crossed(box))) continue;
@@ -232,8 +235,8 @@ class LabelPlacer {
 // anything; otherwise it is left out. All messages of a kind use the same form, full or brief.
 void draw_message_labels(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages) {
     LabelPlacer labels(canvas, messages);
-    labels.place_labels(true);
-    labels.place_labels(false);
+    labels.place_labels(/*focused=*/true);
+    labels.place_labels(/*focused=*/false);
     labels.draw();
 }
 
@@ -274,7 +277,7 @@ MessageStyle message_style(const StageCanvas& canvas, const sim::InFlight& in_fl
     const raft::Body& body = in_flight.message.body;
     const RoleColors colors = sender_colors(canvas, in_flight);
     if (const std::optional<bool> answer = answer_of(body))
-        return {canvas.em(is_routine ? 0.46F : 0.78F), colors, true, *answer};
+        return {.radius = canvas.em(is_routine ? 0.46F : 0.78F), .colors = colors, .hollow = true, .positive = *answer};
     if (std::holds_alternative<raft::InstallSnapshot>(body)) return {canvas.em(0.95F), colors};
     return {canvas.em(is_routine ? 0.36F : 0.52F), colors};
 }
@@ -328,16 +331,18 @@ Rect draw_carried_entries(const StageCanvas& canvas, const MessagePosition& posi
     const float size = small_text_size(canvas);
     const float height = 1.6F * size;
     const EntrySymbol last = symbol_at(entries.size() - 1);
-    const float narrow = std::max(0.9F * height, entry_width({last.term}, height, size));
+    const float term_only_width = std::max(0.9F * height, entry_width({last.term}, height, size));
     std::size_t count = std::min(entries.size(), kMaxEntries);
-    Rect bounds = rect_around(
-        position.at, count == 1 ? entry_width(last, height, size) : narrow * static_cast<float>(count), height);
+    // Only a single entry shows its command.
+    const float wanted_width =
+        count == 1 ? entry_width(last, height, size) : term_only_width * static_cast<float>(count);
+    Rect bounds = rect_around(position.at, wanted_width, height);
     const auto is_covered = [&](const MessagePosition& other) {
-        return &other != &position && grown(bounds, narrow / 2).contains(other.at);
+        return &other != &position && grown(bounds, term_only_width / 2).contains(other.at);
     };
     if (!space.is_free(bounds) || std::ranges::any_of(messages, is_covered)) {
         count = 1;
-        bounds = rect_around(position.at, narrow, height);
+        bounds = rect_around(position.at, term_only_width, height);
     }
     space.occupy(bounds);
     const MessageTarget target{position.message->id};
@@ -379,14 +384,18 @@ void draw_dot(const StageCanvas& canvas, const MessagePosition& position, const 
     draw_loss(canvas, position);
 }
 
+// Adds the hit area of a message, and an outline if it is selected or hovered.
 void add_message_target(const StageCanvas& canvas, const MessagePosition& position, Rect bounds) {
     const MessageTarget target{position.message->id};
     if (const bool selected = canvas.is_selected(target); selected || canvas.is_hovered(target)) {
         const Stroke stroke{faded(canvas.theme.text, selected ? 1 : 0.55F), canvas.em(0.12F)};
         const Rect outline = grown(bounds, canvas.em(0.2F));
-        canvas.scene.shapes.push_back(bounds.width == bounds.height
-                                          ? Shape(Circle{position.at, outline.width / 2, kNone, stroke})
-                                          : Box{outline, canvas.em(0.35F), kNone, stroke});
+        const bool is_dot = bounds.width == bounds.height;
+        if (is_dot) {
+            canvas.scene.shapes.emplace_back(Circle{position.at, outline.width / 2, kNone, stroke});
+        } else {
+            canvas.scene.shapes.emplace_back(Box{outline, canvas.em(0.35F), kNone, stroke});
+        }
     }
     canvas.scene.hits.push_back({.target = target,
                                  .a = position.at,
@@ -417,8 +426,8 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         if (bounds.width <= 0) {
             draw_dot(themed, position, style);
             // The cross of a lost message is larger than a small dot.
-            bounds = grown(rect_around(position.at, 0, 0),
-                           std::max(style.radius, loss_progress(position) > 0 ? canvas.em(0.5F) : 0));
+            const float cross_radius = loss_progress(position) > 0 ? canvas.em(0.5F) : 0;
+            bounds = grown(rect_around(position.at, 0, 0), std::max(style.radius, cross_radius));
         }
         canvas.space.occupy(bounds);
         if (position.just_lost) continue;
@@ -426,14 +435,14 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         // Stepping stops when a rare message is sent, so that one has its label from the start.
         const bool is_early =
             position.progress < kLabelStart && !position.is_waiting && texts.priority != MessagePriority::Rare;
+        const bool is_in_background = canvas.view.dim_rest && !is_emphasized(canvas.view, canvas.world, target);
         labeled.push_back(
             {.position = &position,
              .bounds = bounds,
              .color = style.colors.text,
              .texts = std::move(texts),
              .focused = canvas.is_highlighted(target) || canvas.is_selected(target) || canvas.is_hovered(target),
-             .is_minor = is_routine || is_early ||
-                         (canvas.view.dim_rest && !is_emphasized(canvas.view, canvas.world, target))});
+             .is_minor = is_routine || is_early || is_in_background});
     }
     draw_message_labels(canvas, labeled);
 }

@@ -8,7 +8,7 @@
 
 namespace render {
 
-// Draws messages in flight in the colour of the sender's role. Requests are filled, replies are hollow with + or −,
+// Draws messages in flight in the colour of the sender's role. Requests are filled, replies are hollow with ✓ or ✕,
 // heartbeats are smaller. A message that carries entries looks like them. Lost messages fade and end in a cross.
 void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>& messages);
 

@@ -42,6 +42,7 @@ float glide_progress(const sim::InFlight& message, sim::Time now, const PathCont
     if (message.sent <= pause.at) progress = context.reduced_motion ? 1 : pause.seconds / kGlideSeconds;
     if (is_sent_in_manual_mode(message))
         progress = std::max(progress, static_cast<double>(now - message.sent) / kDepartureTime);
+    // The glide slows down towards its end.
     const auto remaining = static_cast<float>(std::max(0.0, 1 - progress));
     return 1 - remaining * remaining;
 }
@@ -185,83 +186,141 @@ void set_position(MessagePosition& position, float fraction, const ClientPath* c
     position.since_bend = from_client ? sample.since_bend : sample.until_bend;
 }
 
+// Returns whether the message waits on its path for the user to deliver it.
+bool waits_for_delivery(const sim::InFlight& message) {
+    return !message.lost && message.due == sim::kNever;
+}
+
+class MessagePlacer {
+  public:
+    MessagePlacer(const sim::World& world, const StageLayout& layout, const std::vector<ClientPosition>& clients,
+                  const PathContext& context)
+        : world_(world),
+          layout_(layout),
+          context_(context),
+          client_paths_(context, layout, clients),
+          link_paths_(layout) {}
+
+    std::vector<MessagePosition> place_all() {
+        const sim::MessagesInFlight& in_flight = world_.network.in_flight();
+        std::vector<WaitingMessage> waiting;
+        for (const sim::InFlight* message : in_flight) {
+            if (waits_for_delivery(*message)) waiting.push_back(as_waiting(*message));
+        }
+        space_out(waiting, layout_.em);
+
+        std::vector<MessagePosition> placed;
+        placed.reserve(in_flight.size());
+        std::size_t next_waiting = 0;
+        for (const sim::InFlight* message : in_flight) {
+            if (waits_for_delivery(*message)) {
+                placed.push_back(place_waiting(*message, waiting[next_waiting]));
+                ++next_waiting;
+            } else {
+                placed.push_back(place_moving(*message));
+            }
+        }
+        for (const sim::InFlight& message : world_.losses.messages) {
+            if (is_loss_visible(world_.losses, message, world_.now)) placed.push_back(place_just_lost(message));
+        }
+        return placed;
+    }
+
+  private:
+    LinkPath link_of(const raft::Message& content) {
+        return is_client_message(content) ? LinkPath{} : link_paths_.get(content.from, content.to);
+    }
+
+    float path_length(const raft::Message& content) {
+        if (const ClientPath* client_path = client_paths_.get(content)) return client_path->length();
+        const LinkPath& path = link_paths_.get(content.from, content.to);
+        return distance(path.from, path.to);
+    }
+
+    // Returns where the message would wait if it were alone on its path.
+    WaitingMessage as_waiting(const sim::InFlight& message) {
+        const raft::Message& content = message.message;
+        const bool is_reversed = content.from > content.to;
+        const float glide = glide_progress(message, world_.now, context_);
+        const bool starts_at_sender = is_sent_in_manual_mode(message);
+        const float progress = glided_progress(message, world_.now, starts_at_sender ? 1 : glide);
+        const float departure = starts_at_sender ? glide : 1;
+        const float length = path_length(content);
+        return {.endpoints = std::minmax({endpoint_of(content.from), endpoint_of(content.to)}),
+                .length = std::max(length, 1.0F),
+                .offset = (is_reversed ? 1 - progress : progress) * length,
+                .is_reversed = is_reversed,
+                .presence = departure * (1 - approach_progress(message, world_.now, context_))};
+    }
+
+    // Fills in everything that does not depend on the path.
+    MessagePosition without_coordinates(const sim::InFlight& message) const {
+        const float glide = glide_progress(message, world_.now, context_);
+        const float approach = approach_progress(message, world_.now, context_);
+        return {.message = &message,
+                .at = {},
+                .heading = {},
+                .progress = std::lerp(glided_progress(message, world_.now, glide), 1.0F, approach),
+                .is_waiting = message.due == sim::kNever};
+    }
+
+    // The message glides from its sender to where it waits, and later flies on to its receiver.
+    MessagePosition place_waiting(const sim::InFlight& message, const WaitingMessage& waiting) {
+        const float offset = waiting.offset / waiting.length;
+        float fraction = waiting.is_reversed ? 1 - offset : offset;
+        if (is_sent_in_manual_mode(message)) fraction *= glide_progress(message, world_.now, context_);
+        fraction = std::lerp(fraction, 1.0F, approach_progress(message, world_.now, context_));
+        MessagePosition position = without_coordinates(message);
+        set_position(position, fraction, client_paths_.get(message.message), link_of(message.message));
+        return position;
+    }
+
+    // A message that will be lost travels only as far as the point of its loss.
+    MessagePosition place_moving(const sim::InFlight& message) {
+        const raft::Message& content = message.message;
+        const ClientPath* client_path = client_paths_.get(content);
+        LinkPath path = link_of(content);
+        MessagePosition position = without_coordinates(message);
+        float fraction = position.progress;
+        if (message.lost) {
+            const float loss_at = loss_fraction(message, context_);
+            std::optional<LinkPath> shortened_path;
+            if (client_path == nullptr)
+                shortened_path = path_to_cut_marker(path, loss_at, content.from, content.to, layout_);
+            if (shortened_path) {
+                path = *shortened_path;
+            } else {
+                fraction *= loss_at;
+            }
+        }
+        set_position(position, fraction, client_path, path);
+        return position;
+    }
+
+    MessagePosition place_just_lost(const sim::InFlight& message) {
+        const raft::Message& content = message.message;
+        const float glide = glide_progress(message, world_.losses.at, context_);
+        MessagePosition position{
+            .message = &message, .progress = glided_progress(message, world_.losses.at, glide), .just_lost = true};
+        // A message that had not left yet must not be drawn on its sender.
+        const float min_distance = kEndGap * layout_.em;
+        const float min_fraction = min_distance / std::max(path_length(content), min_distance);
+        set_position(position, std::max(position.progress, min_fraction), client_paths_.get(content), link_of(content));
+        return position;
+    }
+
+    const sim::World& world_;
+    const StageLayout& layout_;
+    const PathContext& context_;
+    ClientPathCache client_paths_;
+    LinkPathCache link_paths_;
+};
+
 } // namespace
 
 std::vector<MessagePosition> place_messages(const sim::World& world, const StageLayout& layout,
                                             const std::vector<ClientPosition>& clients, const PathContext& context) {
-    const sim::MessagesInFlight& in_flight = world.network.in_flight();
-    ClientPathCache client_paths(context, layout, clients);
-    LinkPathCache link_paths(layout);
-    const auto link_of = [&](const raft::Message& content) {
-        return is_client_message(content) ? LinkPath{} : link_paths.get(content.from, content.to);
-    };
-    const auto length_of = [&](const raft::Message& content) {
-        if (const ClientPath* client_path = client_paths.get(content)) return client_path->length();
-        const LinkPath& path = link_paths.get(content.from, content.to);
-        return distance(path.from, path.to);
-    };
-    const auto is_spaced_out = [](const sim::InFlight& message) { return !message.lost && message.due == sim::kNever; };
-    std::vector<WaitingMessage> waiting;
-    for (const sim::InFlight* message : in_flight) {
-        const raft::Message& content = message->message;
-        if (!is_spaced_out(*message)) continue;
-        const bool is_reversed = content.from > content.to;
-        const float glide = glide_progress(*message, world.now, context);
-        const bool departs = is_sent_in_manual_mode(*message);
-        const float progress = glided_progress(*message, world.now, departs ? 1 : glide);
-        const float length = length_of(content);
-        waiting.push_back({.endpoints = std::minmax({endpoint_of(content.from), endpoint_of(content.to)}),
-                           .length = std::max(length, 1.0F),
-                           .offset = (is_reversed ? 1 - progress : progress) * length,
-                           .is_reversed = is_reversed,
-                           .presence = (departs ? glide : 1) * (1 - approach_progress(*message, world.now, context))});
-    }
-    space_out(waiting, layout.em);
-
-    auto next_waiting = waiting.begin();
-    std::vector<MessagePosition> placed;
-    placed.reserve(in_flight.size());
-    for (const sim::InFlight* message : in_flight) {
-        const raft::Message& content = message->message;
-        const ClientPath* client_path = client_paths.get(content);
-        LinkPath path = link_of(content);
-        const float glide = glide_progress(*message, world.now, context);
-        const float approach = approach_progress(*message, world.now, context);
-        MessagePosition position{.message = message,
-                                 .at = {},
-                                 .heading = {},
-                                 .progress = std::lerp(glided_progress(*message, world.now, glide), 1.0F, approach),
-                                 .is_waiting = message->due == sim::kNever};
-        float fraction = position.progress;
-        if (is_spaced_out(*message)) {
-            const float offset = next_waiting->offset / next_waiting->length;
-            const float waits_at = next_waiting->is_reversed ? 1 - offset : offset;
-            fraction = std::lerp(is_sent_in_manual_mode(*message) ? glide * waits_at : waits_at, 1.0F, approach);
-            ++next_waiting;
-        } else if (message->lost) {
-            const float loss_at = loss_fraction(*message, context);
-            const auto shortened_path = client_path == nullptr
-                                            ? path_to_cut_marker(path, loss_at, content.from, content.to, layout)
-                                            : std::nullopt;
-            if (shortened_path) path = *shortened_path;
-            if (!shortened_path) fraction *= loss_at;
-        }
-        set_position(position, fraction, client_path, path);
-        placed.push_back(position);
-    }
-    for (const sim::InFlight& message : world.losses.messages) {
-        if (!is_loss_visible(world.losses, message, world.now)) continue;
-        const float glide = glide_progress(message, world.losses.at, context);
-        MessagePosition position{
-            .message = &message, .progress = glided_progress(message, world.losses.at, glide), .just_lost = true};
-        const raft::Message& content = message.message;
-        const float min_distance =
-            kEndGap * layout.em; // a message that had not left yet must not be drawn on its sender
-        const float fraction = std::max(position.progress, min_distance / std::max(length_of(content), min_distance));
-        set_position(position, fraction, client_paths.get(content), link_of(content));
-        placed.push_back(position);
-    }
-    return placed;
+    return MessagePlacer(world, layout, clients, context).place_all();
 }
 
 } // namespace render

@@ -38,9 +38,16 @@ FaceSizes face_sizes(const StageCanvas& canvas, raft::NodeId node) {
     if (canvas.view.visible.values && capabilities.knows(sim::Detail::Value, node))
         sizes.value = std::max(min_size, (sizes.term > 0 ? 0.3F : 0.46F) * radius);
     if (!capabilities.label(node).empty()) sizes.value = std::max(min_size, 0.26F * radius);
-    const bool needs_both = canvas.is_highlighted(node, NodePart::Value) && canvas.is_highlighted(node, NodePart::Term);
-    if (sizes.term > 0 && !needs_both && sizes.height() > kMaxRowsHeight * radius)
-        (canvas.is_highlighted(node, NodePart::Value) ? sizes.term : sizes.value) = 0;
+
+    // If the rows are too high, the value or the term is left out, but never a highlighted one. The rest then shrinks
+    // to fit.
+    if (sizes.term > 0 && sizes.height() > kMaxRowsHeight * radius) {
+        if (!canvas.is_highlighted(node, NodePart::Value)) {
+            sizes.value = 0;
+        } else if (!canvas.is_highlighted(node, NodePart::Term)) {
+            sizes.term = 0;
+        }
+    }
     const float scale = std::min(1.0F, kMaxRowsHeight * radius / sizes.height());
     return {scale * sizes.name, scale * sizes.term, scale * sizes.value};
 }
@@ -53,11 +60,11 @@ float chord_at(const StageCanvas& canvas, raft::NodeId node, float y, float size
 }
 
 void draw_name_row(const StageCanvas& canvas, const NodeSymbol& node, Point at, float size) {
-    const bool leads = node.role == DisplayedRole::Leader;
-    const Point shift{leads ? 0.44F * size : 0, 0};
+    const bool is_leader = node.role == DisplayedRole::Leader;
+    const Point shift{is_leader ? 0.44F * size : 0, 0};
     write_centered(canvas.scene, at - shift, node_name(node.node),
-                   {size, Weight::Bold, Align::Center, leads ? canvas.theme.leader_text : canvas.theme.text});
-    if (leads) draw_star(canvas.scene, at + shift + Point{0, 0.03F * size}, 0.42F * size, canvas.theme.leader);
+                   {size, Weight::Bold, Align::Center, is_leader ? canvas.theme.leader_text : canvas.theme.text});
+    if (is_leader) draw_star(canvas.scene, at + shift + Point{0, 0.03F * size}, 0.42F * size, canvas.theme.leader);
 }
 
 void draw_term_row(const StageCanvas& canvas, raft::NodeId node, Point at, float size) {
@@ -81,23 +88,35 @@ std::string value_caption(const StageCanvas& canvas, const sim::Server& server) 
     return is_new ? short_number(commit.value_before) + " →" : std::string(canvas.catalog.get("stage.value"));
 }
 
-// Ids differ in their first characters, and host names just before their domain.
+// Writes the label that an imported trace gives the node. If it is too wide, it keeps the part that tells nodes apart:
+// the beginning of a hexadecimal id, or the end of a host name without its domain.
 void draw_label_row(const StageCanvas& canvas, raft::NodeId node, Point at, float size) {
     std::string_view label = sim::Capabilities(canvas.world).label(node);
     const bool is_id = label.find_first_not_of("0123456789abcdef") == std::string_view::npos;
-    if (label.find_first_not_of("0123456789.") != std::string_view::npos) label = label.substr(0, label.find('.'));
+    const bool is_ip_address = label.find_first_not_of("0123456789.") == std::string_view::npos;
+    if (!is_ip_address) label = label.substr(0, label.find('.'));
     std::string text(label);
     while (!label.empty() &&
            text_width(text, crisp_size(size), Weight::SemiBold) > chord_at(canvas, node, at.y, size)) {
-        is_id ? label.remove_suffix(1) : label.remove_prefix(raft::first_character(label).bytes);
-        text = is_id ? std::string(label) + "…" : "…" + std::string(label);
+        if (is_id) {
+            label.remove_suffix(1);
+            text = std::string(label) + "…";
+        } else {
+            label.remove_prefix(raft::first_character(label).bytes);
+            text = "…" + std::string(label);
+        }
     }
     write_centered(canvas.scene, at, text, {size, Weight::SemiBold, Align::Center, canvas.theme.text});
 }
 
 void draw_value_row(const StageCanvas& canvas, raft::NodeId node, Point at, float size) {
     const sim::Server& server = canvas.world.servers[node];
-    if (!server.up) return draw_cross(canvas.scene, at, 0.32F * size, {canvas.theme.stopped, 0.16F * size});
+    if (!server.up) {
+        draw_cross(canvas.scene, at, 0.32F * size, {canvas.theme.stopped, 0.16F * size});
+        return;
+    }
+
+    // First the number and then its caption are shortened step by step, until they fit.
     const float max_width = chord_at(canvas, node, at.y, size);
     const float min_size = std::min(size, small_text_size(canvas));
     std::string digits = short_number(server.node.machine.value);
@@ -131,7 +150,11 @@ void draw_node_face(const StageCanvas& canvas, const NodeSymbol& node) {
     const Point center = canvas.layout_of(node.node).center;
     // The rows are a little above the middle, which leaves space for the ballot.
     float y = center.y - std::min(sizes.height() / 2 + 0.07F * radius, kMaxRowsHeight * radius / 2);
-    const auto next_row = [&](float height) { return Point{center.x, (y += height) - height / 2}; };
+    // Returns the centre of a row of this height, and moves `y` below it.
+    const auto next_row = [&](float height) {
+        y += height;
+        return Point{center.x, y - height / 2};
+    };
     draw_name_row(canvas, node, next_row(kNameRow * sizes.name), sizes.name);
     if (sizes.term > 0) draw_term_row(canvas, node.node, next_row(kTermRow * sizes.term), sizes.term);
 
@@ -141,8 +164,12 @@ void draw_node_face(const StageCanvas& canvas, const NodeSymbol& node) {
     const bool keeps_value = has_label || canvas.is_highlighted(node.node, NodePart::Value);
     const Rect ballot = draw_ballot(canvas, node.node, keeps_value ? y : value_top);
     const bool is_covered = ballot.height > 0 && ballot.y < value_at.y + 0.52F * sizes.value;
-    if (sizes.value > 0 && !is_covered)
-        (has_label ? draw_label_row : draw_value_row)(canvas, node.node, value_at, sizes.value);
+    if (sizes.value <= 0 || is_covered) return;
+    if (has_label) {
+        draw_label_row(canvas, node.node, value_at, sizes.value);
+    } else {
+        draw_value_row(canvas, node.node, value_at, sizes.value);
+    }
 }
 
 } // namespace render

@@ -17,6 +17,7 @@ namespace {
 
 enum class LogPlacement { Labels, TableBelow, TableBeside };
 
+// A kind of layout, with the limits within which it is acceptable.
 struct Candidate {
     float text_scale;
     LogPlacement logs;
@@ -32,6 +33,7 @@ constexpr auto kTableBeside = LogPlacement::TableBeside;
 
 // clang-format off
 constexpr Candidate kCandidates[]{
+    // text  logs         detail                  label  radius link
     // A large stage enlarges everything.
     {1.2F,  kInLabels,    LabelDetail::Full,      14.5F, 3.6F, 1.6F},
     {1.1F,  kInLabels,    LabelDetail::Full,      14.5F, 3.6F, 1.5F},
@@ -97,7 +99,7 @@ constexpr float kMinLink = 3.4F;                    // for a message, and a clic
 constexpr float kPairLink = 1.6F;                   // relative to Candidate::min_link; all messages share one link
 constexpr float kPresentingLabel = 0.8F;            // relative to Candidate::label_width
 constexpr float kPresentingLink = 0.5F;             // relative to Candidate::min_link
-constexpr float kPresentingLinkBesideTable = 0.85F; // the same where no logs press the nodes together
+constexpr float kPresentingLinkBesideTable = 0.85F; // replaces kPresentingLink if the logs form a table
 
 // With up to this many nodes, the ring is stretched so little that messages of equal latency move about equally fast.
 constexpr int kMaxRoundNodes = 5;
@@ -124,7 +126,8 @@ struct RingShape {
         const float half_step = std::numbers::pi_v<float> / static_cast<float>(nodes);
         for (int row = 0; 2 * row < nodes; ++row) {
             const float angle = half_step * static_cast<float>(2 * row + 1);
-            corners.push_back({2 * row + 1 == nodes ? 0 : std::sin(angle), std::cos(half_step) - std::cos(angle)});
+            const bool is_single_node = 2 * row + 1 == nodes;
+            corners.push_back({is_single_node ? 0 : std::sin(angle), std::cos(half_step) - std::cos(angle)});
         }
         if (nodes <= 2) return;
         const Point extent{std::ranges::max(corners, {}, &Point::x).x, corners.back().y};
@@ -136,7 +139,7 @@ struct RingShape {
     // Returns the corners for a ring of this size. The rows are spaced more evenly if they need it for `min_pitch`.
     std::vector<Point> scaled(float half_width, float full_height, float min_pitch) const {
         const float even_pitch = full_height / std::max(1.0F, static_cast<float>(corners.size() - 1));
-        float evenness = 0;
+        float evenness = 0; // 0: the rows of the polygon; 1: rows at equal distances
         for (std::size_t row = 1; row < corners.size(); ++row) {
             const float pitch = (corners[row].y - corners[row - 1].y) * full_height;
             if (pitch < std::min(min_pitch, even_pitch))
@@ -144,9 +147,9 @@ struct RingShape {
         }
         std::vector<Point> points = corners;
         for (std::size_t row = 0; row < points.size(); ++row) {
-            points[row] = {corners[row].x * half_width,
-                           std::lerp(corners[row].y * full_height, even_pitch * static_cast<float>(row),
-                                     std::min(evenness, 1.0F))};
+            const float polygon_y = corners[row].y * full_height;
+            const float even_y = even_pitch * static_cast<float>(row);
+            points[row] = {corners[row].x * half_width, std::lerp(polygon_y, even_y, std::min(evenness, 1.0F))};
         }
         return points;
     }
@@ -158,7 +161,7 @@ StageLayout divide_area(const Candidate& candidate, int nodes, Rect area, float 
     layout.em = em;
     layout.detail = candidate.detail;
     Rect rest = grown(area, -kStageMargin * em);
-    const float table_height = kTableRowHeight * static_cast<float>(nodes + 2) * em;
+    const float table_height = kTableRowHeight * static_cast<float>(nodes + 2) * em; // with the indexes and the bar
     if (!visible.log_space) {
         if (layout.has_logs_in_labels()) layout.detail = LabelDetail::Role;
     } else if (candidate.logs == kTableBelow) {
@@ -171,11 +174,13 @@ StageLayout divide_area(const Candidate& candidate, int nodes, Rect area, float 
         layout.log_table = {rest.right() - width, rest.center().y - height / 2, width, height};
         rest.width -= width + kStageMargin * em;
     }
+
     const float client_width =
         visible.client_column ? std::clamp(0.14F * rest.width, kMinClientWidth * em, kMaxClientWidth * em) : 0;
     rest.width -= client_width;
     layout.client_column = {rest.right() + kStageMargin * em / 2, rest.y, client_width, rest.height};
     if (visible.log_space && candidate.logs == kTableBelow && rest.height < kMinClientHeight * em) {
+        // The space above the table is too low for the clients, so their column continues beside it.
         layout.client_column.height = std::min(kMinClientHeight * em, area.bottom() - rest.y);
         layout.log_table.width -= client_width;
     }
@@ -184,18 +189,22 @@ StageLayout divide_area(const Candidate& candidate, int nodes, Rect area, float 
     return layout;
 }
 
-Rect label_of(const StageLayout& layout, const NodeLayout& seat, float width) {
+Rect label_of(const StageLayout& layout, const NodeLayout& node_layout, float width) {
     const float height = label_height(layout.detail) * layout.em;
-    if (layout.detail == LabelDetail::None) return rect_around(seat.center, 0, 0);
-    if (seat.side == Side::Below)
-        return {seat.center.x - width / 2, seat.center.y + layout.radius + kRoleDistance * layout.em, width, height};
+    if (layout.detail == LabelDetail::None) return rect_around(node_layout.center, 0, 0);
+    if (node_layout.side == Side::Below)
+        return {node_layout.center.x - width / 2, node_layout.center.y + layout.radius + kRoleDistance * layout.em,
+                width, height};
     // The entries are level with the node's centre, as far as the row allows.
-    const float above = layout.has_logs_in_labels()
-                            ? std::max((kEntryTop + kEntryHeight / 2) * layout.em, height - layout.radius)
-                            : height;
+    float above_center = height / 2;
+    if (layout.has_logs_in_labels()) {
+        const float entries_middle = (kEntryTop + kEntryHeight / 2) * layout.em;
+        above_center = std::min(std::max(entries_middle, height - layout.radius), above_center);
+    }
     const float offset = layout.radius + kLabelDistance * layout.em;
-    return {seat.side == Side::Right ? seat.center.x + offset : seat.center.x - offset - width,
-            seat.center.y - std::min(above, height / 2), width, height};
+    const float left =
+        node_layout.side == Side::Right ? node_layout.center.x + offset : node_layout.center.x - offset - width;
+    return {left, node_layout.center.y - above_center, width, height};
 }
 
 float shortest_link(const std::vector<Point>& corners) {
@@ -205,79 +214,157 @@ float shortest_link(const std::vector<Point>& corners) {
     return shortest;
 }
 
-// Seats nodes of layout.radius. Returns false, and changes nothing, if they do not fit.
-bool place_ring(StageLayout& layout, const Candidate& candidate, const RingShape& shape, int nodes) {
+// The space that one node needs with its label, in pixels.
+struct NodeFootprint {
+    bool is_label_beside = false; // otherwise the label is below the node
+    float min_label_width = 0;
+    float label_height = 0;
+    float height = 0;   // of the node and its label together
+    float overhang = 0; // from the node's centre to the outer edge of the node or its narrowest label
+};
+
+NodeFootprint footprint_of(const StageLayout& layout, const Candidate& candidate) {
+    NodeFootprint footprint;
+    footprint.is_label_beside = layout.has_logs_in_labels() || layout.detail == LabelDetail::Role;
+    const bool is_reduced_to_role = layout.detail != candidate.detail; // see divide_area()
+    footprint.min_label_width = (is_reduced_to_role ? kRoleLabelWidth : candidate.label_width) * layout.em;
+    footprint.label_height = label_height(layout.detail) * layout.em;
+    if (footprint.is_label_beside) {
+        footprint.height = std::max(2 * layout.radius, footprint.label_height);
+        footprint.overhang = layout.radius + kLabelDistance * layout.em + footprint.min_label_width;
+    } else {
+        footprint.height = 2 * layout.radius + footprint.label_height;
+        footprint.overhang = std::max(layout.radius, footprint.min_label_width / 2);
+    }
+    return footprint;
+}
+
+// A RingShape in pixels. Its size is measured between the centres of the nodes.
+struct FittedRing {
+    float half_width = 0;
+    float height = 0;
+    std::vector<Point> corners;
+};
+
+// Returns the ring for layout.ring_area, or nullopt if its rows do not fit.
+std::optional<FittedRing> fit_ring(const StageLayout& layout, const NodeFootprint& footprint, const RingShape& shape,
+                                   int nodes) {
     const float em = layout.em;
-    const float radius = layout.radius;
-    const Rect area = layout.ring_area;
-    const bool has_logs = layout.has_logs_in_labels();
-    const bool beside = has_logs || layout.detail == LabelDetail::Role;
-    const float min_label = (layout.detail != candidate.detail ? kRoleLabelWidth : candidate.label_width) * em;
-    const float label = label_height(layout.detail) * em;
-    const float band = beside ? std::max(2 * radius, label) : 2 * radius + label;
-    const float min_pitch = band + kRowGap * em;
+    const float min_pitch = footprint.height + kRowGap * em;
     const float min_height = min_pitch * static_cast<float>(shape.corners.size() - 1);
-    const float max_height = area.height - band;
-    const float overhang = beside ? radius + kLabelDistance * em + min_label : std::max(radius, min_label / 2);
-    const float max_half_width = std::min(area.width / 2 - overhang, kMaxHalfWidth * em);
-    if (min_height > max_height || max_half_width < 0) return false;
+    const float max_height = layout.ring_area.height - footprint.height;
+    const float available_half_width = layout.ring_area.width / 2 - footprint.overhang;
+    const float max_half_width = std::min(available_half_width, kMaxHalfWidth * em);
+    if (min_height > max_height || max_half_width < 0) return std::nullopt;
 
     // The ring gets wider than a regular polygon only with the space that the logs can spare.
     const float stretch = nodes <= kMaxRoundNodes ? kRoundStretch : kMaxStretch;
     const float round_half_width =
         nodes <= 2 ? static_cast<float>(nodes - 1) * kPairHalfWidth * em : max_height / shape.height;
-    const float spared = area.width / 2 - overhang - (has_logs ? kPreferredLabelWidth * em - min_label : 0);
-    const float half_width = std::min(max_half_width, std::clamp(spared, round_half_width, stretch * round_half_width));
+    const float extra_for_logs =
+        layout.has_logs_in_labels() ? kPreferredLabelWidth * em - footprint.min_label_width : 0;
+    const float wanted_half_width =
+        std::clamp(available_half_width - extra_for_logs, round_half_width, stretch * round_half_width);
+    const float half_width = std::min(max_half_width, wanted_half_width);
     const float height = std::min(max_height, std::sqrt(stretch) * shape.height * half_width);
-    if (height < min_height) return false;
-    const std::vector<Point> corners = shape.scaled(half_width, height, min_pitch);
-    const float link = std::max(candidate.min_link * radius, nodes <= kMaxRoundNodes && has_logs ? kMinLink * em : 0);
-    const float min_distance = std::max(2 * radius + link, beside ? 0 : min_label + kRowGap * em);
-    if (nodes > 1 && shortest_link(corners) < min_distance) return false;
-
-    // With space to spare, the ring moves to the middle of the stage and the clients move towards it.
-    const float max_label = (has_logs ? kMaxLabelWidth : kRoleLabelWidth) * em;
-    const float label_width =
-        beside ? std::min(max_label, area.width / 2 - half_width - overhang + min_label) : min_label;
-    const float reach = std::min(
-        area.width / 2, half_width + std::max(overhang - min_label + label_width, radius + kClientDistance * em));
-    const float axis = area.center().x + std::min(area.width / 2 - reach, layout.client_column.width / 2);
-    layout.ring_area = {axis - reach, area.y, 2 * reach, area.height};
-    layout.client_column.x -= area.right() - layout.ring_area.right();
-
-    const Point button = kHealButtonSize * em;
-    const Rect clients = layout.client_column;
-    layout.heal_button = {clients.right() - std::max(button.x, (clients.width + button.x) / 2),
-                          clients.bottom() - button.y, button.x, button.y};
-    const float top = area.center().y - height / 2; // the middle of the first band
-    for (int node = 0; node < nodes; ++node) {
-        const auto row = static_cast<std::size_t>(node == 0 ? 0 : std::min(node - 1, nodes - node));
-        const bool on_left = nodes > 1 && (node == 0 || node > (nodes + 1) / 2);
-        NodeLayout& seat = layout.nodes.emplace_back();
-        seat.center = {on_left ? axis - corners[row].x : axis + corners[row].x,
-                       top + corners[row].y - (beside ? 0 : label / 2)};
-        seat.side = !beside ? Side::Below : on_left ? Side::Left : Side::Right;
-        seat.label = label_of(layout, seat, label_width);
-    }
-    return true;
+    if (height < min_height) return std::nullopt;
+    return FittedRing{half_width, height, shape.scaled(half_width, height, min_pitch)};
 }
 
+// Returns how far apart the centres of two neighbours must be, in pixels.
+float min_node_distance(const StageLayout& layout, const Candidate& candidate, const NodeFootprint& footprint,
+                        int nodes) {
+    float link = candidate.min_link * layout.radius;
+    if (nodes <= kMaxRoundNodes && layout.has_logs_in_labels()) link = std::max(link, kMinLink * layout.em);
+    const float for_labels = footprint.is_label_beside ? 0 : footprint.min_label_width + kRowGap * layout.em;
+    return std::max(2 * layout.radius + link, for_labels);
+}
+
+// Labels beside the nodes get the width that the ring leaves.
+float fitted_label_width(const StageLayout& layout, const NodeFootprint& footprint, const FittedRing& ring) {
+    if (!footprint.is_label_beside) return footprint.min_label_width;
+    const float max_width = (layout.has_logs_in_labels() ? kMaxLabelWidth : kRoleLabelWidth) * layout.em;
+    const float spare_width = layout.ring_area.width / 2 - ring.half_width - footprint.overhang;
+    return std::min(max_width, spare_width + footprint.min_label_width);
+}
+
+// The button is centred at the bottom of the clients' column. If it is wider, it sticks out on the left.
+Rect heal_button_in(Rect clients, float em) {
+    const Point size = kHealButtonSize * em;
+    const float left = clients.right() - std::max(size.x, (clients.width + size.x) / 2);
+    return {left, clients.bottom() - size.y, size.x, size.y};
+}
+
+// Adds the nodes with their labels to the layout, and narrows its areas to what they need.
+void place_ring(StageLayout& layout, const NodeFootprint& footprint, const FittedRing& ring, int nodes) {
+    const Rect area = layout.ring_area;
+    const float label_width = fitted_label_width(layout, footprint, ring);
+
+    // With space to spare, the ring moves to the middle of the stage and the clients move towards it.
+    const float label_overhang = footprint.overhang - footprint.min_label_width + label_width;
+    const float margin = std::max(label_overhang, layout.radius + kClientDistance * layout.em);
+    const float used_half_width = std::min(area.width / 2, ring.half_width + margin);
+    const float axis = area.center().x + std::min(area.width / 2 - used_half_width, layout.client_column.width / 2);
+    layout.ring_area = {axis - used_half_width, area.y, 2 * used_half_width, area.height};
+    layout.client_column.x -= area.right() - layout.ring_area.right();
+    layout.heal_button = heal_button_in(layout.client_column, layout.em);
+
+    // A is at the upper left. The others go down the right side and up the left side.
+    const float first_row_y = area.center().y - ring.height / 2;
+    for (int node = 0; node < nodes; ++node) {
+        const int row = node == 0 ? 0 : std::min(node - 1, nodes - node);
+        const bool on_left = nodes > 1 && (node == 0 || node > (nodes + 1) / 2);
+        const Point corner = ring.corners[static_cast<std::size_t>(row)];
+        NodeLayout& node_layout = layout.nodes.emplace_back();
+        node_layout.center = {on_left ? axis - corner.x : axis + corner.x, first_row_y + corner.y};
+        if (footprint.is_label_beside) {
+            node_layout.side = on_left ? Side::Left : Side::Right;
+        } else {
+            node_layout.side = Side::Below;
+            node_layout.center.y -= footprint.label_height / 2;
+        }
+        node_layout.label = label_of(layout, node_layout, label_width);
+    }
+}
+
+// Completes the layout with the largest nodes that fit. Returns nullopt if not even the candidate's smallest do.
 std::optional<StageLayout> with_largest_nodes(StageLayout layout, const Candidate& candidate, int nodes) {
     const RingShape shape(nodes);
     const float max_radius = nodes == 1 ? kMaxSingleRadius : kMaxRadius;
     for (auto steps = std::lround((max_radius - candidate.min_radius) / kRadiusStep); steps >= 0; --steps) {
         layout.radius = (candidate.min_radius + kRadiusStep * static_cast<float>(steps)) * layout.em;
-        if (place_ring(layout, candidate, shape, nodes)) return layout;
+        const NodeFootprint footprint = footprint_of(layout, candidate);
+        const std::optional<FittedRing> ring = fit_ring(layout, footprint, shape, nodes);
+        if (!ring) continue;
+        if (nodes > 1 && shortest_link(ring->corners) < min_node_distance(layout, candidate, footprint, nodes))
+            continue;
+        place_ring(layout, footprint, *ring, nodes);
+        return layout;
     }
     return std::nullopt;
+}
+
+// Returns the candidates to try, the most desirable first.
+std::vector<Candidate> candidates_for(Rect area, const VisibleParts& visible) {
+    std::vector<Candidate> candidates;
+    if (visible.log_table && !visible.log_space)
+        candidates.assign(std::begin(kCandidatesBesideTable), std::end(kCandidatesBesideTable));
+    const bool is_upright = area.width < 1.4F * area.height;
+    for (const Candidate& candidate : kCandidates) {
+        // A table that is asked for is never squeezed beside the ring of an upright stage.
+        const bool is_squeezed = candidate.logs == kTableBeside && visible.log_space && is_upright;
+        const bool has_good_table = candidate.logs != kInLabels && !is_squeezed;
+        if (!visible.log_table || has_good_table) candidates.push_back(candidate);
+    }
+    return candidates;
 }
 
 } // namespace
 
 Point StageLayout::ring_center() const {
     Point center;
-    for (const NodeLayout& seat : nodes)
-        center = center + seat.center * (1 / static_cast<float>(nodes.size()));
+    for (const NodeLayout& node_layout : nodes)
+        center = center + node_layout.center * (1 / static_cast<float>(nodes.size()));
     return center;
 }
 
@@ -285,20 +372,13 @@ StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisiblePar
     assert(nodes >= 1);
     area.width = std::max(1.0F, area.width);
     area.height = std::max(1.0F, area.height);
-    // The space that the logs do not need must not go to the labels at the cost of the nodes.
-    const float min_radius =
-        visible.log_space || visible.log_table
-            ? 0
-            : layout_nodes(nodes, area, font_size, {.client_column = visible.client_column}, presenting).radius;
-    std::vector<Candidate> candidates;
-    if (visible.log_table && !visible.log_space)
-        candidates.assign(std::begin(kCandidatesBesideTable), std::end(kCandidatesBesideTable));
-    for (const Candidate& candidate : kCandidates) {
-        // A table that is asked for is never squeezed beside the ring of an upright stage.
-        const bool is_squeezed = candidate.logs == kTableBeside && visible.log_space && area.width < 1.4F * area.height;
-        if (!visible.log_table || (candidate.logs != kInLabels && !is_squeezed)) candidates.push_back(candidate);
+    // Without logs, the nodes must be at least as large as they would be with logs.
+    float min_radius = 0;
+    if (!visible.log_space && !visible.log_table) {
+        const VisibleParts with_logs{.client_column = visible.client_column};
+        min_radius = layout_nodes(nodes, area, font_size, with_logs, presenting).radius;
     }
-    for (Candidate candidate : candidates) {
+    for (Candidate candidate : candidates_for(area, visible)) {
         if (nodes == 2) candidate.min_link *= kPairLink;
         if (presenting) {
             candidate.min_link *= visible.log_table ? kPresentingLinkBesideTable : kPresentingLink;

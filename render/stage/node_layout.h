@@ -21,7 +21,7 @@ enum class LabelDetail {
     None,
 };
 
-// The lines of a label with entries, in em from its top. A line's number is its middle.
+// The vertical layout of a label with entries, in em from its top. For a line of text, the value is that of its middle.
 inline constexpr float kRoleLine = 0.65F;
 inline constexpr float kEntryTop = 1.4F;
 inline constexpr float kEntryHeight = 1.95F;

@@ -208,44 +208,65 @@ DisplayedRole visible_role(const StageCanvas& canvas, const sim::Server& server)
     return canvas.view.visible.roles || role == DisplayedRole::Stopped ? role : DisplayedRole::Follower;
 }
 
-void draw_label_text(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
-    const StageLayout& layout = canvas.layout;
-    if (layout.detail == LabelDetail::None) return;
-    const NodeLayout& seat = canvas.layout_of(node);
-    const Align align = seat.side == Side::Below ? Align::Center : seat.side == Side::Left ? Align::Right : Align::Left;
-    const float x = align == Align::Center ? seat.center.x : align == Align::Right ? seat.label.right() : seat.label.x;
-    const auto write_if_it_fits = [&](std::string_view text, float y, const TextFormat& format) {
-        if (text.empty() ||
-            text_width(text, crisp_size(format.size), format.weight) > seat.label.width + canvas.em(0.6F))
-            return false;
-        write_over_links(canvas, {x, y + kCapHeight * format.size / 2}, std::string(text), format);
-        return true;
-    };
+// Writes a line of the node's label, aligned towards the node, unless it is too wide. `y` is the middle of the line.
+void write_label_line(const StageCanvas& canvas, raft::NodeId node, std::string_view text, float y, TextFormat format) {
+    const NodeLayout& node_layout = canvas.layout_of(node);
+    const float max_width = node_layout.label.width + canvas.em(0.6F);
+    if (text.empty() || text_width(text, crisp_size(format.size), format.weight) > max_width) return;
+    float x = node_layout.center.x;
+    format.align = Align::Center;
+    if (node_layout.side == Side::Left) {
+        x = node_layout.label.right();
+        format.align = Align::Right;
+    } else if (node_layout.side == Side::Right) {
+        x = node_layout.label.x;
+        format.align = Align::Left;
+    }
+    write_over_links(canvas, {x, y + kCapHeight * format.size / 2}, std::string(text), format);
+}
 
-    const sim::Server& server = canvas.world.servers[node];
-    const bool has_log = layout.has_logs_in_labels() && canvas.view.visible.logs &&
-                         (server.node.log.last_index() > 0 || server.recent.removal.first > 0 ||
-                          canvas.is_highlighted(node, NodePart::Log));
-    const bool has_status_line =
-        has_log ? layout.detail == LabelDetail::Full && !has_tally(canvas, node) : seat.side != Side::Below;
-    const std::string status = has_status_line && canvas.view.visible.rings ? status_text(canvas, node) : "";
-    const bool is_at_top = has_log || seat.side == Side::Below;
-    const float role_y =
-        is_at_top ? seat.label.y + canvas.em(kRoleLine) : seat.center.y - (status.empty() ? 0 : canvas.em(kRoleLine));
-    write_if_it_fits(status, has_log ? seat.label.y + canvas.em(kTallyLine) : seat.center.y + canvas.em(kRoleLine),
-                     {canvas.em(kSmallText), Weight::Regular, align, canvas.theme.muted_text});
-
+void write_role_line(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role, float y) {
     const bool knows_role = canvas.view.visible.roles &&
                             (sim::Capabilities(canvas.world).knows_state(node) || !sim::is_member(canvas.world, node));
     if (!knows_role && role != DisplayedRole::Stopped) return;
     const std::string_view key = role_label_key(canvas.world, node);
+    const bool is_follower = key == "role.follower";
     // Beside a table the picture is fuller, so only the roles that stand out are named.
-    if (key == "role.follower" && canvas.view.visible.log_table) return;
-    const bool is_long = text_width(canvas.catalog.get(key), canvas.em(), Weight::SemiBold) > seat.label.width;
-    const TextFormat format{canvas.em(is_long && !canvas.view.presenting ? kSmallText : kNormalText),
-                            key == "role.follower" ? Weight::Regular : Weight::SemiBold, align,
-                            colors_of(canvas.theme, role).text};
-    write_if_it_fits(canvas.catalog.get(key), role_y, format);
+    if (is_follower && canvas.view.visible.log_table) return;
+    const std::string_view text = canvas.catalog.get(key);
+    const bool is_long = text_width(text, canvas.em(), Weight::SemiBold) > canvas.layout_of(node).label.width;
+    const TextFormat format{.size = canvas.em(is_long && !canvas.view.presenting ? kSmallText : kNormalText),
+                            .weight = is_follower ? Weight::Regular : Weight::SemiBold,
+                            .color = colors_of(canvas.theme, role).text};
+    write_label_line(canvas, node, text, y, format);
+}
+
+bool label_shows_log(const StageCanvas& canvas, raft::NodeId node) {
+    if (!canvas.layout.has_logs_in_labels() || !canvas.view.visible.logs) return false;
+    const sim::Server& server = canvas.world.servers[node];
+    return server.node.log.last_index() > 0 || server.recent.removal.first > 0 ||
+           canvas.is_highlighted(node, NodePart::Log);
+}
+
+// Writes the role and the status: above and below the log if there is one, and otherwise level with the node.
+void draw_label_text(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role) {
+    if (canvas.layout.detail == LabelDetail::None) return;
+    const NodeLayout& node_layout = canvas.layout_of(node);
+    const bool is_beside = node_layout.side != Side::Below;
+    const bool has_log = label_shows_log(canvas, node);
+    const bool has_status_line =
+        has_log ? canvas.layout.detail == LabelDetail::Full && !has_tally(canvas, node) : is_beside;
+    const std::string status = has_status_line && canvas.view.visible.rings ? status_text(canvas, node) : "";
+
+    float role_y = node_layout.label.y + canvas.em(kRoleLine);
+    float status_y = node_layout.label.y + canvas.em(kTallyLine);
+    if (is_beside && !has_log) {
+        role_y = node_layout.center.y - (status.empty() ? 0 : canvas.em(kRoleLine));
+        status_y = node_layout.center.y + canvas.em(kRoleLine);
+    }
+    write_label_line(canvas, node, status, status_y,
+                     {.size = canvas.em(kSmallText), .weight = Weight::Regular, .color = canvas.theme.muted_text});
+    write_role_line(canvas, node, role, role_y);
 }
 
 } // namespace

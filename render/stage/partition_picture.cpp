@@ -6,6 +6,7 @@
 #include <numbers>
 #include <optional>
 
+#include "raft/core/join.h"
 #include "raft/sim/cuts.h"
 #include "render/text_layout.h"
 
@@ -32,8 +33,11 @@ Strip strip_between(const StageLayout& layout, const Groups& groups, Point norma
     Strip strip{normal};
     for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
         const auto exclude = [&](Point center, float extent) {
-            if (groups.by_node[i] == 0) strip.from = std::max(strip.from, dot(center, normal) + extent);
-            if (groups.by_node[i] != 0) strip.to = std::min(strip.to, dot(center, normal) - extent);
+            if (groups.by_node[i] == 0) {
+                strip.from = std::max(strip.from, dot(center, normal) + extent);
+            } else {
+                strip.to = std::min(strip.to, dot(center, normal) - extent);
+            }
         };
         const Rect label = layout.nodes[i].label;
         exclude(layout.nodes[i].center, layout.outer_radius());
@@ -43,24 +47,30 @@ Strip strip_between(const StageLayout& layout, const Groups& groups, Point norma
     return strip;
 }
 
-// Returns the middle line of the strip. It crosses all links between the groups, and goes on until it meets a label or
-// the edge. Returns nullopt if a log is in the way before that.
-std::optional<Curve> line_in(const StageLayout& layout, const Groups& groups, const Strip& strip) {
-    const float level = (strip.from + strip.to) / 2;
-    const Point along{strip.normal.y, -strip.normal.x};
+// Returns the points at which the middle line of the strip crosses the links between the groups.
+std::vector<Point> link_crossings(const StageLayout& layout, const Groups& groups, const Strip& strip) {
+    const float middle = (strip.from + strip.to) / 2;
     std::vector<Point> crossings;
     for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j) {
             if (groups.by_node[i] == groups.by_node[j]) continue;
             const Point a = layout.nodes[i].center;
             const Point b = layout.nodes[j].center;
-            crossings.push_back(between(a, b, (level - dot(a, strip.normal)) / dot(b - a, strip.normal)));
+            const float fraction = (middle - dot(a, strip.normal)) / dot(b - a, strip.normal);
+            crossings.push_back(between(a, b, fraction));
         }
     }
+    return crossings;
+}
+
+// Returns the middle line of the strip. It crosses all links between the groups, and goes on until it meets a label or
+// the edge. Returns nullopt if a log is in the way before that.
+std::optional<Curve> line_in(const StageLayout& layout, const Groups& groups, const Strip& strip) {
+    const Point along{strip.normal.y, -strip.normal.x};
+    const std::vector<Point> crossings = link_crossings(layout, groups, strip);
     const auto is_clear = [&](Point a, Point b) {
-        return layout.ring_area.contains(b) && std::ranges::none_of(layout.nodes, [&](const NodeLayout& seat) {
-                   return line_touches(seat.label, a, b);
-               });
+        const auto touches_label = [&](const NodeLayout& node) { return line_touches(node.label, a, b); };
+        return layout.ring_area.contains(b) && std::ranges::none_of(layout.nodes, touches_label);
     };
     const auto extended = [&](Point end, Point step) {
         while (is_clear(end, end + step))
@@ -76,7 +86,12 @@ std::optional<Curve> line_in(const StageLayout& layout, const Groups& groups, co
 // Prefers a horizontal or vertical line, then any that passes all labels, and among those the widest strip.
 std::optional<Curve> straight_line(const StageLayout& layout, const Groups& groups) {
     if (groups.count != 2) return std::nullopt;
-    for (const auto& [directions, avoids_labels] : {std::pair{4, true}, {72, true}, {72, false}}) {
+    struct Search {
+        int directions; // evenly spread over a full turn
+        bool avoids_labels;
+    };
+    constexpr Search kSearches[]{{4, true}, {72, true}, {72, false}};
+    for (const auto& [directions, avoids_labels] : kSearches) {
         std::optional<Strip> best;
         for (int i = 0; i < directions; ++i) {
             const float angle = 2 * std::numbers::pi_v<float> * static_cast<float>(i) / static_cast<float>(directions);
@@ -101,11 +116,12 @@ Point hub_of(const StageLayout& layout, const std::vector<Point>& members) {
         group_center = group_center + member * (1 / static_cast<float>(members.size()));
     const float clearance = layout.outer_radius() + (kOutlineMargin + kCorridorHalfWidth) * layout.em;
     const auto is_clear = [&](Point hub) {
-        for (const NodeLayout& seat : layout.nodes) {
+        for (const NodeLayout& node_layout : layout.nodes) {
             for (const Point member : members) {
                 const Point along = direction(member, hub);
-                const float nearest = std::clamp(dot(seat.center - member, along), 0.0F, distance(member, hub));
-                if (seat.center != member && distance(seat.center, member + along * nearest) < clearance) return false;
+                const float nearest = std::clamp(dot(node_layout.center - member, along), 0.0F, distance(member, hub));
+                if (node_layout.center != member && distance(node_layout.center, member + along * nearest) < clearance)
+                    return false;
             }
         }
         return true;
@@ -132,6 +148,7 @@ Curve outline_around(const StageLayout& layout, const std::vector<Point>& member
     };
     Curve outline;
     for (std::size_t i = 0; i < members.size(); ++i) {
+        // An arc goes around the node, and stays open towards the hub.
         const float first = angle_of(i) + kTurn / 2 + half_opening;
         for (int step = 0; step <= kArcSteps; ++step) {
             const float turned = (kTurn - 2 * half_opening) * static_cast<float>(step) / kArcSteps;
@@ -160,12 +177,13 @@ std::optional<Rect> caption_position(const StageCanvas& canvas, const std::vecto
     constexpr int kSteps = 24;
     constexpr float kGap = 0.6F; // em; for messages on a link, and for the rays around a node
     const Rect area = canvas.layout.ring_area;
-    for (const float offset :
-         {0.0F, 0.7F, -0.7F, 1.3F, -1.3F, 2.0F, -2.0F, 3.0F, -3.0F, 4.5F, -4.5F}) { // 1: the caption touches the line
+    // Distances from the line, in halves of the caption's size. At 1, the edge of the caption touches the line.
+    constexpr float kOffsets[]{0, 0.7F, -0.7F, 1.3F, -1.3F, 2, -2, 3, -3, 4.5F, -4.5F};
+    for (const float offset : kOffsets) {
         for (const Curve& line : lines) {
             const auto [left, right] = std::ranges::minmax(line, {}, &Point::x);
-            const Point along = direction(left, right);
-            const Point shift = (std::abs(along.y) > 0.3F ? Point{size.x / 2, 0} : Point{0, size.y / 2}) * offset;
+            const bool is_steep = std::abs(direction(left, right).y) > 0.3F;
+            const Point shift = (is_steep ? Point{size.x / 2, 0} : Point{0, size.y / 2}) * offset;
             for (int i = 0; i <= kSteps; ++i) {
                 const Point corner = between(left, right, static_cast<float>(i) / kSteps) + shift - size * 0.5F;
                 const Rect box{std::max(area.x, std::min(corner.x, area.right() - size.x)),
@@ -205,18 +223,15 @@ void draw_heal_button(const StageCanvas& canvas) {
 } // namespace
 
 std::string group_names(const Groups& groups, int nodes) {
-    std::string names;
+    std::vector<std::string> texts;
     for (int group = 0; group < groups.count; ++group) {
-        if (group > 0) names += " | ";
-        bool first = true;
-        for (int node = 0; node < nodes; ++node) {
-            if (groups.by_node[static_cast<std::size_t>(node)] != group) continue;
-            if (!first) names += ' ';
-            names += raft::name_of(static_cast<raft::NodeId>(node));
-            first = false;
+        std::vector<raft::NodeId> members;
+        for (raft::NodeId node = 0; node < nodes; ++node) {
+            if (groups.by_node[node] == group) members.push_back(node);
         }
+        texts.push_back(raft::join(members, " ", [](raft::NodeId node) { return raft::name_of(node); }));
     }
-    return names;
+    return raft::join(texts, " | ");
 }
 
 std::vector<Curve> partition_lines_of(const StageLayout& layout, const Groups& groups) {
@@ -225,7 +240,8 @@ std::vector<Curve> partition_lines_of(const StageLayout& layout, const Groups& g
     std::vector<std::vector<Point>> members(static_cast<std::size_t>(groups.count));
     for (std::size_t node = 0; node < layout.nodes.size(); ++node)
         members[groups.by_node[node]].push_back(layout.nodes[node].center);
-    members.erase(std::ranges::max_element(members, {}, &std::vector<Point>::size));
+    const auto largest_group = std::ranges::max_element(members, {}, &std::vector<Point>::size);
+    members.erase(largest_group);
     std::vector<Curve> outlines;
     outlines.reserve(members.size());
     for (const std::vector<Point>& group : members)

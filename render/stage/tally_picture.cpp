@@ -5,6 +5,7 @@
 #include <cmath>
 #include <vector>
 
+#include "raft/core/join.h"
 #include "raft/core/replication.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
@@ -27,13 +28,16 @@ struct Tally {
     std::string text;
 };
 
+// Returns one tally for the node's configuration, or two in joint consensus: the old members, then the new ones.
 std::vector<Tally> tallies_of(const StageCanvas& canvas, raft::NodeId node, raft::NodeSet agreeing,
                               raft::NodeSet refusing = {}) {
     const auto among = [&](raft::NodeSet members, std::string_view key) {
         const int count = agreeing.intersection_with(members).size();
-        return Tally{
-            members.size(), count, refusing.intersection_with(members).size(),
-            canvas.catalog.fill(key, {{"count", std::to_string(count)}, {"nodes", std::to_string(members.size())}})};
+        return Tally{.members = members.size(),
+                     .agreeing = count,
+                     .refusing = refusing.intersection_with(members).size(),
+                     .text = canvas.catalog.fill(
+                         key, {{"count", std::to_string(count)}, {"nodes", std::to_string(members.size())}})};
     };
     const raft::Configuration& configuration = canvas.world.servers[node].node.configuration;
     if (!configuration.is_joint()) return {among(configuration.members, "stage.copies")};
@@ -45,11 +49,12 @@ const Tally& furthest_from_majority(const std::vector<Tally>& tallies) {
         tallies, {}, [](const Tally& tally) { return tally.agreeing - raft::majority_of(tally.members); });
 }
 
+// Returns the number of dots in the longest row.
 float longest_row(const std::vector<Tally>& tallies) {
     return static_cast<float>(std::max({1, tallies.front().members, tallies.back().members}));
 }
 
-// `left` is the left end of the row's middle line.
+// Draws a dot for each member, and a mark after the majority. `left` is the left end of the row's middle line.
 void draw_dots(const StageCanvas& canvas, const Tally& tally, Point left, float pitch, Color color) {
     const float radius = 0.385F * pitch;
     for (int i = 0; i < tally.members; ++i) {
@@ -72,25 +77,27 @@ bool counts_votes(const StageCanvas& canvas, const sim::Server& server) {
            sim::Capabilities(canvas.world).knows(sim::Detail::Votes, server.node.id);
 }
 
-// Beside a lesson's text, a count of replicas must not be taken for one of votes. Nor may the leader's count contradict
-// the text, which counts the copies that exist unless the step asks for what the leader knows.
+// Returns whether the count of this entry's replicas may appear beside the text of a lesson's step.
 bool fits_step(const StageCanvas& canvas, const raft::Node& leader, raft::Index index) {
     const View& view = canvas.view;
     if (!view.step) return true;
+    // Unless the step is about this entry, its count could be taken for one of votes.
+    if (!highlights_logs(view) || !is_emphasized(view, canvas.world, EntryTarget{leader.id, index})) return false;
+    const bool is_playing = canvas.world.now < view.step->end;
+    if (is_playing || view.step->marks.replica_count) return true;
+    // The text counts the copies that exist, and the leader only those that it knows of. They must not disagree.
     const auto has_uncounted_copy = [&](const sim::Server& server) {
         return index <= sim::log_of(server).last_index() && sim::log_of(server).at(index) == leader.log.at(index) &&
                server.node.id != leader.id && leader.match_index[server.node.id] < index;
     };
-    return highlights_logs(view) && is_emphasized(view, canvas.world, EntryTarget{leader.id, index}) &&
-           (canvas.world.now < view.step->end || view.step->marks.replica_count ||
-            std::ranges::none_of(canvas.world.servers, has_uncounted_copy));
+    return std::ranges::none_of(canvas.world.servers, has_uncounted_copy);
 }
 
 // Returns whether a tally that reached its majority at `at` is still shown. It lingers for `duration`, and for as long
 // as playback is paused at that time.
 bool has_just_decided(const StageCanvas& canvas, sim::Time at, double duration) {
-    const bool stands_there = canvas.view.motion && at == canvas.world.now && at > 0;
-    return stands_there || effect_progress(canvas.view, canvas.world.now, at, duration) < 1;
+    const bool is_paused_there = canvas.view.motion && at == canvas.world.now && at > 0;
+    return is_paused_there || effect_progress(canvas.view, canvas.world.now, at, duration) < 1;
 }
 
 // --- Ballots ---
@@ -102,6 +109,7 @@ float ballot_text_size(const StageCanvas& canvas) {
 // The plate lies as low as it can without leaving the circle.
 Rect draw_ballot_plate(const StageCanvas& canvas, raft::NodeId node, Point size, float min_top, Color border) {
     const Point center = canvas.layout_of(node).center;
+    // The plate has round ends. Their centres must stay within `reach` of the node's centre.
     const float reach = canvas.layout.outer_radius() - size.y / 2;
     const float half_straight = std::max(0.0F, size.x - size.y) / 2;
     const float lowest = center.y + std::sqrt(std::max(0.0F, reach * reach - half_straight * half_straight));
@@ -139,23 +147,25 @@ bool vote_matters(const StageCanvas& canvas, const sim::Server& voter) {
     const sim::World& world = canvas.world;
     if (canvas.view.step && !canvas.view.step->marks.votes) return false;
     const auto claims_term = [&](const sim::Server& other) {
-        return other.up && other.node.current_term == voter.node.current_term &&
-               (other.node.role == raft::Role::Candidate ||
-                (other.node.role == raft::Role::Leader && voter.up && other.node.id != voter.node.leader));
+        if (!other.up || other.node.current_term != voter.node.current_term) return false;
+        const bool is_unknown_leader =
+            other.node.role == raft::Role::Leader && voter.up && other.node.id != voter.node.leader;
+        return other.node.role == raft::Role::Candidate || is_unknown_leader;
     };
     const bool awaits_leader = !canvas.view.step && voter.up && voter.node.leader == raft::kNobody &&
                                sim::Capabilities(world).knows(sim::Detail::Leader, voter.node.id);
     return awaits_leader || std::ranges::any_of(world.servers, claims_term);
 }
 
+// Draws the plate that says for whom the node has voted, with a lost vote struck through.
 Rect draw_own_vote(const StageCanvas& canvas, raft::NodeId node, float min_top) {
     const sim::Server& server = canvas.world.servers[node];
     const sim::LostVote& lost = server.recent.lost_vote;
     const raft::NodeId vote = server.node.voted_for;
     const bool matters = vote_matters(canvas, server);
+    const bool has_lost_vote = lost.term != 0 && lost.term >= server.node.current_term && lost.candidate != vote;
     // A lost vote stays at least until the winner of its term has reached the node's log.
-    const bool shows_lost = lost.term != 0 && lost.term >= server.node.current_term && lost.candidate != vote &&
-                            (matters || server.node.log.last_term() < lost.term);
+    const bool shows_lost = has_lost_vote && (matters || server.node.log.last_term() < lost.term);
     const bool is_subject =
         canvas.is_highlighted(node, NodePart::Votes) ||
         (canvas.is_highlighted(node, NodePart::Node) && canvas.view.step && canvas.view.step->marks.votes);
@@ -183,6 +193,13 @@ Rect draw_own_vote(const StageCanvas& canvas, raft::NodeId node, float min_top) 
     return plate;
 }
 
+// Returns whether a new leader still shows the votes that elected it.
+bool has_just_won(const StageCanvas& canvas, const sim::Server& leader) {
+    const View& view = canvas.view;
+    if (view.step) return leader.role_since > view.step->start && !highlights_logs(view);
+    return has_just_decided(canvas, leader.role_since, kVoteLingerDuration);
+}
+
 } // namespace
 
 raft::Index tallied_index(const StageCanvas& canvas, raft::NodeId node) {
@@ -192,17 +209,20 @@ raft::Index tallied_index(const StageCanvas& canvas, raft::NodeId node) {
         !sim::Capabilities(canvas.world).knows(sim::Detail::Match))
         return 0;
     const sim::RecentCommit& commit = server.recent.commit;
-    const bool is_recent = has_just_decided(canvas, commit.at, kCommitDuration) ||
-                           (canvas.view.step && canvas.view.step->marks.replica_count &&
-                            commit.at == canvas.world.now && commit.first > 0);
+    const bool step_counts_replicas = canvas.view.step && canvas.view.step->marks.replica_count;
+    const bool commits_now = commit.at == canvas.world.now && commit.first > 0;
+    const bool is_recent =
+        has_just_decided(canvas, commit.at, kCommitDuration) || (step_counts_replicas && commits_now);
     const raft::Index first = is_recent ? commit.first : server.node.commit_index + 1;
     const raft::Index last = server.node.log.last_index();
+    if (first > last) return 0;
+
     raft::Index index = last;
     for (const sim::TextTarget& highlighted : canvas.view.highlighted) {
         const auto* entry = std::get_if<EntryTarget>(std::get_if<Target>(&highlighted));
         if (entry != nullptr && entry->node == node && first <= entry->index) index = std::min(index, entry->index);
     }
-    return first <= last && fits_step(canvas, server.node, index) ? index : 0;
+    return fits_step(canvas, server.node, index) ? index : 0;
 }
 
 std::string replica_count_text(const StageCanvas& canvas, raft::NodeId node, bool is_brief) {
@@ -210,8 +230,8 @@ std::string replica_count_text(const StageCanvas& canvas, raft::NodeId node, boo
     if (index == 0) return {};
     const std::vector<Tally> tallies =
         tallies_of(canvas, node, raft::nodes_storing(canvas.world.servers[node].node, index));
-    if (is_brief || tallies.size() == 1) return furthest_from_majority(tallies).text;
-    return tallies.front().text + " · " + tallies.back().text;
+    if (is_brief) return furthest_from_majority(tallies).text;
+    return raft::join(tallies, " · ", &Tally::text);
 }
 
 bool has_tally(const StageCanvas& canvas, raft::NodeId node) {
@@ -221,11 +241,11 @@ bool has_tally(const StageCanvas& canvas, raft::NodeId node) {
 
 bool draw_tally(const StageCanvas& canvas, raft::NodeId node, std::optional<float> x) {
     const sim::Server& server = canvas.world.servers[node];
-    const bool of_votes = counts_votes(canvas, server);
-    if (!has_tally(canvas, node) || (!x && !of_votes)) return false;
-    std::vector<Tally> tallies = tallies_of(
-        canvas, node,
-        of_votes ? server.node.votes_granted : raft::nodes_storing(server.node, tallied_index(canvas, node)));
+    const bool shows_votes = counts_votes(canvas, server);
+    if (!has_tally(canvas, node) || (!x && !shows_votes)) return false;
+    const raft::NodeSet agreeing =
+        shows_votes ? server.node.votes_granted : raft::nodes_storing(server.node, tallied_index(canvas, node));
+    std::vector<Tally> tallies = tallies_of(canvas, node, agreeing);
     const bool is_flat = canvas.layout.detail == LabelDetail::Flat;
     if (is_flat) tallies = {furthest_from_majority(tallies)};
     const bool replaces_indexes = is_flat || tallies.size() > 1;
@@ -238,16 +258,18 @@ bool draw_tally(const StageCanvas& canvas, raft::NodeId node, std::optional<floa
                                             text_width(tallies.back().text, format.size, format.weight));
     const float pitch = std::min(canvas.em(kDotPitch), (label.width - text_space) / longest_row(tallies));
     const float dots_width = pitch < canvas.em(kMinDotPitch) ? 0 : pitch * longest_row(tallies);
+
     // The dots stay below their entry, and the text takes the side that has more space.
     const float middle = x.value_or(canvas.layout_of(node).center.x);
     const bool text_first = middle > label.center().x;
-    const float left = std::max(label.x, std::min(middle - dots_width / 2 - (text_first ? text_space : 0),
-                                                  label.right() - dots_width - text_space));
+    const float wanted_left = middle - dots_width / 2 - (text_first ? text_space : 0);
+    const float left = std::max(label.x, std::min(wanted_left, label.right() - dots_width - text_space));
+    const float text_x = text_first ? left : left + dots_width + gap;
+    const float dots_x = text_first ? left + text_space : left;
     float y = label.y + canvas.em(replaces_indexes ? kIndexLine : kTallyLine);
     for (const Tally& tally : tallies) {
-        write_over_links(canvas, {text_first ? left : left + dots_width + gap, y + kCapHeight * format.size / 2},
-                         tally.text, format);
-        if (dots_width > 0) draw_dots(canvas, tally, {text_first ? left + text_space : left, y}, pitch, colors.line);
+        write_over_links(canvas, {text_x, y + kCapHeight * format.size / 2}, tally.text, format);
+        if (dots_width > 0) draw_dots(canvas, tally, {dots_x, y}, pitch, colors.line);
         y = label.y + canvas.em(kTallyLine);
     }
     return replaces_indexes;
@@ -265,15 +287,13 @@ Rect draw_ballot(const StageCanvas& canvas, raft::NodeId node, float min_top) {
     if (counts_votes(canvas, server))
         return draw(server.node.votes_granted, server.node.votes_refused, canvas.theme.candidate);
     if (displayed_role_of(server) != DisplayedRole::Leader) {
-        return sim::Capabilities(canvas.world).knows(sim::Detail::VotedFor, node) ? draw_own_vote(canvas, node, min_top)
-                                                                                  : Rect{};
+        if (!sim::Capabilities(canvas.world).knows(sim::Detail::VotedFor, node)) return {};
+        return draw_own_vote(canvas, node, min_top);
     }
 
     const sim::RecentElection& votes = server.recent.election; // empty if an imported trace does not report it
-    const bool has_just_won = canvas.view.step
-                                  ? server.role_since > canvas.view.step->start && !highlights_logs(canvas.view)
-                                  : has_just_decided(canvas, server.role_since, kVoteLingerDuration);
-    return has_just_won && !votes.granted.empty() ? draw(votes.granted, votes.refused, canvas.theme.leader) : Rect{};
+    if (!has_just_won(canvas, server) || votes.granted.empty()) return {};
+    return draw(votes.granted, votes.refused, canvas.theme.leader);
 }
 
 } // namespace render

@@ -9,8 +9,8 @@
 
 namespace render {
 
-// Returns the highlighted or else the newest entry that the leader has not committed, or has only just committed; 0 if
-// there is none.
+// Returns the index whose replicas the leader's tally counts, or 0. It is an entry that the leader has not committed,
+// or has only just committed: the first highlighted one, or else the newest.
 raft::Index tallied_index(const StageCanvas& canvas, raft::NodeId node);
 
 // Returns how many nodes store that entry, as "2 of 5"; empty if there is none. In joint consensus there are two

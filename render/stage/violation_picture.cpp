@@ -55,10 +55,10 @@ std::optional<CaptionLayout> layout_caption(const View& view, Rect area) {
     for (const ViolationMarks::Fact& fact : violation.facts) {
         Paragraph text = layout_sentence({{fact.text}}, raft::kMaxNodes, fact_size, max_width - next.x, view.catalog);
         for (const Paragraph::Piece& piece : text.pieces) {
-            const float own = piece.symbol == Mention::Kind::None
-                                  ? text_width(piece.text, text.size, Weight::Regular)
-                                  : symbol_advance({piece.text, false, piece.symbol}, text.size);
-            width = std::max(width, next.x + piece.x + own);
+            const float piece_width = piece.symbol == Mention::Kind::None
+                                          ? text_width(piece.text, text.size, Weight::Regular)
+                                          : symbol_advance({piece.text, false, piece.symbol}, text.size);
+            width = std::max(width, next.x + piece.x + piece_width);
         }
         const float height = text.height();
         layout.facts.emplace_back(next, std::move(text));
@@ -140,6 +140,7 @@ Point draw_outline(Scene& scene, const View& view, const HitArea& item) {
 } // namespace
 
 float violation_height(const View& view, float width) {
+    // The caption ends at the bottom of its area. That is y = 0 here, so the caption's top is at minus its height.
     const std::optional<CaptionLayout> caption = layout_caption(view, {0, 0, width, 0});
     return caption ? -caption->box.y : 0;
 }
@@ -157,7 +158,8 @@ void draw_violation(Scene& scene, const View& view, Rect strip) {
         const HitArea* item = hit_area_of_fact(scene, view.violation.facts[i]);
         if (item == nullptr) continue;
         Point center = draw_outline(scene, view, *item);
-        if (std::exchange(previous, item) == item) center.y += 1.5F * em;
+        if (item == previous) center.y += 1.5F * em; // below the badge of the previous fact
+        previous = item;
         center = {std::min(center.x, scene.area.right() - em), std::min(center.y, scene.area.bottom() - em)};
         draw_number_badge(scene, view, center, i + 1, view.theme->trouble_text);
     }
