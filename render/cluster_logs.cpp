@@ -14,12 +14,13 @@ namespace {
 
 // In em.
 constexpr float kLegendHeight = 1.4F;
-constexpr float kMaxStagePitch = 3.9F; // of the rows
+constexpr float kMaxStagePitch = 3.9F; // the largest distance between two rows
 constexpr float kMinRoomyPitch = 1.9F; // the legend and the kept pictures give way before the rows get tighter
 constexpr float kKeptLabelHeight = 1.6F;
 constexpr float kKeptCellSize = 1.3F;
 constexpr float kKeptPadding = 0.35F; // inside the frame of a kept picture, and between two frames
 
+// A log with more entries than this counts as long.
 constexpr raft::Index kMaxShortLog = 4;
 
 // Returns whether logs conflict and no partition keeps the leader from repairing them.
@@ -44,13 +45,16 @@ const raft::Node* leader_with_progress(const sim::World& world, const View& view
     return sim::Capabilities(world).knows(sim::Detail::Match, *leader) ? &world.servers[*leader].node : nullptr;
 }
 
-bool follows(const raft::Node* leader, raft::NodeId node) {
+// Returns whether there is a leader, and it sends its entries to this node.
+bool is_follower_of(const raft::Node* leader, raft::NodeId node) {
     return leader != nullptr && leader->id != node && replicates_to(*leader, node);
 }
 
+// Sets the text after the row's entries: why some are gone, that the log is empty, or the number of copies.
 void add_remark(const StageCanvas& canvas, LogRow& row) {
     const raft::NodeId node = row.node.node;
-    if (row.removed.last > 0 && !(row.removed.is_dimmed && canvas.view.dim_rest)) {
+    const bool is_removal_in_background = row.removed.is_dimmed && canvas.view.dim_rest;
+    if (row.removed.last > 0 && !is_removal_in_background) {
         row.remark = {std::string(canvas.catalog.get(row.removed.is_overwritten ? "logs.overwritten" : "logs.lost")),
                       canvas.theme.trouble_text};
     } else if (row.last == 0 && canvas.is_highlighted(node, NodePart::Log)) {
@@ -67,7 +71,7 @@ std::vector<LogRow> rows_of(const StageCanvas& canvas, const raft::Node* leader)
     for (raft::NodeId node = 0; node < canvas.world.node_count(); ++node) {
         LogRow& row = rows.emplace_back(log_row_of(canvas.world, canvas.view, node));
         add_remark(canvas, row);
-        if (!follows(leader, node)) continue;
+        if (!is_follower_of(leader, node)) continue;
         row.match_index = leader->match_index[node];
         if (sim::Capabilities(canvas.world).knows(sim::Detail::Next)) row.next_index = leader->next_index[node];
     }
@@ -84,15 +88,16 @@ std::vector<std::string> add_fields(const StageCanvas& canvas, const raft::Node*
     if (has_commit_index) headers.emplace_back(canvas.catalog.get("logs.commit"));
     for (LogRow& row : rows) {
         const sim::Server& server = canvas.world.servers[row.node.node];
-        const auto add = [&](bool exists, raft::Index index) {
-            row.fields.push_back({exists ? std::to_string(index) : "",
-                                  (row.is_dimmed ? canvas.themes.dimmed : canvas.themes.normal).text});
+        const Color color = (row.is_dimmed ? canvas.themes.dimmed : canvas.themes.normal).text;
+        const auto add_field = [&](bool has_value, raft::Index index) {
+            row.fields.push_back({has_value ? std::to_string(index) : "", color});
         };
         if (leader != nullptr) {
-            add(follows(leader, row.node.node), row.next_index);
-            add(follows(leader, row.node.node), row.match_index);
+            const bool is_follower = is_follower_of(leader, row.node.node);
+            add_field(is_follower, row.next_index);
+            add_field(is_follower, row.match_index);
         }
-        if (has_commit_index) add(server.up, server.node.commit_index);
+        if (has_commit_index) add_field(server.up, server.node.commit_index);
     }
     return headers;
 }
@@ -113,7 +118,7 @@ std::vector<LegendItem> legend_of(const StageCanvas& canvas, const raft::Node* l
     return legend;
 }
 
-// --- The pictures that a lesson keeps ---
+// --- Kept pictures: small copies of the logs from earlier steps of a lesson ---
 
 float kept_logs_height(int nodes, float em) {
     return (kKeptLabelHeight + kKeptCellSize * static_cast<float>(nodes) + kKeptPadding) * em;
@@ -141,21 +146,22 @@ void draw_kept_picture(const StageCanvas& canvas, const KeptLogs& kept, Rect fra
 // Each picture has its place from the start, so that none moves when the next one appears.
 void draw_kept_logs(const StageCanvas& canvas, Rect area) {
     constexpr float kMaxWidth = 7; // em
+    constexpr std::size_t kMinColumns = 3;
     const std::vector<KeptLogs>& pictures = canvas.view.kept_logs;
     const float em = canvas.view.font_size;
     const float pitch = std::min(kMaxWidth * em, area.width / static_cast<float>(pictures.size()));
     Rect frame{area.x, area.y, pitch - kKeptPadding * em, area.height};
     for (const KeptLogs& kept : pictures) {
-        std::size_t columns = 3;
+        std::size_t columns = kMinColumns;
         for (const std::vector<raft::Term>& log : kept.logs)
             columns = std::max(columns, log.size());
-        if (!kept.logs.empty())
-            draw_kept_picture(canvas, kept, frame, (frame.width - 2 * kKeptPadding * em) / static_cast<float>(columns));
+        const float cell_width = (frame.width - 2 * kKeptPadding * em) / static_cast<float>(columns);
+        if (!kept.logs.empty()) draw_kept_picture(canvas, kept, frame, cell_width);
         frame.x += pitch;
     }
 }
 
-// The nodes of the table get no hit areas, because the ring has those.
+// Draws the table onto the stage. Its nodes get no hit areas, because the nodes on the ring have those.
 void add_table(const StageCanvas& canvas, std::span<const LogRow> rows, const LogTableOptions& options) {
     Scene& stage = canvas.scene;
     const Rect stage_area = stage.area;
@@ -189,7 +195,8 @@ void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
     if (table_area.height < 2 * em || table_area.width < 4 * em) return;
 
     const raft::Node* leader = leader_with_progress(world, view);
-    // Markers need their legend, which says whose they are. A tight table has them only if a lesson asks for them.
+    // The markers of matchIndex and nextIndex need the legend, which names their leader. A tight table has both only if
+    // a lesson asks for them.
     const bool has_legend = table_area.height >= min_height || (view.step && leader != nullptr);
     if (!has_legend) leader = nullptr;
     const float legend_height = has_legend ? kLegendHeight * em : 0;

@@ -11,7 +11,7 @@ float cluster_logs_height(int nodes, float pitch, float em);
 // Draws into the middle of `area`, and sets Scene::logs. Nothing is drawn below `bottom`, where a caption may begin.
 void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom);
 
-// For a challenge: each node with its term, its vote, its commit index and its value.
+// Returns the table for a challenge. It shows each node's log, term, vote, commit index and value.
 Scene challenge_log_table(const sim::World& world, const View& view, Rect area);
 
 } // namespace render

@@ -31,7 +31,10 @@ void draw_cross(Scene& scene, Point center, float half_size, Stroke stroke) {
 
 void draw_answer(Scene& scene, Point center, float radius, bool is_positive, Color color) {
     const Stroke stroke{color, 0.25F * radius};
-    if (!is_positive) return draw_cross(scene, center, 0.4F * radius, stroke);
+    if (!is_positive) {
+        draw_cross(scene, center, 0.4F * radius, stroke);
+        return;
+    }
     const auto at = [&](float x, float y) { return center + Point{x, y} * radius; };
     scene.shapes.emplace_back(Polyline{{at(-0.48F, 0.02F), at(-0.13F, 0.38F), at(0.48F, -0.36F)}, stroke});
 }

@@ -19,7 +19,7 @@ struct TextFormat {
 // Writes text in the crisp font size nearest to the given one.
 void write(Scene& scene, Point at, std::string text, const TextFormat& format);
 
-// The same, with the middle of the capitals at `at.y` instead of the baseline.
+// Like write(), but `at.y` is the middle of the capital letters instead of the baseline.
 void write_centered(Scene& scene, Point at, std::string text, const TextFormat& format);
 
 // Draws a cross: two diagonal strokes through `center`, which extend `half_size` pixels to each side.

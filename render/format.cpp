@@ -24,7 +24,8 @@ constexpr std::string_view op_name(raft::Op op) {
 // could show a number that is too large for the type.
 std::string abbreviate_number(std::int64_t number, std::size_t max_digits, std::size_t decimals) {
     std::string digits = std::to_string(number);
-    if (digits.size() <= max_digits + (number < 0 ? 1 : 0)) return digits;
+    const std::size_t sign_length = number < 0 ? 1 : 0;
+    if (digits.size() <= max_digits + sign_length) return digits;
     const std::string sign = number < 0 ? "-" : "";
     digits.erase(0, sign.size());
     const std::string fraction = decimals > 0 ? "." + digits.substr(1, decimals) : "";

@@ -12,13 +12,13 @@ namespace render {
 namespace {
 
 // Relative to LogCanvas::text_size.
-constexpr float kCountGap = 0.35F;
+constexpr float kCountGap = 0.35F;      // between the entries and the number of hidden ones
 constexpr float kEllipsisWidth = 1.05F; // also for the icon of a hidden snapshot
-constexpr float kMinGap = 0.1F;
+constexpr float kMinGap = 0.1F;         // between two columns
 constexpr float kMinCellWidth = 1.04F;
 constexpr float kIndexGap = 0.6F; // between two indexes of several digits
 
-constexpr raft::Index kMaxFullyNumbered = 20; // in a table
+constexpr raft::Index kMaxFullyNumbered = 20; // a table of up to this many columns has space for all their indexes
 constexpr raft::Index kLongLog = 100;         // hardly any table has space for so many entries
 
 float number_width(const LogCanvas& canvas, const std::string& text) {
@@ -31,6 +31,8 @@ void write_number(const LogCanvas& canvas, Point middle, std::string text, Align
                      std::move(text), {canvas.text_size, Weight::Regular, align, theme.muted_text});
 }
 
+// Chooses the columns that fit into a width, and which of them show their commands. The "window" is the range of
+// visible indexes.
 class ColumnLayout {
   public:
     ColumnLayout(const LogCanvas& canvas, std::span<const LogRow> rows, float width, Commands commands,
@@ -40,27 +42,31 @@ class ColumnLayout {
           width_(width),
           commands_(commands),
           max_need_(max_need),
-          start_(rows.front().snapshot.last) {
+          first_index_(rows.front().snapshot.last) {
         for (const LogRow& row : rows) {
-            start_ = std::min(start_, row.snapshot.last);
-            newest_ = std::max({newest_, row.last, row.removed.last});
+            first_index_ = std::min(first_index_, row.snapshot.last);
+            newest_index_ = std::max({newest_index_, row.last, row.removed.last});
         }
         // Beside a node, a snapshot takes one column. In a table, it spans those of the entries that it covers.
-        if (start_ == 0 || rows.size() > 1) start_ = 1;
+        if (first_index_ == 0 || rows.size() > 1) first_index_ = 1;
     }
 
     LogColumns columns(raft::Index from) && {
-        if (newest_ == 0) return {};
-        if (static_cast<float>(newest_ - start_) * canvas_.text_size < width_) {
-            for (raft::Index index = start_; index <= newest_; ++index)
+        if (newest_index_ == 0) return {};
+        const bool may_all_fit = static_cast<float>(newest_index_ - first_index_) * canvas_.text_size < width_;
+        if (may_all_fit) {
+            for (raft::Index index = first_index_; index <= newest_index_; ++index)
                 slots_.push_back(measure(index));
         }
-        if (slots_.empty() || spare() < 0) choose_window(from);
+        if (slots_.empty() || spare_width() < 0) choose_window(from);
         add_commands();
-        return place();
+        return position_columns();
     }
 
   private:
+    enum class WindowSide { Before, After };
+
+    // A column that has no position yet.
     struct Slot : LogColumn {
         float full_width = 0; // with commands
         CommandNeed need = CommandNeed::Optional;
@@ -71,16 +77,23 @@ class ColumnLayout {
         }
     };
 
-    Slot measure(raft::Index index) const {
-        Slot slot{{.index = index, .width = kMinCellWidth * canvas_.text_size}};
+    // Returns the width that a column needs for the index above it.
+    float min_column_width(raft::Index index) const {
+        const float min_width = kMinCellWidth * canvas_.text_size;
         // If there are many indexes or they are long, only some columns get theirs, starting with the newest. A table
         // that can show only a part of the logs anyway has no need to save that space.
         const bool is_table = rows_.size() > 1;
-        const bool is_excerpt = is_table && newest_ >= kLongLog;
-        if (is_excerpt || index == newest_ || (is_table ? newest_ <= kMaxFullyNumbered : index < kLongLog)) {
-            const float gap = is_excerpt ? kIndexGap * canvas_.text_size : 0;
-            slot.width = std::max(slot.width, number_width(canvas_, std::to_string(index)) + gap);
-        }
+        const bool is_excerpt = is_table && newest_index_ >= kLongLog;
+        const bool has_space_for_index = is_table ? newest_index_ <= kMaxFullyNumbered : index < kLongLog;
+        const bool shows_index = is_excerpt || index == newest_index_ || has_space_for_index;
+        if (!shows_index) return min_width;
+        const float gap = is_excerpt ? kIndexGap * canvas_.text_size : 0;
+        return std::max(min_width, number_width(canvas_, std::to_string(index)) + gap);
+    }
+
+    // Returns a column that is wide enough for what every row has at this index.
+    Slot measure(raft::Index index) const {
+        Slot slot{{.index = index, .width = min_column_width(index)}};
         std::optional<EntrySymbol> measured; // most rows have the same entry as the one above
         for (const LogRow& row : rows_) {
             if (index == row.snapshot.last) {
@@ -108,66 +121,80 @@ class ColumnLayout {
         return width;
     }
 
-    float leading_width() const { return slots_.front().index == start_ ? 0 : count_width(slots_.front().index - 1); }
-    float trailing_width() const { return count_width(newest_ - slots_.back().index); }
+    // These two return the space for the number of hidden entries before and after the window.
+    float leading_width() const {
+        return slots_.front().index == first_index_ ? 0 : count_width(slots_.front().index - 1);
+    }
+    float trailing_width() const { return count_width(newest_index_ - slots_.back().index); }
 
-    float spare() const {
+    // The result is negative if the columns do not fit.
+    float spare_width() const {
         float used = leading_width() + trailing_width() - gap_;
         for (const Slot& slot : slots_)
             used += slot.width + gap_;
         return width_ - used;
     }
 
-    // Adds a column before or after the others, and returns whether it fits.
-    bool extend(bool before) {
-        const raft::Index index = before ? slots_.front().index - 1 : slots_.back().index + 1;
-        if (index < start_ || index > newest_) return false;
-        const auto added = slots_.insert(before ? slots_.begin() : slots_.end(), measure(index));
-        if (spare() >= 0) return true;
-        slots_.erase(added);
-        return false;
-    }
-
-    void start_window_at(raft::Index index) {
-        slots_ = {measure(std::clamp(index, start_, newest_))};
-        Slot& first = slots_.front();
-        // Entries are hidden anyway, so the newest keeps its command, unless logs are being compared.
-        if (commands_ == Commands::Newest && rows_.front().focus == 0 && first.full_width - first.width <= spare())
-            first.show_command();
-        first.width = std::max(first.width + std::min(spare(), 0.0F), canvas_.text_size);
-        while (extend(false)) {
-        }
-        while (slots_.back().index == newest_ && extend(true)) {
-        }
-    }
-
-    void choose_window(raft::Index from) {
-        start_window_at(from > 0 ? from : newest_);
-        const raft::Index focus = rows_.front().focus;
-        if (from == 0 && focus > 0 && focus < slots_.front().index) start_window_at(focus);
-    }
-
-    void add_commands() {
-        if (commands_ == Commands::None) return;
-        float extra = 0;
-        for (const Slot& slot : slots_)
-            extra += slot.full_width - slot.width;
-        const bool shows_optional = commands_ == Commands::Newest || extra <= spare();
-        for (const CommandNeed need : {CommandNeed::Preferred, CommandNeed::Optional}) {
-            if (need == CommandNeed::Optional && !shows_optional) return;
-            for (auto slot = slots_.rbegin(); slot != slots_.rend(); ++slot) {
-                if (slot->need != need) continue;
-                if (slot->full_width - slot->width > spare()) break;
-                slot->show_command();
+    // Adds columns on one side for as long as there are entries and they fit.
+    void extend_window(WindowSide side) {
+        const bool before = side == WindowSide::Before;
+        while (true) {
+            const raft::Index index = before ? slots_.front().index - 1 : slots_.back().index + 1;
+            if (index < first_index_ || index > newest_index_) return;
+            const auto added = slots_.insert(before ? slots_.begin() : slots_.end(), measure(index));
+            const bool fits = spare_width() >= 0;
+            if (!fits) {
+                slots_.erase(added);
+                return;
             }
         }
     }
 
+    void start_window_at(raft::Index index) {
+        slots_ = {measure(std::clamp(index, first_index_, newest_index_))};
+        Slot& first = slots_.front();
+        // Entries are hidden anyway, so the newest keeps its command, unless logs are being compared.
+        if (commands_ == Commands::Newest && rows_.front().focus == 0 &&
+            first.full_width - first.width <= spare_width())
+            first.show_command();
+        // The first column is always shown. It shrinks if it is too wide even on its own.
+        first.width = std::max(first.width + std::min(spare_width(), 0.0F), canvas_.text_size);
+        extend_window(WindowSide::After);
+        if (slots_.back().index == newest_index_) extend_window(WindowSide::Before);
+    }
+
+    void choose_window(raft::Index from) {
+        start_window_at(from > 0 ? from : newest_index_);
+        const raft::Index focus = rows_.front().focus;
+        if (from == 0 && focus > 0 && focus < slots_.front().index) start_window_at(focus);
+    }
+
+    // Shows the commands that have this need, from the newest backwards, until one does not fit.
+    void show_commands(CommandNeed need) {
+        for (auto slot = slots_.rbegin(); slot != slots_.rend(); ++slot) {
+            if (slot->need != need) continue;
+            if (slot->full_width - slot->width > spare_width()) break;
+            slot->show_command();
+        }
+    }
+
+    void add_commands() {
+        if (commands_ == Commands::None) return;
+        float width_of_all_commands = 0;
+        for (const Slot& slot : slots_)
+            width_of_all_commands += slot.full_width - slot.width;
+        const bool shows_optional = commands_ == Commands::Newest || width_of_all_commands <= spare_width();
+        show_commands(CommandNeed::Preferred);
+        if (shows_optional) show_commands(CommandNeed::Optional);
+    }
+
     // Shares the remaining space between the gaps and the narrow columns.
-    LogColumns place() {
+    LogColumns position_columns() {
+        constexpr float kShareOfGaps = 0.3F;
         const auto count = static_cast<float>(slots_.size());
-        gap_ = std::max(gap_, std::min(canvas_.gap(), gap_ + 0.3F * spare() / count));
-        const float share = std::max(0.0F, spare() / count);
+        const float widened_gap = gap_ + kShareOfGaps * spare_width() / count;
+        gap_ = std::max(gap_, std::min(canvas_.gap(), widened_gap));
+        const float share = std::max(0.0F, spare_width() / count);
         const float roomy_width = (commands_ == Commands::Newest ? 0.9F : 1.3F) * canvas_.height;
         LogColumns result{.columns = {}, .width = leading_width()};
         result.columns.reserve(slots_.size());
@@ -185,10 +212,10 @@ class ColumnLayout {
     float width_;
     Commands commands_;
     CommandNeed max_need_;
-    raft::Index start_;
-    raft::Index newest_ = 0;
+    raft::Index first_index_;
+    raft::Index newest_index_ = 0;
     float gap_ = kMinGap * canvas_.text_size;
-    float digit_width_ = number_width(canvas_, "4");
+    float digit_width_ = number_width(canvas_, "4"); // the widest digit
     float count_sign_width_ = number_width(canvas_, "+") + (kEllipsisWidth + kCountGap) * canvas_.text_size;
     std::vector<Slot> slots_;
 };
@@ -196,8 +223,9 @@ class ColumnLayout {
 bool shows_highlighted_entries(const View& view, std::span<const LogRow> rows, const LogColumns& columns) {
     return std::ranges::all_of(view.highlighted, [&](const sim::TextTarget& highlighted) {
         const auto* entry = std::get_if<EntryTarget>(std::get_if<Target>(&highlighted));
-        return entry == nullptr || columns.find(entry->index) != nullptr ||
-               std::ranges::none_of(rows, [&](const LogRow& row) { return row.node.node == entry->node; });
+        if (entry == nullptr) return true;
+        const bool has_row = std::ranges::any_of(rows, [&](const LogRow& row) { return row.node.node == entry->node; });
+        return !has_row || columns.find(entry->index) != nullptr;
     });
 }
 
@@ -205,13 +233,14 @@ Rect box_of(const LogCanvas& canvas, const LogColumn& column, Point corner) {
     return {corner.x + column.x, corner.y, column.width, canvas.height};
 }
 
+// Writes the number of hidden entries after the last column.
 void write_later_count(const LogCanvas& canvas, Rect last_box, raft::Index count, bool is_dimmed) {
     write_number(canvas, {last_box.right() + kCountGap * canvas.text_size, last_box.center().y},
                  canvas.view.catalog->fill("stage.later_entries", {{"count", std::to_string(count)}}), Align::Left,
                  is_dimmed);
 }
 
-// A hidden snapshot is a small icon in place of the ellipsis.
+// Writes the number of hidden entries before the first column. If a snapshot is hidden, its icon replaces the ellipsis.
 void write_earlier_count(const LogCanvas& canvas, const LogRow& row, const LogColumn& first, Point corner) {
     const raft::Index count = std::min(row.last, first.index - 1) - row.snapshot.last;
     const float y = corner.y + canvas.height / 2;
@@ -227,16 +256,15 @@ void write_earlier_count(const LogCanvas& canvas, const LogRow& row, const LogCo
         write_number(canvas, {corner.x + first.x - kCountGap * canvas.text_size, y}, text, Align::Right, row.is_dimmed);
 }
 
+// Adds the hit area of an entry, and an outline if it is selected or hovered.
 void add_entry_target(const LogCanvas& canvas, const Target& target, Rect box) {
     canvas.scene.hits.push_back({.target = target, .a = box.center(), .b = box.center(), .rect = box});
     const bool selected = canvas.view.selected == target;
     if (!selected && canvas.view.hovered != target) return;
     const float size = canvas.text_size;
+    const Stroke outline{faded(canvas.themes.normal.text, selected ? 1 : 0.55F), (selected ? 0.16F : 0.11F) * size};
     canvas.scene.shapes.emplace_back(
-        Box{grown(box, 0.22F * size),
-            0.45F * size,
-            kNone,
-            {faded(canvas.themes.normal.text, selected ? 1 : 0.55F), (selected ? 0.16F : 0.11F) * size}});
+        Box{.rect = grown(box, 0.22F * size), .rounding = 0.45F * size, .fill = kNone, .stroke = outline});
 }
 
 void draw_cell(const LogCanvas& canvas, LogCell cell, const LogColumn& column, Rect box) {
@@ -246,7 +274,10 @@ void draw_cell(const LogCanvas& canvas, LogCell cell, const LogColumn& column, R
                   canvas.text_size);
     }
     if (!column.shows_command) cell.entry.command.clear();
-    if (!cell.is_placeholder) return draw_entry(canvas.scene, theme, cell.entry, box, canvas.text_size);
+    if (!cell.is_placeholder) {
+        draw_entry(canvas.scene, theme, cell.entry, box, canvas.text_size);
+        return;
+    }
     canvas.scene.shapes.emplace_back(Box{box, canvas.gap(), theme.sunken, {}});
     write_centered(canvas.scene, box.center(), "+",
                    {1.2F * canvas.text_size, Weight::SemiBold, Align::Center, theme.muted_text});
@@ -273,8 +304,8 @@ void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
     const LogColumn& first = columns.columns.front();
     const LogColumn& last = columns.columns.back();
     const auto box_up_to = [&](raft::Index index) {
-        return bounding_rect(box_of(canvas, first, corner),
-                             box_of(canvas, *columns.find(std::clamp(index, first.index, last.index)), corner));
+        const LogColumn& end = *columns.find(std::clamp(index, first.index, last.index));
+        return bounding_rect(box_of(canvas, first, corner), box_of(canvas, end, corner));
     };
     if (row.has_halo) {
         draw_halo(canvas.scene, canvas.themes.normal, grown(box_up_to(row.last), 0.2F * canvas.text_size),
@@ -298,6 +329,7 @@ void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
 
 void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, bool is_snapshot, bool is_dimmed) {
     const float min_gap = columns.columns.size() > kMaxFullyNumbered ? 0.5F : 0.9F * kMinGap;
+    // Go from right to left, and skip each index that would touch the one after it.
     float free_until = canvas.scene.area.right();
     for (auto column = columns.columns.rbegin(); column != columns.columns.rend(); ++column) {
         const bool is_range = is_snapshot && column + 1 == columns.columns.rend();
@@ -322,8 +354,8 @@ void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
         const EntrySymbol entry = removed.entry_at(column.index);
         const Rect cell = box_of(canvas, column, corner);
         const float max_width = cell.width + (column.index == removed.last ? strip.overhang : 0);
-        const float width =
-            std::min(max_width, fits_text ? entry_width(entry, strip.height, canvas.text_size) : 2 * strip.height);
+        const float wanted_width = fits_text ? entry_width(entry, strip.height, canvas.text_size) : 2 * strip.height;
+        const float width = std::min(max_width, wanted_width);
         const float left =
             strip.is_aside ? cell.right() - 0.2F * canvas.text_size : std::max(cell.x, cell.right() - width);
         const float fall = removed.fall;

@@ -24,13 +24,13 @@ struct LogCanvas {
 
 struct LogColumn {
     raft::Index index = 0;
-    float x = 0; // of the left edge, from that of the log
+    float x = 0; // the left edge, relative to the left edge of the log
     float width = 0;
     bool shows_command = false;
 };
 
 struct LogColumns {
-    std::vector<LogColumn> columns; // empty only if all logs are
+    std::vector<LogColumn> columns; // empty only if all logs are empty
     float width = 0;                // including the numbers of hidden entries
 
     // Returns null if the index is not visible.
@@ -38,10 +38,14 @@ struct LogColumns {
 };
 
 // Which commands are shown besides the required ones, if space is left.
-enum class Commands : std::uint8_t { None, AllOrPreferred, Newest };
+enum class Commands : std::uint8_t {
+    None,
+    AllOrPreferred, // all commands if they all fit, and otherwise only the preferred ones
+    Newest,         // the preferred commands, and then as many of the newest as fit
+};
 
-// Commands give way before any entry does. If the terms alone are too wide, the columns begin at `from` or, if that is
-// 0, show the focused or the newest entries.
+// Returns the columns that fit into `width`. Commands are hidden before any entry is. If the terms alone are too wide,
+// the columns begin at `from` or, if that is 0, show the focused or the newest entries.
 LogColumns log_columns(const LogCanvas& canvas, std::span<const LogRow> rows, float width, Commands commands,
                        raft::Index from = 0);
 
@@ -60,7 +64,7 @@ struct RemovedStrip {
     bool is_aside = false; // a single entry hangs at the right edge of its cell, and not below it
 };
 
-// Draws those entries, struck through, each at its own cell. `corner` is the same as for draw_log_row().
+// Draws the row's lost entries, struck through, each at its own cell. `corner` is the same as for draw_log_row().
 void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner,
                   const RemovedStrip& strip);
 

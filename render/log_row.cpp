@@ -37,7 +37,7 @@ raft::Index focused_index(const sim::World& world, const View& view) {
 // change of speed cannot bring them back. In a lesson they stay for as long as its steps show that change.
 float opacity_of_removed(const sim::World& world, const View& view, sim::Time removed_at) {
     constexpr sim::Time kVisibleTime = 100 * sim::kMillisecond;
-    constexpr sim::Time kFadeTime = 30 * sim::kMillisecond; // at the end of that
+    constexpr sim::Time kFadeTime = 30 * sim::kMillisecond; // the last part of kVisibleTime
     if (view.step) return removed_at >= view.step->changes_since ? 1 : 0;
     const sim::Time time_left = std::clamp<sim::Time>(removed_at + kVisibleTime - world.now, 0, kFadeTime);
     return static_cast<float>(time_left) / kFadeTime;
@@ -49,8 +49,8 @@ LogRow::Removed removed_entries(const sim::World& world, const View& view, raft:
     const float opacity = opacity_of_removed(world, view, removal.at);
     if (removal.first == 0 || opacity <= 0) return {};
     const raft::Log& log = sim::log_of(server);
-    const bool is_back = removal.first <= log.last_index() && log.at(removal.first) == removal.entries.entries()[0];
-    if (is_back) return {};
+    const bool is_restored = removal.first <= log.last_index() && log.at(removal.first) == removal.entries.entries()[0];
+    if (is_restored) return {};
     const auto entry_at = [&removal](raft::Index index) {
         return symbol_of(removal.entries.entries()[index - removal.first],
                          index <= removal.commit_index ? EntryBorder::Solid : EntryBorder::Dashed);
@@ -74,18 +74,17 @@ LogCell cell_of(const sim::World& world, const View& view, const sim::Authoritat
     if (const sim::RecentCommit& commit = server.recent.commit; commit.first <= index && index <= commit.last)
         cell.entry.flash = 1 - effect_progress(view, world.now, commit.at, kCommitDuration);
     if (is_highlighted(view, target)) cell.need = CommandNeed::Preferred;
-    const auto names_it = [&](const ViolationMarks::Fact& fact) {
+    const bool is_named_by_violation = std::ranges::any_of(view.violation.facts, [&](const ViolationMarks::Fact& fact) {
         return contains_words(fact.text, cell.entry.command);
-    };
-    if (cell.entry.is_configuration || std::ranges::any_of(view.violation.facts, names_it) ||
-        view.is_about(cell.entry.command))
+    });
+    if (cell.entry.is_configuration || is_named_by_violation || view.is_about(cell.entry.command))
         cell.need = CommandNeed::Required;
     if (!view.step && logs.differs(target.node, index)) cell.underline = view.theme->trouble;
     return cell;
 }
 
-// The function LogRow::cell_at. It remembers the cells, because they are asked for several times: to try out widths, to
-// draw them and to draw their markers.
+// Implements LogRow::cell_at. It caches the cells, because each is needed several times: to try out widths, to draw it
+// and to draw its markers.
 class CellSource {
   public:
     CellSource(const sim::World& world, const View& view, raft::NodeId node)
@@ -93,8 +92,11 @@ class CellSource {
 
     const LogCell& operator()(raft::Index index) {
         if (cells_.empty()) cells_.resize(std::min(kMaxCells, sim::log_of(world_.servers[node_]).last_index()));
-        auto& [known_index, cell] = cells_[index % cells_.size()];
-        if (std::exchange(known_index, index) != index) cell = cell_of(world_, view_, logs_, {node_, index});
+        auto& [cached_index, cell] = cells_[index % cells_.size()];
+        if (cached_index != index) {
+            cached_index = index;
+            cell = cell_of(world_, view_, logs_, {node_, index});
+        }
         return cell;
     }
 
@@ -105,7 +107,7 @@ class CellSource {
     const View& view_;
     sim::AuthoritativeLog logs_;
     raft::NodeId node_;
-    std::vector<std::pair<raft::Index, LogCell>> cells_; // by index modulo their number
+    std::vector<std::pair<raft::Index, LogCell>> cells_; // an index is cached at `index % size()`
 };
 
 } // namespace
@@ -127,8 +129,10 @@ LogRow log_row_of(const sim::World& world, const View& view, raft::NodeId node) 
                .node_has_halo = has_halo(view, world, NodeTarget{node})};
     row.cell_at = CellSource(world, view, node);
     if (const raft::Snapshot& snapshot = sim::snapshot_of(server)) {
-        row.snapshot = {snapshot.last_index(), snapshot.last_term(), snapshot_text(world, snapshot),
-                        !is_emphasized(view, world, EntryTarget{node, snapshot.last_index()})};
+        row.snapshot = {.last = snapshot.last_index(),
+                        .term = snapshot.last_term(),
+                        .text = snapshot_text(world, snapshot),
+                        .is_dimmed = !is_emphasized(view, world, EntryTarget{node, snapshot.last_index()})};
     }
     return row;
 }

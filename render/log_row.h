@@ -20,7 +20,7 @@ struct LogCell {
     bool is_dimmed = false;
     bool has_halo = false;
     bool is_placeholder = false; // a "+" for a new entry
-    Color underline = kNone;     // of a bar below it, in a table
+    Color underline = kNone;     // a table draws a bar of this colour below the cell
 };
 
 struct LogNote {
@@ -30,7 +30,7 @@ struct LogNote {
 
 struct LogRow {
     NodeSymbol node;
-    raft::Index last = 0;
+    raft::Index last = 0; // the last index of the log
     // Returns the cell at an index after the snapshot. Only cells near the visible ones are asked for.
     std::function<LogCell(raft::Index)> cell_at = {};
 
@@ -49,7 +49,7 @@ struct LogRow {
         float fall = 1;                                        // from 0, in their cells, to 1, at rest below them
         float opacity = 1;
         bool is_dimmed = false;
-        bool is_overwritten = false; // and not just deleted, or lost in a crash
+        bool is_overwritten = false; // false if they were only deleted, or lost in a crash
 
         bool contains(raft::Index index) const { return first <= index && index <= last; }
     } removed = {};
@@ -58,7 +58,7 @@ struct LogRow {
     bool is_dimmed = false;
     bool has_halo = false; // around the whole log
 
-    // Only a table shows the rest.
+    // Only a table uses the following members.
     bool node_has_halo = false;
     std::string label = {};           // replaces the symbol of the node
     LogNote remark = {};              // after the entries

@@ -12,11 +12,12 @@ namespace {
 // In em of the table.
 constexpr float kHeaderHeight = 1.3F;  // the row of indexes
 constexpr float kBarLineHeight = 1.6F; // below the rows, for the bar of the committed entries
-constexpr float kStarWidth = 1.1F;     // before the symbol of a node
+constexpr float kStarWidth = 1.1F;     // for the leader's star, before the symbol of a node
 constexpr float kMinWidthForStars = 24;
 constexpr float kRemarkWidth = 3.4F; // for "2 of 5"
 constexpr float kTextGap = 0.7F;
-constexpr float kNextIndexWidth = 0.9F; // after the last entry, for a next_index past the end of the log
+constexpr float kNextIndexWidth = 0.9F;   // after the last entry, for a next_index past the end of the log
+constexpr float kMaxRemovedHeight = 1.7F; // of an entry that a log has lost
 
 // The thickness of the bars below entries, in em of a marker.
 constexpr float kUnderlineThickness = 0.36F;
@@ -33,16 +34,19 @@ float frame_height(const LogTableOptions& options) {
     return kHeaderHeight + (options.committed ? kBarLineHeight : 0);
 }
 
+// Returns the table's font size. A large table grows with its area, and any table shrinks until its rows fit.
 float table_em(float rows, float font_size, const LogTableOptions& options) {
     constexpr float kMaxScale = 1.5F;
     constexpr float kRoomyWidth = 52; // em; for Figure 7 with all fields
     const Rect area = options.area;
-    const float roomy =
-        std::min(area.height / (frame_height(options) + 0.8F * kLargeRowPitch * rows), area.width / kRoomyWidth);
-    const float em = options.large ? std::clamp(roomy, font_size, kMaxScale * font_size) : font_size;
-    return std::max(1.0F, std::min(em, area.height / (frame_height(options) + kTightRowPitch * rows)));
+    const float roomy_height = frame_height(options) + 0.8F * kLargeRowPitch * rows; // em
+    const float tight_height = frame_height(options) + kTightRowPitch * rows;        // em
+    const float roomy_em = std::min(area.height / roomy_height, area.width / kRoomyWidth);
+    const float wanted_em = options.large ? std::clamp(roomy_em, font_size, kMaxScale * font_size) : font_size;
+    return std::max(1.0F, std::min(wanted_em, area.height / tight_height));
 }
 
+// From left to right, a row consists of the leader's star, the node, the entries, a remark and the fields.
 class TablePainter {
   public:
     TablePainter(std::span<const LogRow> rows, const View& view, const StageThemes& themes,
@@ -55,33 +59,13 @@ class TablePainter {
         table_.scene.area = options.area;
         for (const LogRow& row : rows)
             window().newest = std::max(window().newest, row.last);
-        const auto count = static_cast<float>(rows.size());
-        em_ = table_em(count, view.font_size, options);
-        float max_pitch = (options.large ? kLargeRowPitch : kRowPitch) * em_;
-        if (!options.fills_area) {
-            // The cells of long logs are narrow, and should not be much higher than wide.
-            const float by_width = 1.3F * options.area.width / static_cast<float>(window().newest + 3);
-            max_pitch = std::clamp(by_width, kRowPitch * em_, max_pitch);
-        }
-        pitch_ = std::clamp((options.area.height - frame_height(options) * em_) / count, 1.0F, max_pitch);
-        canvas_.height = (options.has_markers ? 0.76F : 0.87F) * pitch_;
-        canvas_.text_size = (view.presenting ? kNormalText : kSmallText) * em_;
-        radius_ = std::min(0.46F * pitch_, 0.45F * em_ + 0.21F * pitch_);
+        choose_row_sizes();
         share_width();
     }
 
     LogTable paint() && {
-        const float header_y = table_.bounds.y + 0.42F * kHeaderHeight * em_;
         add_empty_columns();
-        draw_indexes(canvas_, with_empty_columns_, {entries_x_, header_y}, false, false);
-        const TextFormat header{canvas_.text_size, Weight::Regular, Align::Center, canvas_.themes.normal.muted_text};
-        for (std::size_t i = 0; i < field_widths_.size(); ++i)
-            write_centered(table_.scene, {field_x(i), header_y}, options_.headers[i], header);
-        if (star_width_ > 0) {
-            write_centered(table_.scene, {table_.bounds.x, header_y},
-                           std::string(canvas_.view.catalog->get("logs.index")),
-                           {header.size, header.weight, Align::Left, header.color});
-        }
+        draw_header();
         for (std::size_t i = 0; i < rows_.size(); ++i)
             draw_row(rows_[i], top_of(i));
         if (options_.committed) draw_committed_bar(top_of(rows_.size()) + 0.6F * kBarLineHeight * em_);
@@ -92,6 +76,24 @@ class TablePainter {
 
   private:
     LogWindow& window() { return table_.scene.logs; }
+    const LogWindow& window() const { return table_.scene.logs; }
+
+    // Chooses the font size, the distance between the rows, and the sizes of entries and nodes.
+    void choose_row_sizes() {
+        const auto row_count = static_cast<float>(rows_.size());
+        em_ = table_em(row_count, canvas_.view.font_size, options_);
+        float max_pitch = (options_.large ? kLargeRowPitch : kRowPitch) * em_;
+        if (!options_.fills_area) {
+            // The cells of long logs are narrow, and should not be much higher than wide.
+            const float pitch_for_width = 1.3F * options_.area.width / static_cast<float>(window().newest + 3);
+            max_pitch = std::clamp(pitch_for_width, kRowPitch * em_, max_pitch);
+        }
+        const float rows_height = options_.area.height - frame_height(options_) * em_;
+        pitch_ = std::clamp(rows_height / row_count, 1.0F, max_pitch);
+        canvas_.height = (options_.has_markers ? 0.76F : 0.87F) * pitch_;
+        canvas_.text_size = (canvas_.view.presenting ? kNormalText : kSmallText) * em_;
+        radius_ = std::min(0.46F * pitch_, 0.45F * em_ + 0.21F * pitch_);
+    }
 
     // The space after the last column, for the markers that may stand there.
     float end_margin() const { return options_.fills_area && options_.has_markers ? kNextIndexWidth * em_ : 0; }
@@ -110,7 +112,7 @@ class TablePainter {
         return entries_x_ + columns_.width + width <= fields_x_ ? width : 0;
     }
 
-    float height_aside() const { return std::min(1.7F * em_, canvas_.height); }
+    float height_aside() const { return std::min(kMaxRemovedHeight * em_, canvas_.height); }
 
     // `bottom` is where the next row begins.
     RemovedStrip removed_strip(const LogRow& row, float bottom) const {
@@ -118,7 +120,7 @@ class TablePainter {
             return {.top = bottom - height_aside() - 1, .height = height_aside(), .overhang = width, .is_aside = true};
         // In the gap below the row, lost entries cover the edges of the cells around them, but not their text.
         const float gap = pitch_ - canvas_.height;
-        const float height = std::min(1.7F * em_, gap + 0.36F * canvas_.height);
+        const float height = std::min(kMaxRemovedHeight * em_, gap + 0.36F * canvas_.height);
         return {.top = bottom - (gap + height) / 2, .height = height, .overhang = end_margin()};
     }
 
@@ -134,60 +136,86 @@ class TablePainter {
         return width;
     }
 
-    // The entries come first. Fields and remarks get, in this order, the space that they leave.
-    void share_width() {
-        constexpr float kMaxReservedWidth = 28; // em; longer logs are folded anyway
-        star_width_ = options_.fills_area && options_.area.width >= kMinWidthForStars * em_ ? kStarWidth * em_ : 0;
-        const float node_width =
-            star_width_ + std::max(2.5F * radius_, widest([&](const LogRow& row) { return note_width(row.label); }));
-        float width = options_.area.width - node_width - end_margin();
+    // Returns the width of the nodes or labels before the entries, including the star.
+    float node_column_width() const {
+        const float label_width = widest([&](const LogRow& row) { return note_width(row.label); });
+        return star_width_ + std::max(2.5F * radius_, label_width);
+    }
+
+    float field_width(std::size_t field) const {
+        const float value_width = widest([&](const LogRow& row) { return note_width(row.fields[field].text); });
+        return std::max(note_width(options_.headers[field]), value_width);
+    }
+
+    // Returns the columns that the entries would get if there were no fields and no remarks.
+    LogColumns columns_of_entries_alone(float width) const {
         // Logs that are too long for the table take all of its width, and need not be laid out twice to learn that.
         const bool is_too_long = static_cast<float>(window().newest) * canvas_.text_size > width + canvas_.text_size;
-        const LogColumns alone = is_too_long
-                                     ? LogColumns{.columns = {}, .width = width}
-                                     : log_columns(canvas_, rows_, width,
-                                                   options_.large ? Commands::None : options_.commands, options_.from);
+        if (is_too_long) return {.columns = {}, .width = width};
+        const Commands commands = options_.large ? Commands::None : options_.commands;
+        return log_columns(canvas_, rows_, width, commands, options_.from);
+    }
+
+    // Returns the width that fields and remarks must leave to the entries.
+    float width_reserved_for(const LogColumns& entries, float available_width) const {
+        constexpr float kMaxReservedWidth = 28; // em; longer logs are folded anyway
         constexpr float kLargeCellWidth = 2.8F; // em; wider cells give way to the fields
-        const float reserved = std::min({alone.width + 1, kMaxReservedWidth * em_,
-                                         options_.large && !options_.headers.empty()
-                                             ? kLargeCellWidth * em_ * static_cast<float>(window().newest)
-                                             : width});
-        const auto take = [&](float wanted, bool always = false) {
-            if (width - wanted < reserved && !always) return 0.0F;
-            width -= wanted;
-            return wanted;
-        };
+        float limit = available_width;
+        if (options_.large && !options_.headers.empty())
+            limit = kLargeCellWidth * em_ * static_cast<float>(window().newest);
+        return std::min({entries.width + 1, kMaxReservedWidth * em_, limit});
+    }
+
+    // The entries come first. Fields and remarks get, in this order, the space that they leave.
+    void share_width() {
+        const bool has_stars = options_.fills_area && options_.area.width >= kMinWidthForStars * em_;
+        star_width_ = has_stars ? kStarWidth * em_ : 0;
+        const float node_width = node_column_width();
+        float width = options_.area.width - node_width - end_margin(); // what is left for the entries
+        const LogColumns entries_alone = columns_of_entries_alone(width);
+        const float reserved = width_reserved_for(entries_alone, width);
+
         float fields_width = 0;
         for (std::size_t i = 0; i < options_.headers.size(); ++i) {
-            const float wanted = std::max(note_width(options_.headers[i]),
-                                          widest([&](const LogRow& row) { return note_width(row.fields[i].text); }));
-            if (take(wanted, options_.shows_all) < wanted) break;
-            fields_width += field_widths_.emplace_back(wanted);
+            const float wanted = field_width(i);
+            const bool fits = wanted == 0 || width - wanted >= reserved;
+            if (!fits && !options_.shows_all) break;
+            field_widths_.push_back(wanted);
+            fields_width += wanted;
+            width -= wanted;
         }
+
         // No width is reserved for remarks if all entries fit without them but not with them.
+        const float width_beside_remarks = width - kRemarkWidth * em_;
         const bool is_remark_too_wide =
-            alone.columns.size() == window().newest && alone.width > width - kRemarkWidth * em_;
-        const bool has_remarks = options_.fills_area && fields_width == 0 && !is_remark_too_wide;
-        const float remark_width = has_remarks ? take(kRemarkWidth * em_) : 0;
+            entries_alone.columns.size() == window().newest && entries_alone.width > width_beside_remarks;
+        const bool has_remarks =
+            options_.fills_area && fields_width == 0 && !is_remark_too_wide && width_beside_remarks >= reserved;
+        const float remark_width = has_remarks ? kRemarkWidth * em_ : 0;
+        width -= remark_width;
+
         columns_ = log_columns(canvas_, rows_, width, options_.commands, options_.from);
         while (options_.shows_all && columns_.columns.size() < window().newest) {
             width += 2 * em_;
             columns_ = log_columns(canvas_, rows_, width, options_.commands);
         }
+
         // Beside fields, the table widens in large steps, so that they rarely move.
         const float step = fields_width > 0 && !options_.shows_all ? 12 * em_ : 1;
         const float entries_width =
             options_.fills_area ? width : std::min(width, step * std::ceil((columns_.width + 1) / step));
-        place(node_width + entries_width + end_margin() + remark_width + fields_width);
+        set_bounds(node_width + entries_width + end_margin() + remark_width + fields_width);
         entries_x_ = table_.bounds.x + node_width;
         fields_x_ = table_.bounds.right() - fields_width;
     }
 
-    void place(float width) {
+    // Positions a table of this width in its area, and records which indexes are visible.
+    void set_bounds(float width) {
         const Rect area = options_.area;
         Rect& bounds = table_.bounds;
         bounds = {area.x, area.y, width, frame_height(options_) * em_ + pitch_ * static_cast<float>(rows_.size())};
         if (options_.centered) {
+            // A table that is wider than its area sticks out on the left.
             bounds.x += std::min((area.width - width) / 2, area.width - width);
             bounds.y += (area.height - bounds.height) / 2;
         }
@@ -212,6 +240,7 @@ class TablePainter {
         }
     }
 
+    // Returns the x coordinate of the middle of a field.
     float field_x(std::size_t field) const {
         float x = table_.bounds.right() - field_widths_[field] / 2;
         for (std::size_t later = field + 1; later < field_widths_.size(); ++later)
@@ -219,12 +248,26 @@ class TablePainter {
         return x;
     }
 
+    void draw_header() {
+        const float y = table_.bounds.y + 0.42F * kHeaderHeight * em_;
+        draw_indexes(canvas_, with_empty_columns_, {entries_x_, y}, /*is_snapshot=*/false, /*is_dimmed=*/false);
+        TextFormat format{canvas_.text_size, Weight::Regular, Align::Center, canvas_.themes.normal.muted_text};
+        for (std::size_t i = 0; i < field_widths_.size(); ++i)
+            write_centered(table_.scene, {field_x(i), y}, options_.headers[i], format);
+        if (star_width_ > 0) {
+            format.align = Align::Left;
+            write_centered(table_.scene, {table_.bounds.x, y}, std::string(canvas_.view.catalog->get("logs.index")),
+                           format);
+        }
+    }
+
     void draw_node(const LogRow& row, float y) {
         Scene& scene = table_.scene;
         const Theme& theme = canvas_.theme(row.is_dimmed);
         if (!row.label.empty()) {
-            return write_centered(scene, {entries_x_ - kTextGap * em_, y}, row.label,
-                                  {em_, Weight::SemiBold, Align::Right, theme.text});
+            write_centered(scene, {entries_x_ - kTextGap * em_, y}, row.label,
+                           {em_, Weight::SemiBold, Align::Right, theme.text});
+            return;
         }
         const Point center{table_.bounds.x + star_width_ + radius_, y};
         const Target target = NodeTarget{row.node.node};
@@ -239,7 +282,7 @@ class TablePainter {
             draw_star(scene, {table_.bounds.x + 0.36F * star_width_, y}, 0.42F * em_, theme.leader);
     }
 
-    // The bar shows the truth, which no single node may know yet. Its label follows it or, if there is no space for
+    // The bar shows what is committed, even if no node knows it yet. Its label follows it or, if there is no space for
     // that, interrupts it, so that both ends stay visible. Only a very short bar has the label before it.
     void draw_committed_bar(float y) {
         if (columns_.columns.empty() || *options_.committed < window().first) return;
@@ -274,8 +317,8 @@ class TablePainter {
         for (const LogColumn& column : columns_.columns) {
             const float left = entries_x_ + column.x;
             const Point middle{left + column.width / 2, y};
-            const LogCell cell =
-                row.snapshot.last < column.index && column.index <= row.last ? row.cell_at(column.index) : LogCell{};
+            const bool has_entry = row.snapshot.last < column.index && column.index <= row.last;
+            const LogCell cell = has_entry ? row.cell_at(column.index) : LogCell{};
             if (cell.underline != kNone && !(cell.is_dimmed && canvas_.view.dim_rest))
                 draw_bar(scene, left, left + column.width, y, kUnderlineThickness * size, cell.underline);
             if (column.index == std::min(row.match_index, window().last))
@@ -299,16 +342,17 @@ class TablePainter {
                            {em_, Weight::SemiBold, Align::Left, row.remark.color});
             return end;
         }
-        return x > end ? end : fields_x_;
+        const bool has_removed_entry_aside = x > end;
+        return has_removed_entry_aside ? end : fields_x_;
     }
 
     void draw_row(const LogRow& row, float top) {
         const float y = top + canvas_.height / 2;
         draw_node(row, y);
-        const float remark_x = draw_remark(row, y);
+        const float empty_cells_end = draw_remark(row, y);
         for (const LogColumn& column : with_empty_columns_.columns) {
             const Rect cell{entries_x_ + column.x, top, column.width, canvas_.height};
-            if (!options_.fills_area || column.index <= row.last || cell.x >= remark_x) continue;
+            if (!options_.fills_area || column.index <= row.last || cell.x >= empty_cells_end) continue;
             table_.scene.shapes.emplace_back(Box{cell, canvas_.gap(), faded(canvas_.themes.normal.sunken, 0.6F), {}});
         }
         draw_log_row(canvas_, row, columns_, {entries_x_, top});
@@ -329,7 +373,7 @@ class TablePainter {
     LogColumns columns_;
     LogColumns with_empty_columns_;
     float em_ = 0;
-    float pitch_ = 0;
+    float pitch_ = 0;  // the distance between two rows
     float radius_ = 0; // of a node
     float star_width_ = 0;
     float entries_x_ = 0;

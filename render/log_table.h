@@ -57,11 +57,12 @@ enum class LogMarker {
 };
 void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point center, float em);
 
-// Draws markers with their texts, in one or two lines.
 struct LegendItem {
     LogMarker marker;
     std::string text;
 };
+
+// Draws markers with their texts, in one or two lines.
 void draw_log_legend(Scene& scene, const View& view, std::span<const LegendItem> items, Rect area);
 
 } // namespace render

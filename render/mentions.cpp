@@ -18,13 +18,12 @@ constexpr std::array<std::pair<std::string_view, Mention::Kind>, 5> kWordsBefore
      {"ADD ", Mention::Kind::Entry}}};
 constexpr std::string_view kDecimalDigits = "0123456789";
 
-// These follow a subject, and never an article.
+// These words follow a subject, and never an article.
 constexpr std::string_view kAfterSubject =
     "became began can cannot could did got had just kept led may might must neither never no not now should still then "
-    "to "
-    "too took went "
-    "will won would wrote";
-// These follow a verb in the past tense, and never an adjective: "A committed SET 2", but "A committed entry".
+    "to too took went will won would wrote";
+// These words follow a verb in the past tense, and never an adjective: "A committed the entry", but "A committed
+// entry".
 constexpr std::string_view kAfterVerb = "a an and at before down first for in it its no out the this to while";
 
 bool is_word_character(std::string_view text, std::size_t at) {
@@ -33,47 +32,65 @@ bool is_word_character(std::string_view text, std::size_t at) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '/';
 }
 
+bool follows_word_character(std::string_view text, std::size_t at) {
+    return at > 0 && is_word_character(text, at - 1);
+}
+
 // Removes a space and the word after it from `text`, and returns the word.
 std::string_view take_word(std::string_view& text) {
     if (!text.starts_with(' ')) return {};
     std::size_t end = 1;
     while (is_word_character(text, end))
         ++end;
-    return std::exchange(text, text.substr(end)).substr(1, end - 1);
+    const std::string_view word = text.substr(1, end - 1);
+    text.remove_prefix(end);
+    return word;
 }
 
 bool is_sentence_start(std::string_view before) {
     while (before.ends_with(' '))
         before.remove_suffix(1);
-    return !is_word_character(before, before.size() - 1) && !before.ends_with(',');
+    return !follows_word_character(before, before.size()) && !before.ends_with(',');
 }
 
-// `after` is the text after an "A" that begins a sentence.
+// Returns whether an "A" that begins a sentence may be the article, and not node A. `after` is the text after it.
 bool may_be_article(std::string_view after) {
     const std::string_view word = take_word(after);
     if (word.empty()) return after.starts_with("“") || after.starts_with('"');
-    if (after.starts_with('-')) return true;
-    const bool is_letter = word.size() == 1 && word[0] >= 'B' && word[0] <= 'I';
-    const bool needs_an = word.find_first_of("aeio") == 0;
-    const bool is_third_person =
+    if (after.starts_with('-')) return true; // "A so-called ..."
+
+    const bool is_node_name = word.size() == 1 && word[0] >= 'B' && word[0] <= 'I';
+    const bool starts_with_vowel = word.find_first_of("aeio") == 0; // the article would be "An"
+    const bool is_third_person_verb =
         word[0] >= 'a' && word.ends_with('s') && !word.ends_with("ss") && !word.ends_with("us");
-    if (is_letter || needs_an || is_third_person || contains_words(kAfterSubject, word)) return false;
-    if (!word.ends_with("ed") && !contains_words("lost sent", word)) return true;
+    if (is_node_name || starts_with_vowel || is_third_person_verb || contains_words(kAfterSubject, word)) return false;
+
+    const bool is_past_form = word.ends_with("ed") || word == "lost" || word == "sent";
+    if (!is_past_form) return true;
+    // Such a word is either a verb or an adjective, and the next word tells which.
     const std::string_view next = take_word(after);
     const bool is_number_or_command = std::ranges::none_of(next, [](char c) { return c >= 'a'; });
     return !is_number_or_command && !contains_words(kAfterVerb, next);
+}
+
+// Returns whether the letter between these texts is alone in quotes or parentheses.
+bool is_enclosed_letter(std::string_view before, std::string_view after) {
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kDelimiters{
+        {{"“", "”"}, {"\"", "\""}, {"(", ")"}, {"（", "）"}}};
+    for (const auto& [open, close] : kDelimiters) {
+        if (before.ends_with(open) && after.starts_with(close)) return true;
+    }
+    return false;
 }
 
 bool is_node(std::string_view text, std::size_t at, int nodes, const Catalog* catalog) {
     if (text[at] < 'A' || text[at] >= 'A' + nodes || is_word_character(text, at + 1)) return false;
     const std::string_view before = text.substr(0, at);
     const std::string_view after = text.substr(at + 1);
-    for (const auto& [open, close] :
-         {std::pair<std::string_view, std::string_view>{"“", "”"}, {"\"", "\""}, {"(", ")"}, {"（", "）"}}) {
-        if (before.ends_with(open) && after.starts_with(close)) return false;
-    }
+    if (is_enclosed_letter(before, after)) return false;
     if (text[at] != 'A' || !is_sentence_start(before)) return true;
-    return catalog != nullptr ? !catalog->has_article_before(after) : !may_be_article(after);
+    const bool is_article = catalog != nullptr ? catalog->has_article_before(after) : may_be_article(after);
+    return !is_article;
 }
 
 Mention mention_at(std::string_view text, std::size_t at, int nodes, const Catalog* catalog) {
@@ -100,14 +117,14 @@ std::uint64_t Mention::number() const {
 }
 
 bool reads_as_article(std::string_view text, std::size_t at) {
-    return is_sentence_start(text.substr(0, at)) && !is_word_character(text, at - 1) &&
+    return is_sentence_start(text.substr(0, at)) && !follows_word_character(text, at) &&
            may_be_article(text.substr(at + 1));
 }
 
 std::vector<Mention> find_mentions(std::string_view text, int nodes, const Catalog* catalog) {
     std::vector<Mention> mentions;
     for (std::size_t at = 0; at < text.size(); ++at) {
-        if (is_word_character(text, at - 1)) continue;
+        if (follows_word_character(text, at)) continue;
         if (Mention mention = mention_at(text, at, nodes, catalog); mention.kind != Mention::Kind::None)
             mentions.push_back(std::move(mention));
     }
@@ -117,7 +134,7 @@ std::vector<Mention> find_mentions(std::string_view text, int nodes, const Catal
 bool contains_words(std::string_view text, std::string_view words) {
     if (words.empty()) return false;
     for (std::size_t at = text.find(words); at != std::string_view::npos; at = text.find(words, at + 1)) {
-        if (!is_word_character(text, at - 1) && !is_word_character(text, at + words.size())) return true;
+        if (!follows_word_character(text, at) && !is_word_character(text, at + words.size())) return true;
     }
     return false;
 }

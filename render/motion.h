@@ -15,7 +15,7 @@ namespace render {
 // The latest pause of playback. It stays the latest one after playback has resumed.
 struct Pause {
     sim::Time at = -1;  // -1: there was none
-    double seconds = 0; // of real time since it began
+    double seconds = 0; // the real time since the pause began
     // What happened up to and including this time is at rest, and does not move again during this pause.
     sim::Time settled_until = -1;
     // Messages with lower ids are at rest, too. The time alone cannot tell, because an input during a pause sends new

@@ -11,7 +11,17 @@ namespace render {
 
 namespace {
 
-// A track has the colour of each term while that has a leader. Elections and faults cross it, and commits lie below.
+// The vertical extent of a box, in fractions of the strip's height.
+struct StripBand {
+    float top = 0;
+    float bottom = 0;
+};
+constexpr StripBand kTrackBand{0.3F, 0.7F};
+constexpr StripBand kFaultBand{0.1F, 0.9F};
+constexpr StripBand kCommitBand{0.78F, 0.98F};
+
+// Draws a horizontal track that has a term's colour while that term has a leader. The marks of elections and faults
+// cross the track, and those of commits lie below it.
 class Strip {
   public:
     Strip(const Timeline& timeline, const View& view, Scene& scene, const OverviewStripOptions& options)
@@ -24,7 +34,7 @@ class Strip {
           em_(view.font_size) {}
 
     void draw_history() {
-        draw_box(rect_.x, rect_.right(), 0.3F, 0.7F, theme_.ring_track);
+        draw_box(rect_.x, rect_.right(), kTrackBand, theme_.ring_track);
         draw_leaders();
         draw_marks();
         draw_commits();
@@ -43,14 +53,13 @@ class Strip {
         return rect_.x + static_cast<float>(fraction) * rect_.width;
     }
 
-    // `top` and `bottom` are fractions of the height.
-    void draw_box(float left, float right, float top, float bottom, Color color) {
+    void draw_box(float left, float right, StripBand band, Color color) {
         if (right <= left) return;
-        scene_.shapes.emplace_back(
-            Box{.rect = {left, rect_.y + top * rect_.height, right - left, (bottom - top) * rect_.height},
-                .rounding = 0,
-                .fill = color,
-                .stroke = {}});
+        scene_.shapes.emplace_back(Box{
+            .rect = {left, rect_.y + band.top * rect_.height, right - left, (band.bottom - band.top) * rect_.height},
+            .rounding = 0,
+            .fill = color,
+            .stroke = {}});
     }
 
     // Skips marks that are so close to the previous one that they would cover each other.
@@ -67,14 +76,15 @@ class Strip {
     };
 
     void draw_term_label(raft::Term term, float left, float right) {
-        if (right - left < 3 * em_ || rect_.width < 16 * em_ || scene_.area.height < 3 * em_) return;
+        const bool is_strip_too_small = rect_.width < 16 * em_ || scene_.area.height < 3 * em_;
+        if (is_strip_too_small || right - left < 3 * em_) return;
         Text label{.at = {left, rect_.y},
                    .text = catalog_.fill("stage.term", {{"term", std::to_string(term)}}),
                    .size = kSmallText * em_,
                    .color = theme_.muted_text};
         const Rect box = grown(text_box(label), em_ / 4);
-        if (box.right() > right || std::ranges::any_of(labels_, [&](const Rect& other) { return overlap(box, other); }))
-            return;
+        const bool covers_label = std::ranges::any_of(labels_, [&](const Rect& other) { return overlap(box, other); });
+        if (box.right() > right || covers_label) return;
         labels_.push_back(box);
         scene_.shapes.emplace_back(std::move(label));
     }
@@ -87,7 +97,7 @@ class Strip {
                 const float left = std::max(drawn_until, x_of(span.from));
                 const float right = std::max(x_of(std::min(span.to, timeline_.known_until)), left + 0.5F);
                 if (right - drawn_until < 1) continue; // covered by what has already been drawn
-                draw_box(left, std::min(right, rect_.right()), 0.3F, 0.7F, term_fill(theme_, span.term));
+                draw_box(left, std::min(right, rect_.right()), kTrackBand, term_fill(theme_, span.term));
                 draw_term_label(span.term, left, right);
                 drawn_until = right;
             }
@@ -101,9 +111,9 @@ class Strip {
         for (const history::Mark& mark : timeline_.outline->marks()) {
             const float x = x_of(mark.at);
             if (mark.kind == history::Mark::Kind::NewTerm) {
-                if (elections.try_place(x, 1.5F * width)) draw_box(x, x + width, 0.3F, 0.7F, theme_.candidate);
+                if (elections.try_place(x, 1.5F * width)) draw_box(x, x + width, kTrackBand, theme_.candidate);
             } else if (mark.kind == history::Mark::Kind::ByUser && tone_of(mark.input) == InputTone::Fault) {
-                if (faults.try_place(x, 1.5F * width)) draw_box(x, x + width, 0.1F, 0.9F, theme_.trouble);
+                if (faults.try_place(x, 1.5F * width)) draw_box(x, x + width, kFaultBand, theme_.trouble);
             }
         }
     }
@@ -115,10 +125,13 @@ class Strip {
         const float width = std::max(1.0F, 0.08F * em_);
         for (const history::CommitBurst& burst : timeline_.outline->commits()) {
             const float x = x_of(burst.from);
-            if (x > right) draw_box(std::exchange(left, x), right, 0.78F, 0.98F, theme_.muted_text);
+            if (x > right) {
+                draw_box(left, right, kCommitBand, theme_.muted_text);
+                left = x;
+            }
             right = x + width;
         }
-        draw_box(left, right, 0.78F, 0.98F, theme_.muted_text);
+        draw_box(left, right, kCommitBand, theme_.muted_text);
     }
 
     void draw_bookmarks() {

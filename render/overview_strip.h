@@ -18,8 +18,9 @@ struct OverviewStripOptions {
     std::span<const sim::Bookmark> bookmarks{};
 };
 
-// What has happened, and on top of that the visible part, the playhead and the bookmarks.
+// Returns the lower layer of the strip: leaders, elections, faults and commits.
 Scene overview_history_scene(const Timeline& timeline, const View& view, Rect area, sim::Time end);
+// Returns the upper layer: the timeline's visible range, the playhead and the bookmarks.
 Scene overview_position_scene(const Timeline& timeline, const View& view, Rect area,
                               const OverviewStripOptions& options);
 

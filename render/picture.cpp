@@ -92,6 +92,7 @@ Paragraph layout_fitted(const std::vector<TextRun>& text, int nodes, const Catal
     return paragraph;
 }
 
+// Returns a film's caption: the narration, and the note in smaller text below it.
 Scene caption_part(const PictureTexts& texts, const sim::World& world, const View& view, Rect area) {
     const float em = view.font_size;
     const float width = std::max(em, area.width - 4 * em);
@@ -133,8 +134,9 @@ std::vector<Scene> picture(const history::History& history, const sim::World& wo
     if (!view.presenting) large.font_size = 1.2F * view.font_size;
     const float em = large.font_size;
 
-    const Paragraph narration = layout_narration(texts.narration, texts.has_symbols ? world.node_count() : 0, em,
-                                                 view.presenting ? em : 0, area);
+    const int nodes_with_symbols = texts.has_symbols ? world.node_count() : 0;
+    const float min_narration_size = view.presenting ? em : 0;
+    const Paragraph narration = layout_narration(texts.narration, nodes_with_symbols, em, min_narration_size, area);
     float narration_height = narration.line_count > 0 ? narration.height() + 1.6F * em : 0;
     if (texts.note) narration_height = std::min(5 * em, area.height / 4);
     const float heading_height = std::min(3 * em, 0.14F * area.height);

@@ -18,9 +18,8 @@ struct PictureTexts {
     std::string_view name;
     std::vector<TextRun> narration; // may be empty
     bool show_timeline = true;
-    bool refers_to_timeline =
-        false;                // the narration refers to the timeline, so keep the timeline even if space is tight
-    bool has_symbols = false; // in the narration; see sentence.h
+    bool refers_to_timeline = false; // the narration needs the timeline, even if space is tight
+    bool has_symbols = false;        // the narration shows nodes, entries and terms as symbols (sentence.h)
     // If set, the narration is one of a film's changing captions, with this smaller line below it. Their space is then
     // fixed, so that the stage does not move.
     std::optional<std::vector<TextRun>> note = {};

@@ -28,14 +28,14 @@ struct Plot {
     };
     struct Curve {
         std::string name;      // for the legend, and beside the curve if there is space; may be empty
-        std::size_t style = 0; // 0 stands out
-        bool is_tail = false;  // a thin companion of the curve with that style
+        std::size_t style = 0; // less than kCurveStyles; style 0 is the highlighted curve
+        bool is_tail = false;  // drawn as a thin, dashed companion of the highlighted curve
         std::vector<Vertex> vertices = {};
     };
     struct Mark {
         Point at;
         bool has_rule = false;  // a vertical line, for a value without a height
-        bool stands_out = true; // it belongs to the curve that does
+        bool stands_out = true; // the mark belongs to the highlighted curve
     };
     // Values from another source than the trials.
     struct Reference {
@@ -59,7 +59,8 @@ struct Plot {
     std::vector<Curve> curves;
     std::vector<Reference> references;
     std::vector<Dot> dots;
-    std::string dot_name; // for the legend, like the next one; may be empty
+    // What the legend calls the dots of finished and of unfinished trials. Either may be empty.
+    std::string dot_name;
     std::string unfinished_name;
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "raft/core/join.h"
 #include "raft/sim/logs.h"
 #include "render/draw.h"
 #include "render/format.h"
@@ -32,22 +33,25 @@ Rect symbol_box(const Paragraph& sentence, const Paragraph::Piece& piece, Point 
             symbol_width(piece.symbol, piece.text, sentence.size), height};
 }
 
-// Returns the only entry with this command, among those in the logs and those that they have just lost.
+// Returns the entry with this command, among those in the logs and those that the logs have just lost. Returns nullopt
+// unless there is exactly one; its copies on several nodes count as one.
 std::optional<EntrySymbol> only_entry_with(const sim::World& world, std::string_view command) {
     constexpr raft::Index kMaxSearchedEntries = 32; // in a longer log, a command hardly identifies an entry
     std::optional<EntrySymbol> found;
-    sim::EntryId id;
+    sim::EntryId found_id;
     for (const sim::Server& server : world.servers) {
         const sim::RecentRemoval& removal = server.recent.removal;
         for (const bool is_removed : {false, true}) {
             const raft::EntryRange entries = is_removed ? removal.entries.entries() : sim::log_of(server).entries();
             if (entries.size() > kMaxSearchedEntries) return std::nullopt;
+            const raft::Index first_index = is_removed ? removal.first : 1;
             for (std::size_t i = 0; i < entries.size(); ++i) {
                 if (short_command(entries[i].command) != command) continue;
-                const sim::EntryId other{i + (is_removed ? removal.first : 1), entries[i].term};
-                if (found && other != id) return std::nullopt;
-                id = other;
+                const sim::EntryId id{first_index + i, entries[i].term};
+                if (found && id != found_id) return std::nullopt;
+                found_id = id;
                 if (!found) found = symbol_of(entries[i]);
+                // The border is solid as soon as one node knows that the entry is committed.
                 if (!is_removed && found->border != EntryBorder::Solid)
                     found->border = border_of(world, sim::AuthoritativeLog(world), {server.node.id, id.index});
             }
@@ -56,13 +60,16 @@ std::optional<EntrySymbol> only_entry_with(const sim::World& world, std::string_
     return found;
 }
 
+// Draws the command as its entry if the world identifies one, and otherwise in a neutral box.
 void draw_command(Scene& scene, const Theme& theme, const std::string& command, Rect box, float size,
                   const sim::World* world) {
     if (const auto entry = world == nullptr ? std::nullopt : only_entry_with(*world, command)) {
         // The box is for a term of one digit, so the command shrinks for a second one.
         for (const float text_size : {kCommandText * size, 0.8F * kCommandText * size}) {
-            if (entry_width(*entry, box.height, text_size) <= box.width + 0.5F)
-                return draw_entry(scene, theme, *entry, box, text_size);
+            if (entry_width(*entry, box.height, text_size) <= box.width + 0.5F) {
+                draw_entry(scene, theme, *entry, box, text_size);
+                return;
+            }
         }
     }
     scene.shapes.emplace_back(Box{box, 0.2F * size, theme.sunken, {faded(theme.link, 0.7F), 1}});
@@ -72,24 +79,24 @@ void draw_command(Scene& scene, const Theme& theme, const std::string& command, 
 } // namespace
 
 std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes, const Catalog* catalog) {
-    std::string text;
-    for (const TextRun& run : runs)
-        text += run.text;
+    const std::string text = raft::join(runs, "", &TextRun::text);
     const std::vector<Mention> mentions = nodes > 0 ? find_mentions(text, nodes, catalog) : std::vector<Mention>{};
     std::vector<TextRun> split;
     std::size_t offset = 0; // of `rest` in `text`
     for (TextRun rest : runs) {
-        const auto take = [&](std::size_t size, Mention::Kind symbol) {
+        const auto split_off = [&](std::size_t size, Mention::Kind symbol) {
             if (size > 0) split.push_back({rest.text.substr(0, size), rest.strong, symbol});
             rest.text.remove_prefix(size);
             offset += size;
         };
         for (const Mention& mention : mentions) {
-            if (mention.offset < offset || mention.offset + mention.text.size() > offset + rest.text.size()) continue;
-            take(mention.offset - offset, Mention::Kind::None);
-            take(mention.text.size(), mention.kind);
+            const bool is_inside_run =
+                mention.offset >= offset && mention.offset + mention.text.size() <= offset + rest.text.size();
+            if (!is_inside_run) continue;
+            split_off(mention.offset - offset, Mention::Kind::None);
+            split_off(mention.text.size(), mention.kind);
         }
-        take(rest.text.size(), Mention::Kind::None);
+        split_off(rest.text.size(), Mention::Kind::None);
     }
     return split;
 }

@@ -1,4 +1,4 @@
-// Sentences in which nodes, entries and terms are small copies of themselves.
+// Sentences that show nodes, entries and terms as small symbols, like those on the stage.
 #pragma once
 
 #include <optional>
@@ -16,16 +16,16 @@ std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes, c
 // Returns the space in pixels that a symbol takes in a sentence of this font size.
 float symbol_advance(const TextRun& symbol, float size);
 
-// Like layout_paragraph() for with_symbols(). The layout does not depend on any world, so a sentence keeps its lines
-// while the run plays. With 0 `nodes` the text stays plain.
+// Lays out the result of with_symbols() as a paragraph. The layout does not depend on any world, so a sentence keeps
+// its lines while the run plays. With 0 `nodes` the text stays plain.
 Paragraph layout_sentence(const std::vector<TextRun>& runs, int nodes, float size, float width,
                           const Catalog* catalog = nullptr);
 
-// Draws what write() leaves out. Nodes get their roles and entries their terms from `world`. It is null if the sentence
-// may be about another moment.
+// Draws the symbols into the gaps that write() leaves. Nodes get their roles and entries their terms from `world`,
+// which is null if the sentence may be about another moment.
 void draw_symbols(Scene& scene, const Paragraph& sentence, Point corner, const Theme& theme, const sim::World* world);
 
-// `at` is relative to the sentence's corner.
+// Returns the mention whose symbol contains `at`, which is relative to the sentence's corner.
 std::optional<Mention> mention_under(const Paragraph& sentence, Point at);
 
 } // namespace render

@@ -24,6 +24,7 @@ bool is_stacked(float height, float text_size) {
     return height >= kMinStackedHeight * text_size;
 }
 
+// Returns the font size of an entry's term. It grows with the box, and is never smaller than that of the command.
 float term_size_for(float height, float text_size) {
     return crisp_size(std::max({text_size, std::min(0.64F * height, 1.4F * text_size), 0.44F * height}));
 }
@@ -49,15 +50,19 @@ Stroke entry_stroke(const Theme& theme, const EntrySymbol& entry, Rect box) {
 
 Stroke node_stroke(const NodeSymbol& node, Color color, float width) {
     if (!node.is_member && node.role != DisplayedRole::Stopped)
-        return {color, 1.4F * width, 1.4F * width, 2.4F * width};
-    if (node.role == DisplayedRole::Candidate) return {color, 1.7F * width, 4 * width, 2.2F * width};
+        return {.color = color, .width = 1.4F * width, .dash = 1.4F * width, .gap = 2.4F * width};
+    if (node.role == DisplayedRole::Candidate)
+        return {.color = color, .width = 1.7F * width, .dash = 4 * width, .gap = 2.2F * width};
     return {color, node.role == DisplayedRole::Leader ? 2.3F * width : width};
 }
 
 } // namespace
 
 EntrySymbol symbol_of(const raft::Entry& entry, EntryBorder border) {
-    return {entry.term, short_command(entry.command), entry.command.op == raft::Op::Members, border};
+    return {.term = entry.term,
+            .command = short_command(entry.command),
+            .is_configuration = entry.command.op == raft::Op::Members,
+            .border = border};
 }
 
 float entry_width(const EntrySymbol& entry, float height, float text_size) {
@@ -76,8 +81,10 @@ void draw_entry(Scene& scene, const Theme& theme, const EntrySymbol& entry, Rect
     scene.shapes.emplace_back(Box{box, rounding, term_fill(theme, entry.term), entry_stroke(theme, entry, box)});
     const std::string digits = digits_of(entry);
     const TextFormat term{term_size_for(box.height, text_size), Weight::Bold, Align::Center, theme.text};
-    if (entry.command.empty() || box.width + 0.5F < entry_width(entry, box.height, text_size))
-        return write_to_fit(scene, grown(box, -kTermPadding * text_size), digits, term.size, theme.text);
+    if (entry.command.empty() || box.width + 0.5F < entry_width(entry, box.height, text_size)) {
+        write_to_fit(scene, grown(box, -kTermPadding * text_size), digits, term.size, theme.text);
+        return;
+    }
 
     const TextFormat command{crisp_size(text_size), Weight::SemiBold, Align::Center, theme.text};
     const float gap = kCommandGap * text_size;
@@ -130,8 +137,9 @@ void draw_node_body(Scene& scene, const Theme& theme, const NodeSymbol& node, Po
     scene.shapes.emplace_back(
         Circle{center, radius, is_hollow ? theme.background : colors.fill, node_stroke(node, colors.line, line_width)});
     if (node.role != DisplayedRole::Stopped) return;
+    const Stroke hatching{faded(colors.line, 0.3F), std::max(1.0F, 0.7F * line_width)};
     scene.shapes.emplace_back(
-        Circle{center, radius, kNone, {faded(colors.line, 0.3F), std::max(1.0F, 0.7F * line_width)}, true});
+        Circle{.center = center, .radius = radius, .fill = kNone, .stroke = hatching, .hatched = true});
 }
 
 void draw_node_symbol(Scene& scene, const Theme& theme, const NodeSymbol& node, Point center, float radius) {

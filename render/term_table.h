@@ -15,9 +15,9 @@ struct TermTable {
         raft::NodeId node = 0;
         std::vector<raft::Term> terms; // 0: unknown
         std::optional<raft::Term> current_term = {};
-        std::optional<raft::NodeSet> voters = {}; // that would elect the node; empty: they are no majority
+        std::optional<raft::NodeSet> voters = {}; // the nodes that would elect this one; empty: it gets no majority
         std::optional<raft::Index> match_index = {};
-        std::string_view note_key = {}; // of a word after the row
+        std::string_view note_key = {}; // the catalog key of a word after the row
         bool is_leader = false;
         std::optional<raft::Index> commit_index = {};
         raft::Index configuration_index = 0;
@@ -32,8 +32,8 @@ struct TermTable {
 };
 
 // The scene begins at the origin and is at most as large as `space`, unless the cells would become too small to read.
-// Every cell, also that for a new entry, is an EntryTarget. Of the view it uses theme, catalog, font size and
-// selection.
+// Every cell is an EntryTarget, including the one for a new entry. Only the view's theme, catalog, font size and
+// selection matter.
 Scene term_table_scene(const TermTable& table, const View& view, Point space);
 
 } // namespace render

@@ -140,7 +140,8 @@ void add_characters(std::vector<Word>& words, const Word& word, const Measure& w
     bool first = true;
     for (const TextRun& piece : word.pieces) {
         for (TextRun rest = piece; !rest.text.empty();) {
-            Word character{.pieces = {take_first(rest)}, .starts_line = std::exchange(first, false)};
+            Word character{.pieces = {take_first(rest)}, .starts_line = first};
+            first = false;
             measure_word(character, width_of);
             words.push_back(std::move(character));
         }
@@ -285,6 +286,7 @@ Paragraph layout_paragraph(const std::vector<TextRun>& runs, float size, float w
     for (const TextRun& run : runs)
         total_width += width_of(run);
     LineBuilder builder(paragraph, width_of);
+    // A text that fits into one line need not be split into words.
     if (0 < total_width && total_width <= width) {
         builder.new_line();
         builder.add_word({runs});

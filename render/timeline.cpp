@@ -31,10 +31,14 @@ Timeline timeline_of(const history::History& history, sim::Time from, sim::Time 
     // The start moves in steps, so that the cache stays valid while old messages scroll out of view.
     const sim::Time look_back = std::max<sim::Time>(span / kLookBackDivisor, 1);
     const sim::Time start = std::clamp<sim::Time>((from / look_back - 1) * look_back, 0, end);
+    if (cache == nullptr) {
+        timeline.messages = messages_between(history, start, end);
+        return timeline;
+    }
     const std::pair events(history.first_event_at(start), history.first_event_at(end + 1));
-    if (cache != nullptr && (cache->branch != history.identity() || cache->events != events))
+    if (cache->branch != history.identity() || cache->events != events)
         *cache = {history.identity(), events, messages_between(history, start, end)};
-    timeline.messages = cache != nullptr ? cache->messages : messages_between(history, start, end);
+    timeline.messages = cache->messages;
     return timeline;
 }
 

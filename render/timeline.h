@@ -24,7 +24,7 @@ struct Timeline {
 // Lets timeline_of() read the messages once per event, and not in every frame.
 struct MessageCache {
     history::Identity branch;
-    std::pair<std::uint64_t, std::uint64_t> events; // the numbers of the first one and of the one after the last
+    std::pair<std::uint64_t, std::uint64_t> events; // the numbers of the events that were read, as a half-open range
     Messages messages;
 };
 

@@ -26,11 +26,14 @@ float effect_progress(const View& view, sim::Time now, sim::Time since, double d
     if (view.motion) {
         const Pause& pause = view.motion->pause;
         const bool has_resumed = now > pause.at;
-        if (since <= (has_resumed ? pause.at : pause.settled_until)) return 1;
+        // An effect that a pause has finished does not begin again.
+        const sim::Time finished_until = has_resumed ? pause.at : pause.settled_until;
+        if (since <= finished_until) return 1;
         seconds_paused = has_resumed ? 0 : pause.seconds;
     }
     const double simulated = static_cast<double>(now - since) / static_cast<double>(sim::kSecond);
-    return eased(static_cast<float>(std::min((simulated / view.speed + seconds_paused) / duration, 1.0)));
+    const double real_seconds = simulated / view.speed + seconds_paused;
+    return eased(static_cast<float>(std::min(real_seconds / duration, 1.0)));
 }
 
 float eased(float progress) {

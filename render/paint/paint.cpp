@@ -153,8 +153,9 @@ class Painter {
     void fill_below(const Outlined& shape, const Fill& fill) {
         const Stroke& stroke = shape.stroke;
         const ImDrawListFlags flags = draw_list_.Flags;
-        if (!shape.hatched && stroke.dash <= 0 && stroke.color.a == 255 && width_of(stroke) >= 2)
-            draw_list_.Flags &= ~ImDrawListFlags_AntiAliasedFill;
+        const bool is_edge_covered =
+            !shape.hatched && stroke.dash <= 0 && stroke.color.a == 255 && width_of(stroke) >= 2;
+        if (is_edge_covered) draw_list_.Flags &= ~ImDrawListFlags_AntiAliasedFill;
         fill();
         draw_list_.Flags = flags;
     }
@@ -193,7 +194,8 @@ class Painter {
         outlines::segment(draw_list_, to_imgui(from), to_imgui(to), packed(stroke.color), width_of(stroke));
     }
 
-    // All dashes of a straight line are copies of the first. Returns where the last, shorter one begins.
+    // Paints the first dash of a straight line, and copies it for the others. Returns where the last, shorter dash
+    // begins.
     Point stroke_whole_dashes(const Line& line) {
         const Stroke& stroke = line.stroke;
         const float length = distance(line.from, line.to);
@@ -251,17 +253,30 @@ void paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, P
 // Messages come and go in the middle of a scene. The shapes after them must keep their slots, and thus their triangles.
 void ScenePainter::fit_slots_to(std::span<const Shape> shapes) {
     if (slots_.size() == shapes.size()) return;
-    const auto same_end =
+    // The tail consists of the unchanged shapes at the end. The slots before it, the head, keep their positions.
+    const auto tail_end =
         std::mismatch(slots_.rbegin(), slots_.rend(), shapes.rbegin(), shapes.rend(), has_shape).first;
-    const auto tail = static_cast<std::size_t>(same_end - slots_.rbegin());
+    const auto tail = static_cast<std::size_t>(tail_end - slots_.rbegin());
     const std::size_t head = std::min(slots_.size(), shapes.size()) - tail;
     std::vector<Slot> fitted(shapes.size());
-    std::move(slots_.rbegin(), same_end, fitted.rbegin());
+    std::move(slots_.rbegin(), tail_end, fitted.rbegin());
     for (std::size_t i = 0; i < head; ++i) {
         fitted[i] = std::move(slots_[i]);
-        if (i + fitted[i].batch_size > head) fitted[i].batch_size = 0;
+        const bool is_batch_cut = i + fitted[i].batch_size > head;
+        if (is_batch_cut) fitted[i].batch_size = 0;
     }
     slots_ = std::move(fitted);
+}
+
+// Returns the end of the unchanged shapes from `first` on. It is at most `max_end`, and never past the start of another
+// recorded batch.
+std::size_t ScenePainter::end_of_unchanged(std::span<const Shape> shapes, std::size_t first,
+                                           std::size_t max_end) const {
+    for (std::size_t i = first; i < max_end; ++i) {
+        const bool starts_other_batch = i > first && slots_[i].batch_size > 0;
+        if (starts_other_batch || !has_shape(slots_[i], shapes[i])) return i;
+    }
+    return max_end;
 }
 
 void ScenePainter::paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, Point offset) {
@@ -276,18 +291,18 @@ void ScenePainter::paint(const Scene& scene, ImDrawList& draw_list, const PaintF
         // A new glyph may make Dear ImGui repack its font atlas, which invalidates the recorded triangles.
         const bool is_recorded = slot.batch_size > 0 && surface_of(draw_list) == surface_;
         const std::size_t max_end = std::min(slots_.size(), first + (is_recorded ? slot.batch_size : kMaxBatchSize));
-        std::size_t end = first;
-        // A new batch ends where a recorded one begins.
-        while (end < max_end && has_shape(slots_[end], scene.shapes[end]) &&
-               (end == first || slots_[end].batch_size == 0))
-            ++end;
+        std::size_t end = end_of_unchanged(scene.shapes, first, max_end);
         if (end == first) {
-            slot.shape = scene.shapes[end++];
+            // The shape has changed, and may well change again, so it is not recorded.
+            slot.shape = scene.shapes[first];
             slot.batch_size = 0;
             std::visit(painter, slot.shape);
+            end = first + 1;
         } else if (is_recorded && end == max_end) {
+            // The whole recorded batch is unchanged.
             slot.triangles.add_to(draw_list);
         } else {
+            // The unchanged shapes become a new batch.
             slot.triangles.record(draw_list, [&] {
                 for (std::size_t i = first; i < end; ++i)
                     std::visit(painter, slots_[i].shape);

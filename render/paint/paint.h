@@ -22,7 +22,7 @@ struct PaintFonts {
 // Adds `offset` to every point, for scenes that are laid out at the origin.
 void paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, Point offset = {});
 
-// Paints like paint(), but only copies the triangles of the shapes that are the same as in the last two calls.
+// Paints like paint(), but faster: if a shape is the same as in the last two calls, it reuses that shape's triangles.
 class ScenePainter {
   public:
     void paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, Point offset);
@@ -37,6 +37,7 @@ class ScenePainter {
 
     static bool has_shape(const Slot& slot, const Shape& shape) { return slot.shape == shape; }
     void fit_slots_to(std::span<const Shape> shapes);
+    std::size_t end_of_unchanged(std::span<const Shape> shapes, std::size_t first, std::size_t max_end) const;
 
     std::vector<Slot> slots_; // by position in the scene
     Surface surface_;

@@ -4,17 +4,19 @@
 
 namespace render {
 
-// Dear ImGui creates a new texture whenever it moves glyphs, and leaves out text that is clipped.
 Surface surface_of(const ImDrawList& list) {
     const ImGuiIO& io = ImGui::GetIO();
     const ImVec2 min = list.GetClipRectMin();
     const ImVec2 max = list.GetClipRectMax();
-    return {io.Fonts->TexData->UniqueID, {min.x, min.y, max.x, max.y, io.DisplayFramebufferScale.x}};
+    return {.font_texture = io.Fonts->TexData->UniqueID,
+            .clip_rect = {min.x, min.y, max.x, max.y},
+            .scale = io.DisplayFramebufferScale.x};
 }
 
 void Triangles::copy_from(const ImDrawList& list, int first_vertex, int first_index) {
     vertices_.assign(list.VtxBuffer.begin() + first_vertex, list.VtxBuffer.end());
     indexes_.assign(list.IdxBuffer.begin() + first_index, list.IdxBuffer.end());
+    // Make the indexes relative to the first copied vertex.
     const auto base = static_cast<ImDrawIdx>(list._VtxCurrentIdx - vertices_.size());
     for (ImDrawIdx& index : indexes_)
         index -= base;

@@ -1,6 +1,5 @@
-#pragma once
-
 // Keeps the triangles of something that rarely changes, so that later frames only copy them.
+#pragma once
 
 #include <imgui.h>
 
@@ -11,8 +10,14 @@
 
 namespace render {
 
-// The font atlas, the clip rectangle and the scale. Triangles are valid only while these stay the same.
-using Surface = std::pair<int, std::array<float, 5>>;
+// Recorded triangles are valid only while all of this stays the same.
+struct Surface {
+    int font_texture = 0;                // Dear ImGui creates a new texture whenever it moves glyphs
+    std::array<float, 4> clip_rect = {}; // Dear ImGui leaves out text that is clipped
+    float scale = 0;
+
+    friend bool operator==(const Surface&, const Surface&) = default;
+};
 Surface surface_of(const ImDrawList& list);
 
 class Triangles {
@@ -27,7 +32,7 @@ class Triangles {
     }
 
     void add_to(ImDrawList& list) const;
-    // Adds them `count` times: moved by `step`, by twice `step`, and so on.
+    // Adds the triangles `count` times: moved by `step`, by twice `step`, and so on.
     void add_copies_to(ImDrawList& list, int count, ImVec2 step) const;
 
   private:
@@ -45,7 +50,10 @@ class PaintCache {
     // `key` must contain all that the result of `paint()` depends on, including its position and theme.
     template <class Paint>
     void draw(ImDrawList& list, Key key, const Paint& paint) {
-        if (key == key_ && surface_of(list) == surface_) return triangles_.add_to(list);
+        if (key == key_ && surface_of(list) == surface_) {
+            triangles_.add_to(list);
+            return;
+        }
         key_ = std::move(key);
         surface_ = surface_of(list);
         triangles_.record(list, paint);
