@@ -6,15 +6,20 @@
 
 #include "app/system/file_system.h"
 #include "app/system/os/system.h"
+#include "raft/core/join.h"
+#include "raft/file/text/csv_splitter.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
 
 namespace app {
 namespace {
 
-void add_unless_empty(Sheet& sheet, Sheet::Record record) {
+// Adds the record to the sheet unless it is empty, and begins the next record in its place.
+void end_record(Sheet& sheet, Sheet::Record& record) {
+    const std::size_t next_line = record.line + 1;
     const auto has_text = [](const std::string& cell) { return cell.find_first_not_of(" \t") != std::string::npos; };
     if (std::ranges::any_of(record.cells, has_text)) sheet.records.push_back(std::move(record));
+    record = {.line = next_line};
 }
 
 // --- CSV ---
@@ -39,40 +44,26 @@ std::string decoded_csv(const std::string& bytes) {
     return bytes;
 }
 
-// Returns the commonest one outside quotes in the first line that has any.
+// Returns the commonest separator outside quotes, in the first line that has any.
 char separator_of(std::string_view text) {
     constexpr std::string_view kSeparators = ",;\t";
     std::string found;
     bool is_quoted = false;
     for (const char c : text) {
-        is_quoted ^= c == '"';
-        if (!is_quoted && c == '\n' && !found.empty()) break;
-        if (!is_quoted && kSeparators.find(c) != std::string_view::npos) found += c;
+        if (c == '"') is_quoted = !is_quoted;
+        if (is_quoted) continue;
+        if (c == '\n' && !found.empty()) break;
+        if (kSeparators.find(c) != std::string_view::npos) found += c;
     }
     return *std::ranges::max_element(kSeparators, {}, [&](char c) { return std::ranges::count(found, c); });
 }
 
-// Leaves the separator or line end in `text`.
-std::string take_cell(std::string_view& text, char separator) {
-    std::string cell;
-    if (const std::size_t first = text.find_first_not_of(' '); first < text.size() && text[first] == '"')
-        text.remove_prefix(first);
-    while (text.starts_with('"')) {
-        const std::size_t end = text.find('"', 1);
-        if (end == std::string_view::npos) break;
-        cell += text.substr(1, end - 1);
-        text.remove_prefix(end + 1);
-        if (text.starts_with('"')) cell += '"';
-    }
-    const std::string_view rest = text.substr(0, text.find_first_of(std::string{separator, '\r', '\n'}));
-    text.remove_prefix(rest.size());
-    return cell.append(rest);
-}
-
 std::string quoted_cell(std::string_view text) {
     std::string cell = "\"";
-    for (const char c : text)
-        cell.append(c == '"' ? 2 : 1, c);
+    for (const char c : text) {
+        if (c == '"') cell += '"';
+        cell += c;
+    }
     return cell + '"';
 }
 
@@ -84,13 +75,16 @@ struct XmlTag {
     std::string_view text; // up to the next tag
 
     std::string_view attribute(const std::string& key) const {
-        const std::size_t at = attributes.find(' ' + key + "=\"");
-        const std::string_view rest = at == std::string_view::npos ? "" : attributes.substr(at + key.size() + 3);
+        const std::string opening = ' ' + key + "=\"";
+        const std::size_t at = attributes.find(opening);
+        if (at == std::string_view::npos) return "";
+        const std::string_view rest = attributes.substr(at + opening.size());
         return rest.substr(0, rest.find('"'));
     }
 };
 
-// Start tags suffice, because the elements of interest do not nest in themselves.
+// Removes the next tag from `xml` and returns it. Callers need only start tags, because their elements do not nest in
+// themselves.
 std::optional<XmlTag> take_tag(std::string_view& xml) {
     const std::size_t begin = xml.find('<');
     const std::size_t end = xml.find('>', begin);
@@ -98,7 +92,7 @@ std::optional<XmlTag> take_tag(std::string_view& xml) {
     const std::string_view tag = xml.substr(begin + 1, end - begin - 1);
     const std::string_view name = tag.substr(0, tag.find_first_of(" /\r\n"));
     xml.remove_prefix(end + 1);
-    return XmlTag{name.substr(name.find(':') + 1), tag, xml.substr(0, xml.find('<'))};
+    return XmlTag{.name = name.substr(name.find(':') + 1), .attributes = tag, .text = xml.substr(0, xml.find('<'))};
 }
 
 std::string unescaped(std::string_view xml) {
@@ -114,7 +108,8 @@ std::string unescaped(std::string_view xml) {
     return text;
 }
 
-std::size_t number_or(std::string_view text, std::size_t number) {
+std::size_t number_or(std::string_view text, std::size_t fallback) {
+    std::size_t number = fallback;
     std::from_chars(text.data(), text.data() + text.size(), number);
     return number;
 }
@@ -135,16 +130,20 @@ Sheet read_csv(const std::string& bytes) {
     std::string_view text = decoded;
     Sheet sheet{.separator = separator_of(text), .has_byte_order_mark = bytes.starts_with(kByteOrderMark)};
     if (text.starts_with("sep=")) text.remove_prefix(text.find('\n') + 1); // a hint for Excel, which hides it
-    Sheet::Record record{1};
-    for (std::size_t cells = 1; !sheet.is_cut_off; sheet.is_cut_off = ++cells > kMaxSheetCells) {
-        record.cells.push_back(take_cell(text, sheet.separator));
-        if (!text.starts_with(sheet.separator)) add_unless_empty(sheet, std::exchange(record, {record.line + 1}));
-        if (text.empty()) break;
-        text.remove_prefix(text.starts_with("\r\n") ? 2 : 1);
+    file::CsvSplitter splitter(text, sheet.separator);
+    Sheet::Record record{.line = 1};
+    std::size_t cell_count = 0;
+    while (std::optional<file::CsvCell> cell = splitter.next()) {
+        ++cell_count;
+        sheet.is_cut_off = cell_count > kMaxSheetCells;
+        if (sheet.is_cut_off) break;
+        record.cells.push_back(std::move(cell->text));
+        if (cell->ends_record) end_record(sheet, record);
     }
     return sheet;
 }
 
+// Each <si> is a string, whose text may be spread over several <t>.
 std::vector<std::string> read_shared_strings(std::string_view xml) {
     std::vector<std::string> strings;
     while (const std::optional<XmlTag> tag = take_tag(xml)) {
@@ -154,6 +153,8 @@ std::vector<std::string> read_shared_strings(std::string_view xml) {
     return strings;
 }
 
+// A cell is <c r="B7">, with its value in <v> or its text in <t>. With t="s", the value is an index into `strings`.
+// Empty rows and cells may be left out, so "r" gives the position.
 Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>& strings) {
     Sheet sheet;
     Sheet::Record record;
@@ -163,7 +164,8 @@ Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>
     for (auto tag = take_tag(sheet_xml); tag && !sheet.is_cut_off; tag = take_tag(sheet_xml)) {
         if (tag->name == "row") {
             cells += record.cells.size();
-            add_unless_empty(sheet, std::exchange(record, {number_or(tag->attribute("r"), record.line + 1)}));
+            end_record(sheet, record);
+            record.line = number_or(tag->attribute("r"), record.line);
         } else if (tag->name == "c") {
             record.cells.resize(std::max(record.cells.size() + 1, column_number(tag->attribute("r"))));
             is_shared = tag->attribute("t") == "s";
@@ -175,36 +177,36 @@ Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>
         }
         sheet.is_cut_off = cells + record.cells.size() > kMaxSheetCells || bytes > kMaxFileSize;
     }
-    add_unless_empty(sheet, std::move(record));
+    end_record(sheet, record);
     return sheet;
 }
 
 std::string write_csv(const Sheet& sheet) {
     const std::string special{sheet.separator, '"', '\r', '\n'};
+    const auto quoted_if_needed = [&](const std::string& cell) {
+        return cell.find_first_of(special) == std::string::npos ? cell : quoted_cell(cell);
+    };
     std::string csv(sheet.has_byte_order_mark ? kByteOrderMark : "");
-    for (const Sheet::Record& record : sheet.records) {
-        for (const std::string& cell : record.cells) {
-            if (&cell != &record.cells.front()) csv += sheet.separator;
-            csv += cell.find_first_of(special) == std::string::npos ? cell : quoted_cell(cell);
-        }
-        csv += "\r\n";
-    }
+    for (const Sheet::Record& record : sheet.records)
+        csv += raft::join(record.cells, std::string{sheet.separator}, quoted_if_needed) + "\r\n";
     return csv;
 }
 
 // An apostrophe keeps the text from being run as a formula. What would be read as
 // a date, or lose digits as a number, is written as a constant string: ="007".
 std::string csv_text(std::string_view text) {
-    constexpr std::size_t kMaxShownDigits = 11;
-    std::string plain = file::printable(text, 1000);
+    constexpr std::size_t kMaxShownDigits = 11; // a longer number is shown with an exponent
+    constexpr std::size_t kMaxCellLength = 1000;
+    std::string plain = file::printable(text, kMaxCellLength);
     const std::string normalized = file::normalize_name(plain);
     const bool is_plain_number = plain.find_first_not_of("0123456789") == std::string::npos &&
                                  !plain.starts_with('0') && plain.size() <= kMaxShownDigits;
-    const bool is_value = normalized == "true" || normalized == "false" ||
-                          normalized.find_first_not_of("0123456789.,:/-e %") == std::string::npos;
-    if (normalized.find_first_of("=+-@") == 0) {
+    const bool looks_like_value = normalized == "true" || normalized == "false" ||
+                                  normalized.find_first_not_of("0123456789.,:/-e %") == std::string::npos;
+    const bool looks_like_formula = normalized.find_first_of("=+-@") == 0;
+    if (looks_like_formula) {
         plain.insert(0, "'");
-    } else if (is_value && !is_plain_number) {
+    } else if (looks_like_value && !is_plain_number) {
         plain = "=\"" + plain + '"';
     }
     return quoted_cell(plain);

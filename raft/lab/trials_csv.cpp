@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "raft/core/join.h"
+#include "raft/file/text/csv_splitter.h"
 #include "raft/file/text/numbers.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/lab/plan.h"
@@ -20,23 +22,17 @@ std::vector<std::string> columns_of(Setting setting) {
     return {report_key(setting, "_min"), report_key(setting, "_max")};
 }
 
-// A comma within a cell is a decimal comma.
-std::vector<std::string> cells_of(std::string_view line) {
+// Each line has its own separator, because the parts of a concatenated file may come from different programs.
+std::vector<std::string> cells_of(std::string line) {
+    std::erase(line, '\r');
     const std::size_t other_separator = line.find_first_of(";\t");
-    const char separator = other_separator == std::string_view::npos ? ',' : line[other_separator];
-    std::vector<std::string> cells(1);
-    bool is_quoted = false;
-    for (const char c : line) {
-        if (c == '"') {
-            is_quoted = !is_quoted;
-        } else if (c == separator && !is_quoted) {
-            cells.emplace_back();
-        } else if (c != '\r') {
-            cells.back() += c == ',' ? '.' : c;
-        }
+    const char separator = other_separator == std::string::npos ? ',' : line[other_separator];
+    std::vector<std::string> cells;
+    file::CsvSplitter splitter(line, separator, file::CsvQuotes::Anywhere);
+    while (std::optional<file::CsvCell> cell = splitter.next()) {
+        std::ranges::replace(cell->text, ',', '.'); // a comma within a cell is a decimal comma
+        cells.push_back(file::normalize_name(cell->text));
     }
-    for (std::string& cell : cells)
-        cell = file::normalize_name(cell);
     return cells;
 }
 
@@ -46,15 +42,20 @@ class CsvReader {
         : experiment_(experiment), samples_(samples), problem_(problem) {}
 
     void read(std::string_view text) {
-        constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF"; // of a later part
+        // In a concatenated file, each part may begin with a byte order mark and a header.
+        constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
         for (std::string_view line : file::split_at(text, '\n')) {
             ++line_number_;
             if (line.starts_with(kByteOrderMark)) line.remove_prefix(kByteOrderMark.size());
-            cells_ = cells_of(line);
+            cells_ = cells_of(std::string(line));
             if (line.starts_with("sep=") || std::ranges::all_of(cells_, &std::string::empty)) continue;
             const bool is_header = header_.empty() || (std::ranges::count(cells_, "trial") > 0 &&
                                                        std::ranges::count(cells_, "finished") > 0);
-            is_header ? read_header() : read_row();
+            if (is_header) {
+                read_header();
+            } else {
+                read_row();
+            }
             if (problem_.found()) return;
         }
         if (!has_rows_) fail("has no trials, expected a file that --csv has written");
@@ -112,16 +113,23 @@ class CsvReader {
                               "a number from 0 to " + std::to_string(max / kOne) + " with up to three decimals");
             }
         }
-        std::vector<std::string> values;
-        for (const auto& [setting, columns] : settings_)
-            values.push_back(cell(columns.front()) + (columns.size() > 1 ? '-' + cell(columns.back()) : ""));
-        const auto [entry, is_new] = sample_by_cells_.try_emplace(std::move(values));
-        if (is_new) entry->second = find_sample(entry->first);
-        samples_[entry->second].outcomes.push_back(outcome);
+        const std::size_t sample = sample_of_row();
+        samples_[sample].outcomes.push_back(outcome);
         has_rows_ = true;
     }
 
-    // Returns the index of the sample with these values of settings_, which it adds if necessary.
+    // Returns the index of the current row's sample. It is cached, because most rows repeat the settings of another.
+    std::size_t sample_of_row() {
+        std::vector<std::string> values;
+        values.reserve(settings_.size());
+        for (const auto& [setting, columns] : settings_)
+            values.push_back(raft::join(columns, "-", [this](const std::string& column) { return cell(column); }));
+        const auto [entry, is_new] = sample_by_cells_.try_emplace(std::move(values));
+        if (is_new) entry->second = find_sample(entry->first);
+        return entry->second;
+    }
+
+    // Returns the index of the sample that has these values for settings_. Adds the sample if there is none.
     std::size_t find_sample(const std::vector<std::string>& values) {
         Settings settings = experiment_.settings;
         for (std::size_t i = 0; i < values.size(); ++i) {
@@ -153,6 +161,14 @@ class CsvReader {
     std::vector<std::pair<Setting, std::vector<std::string>>> settings_; // those of the header, with their columns
     std::map<std::vector<std::string>, std::size_t> sample_by_cells_;
 };
+
+// Sorts the outcomes by trial, and removes exact duplicates. Those from earlier files are sorted already.
+void sort_outcomes(std::vector<Outcome>& outcomes) {
+    const auto unsorted = std::ranges::is_sorted_until(outcomes, {}, &Outcome::trial);
+    std::ranges::sort(unsorted, outcomes.end(), {}, &Outcome::trial);
+    std::ranges::inplace_merge(outcomes, unsorted, {}, &Outcome::trial);
+    outcomes.erase(std::unique(outcomes.begin(), outcomes.end()), outcomes.end());
+}
 
 } // namespace
 
@@ -207,10 +223,7 @@ std::optional<file::Problem> read_csv(std::string_view text, const Experiment& e
     CsvReader(experiment, merged, problem).read(text);
     for (Sample& sample : merged) {
         std::vector<Outcome>& outcomes = sample.outcomes;
-        const auto added = std::ranges::is_sorted_until(outcomes, {}, &Outcome::trial);
-        std::ranges::sort(added, outcomes.end(), {}, &Outcome::trial);
-        std::ranges::inplace_merge(outcomes, added, {}, &Outcome::trial);
-        outcomes.erase(std::unique(outcomes.begin(), outcomes.end()), outcomes.end());
+        sort_outcomes(outcomes);
         if (const auto twice = std::ranges::adjacent_find(outcomes, {}, &Outcome::trial); twice != outcomes.end()) {
             problem.add("trial " + std::to_string(twice->trial),
                         "has two values for the same settings, expected parts of one job");

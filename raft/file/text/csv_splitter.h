@@ -1,0 +1,49 @@
+// Splits CSV text into cells. The caller decodes the text and chooses the separator.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "raft/core/abi.h"
+
+namespace file {
+RAFTARIUM_ABI_BEGIN
+
+// Where quotes protect separators and line ends.
+enum class CsvQuotes : std::uint8_t {
+    // At the start of a cell, as in RFC 4180; a doubled quote inside stands for one. Any other quote is ordinary text,
+    // and so is one that is never closed.
+    AroundCell,
+    // Anywhere in a cell. All quotes are dropped, and one that is never closed protects the rest of the text.
+    Anywhere,
+};
+
+struct CsvCell {
+    std::string text;
+    bool ends_record = false;
+};
+
+// A record ends with CR LF, LF or CR. It has at least one cell, so an empty cell follows the text's last line end.
+class CsvSplitter {
+  public:
+    // The text must outlive the splitter.
+    CsvSplitter(std::string_view text, char separator, CsvQuotes quotes = CsvQuotes::AroundCell)
+        : rest_(text), separator_(separator), quotes_(quotes) {}
+
+    // Returns nullopt after the last cell.
+    std::optional<CsvCell> next();
+
+  private:
+    std::string take_quoted_start();
+    std::string take_rest_of_cell();
+
+    std::string_view rest_;
+    char separator_;
+    CsvQuotes quotes_;
+    bool is_done_ = false;
+};
+
+RAFTARIUM_ABI_END
+} // namespace file
