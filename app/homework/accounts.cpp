@@ -19,29 +19,33 @@ bool is_number(std::string_view text) {
 
 // --- Names of files and folders ---
 
-// NAME_ID_assignsubmission_…, where ID is that of the grading worksheet.
+// Moodle names a file or folder NAME_ID_assignsubmission_…, with the ID from the grading worksheet.
 std::optional<Account> moodle_account(std::string_view name) {
     const std::size_t end = name.find("_assignsubmission_");
     const std::size_t begin = name.substr(0, end).rfind('_');
     if (end == std::string_view::npos || begin == std::string_view::npos) return std::nullopt;
-    Account account{"moodle", std::string(name.substr(begin + 1, end - begin - 1)), std::string(name.substr(0, begin))};
+    Account account{.platform = "moodle",
+                    .id = std::string(name.substr(begin + 1, end - begin - 1)),
+                    .name = std::string(name.substr(0, begin))};
     for (const char* anonymous : {"Participant", "Participante", "Teilnehmerin", "参与者"}) {
         if (account.name == anonymous) account.name.clear();
     }
     return is_number(account.id) ? std::optional(account) : std::nullopt;
 }
 
-// name[_LATE]_USER_ATTACHMENT_FILE, or name[_LATE]_USER_text.html.
+// Canvas names a file name[_LATE]_USER_ATTACHMENT_FILE or name[_LATE]_USER_text.html. USER and ATTACHMENT are numbers.
 std::optional<Account> canvas_account(std::string_view name) {
     std::vector<std::string_view> parts = file::split_at(name, '_');
     if (parts.size() > 1 && file::is_same_name(parts[1], "late")) parts.erase(parts.begin() + 1);
     if (parts.size() < 3 || !is_number(parts[1]) || parts[0] != practice::normalized_student(parts[0]))
         return std::nullopt;
-    const bool fits = parts.size() == 3 ? parts[2] == "text.html" || parts[2] == "link.html" : is_number(parts[2]);
-    return fits ? std::optional(Account{"canvas", std::string(parts[1]), std::string(parts[0])}) : std::nullopt;
+    const bool is_text_or_link = parts.size() == 3 && (parts[2] == "text.html" || parts[2] == "link.html");
+    const bool is_attachment = parts.size() > 3 && is_number(parts[2]);
+    if (!is_text_or_link && !is_attachment) return std::nullopt;
+    return Account{.platform = "canvas", .id = std::string(parts[1]), .name = std::string(parts[0])};
 }
 
-// NUMBER-NAME.zip, as Chaoxing packs each student's work.
+// Chaoxing packs each student's work as NUMBER-NAME.zip.
 std::optional<Account> chaoxing_account(std::string_view name) {
     constexpr std::size_t kMinDigits = 6;
     constexpr std::string_view kExtension = ".zip";
@@ -49,10 +53,11 @@ std::optional<Account> chaoxing_account(std::string_view name) {
     if (!name.ends_with(kExtension) || dash < kMinDigits || name[dash] != '-') return std::nullopt;
     name.remove_suffix(kExtension.size());
     const std::string number(name.substr(0, dash));
-    return Account{"chaoxing", number, std::string(name.substr(dash + 1)), number};
+    return Account{.platform = "chaoxing", .id = number, .name = std::string(name.substr(dash + 1)), .number = number};
 }
 
-// The outermost part of the path decides, because a student chooses the inner ones.
+// Returns the accounts that Moodle's names or Gradescope's metadata give to a path. The outermost part of the path
+// decides, because a student chooses the inner ones.
 std::vector<Account> certain_accounts(std::string_view path, const Submitters& submitters) {
     std::size_t end = 0;
     for (const std::string_view part : file::split_at(path, '/')) {
@@ -64,12 +69,15 @@ std::vector<Account> certain_accounts(std::string_view path, const Submitters& s
     return {};
 }
 
+// An account that a file's name suggests, although the name may match the platform's pattern by chance.
 struct Guess {
     Account account;
-    std::string_view folder;
+    std::string_view folder; // that contains the file
+
+    std::string folder_key() const { return account.platform + std::string(folder); }
 };
 
-// The outermost comes first.
+// Returns the guesses for all parts of the row's path, the outermost first.
 std::vector<Guess> guesses_for(const MarkRow& row) {
     std::vector<Guess> guesses;
     std::size_t begin = 0;
@@ -84,23 +92,25 @@ std::vector<Guess> guesses_for(const MarkRow& row) {
 }
 
 // People also name files like that: "hw_3_2026_final.txt", "20261226-class.zip". So a platform's pattern is trusted
-// only in a folder where something confirms it, and no id has two names. Each result is a platform followed by a
-// folder.
+// only in a folder where something confirms it, and no id has two names. Returns the Guess::folder_key() of those
+// folders.
 std::set<std::string> trusted_folders(std::span<const MarkRow> rows, const std::set<std::string>& listed) {
     std::set<std::string> confirmed;
     std::set<std::string> refuted;
-    std::map<std::string, std::string> names;
+    std::map<std::string, std::string> names_seen; // by folder and id
     for (const MarkRow& row : rows) {
-        const auto is_typed = [&](const std::string& text) {
+        const auto matches_typed_name = [&](const std::string& text) {
             return row.has_hand_in() && !text.empty() && practice::names_agree(row.hand_in.student, text);
         };
-        for (const auto& [account, folder] : guesses_for(row)) {
-            const std::string key = account.platform + std::string(folder);
-            const bool is_canvas_download = account.platform == "canvas" && folder.ends_with("submissions.zip/");
-            if (is_typed(account.name) || is_typed(account.number) || listed.contains(account.key()) ||
-                is_canvas_download)
+        for (const Guess& guess : guesses_for(row)) {
+            const Account& account = guess.account;
+            const std::string key = guess.folder_key();
+            const bool is_canvas_download = account.platform == "canvas" && guess.folder.ends_with("submissions.zip/");
+            if (matches_typed_name(account.name) || matches_typed_name(account.number) ||
+                listed.contains(account.key()) || is_canvas_download)
                 confirmed.insert(key);
-            if (names.emplace(key + account.id, account.name).first->second != account.name) refuted.insert(key);
+            const auto earlier = names_seen.emplace(key + account.id, account.name).first;
+            if (earlier->second != account.name) refuted.insert(key);
         }
     }
     std::erase_if(confirmed, [&](const std::string& key) { return refuted.contains(key); });
@@ -109,8 +119,8 @@ std::set<std::string> trusted_folders(std::span<const MarkRow> rows, const std::
 
 // --- Forms ---
 
-// A header must say nothing else, or "Partner's email" and "Team name" would name the author.
-ColumnKind column_kind(std::string_view header) {
+// Reduces the question of a form to its subject: "2. Your email address (required)" becomes "email".
+std::string subject_of_header(std::string_view header) {
     std::string title = folded_name(header);
     title.resize(std::min(title.size(), title.find('(')));
     std::erase_if(title, [](char c) { return std::string_view("0123456789.:?*-_").find(c) != std::string_view::npos; });
@@ -118,18 +128,28 @@ ColumnKind column_kind(std::string_view header) {
                                           "adresse", "、", "请输入", "请填写", "您的", "你的", "是", "地址"}) {
         if (const std::size_t at = title.find(filler); at != std::string::npos) title.erase(at, filler.size());
     }
-    const auto is = [&](std::string_view titles) { return std::ranges::count(file::split_at(titles, ' '), title) > 0; };
-    if (is("email studentemail username sisloginid decourriel direccióndecorreo 邮箱 电子邮箱 电子邮件"))
+    return title;
+}
+
+// The whole subject must match, or "Partner's email" and "Team name" would name the author.
+ColumnKind column_kind(std::string_view header) {
+    const std::string subject = subject_of_header(header);
+    const auto is_one_of = [&](std::string_view words) {
+        return std::ranges::count(file::split_at(words, ' '), subject) > 0;
+    };
+    if (is_one_of("email studentemail username sisloginid decourriel direccióndecorreo 邮箱 电子邮箱 电子邮件"))
         return ColumnKind::Email;
-    if (is("studentid studentnumber studentidnumber studentno idnumber sisuserid sisid matrikelnummer 学号"))
+    if (is_one_of("studentid studentnumber studentidnumber studentno idnumber sisuserid sisid matrikelnummer 学号"))
         return ColumnKind::Number;
-    if (is("firstname lastname surname givenname familyname vorname nachname")) return ColumnKind::PartOfName;
-    if (is("name student studentname vollständigername nomcomplet nombrecompleto 姓名 全名")) return ColumnKind::Name;
+    if (is_one_of("firstname lastname surname givenname familyname vorname nachname")) return ColumnKind::PartOfName;
+    if (is_one_of("name student studentname vollständigername nomcomplet nombrecompleto 姓名 全名"))
+        return ColumnKind::Name;
     return ColumnKind::Other;
 }
 
 // --- Gradescope ---
 
+// Removes the quotes from a value. Double quotes work as in JSON; within single quotes, '' stands for one.
 std::string yaml_scalar(std::string_view text) {
     std::string value = file::normalize_text(text);
     const auto parsed = nlohmann::json::parse(value, nullptr, false);
@@ -148,6 +168,11 @@ void set_field(Account& account, std::string_view key, const std::string& value)
 }
 
 // Ruby writes the file with a fixed indentation. Earlier submissions, which list submitters too, are indented deeper.
+//
+//   submission_123:
+//     :submitters:
+//     - :name: Ada Lovelace
+//       :sid: '1815'
 Submitters read_export_metadata(std::string_view yaml) {
     Submitters submitters;
     std::string folder;
@@ -156,12 +181,25 @@ Submitters read_export_metadata(std::string_view yaml) {
         const std::vector<std::string_view> parts = file::split_at(line, ':');
         if (parts.size() < 2) continue;
         if (!line.starts_with(' ')) folder = parts[0];
-        if (parts[0] == "  ") is_in_list = parts[1] == "submitters";
+        const std::string_view indentation = parts[0];
+        const std::string_view key = parts[1];
+        if (indentation == "  ") is_in_list = key == "submitters";
         if (!is_in_list || parts.size() < 3) continue;
-        if (parts[0] == "  - ") submitters[folder].emplace_back();
-        if (submitters.contains(folder)) {
-            set_field(submitters[folder].back(), parts[1],
-                      yaml_scalar(line.substr(parts[0].size() + parts[1].size() + 2)));
+        if (indentation == "  - ") submitters[folder].emplace_back();
+        const std::string_view value = line.substr(indentation.size() + key.size() + 2); // after both colons
+        if (submitters.contains(folder)) set_field(submitters[folder].back(), key, yaml_scalar(value));
+    }
+    return submitters;
+}
+
+// An autograder gets one submission, in a folder of that name.
+Submitters read_autograder_metadata(const nlohmann::json& metadata) {
+    Submitters submitters;
+    if (!metadata.contains("users")) return submitters;
+    for (const auto& user : metadata["users"]) {
+        Account& account = submitters["submission"].emplace_back();
+        for (const auto& [key, value] : user.items()) {
+            if (value.is_string()) set_field(account, key, value.get<std::string>());
         }
     }
     return submitters;
@@ -171,13 +209,7 @@ Submitters read_export_metadata(std::string_view yaml) {
 
 Submitters read_gradescope_metadata(std::string_view text) {
     const auto parsed = nlohmann::json::parse(text, nullptr, false);
-    Submitters submitters = parsed.is_object() ? Submitters() : read_export_metadata(text);
-    for (const auto& user : parsed.contains("users") ? parsed["users"] : nlohmann::json()) {
-        Account& account = submitters["submission"].emplace_back();
-        for (const auto& [key, value] : user.items()) {
-            if (value.is_string()) set_field(account, key, value.get<std::string>());
-        }
-    }
+    Submitters submitters = parsed.is_object() ? read_autograder_metadata(parsed) : read_export_metadata(text);
     for (auto& [folder, accounts] : submitters) {
         for (Account& account : accounts) {
             account.platform = "gradescope";
@@ -208,8 +240,11 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
             account.email = file::normalize_name(cell);
         if (kind == Number && account.number.empty() && cell.find_first_of(kDigits) != std::string::npos)
             account.number = cell;
-        if (kind == PartOfName || (kind == Name && account.name.empty()))
-            account.name += (account.name.empty() ? "" : " ") + cell;
+        if ((kind == Name || kind == PartOfName) && account.name.empty()) {
+            account.name = cell;
+        } else if (kind == PartOfName) {
+            account.name += ' ' + cell;
+        }
     }
     account.id = account.email.empty() ? account.number : account.email;
     return account;
@@ -217,18 +252,24 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
 
 void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, const std::set<std::string>& listed) {
     const std::set<std::string> trusted = trusted_folders(rows, listed);
-    for (MarkRow& row : std::exchange(rows, {})) {
+    std::vector<MarkRow> assigned;
+    for (MarkRow& row : rows) {
         std::vector<Account> accounts = certain_accounts(row.path, submitters);
-        for (const auto& [account, folder] : guesses_for(row)) {
-            if (accounts.empty() && trusted.contains(account.platform + std::string(folder)))
-                accounts.push_back(account);
+        for (const Guess& guess : guesses_for(row)) {
+            if (accounts.empty() && trusted.contains(guess.folder_key())) accounts.push_back(guess.account);
         }
-        // A table that one student has uploaded is not a form.
-        accounts.empty() ? accounts.push_back(row.account) : void(row.line = 0);
+        if (accounts.empty()) {
+            accounts.push_back(row.account);
+        } else {
+            row.line = 0; // a table that one student has uploaded is not a form, so its lines mean nothing
+        }
         row.is_group = accounts.size() > 1;
-        for (Account& account : accounts)
-            rows.emplace_back(row).account = std::move(account);
+        for (Account& account : accounts) {
+            row.account = std::move(account);
+            assigned.push_back(row);
+        }
     }
+    rows = std::move(assigned);
 }
 
 } // namespace app

@@ -22,7 +22,8 @@ Submitters read_gradescope_metadata(std::string_view text);
 
 // What a column says about the author of a record.
 enum class ColumnKind : std::uint8_t { Other, Name, PartOfName, Number, Email };
-// The result is empty if no column says anything.
+// Returns the kind of each column, up to the last one that is not Other. So the result is empty if the record is no
+// header.
 std::vector<ColumnKind> column_kinds(const Sheet::Record& header);
 Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Record& record);
 

@@ -44,7 +44,7 @@ const ZipReader::Entry* document_body(const ZipReader& archive) {
     return body != nullptr ? body : find_entry(archive, "word/document2.xml"); // Word for the web
 }
 
-// A dot ends a hand-in, so none runs on into the next cell.
+// Joins the cells with dots. A dot ends a hand-in, so no hand-in runs on into the next cell.
 std::string record_text(const Sheet::Record& record) {
     std::string text;
     for (const std::string& cell : record.cells)
@@ -52,13 +52,38 @@ std::string record_text(const Sheet::Record& record) {
     return text;
 }
 
-std::ptrdiff_t whole_hand_ins(std::string_view text) {
+std::ptrdiff_t count_whole_hand_ins(std::string_view text) {
     return std::ranges::count_if(practice::read_hand_ins(text),
                                  [](const auto& hand_in) { return hand_in.has_value(); });
 }
 
 bool has_hand_in(const Sheet::Record& record) {
     return practice::contains_hand_in(record_text(record));
+}
+
+// Returns whether splitting the text into this sheet has broken a hand-in that is wrapped over several lines.
+bool breaks_hand_ins(const Sheet& sheet, std::string_view text) {
+    std::ptrdiff_t in_records = 0;
+    for (const Sheet::Record& record : sheet.records)
+        in_records += count_whole_hand_ins(record_text(record));
+    return in_records < count_whole_hand_ins(text);
+}
+
+struct FormLayout {
+    std::vector<ColumnKind> columns; // empty if no header was recognized
+    std::size_t first_response = 0;  // an index into the records
+};
+
+// The header may be anywhere before the first whole hand-in: a title may stand above it, and it may itself quote the
+// marker with which hand-ins begin.
+FormLayout form_layout_of(const Sheet& sheet) {
+    for (std::size_t i = 0; i < sheet.records.size(); ++i) {
+        if (count_whole_hand_ins(record_text(sheet.records[i])) > 0) break;
+        std::vector<ColumnKind> columns = column_kinds(sheet.records[i]);
+        if (!columns.empty()) return {.columns = std::move(columns), .first_response = i + 1};
+    }
+    const bool has_unknown_header = !has_hand_in(sheet.records.front());
+    return {.columns = {}, .first_response = has_unknown_header ? 1U : 0U};
 }
 
 } // namespace
@@ -71,7 +96,8 @@ bool DownloadReader::Budget::take(const Budget& cost) {
 }
 
 DownloadReader::Item DownloadReader::Item::child(const std::string& name) const {
-    return {file + '/' + name, path + '/' + name, depth + 1, archive, nullptr, budget};
+    return {
+        .file = file + '/' + name, .path = path + '/' + name, .depth = depth + 1, .archive = archive, .budget = budget};
 }
 
 DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out)
@@ -92,13 +118,20 @@ DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<con
 void DownloadReader::read_next() {
     const Item item = std::move(pending_.back());
     pending_.pop_back();
-    if (!item.archive) return read_from_disk(item);
-    if (item.entry->name.ends_with('/') || is_hidden_path(item.entry->name)) return note_folder(item);
-    if (auto bytes = unpack(item, *item.archive, *item.entry)) read_contents(item, std::move(*bytes));
+    if (!item.archive) {
+        read_from_disk(item);
+    } else if (item.entry->name.ends_with('/') || is_hidden_path(item.entry->name)) {
+        note_folder(item);
+    } else if (auto bytes = unpack(item, *item.archive, *item.entry)) {
+        read_contents(item, std::move(*bytes));
+    }
 }
 
+// A folder gets a row, because its name may be all that tells of a student.
 void DownloadReader::note_folder(const Item& item) {
-    download_.rows.emplace_back(item.row()).is_folder = true;
+    MarkRow row = item.row();
+    row.is_folder = true;
+    download_.rows.push_back(std::move(row));
 }
 
 // --- Folders ---
@@ -112,8 +145,8 @@ void DownloadReader::read_from_disk(const Item& item) {
     if (status.kind == Other && item.depth > 0) return report(item, MarkStatus::Unreadable);
     if (status.kind == Regular) {
         os::File file = os::File::open_for_reading(item.path);
-        std::string start(4, '\0');
-        if (file.read(start) && has_zip_signature(start)) return read_archive(item, {.file = std::move(file)});
+        std::string signature(4, '\0');
+        if (file.read(signature) && has_zip_signature(signature)) return read_archive(item, {.file = std::move(file)});
         if (status.size > kMaxFileSize) return report(item, MarkStatus::TooLarge);
     }
     auto bytes = read_whole_file(item.path);
@@ -134,45 +167,71 @@ void DownloadReader::read_folder(const Item& item) {
 
 // --- Archives ---
 
-// Reports the item if that fails.
+// If the entry cannot be unpacked, this reports the item and returns nullopt.
 std::optional<std::string> DownloadReader::unpack(const Item& item, ZipReader& archive, const ZipReader::Entry& entry) {
-    std::optional<std::string> bytes = entry.size > kMaxFileSize ? std::nullopt : archive.read(entry);
-    if (!bytes) report(item, entry.size > kMaxFileSize ? MarkStatus::TooLarge : MarkStatus::Unreadable);
+    if (entry.size > kMaxFileSize) {
+        report(item, MarkStatus::TooLarge);
+        return std::nullopt;
+    }
+    std::optional<std::string> bytes = archive.read(entry);
+    if (!bytes) report(item, MarkStatus::Unreadable);
     return bytes;
 }
 
-void DownloadReader::read_archive(Item item, ZipStream stream) {
-    if (item.archive && !item.budget) item.budget = std::make_shared<Budget>(Budget{kMaxNestedBytes, kMaxNestedFiles});
-    item.archive = std::make_shared<ZipReader>(std::move(stream), item.budget ? item.budget->files : budget_.files);
-    ZipReader& archive = *item.archive;
-    Budget cost{.files = archive.entries().size()};
-    for (const ZipReader::Entry& entry : archive.entries())
-        cost.bytes += entry.size > kMaxFileSize ? 0 : entry.size;
-    if (item.depth >= kMaxNesting || (item.budget && !item.budget->take(cost)) || !budget_.take(cost))
-        return report(item, MarkStatus::TooLarge);
-    if (archive.is_damaged()) report(item, MarkStatus::Unreadable);
-
-    if (find_entry(archive, "xl/workbook.xml") != nullptr) return read_workbook(item, archive);
-    if (const ZipReader::Entry* body = document_body(archive)) {
-        const std::optional<std::string> xml = unpack(item, archive, *body);
-        // Read as a text, an OpenDocument spreadsheet would lose the responses without a hand-in.
-        if (xml && xml->find("<office:spreadsheet") != std::string::npos) return report(item, MarkStatus::Archive);
-        if (xml) add_rows(item.row(), *xml, download_.rows);
-        return;
+// Charges all that item.archive would unpack to the item's budget and to the download's. Returns whether both suffice.
+bool DownloadReader::charge_archive(const Item& item) {
+    Budget cost{.files = item.archive->entries().size()};
+    for (const ZipReader::Entry& entry : item.archive->entries()) {
+        if (entry.size <= kMaxFileSize) cost.bytes += entry.size;
     }
+    if (item.budget && !item.budget->take(cost)) return false;
+    return budget_.take(cost);
+}
+
+// Workbooks and documents are zip archives, too.
+void DownloadReader::read_archive(Item item, ZipStream stream) {
+    const bool is_nested = item.archive != nullptr;
+    if (is_nested && !item.budget) item.budget = std::make_shared<Budget>(Budget{kMaxNestedBytes, kMaxNestedFiles});
+    const std::size_t max_entries = item.budget ? item.budget->files : budget_.files;
+    item.archive = std::make_shared<ZipReader>(std::move(stream), max_entries);
+    if (item.depth >= kMaxNesting || !charge_archive(item)) return report(item, MarkStatus::TooLarge);
+
+    ZipReader& archive = *item.archive;
+    if (archive.is_damaged()) report(item, MarkStatus::Unreadable);
+    if (find_entry(archive, "xl/workbook.xml") != nullptr) {
+        read_workbook(item, archive);
+    } else if (const ZipReader::Entry* body = document_body(archive)) {
+        read_document(item, archive, *body);
+    } else {
+        queue_entries(item, archive);
+    }
+}
+
+void DownloadReader::read_document(const Item& item, ZipReader& archive, const ZipReader::Entry& body) {
+    const std::optional<std::string> xml = unpack(item, archive, body);
+    if (!xml) return;
+    // Read as a text, an OpenDocument spreadsheet would lose the responses without a hand-in.
+    if (xml->find("<office:spreadsheet") != std::string::npos) return report(item, MarkStatus::Archive);
+    add_rows(item.row(), *xml, download_.rows);
+}
+
+void DownloadReader::queue_entries(const Item& item, const ZipReader& archive) {
     bool has_files = false;
     for (auto entry = archive.entries().rbegin(); entry != archive.entries().rend(); ++entry) {
-        has_files |= !entry->name.ends_with('/') && !is_hidden_path(entry->name);
-        if (!entry->name.starts_with("__MACOSX/")) pending_.emplace_back(item.child(entry->name)).entry = &*entry;
+        if (entry->name.starts_with("__MACOSX/")) continue;
+        if (!entry->name.ends_with('/') && !is_hidden_path(entry->name)) has_files = true;
+        Item child = item.child(entry->name);
+        child.entry = &*entry;
+        pending_.push_back(std::move(child));
     }
     if (!has_files && !archive.is_damaged()) report(item, MarkStatus::NoAnswers);
 }
 
 void DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     const std::size_t rows_before = download_.rows.size();
-    const ZipReader::Entry* shared = find_entry(archive, "xl/sharedStrings.xml");
-    const std::vector<std::string> strings =
-        read_shared_strings(shared == nullptr ? "" : unpack(item, archive, *shared).value_or(""));
+    std::vector<std::string> strings;
+    if (const ZipReader::Entry* shared = find_entry(archive, "xl/sharedStrings.xml"))
+        strings = read_shared_strings(unpack(item, archive, *shared).value_or(""));
     for (const ZipReader::Entry& entry : archive.entries()) {
         if (!entry.name.starts_with("xl/worksheets/") || !entry.name.ends_with(".xml")) continue;
         if (const auto xml = unpack(item, archive, entry)) read_sheet(item, read_xlsx_sheet(*xml, strings));
@@ -191,11 +250,8 @@ void DownloadReader::read_contents(const Item& item, std::string bytes) {
     if (name.starts_with("submission_metadata.") && read_metadata(item, bytes)) return;
     if (name.ends_with(".csv") || name.ends_with(".tsv")) {
         const Sheet sheet = read_csv(bytes);
-        // It is no table if a hand-in is wrapped over several records.
-        std::ptrdiff_t in_records = 0;
-        for (const Sheet::Record& record : sheet.records)
-            in_records += whole_hand_ins(record_text(record));
-        if ((sheet.is_cut_off || in_records >= whole_hand_ins(bytes)) && read_sheet(item, sheet)) return;
+        const bool is_table = sheet.is_cut_off || !breaks_hand_ins(sheet, bytes);
+        if (is_table && read_sheet(item, sheet)) return;
     }
     if (bytes.find('\0') != std::string::npos) {
         auto decoded = file::decode_text(bytes); // perhaps UTF-16
@@ -204,6 +260,7 @@ void DownloadReader::read_contents(const Item& item, std::string bytes) {
     add_rows(item.row(), bytes, download_.rows);
 }
 
+// Returns whether the text is Gradescope's list of who has submitted each folder.
 bool DownloadReader::read_metadata(const Item& item, std::string_view text) {
     const Submitters found = read_gradescope_metadata(text);
     for (const auto& [name, accounts] : found) {
@@ -215,33 +272,32 @@ bool DownloadReader::read_metadata(const Item& item, std::string_view text) {
     return !found.empty();
 }
 
-// Returns false if the sheet is neither a gradebook nor the responses to a form.
+// Returns whether the sheet is a gradebook.
+bool DownloadReader::read_gradebook(const Item& item, const Sheet& sheet) {
+    std::optional<Gradebook> book = Gradebook::recognize(sheet, item.file);
+    if (!book) return false;
+    // Moodle's worksheet includes what was handed in as online text.
+    MarkRow origin = item.row();
+    for (const auto& [account, record] : book->students()) {
+        origin.account = account;
+        if (has_hand_in(sheet.records[record])) add_rows(origin, record_text(sheet.records[record]), download_.rows);
+    }
+    download_.gradebook = std::move(book);
+    return true;
+}
+
+// Returns whether the sheet has been dealt with: as a gradebook, as the responses to a form, or as too large.
 bool DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
     if (sheet.is_cut_off) report(item, MarkStatus::TooLarge);
-    MarkRow origin = item.row();
-    if (std::optional<Gradebook> book = item.depth == 0 ? Gradebook::recognize(sheet, item.file) : std::nullopt) {
-        // Moodle's worksheet includes what was handed in as online text.
-        for (const auto& [account, record] : book->students()) {
-            origin.account = account;
-            if (has_hand_in(sheet.records[record]))
-                add_rows(origin, record_text(sheet.records[record]), download_.rows);
-        }
-        download_.gradebook = std::move(book);
-        return true;
-    }
+    const bool is_chosen_by_teacher = item.depth == 0;
+    if (is_chosen_by_teacher && read_gradebook(item, sheet)) return true;
     if (std::ranges::none_of(sheet.records, has_hand_in)) return sheet.is_cut_off;
-    // A title may stand above the header, and the header may quote the marker.
-    const auto is_header = [](const Sheet::Record& record) { return !column_kinds(record).empty(); };
-    const auto first_answer =
-        std::ranges::find_if(sheet.records, [](const auto& record) { return whole_hand_ins(record_text(record)) > 0; });
-    const auto header = std::find_if(sheet.records.begin(), first_answer, is_header);
-    const std::vector<ColumnKind> columns = header == first_answer ? std::vector<ColumnKind>() : column_kinds(*header);
-    const auto first =
-        columns.empty() ? sheet.records.begin() + (has_hand_in(sheet.records.front()) ? 0 : 1) : header + 1;
-    for (const Sheet::Record& record :
-         std::span(sheet.records).subspan(static_cast<std::size_t>(first - sheet.records.begin()))) {
+
+    const FormLayout form = form_layout_of(sheet);
+    MarkRow origin = item.row();
+    for (const Sheet::Record& record : std::span(sheet.records).subspan(form.first_response)) {
         origin.line = record.line;
-        origin.account = account_in_record(columns, record);
+        origin.account = account_in_record(form.columns, record);
         add_rows(origin, record_text(record), download_.rows);
     }
     return true;

@@ -29,16 +29,19 @@ class DownloadReader {
     struct Budget {
         std::uint64_t bytes = 0;
         std::size_t files = 0;
+
+        // Subtracts the cost if the budget covers it, and returns whether it does.
         bool take(const Budget& cost);
     };
 
+    // A file or folder that is still to be read.
     struct Item {
         std::string file; // as in MarkRow
         std::string path;
         int depth = 0;
         std::shared_ptr<ZipReader> archive = {}; // null for a file on disk
         const ZipReader::Entry* entry = nullptr;
-        // An archive within an archive has one of its own, so that one student cannot use up that of the class.
+        // An archive within an archive has its own budget, so that one student cannot use up that of the class.
         std::shared_ptr<Budget> budget = {};
 
         Item child(const std::string& name) const;
@@ -52,10 +55,14 @@ class DownloadReader {
     void read_from_disk(const Item& item);
     void read_folder(const Item& item);
     std::optional<std::string> unpack(const Item& item, ZipReader& archive, const ZipReader::Entry& entry);
+    bool charge_archive(const Item& item);
     void read_archive(Item item, ZipStream stream);
+    void read_document(const Item& item, ZipReader& archive, const ZipReader::Entry& body);
+    void queue_entries(const Item& item, const ZipReader& archive);
     void read_workbook(const Item& item, ZipReader& archive);
     void read_contents(const Item& item, std::string bytes);
     bool read_metadata(const Item& item, std::string_view text);
+    bool read_gradebook(const Item& item, const Sheet& sheet);
     bool read_sheet(const Item& item, const Sheet& sheet);
 
     std::vector<Item> pending_; // the last one is next
@@ -64,8 +71,8 @@ class DownloadReader {
     Download download_;
 };
 
-// Reads until it has two hand-ins, whole or damaged, and keeps only their rows. It gives up after some hundred files,
-// and leaves pipes alone.
+// Takes a quick look at what the paths hold. It reads until it has two hand-ins, whole or damaged, and keeps only their
+// rows. It gives up after a few hundred files, and does not read pipes.
 Download peek(std::span<const std::string> paths);
 
 } // namespace app

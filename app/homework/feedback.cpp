@@ -28,7 +28,7 @@ pre { white-space: pre-wrap; }
 ol { columns: 18em; font-size: .9em; }
 )";
 
-std::string class_of(TaskOutcome outcome) {
+std::string css_class_of(TaskOutcome outcome) {
     return std::string(practice::kTaskOutcomeNames[static_cast<std::size_t>(outcome)]);
 }
 
@@ -39,8 +39,24 @@ std::string reviewed_question_html(const TaskReview::Question& question, const r
     for (const std::string& fact : quiz_facts(question.quiz, catalog))
         html += paragraph_html(fact);
     html += paragraph_html(quiz_question(question.quiz, catalog)) +
-            paragraph_html(question.verdict, class_of(question.outcome));
+            paragraph_html(question.verdict, css_class_of(question.outcome));
     return html + paragraph_html(question.reason) + paragraph_html(question.details, "minor");
+}
+
+std::string numbered_code_html(const lesson::Challenge& challenge) {
+    if (challenge.code.empty()) return {};
+    std::string html = "<pre>";
+    for (std::size_t i = 0; i < challenge.code.size(); ++i)
+        html += fmt::format("{:2}  {}\n", i + 1, escape_xml(challenge.code[i]));
+    return html + "</pre>\n";
+}
+
+std::string reviewed_moves_html(const TaskReview& review) {
+    if (review.moves.empty()) return {};
+    std::string html = "<ol>\n";
+    for (const std::string& move : review.moves)
+        html += "<li>" + html_of(move, raft::kMaxNodes) + "</li>\n";
+    return html + "</ol>\n";
 }
 
 std::string reviewed_task_html(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
@@ -48,34 +64,35 @@ std::string reviewed_task_html(const practice::Assignment& assignment, const Mar
     const practice::Exercise& exercise = assignment.exercises[task];
     const TaskOutcome outcome = row.tasks[task].outcome;
     std::string html = fmt::format("<section>\n<h2>{} <small class=\"{}\">{}</small></h2>\n",
-                                   escape_xml(numbered_title(assignment, task, language)), class_of(outcome),
+                                   escape_xml(numbered_title(assignment, task, language)), css_class_of(outcome),
                                    escape_xml(task_result_text(exercise, row.tasks[task], language.catalog)));
-    if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
-        challenge != nullptr && !challenge->code.empty()) {
-        html += "<pre>";
-        for (std::size_t i = 0; i < challenge->code.size(); ++i)
-            html += fmt::format("{:2}  {}\n", i + 1, escape_xml(challenge->code[i]));
-        html += "</pre>\n";
-    }
+    if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what))
+        html += numbered_code_html(*challenge);
     const TaskReview review = review_task(assignment, row, task, language);
     for (const std::string& finding : review.findings)
         html += paragraph_html(finding);
     for (const TaskReview::Question& question : review.questions)
         html += reviewed_question_html(question, language.catalog);
-    std::string moves;
-    for (const std::string& move : review.moves)
-        moves += "<li>" + html_of(move, raft::kMaxNodes) + "</li>\n";
-    return html + (moves.empty() ? "" : "<ol>\n" + moves + "</ol>\n") + "</section>\n";
+    return html + reviewed_moves_html(review) + "</section>\n";
 }
 
-// The hash tells apart students whose stems are equal, and does not change when more hand-ins arrive.
+// Says what is wrong with a hand-in, after the name of its file.
+std::string hand_in_status_html(const MarkRow& row, const render::Catalog& catalog) {
+    std::string text = file::printable(row.file.substr(row.file.rfind('/') + 1));
+    if (!text.empty()) text += ": ";
+    text += status_text(row, catalog);
+    return "<p class=\"wrong\">" + escape_xml(text) + "</p>\n";
+}
+
 std::string feedback_file_name(const MarkRow& row) {
     const Account& account = row.account;
     if (account.platform == "moodle")
         return fmt::format("{}_{}_assignsubmission_file_feedback.html", file_stem(account.name), account.id);
-    return fmt::format("{}-{:08x}.html",
-                       file_stem(row.student() + (account.id == row.student() ? "" : ' ' + account.id)),
-                       static_cast<std::uint32_t>(practice::hash_of_text(0, row.identity())));
+    std::string name = row.student();
+    if (account.id != name) name += ' ' + account.id;
+    // The hash tells apart students whose file names would be equal, and does not change when more hand-ins arrive.
+    const auto hash = static_cast<std::uint32_t>(practice::hash_of_text(0, row.identity()));
+    return fmt::format("{}-{:08x}.html", file_stem(name), hash);
 }
 
 } // namespace
@@ -89,11 +106,7 @@ ExportedText feedback_page(const Marking& marking, std::size_t student, const La
     for (const MarkRow* row : rows) {
         if (row->status == MarkStatus::Duplicate) continue;
         body += "<h1>" + escape_xml(title) + "</h1>\n";
-        if (row->status != MarkStatus::Marked) {
-            const std::string file = file::printable(row->file.substr(row->file.rfind('/') + 1));
-            body += "<p class=\"wrong\">" +
-                    escape_xml((file.empty() ? "" : file + ": ") + status_text(*row, language.catalog)) + "</p>\n";
-        }
+        if (row->status != MarkStatus::Marked) body += hand_in_status_html(*row, language.catalog);
         if (const std::optional<int> total = total_points(assignment, *row)) {
             body +=
                 paragraph_html("**" + score_text(*total, practice::max_points(assignment), language.catalog) + "**");

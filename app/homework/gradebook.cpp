@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 #include <algorithm>
-#include <numeric>
 
+#include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/student_names.h"
 
@@ -25,17 +25,24 @@ std::string trailing_digits(std::string_view cell) {
     return text.substr(text.find_last_not_of("0123456789") + 1);
 }
 
-// The last point or comma is the decimal separator, as in Canvas's importer. Returns 0 for a text.
+// Returns the number in the cell, or 0 if it holds anything else. The last point or comma is the decimal separator, as
+// in Canvas's importer.
 double decimal_in(std::string_view cell) {
     double digits = 0;
-    double divisor = 0;
+    double divisor = 1;
+    bool has_separator = false;
     for (const char c : folded_name(cell)) {
-        const bool is_separator = c == '.' || c == ',';
-        if (!is_separator && (c < '0' || c > '9')) return 0;
-        if (!is_separator) digits = 10 * digits + (c - '0');
-        divisor = is_separator ? 1 : 10 * divisor;
+        if (c == '.' || c == ',') {
+            has_separator = true;
+            divisor = 1;
+        } else if (c >= '0' && c <= '9') {
+            digits = 10 * digits + (c - '0');
+            if (has_separator) divisor *= 10;
+        } else {
+            return 0;
+        }
     }
-    return digits / std::max(1.0, divisor);
+    return digits / divisor;
 }
 
 // "Family, Given" and "given family" have the same key.
@@ -45,14 +52,17 @@ std::string search_key(std::string_view text) {
     std::multiset<std::string> words;
     for (const std::string_view word : file::split_at(plain, ' '))
         words.insert(folded_name(word));
-    return std::accumulate(words.begin(), words.end(), std::string());
+    return raft::join(words, "");
 }
 
 using AccountIndex = std::map<std::string, std::set<const Account*>>;
 
+// Returns nullptr unless exactly one account has this text.
 const Account* only_match(const AccountIndex& index, const std::string& text) {
-    const auto found = text.empty() ? index.end() : index.find(search_key(text));
-    return found == index.end() || found->second.size() > 1 ? nullptr : *found->second.begin();
+    if (text.empty()) return nullptr;
+    const auto found = index.find(search_key(text));
+    if (found == index.end() || found->second.size() > 1) return nullptr;
+    return *found->second.begin();
 }
 
 // The typed name counts only if nothing else names the student, because it may come from a copied file.
@@ -67,11 +77,12 @@ const Account* listed_account(const AccountIndex& index, const MarkRow& row) {
 } // namespace
 
 std::optional<Gradebook> Gradebook::recognize(const Sheet& sheet, const std::string& file) {
+    if (sheet.records.empty()) return std::nullopt;
     Gradebook book;
     book.file_ = file;
     book.sheet_ = sheet;
-    if (sheet.records.empty() || !(book.read_moodle() || book.read_canvas()) || book.students_.empty())
-        return std::nullopt;
+    const bool is_recognized = book.read_moodle() || book.read_canvas();
+    if (!is_recognized || book.students_.empty()) return std::nullopt;
     return book;
 }
 
@@ -80,10 +91,14 @@ bool Gradebook::read_moodle() {
     const auto id = column_named(sheet_, {"Identifier", "识别码", "ID", "Identifiant", "Identificador"});
     const auto maximum =
         column_named(sheet_, {"Maximum grade", "最高成绩", "Bestwertung", "Note maximale", "Calificación máxima"});
+    // The id is in the first column, and the grade just before its maximum.
+    if (id != 0U || maximum == 0U) return false;
     const auto grade = maximum ? *maximum - 1 : column_named(sheet_, {"Grade", "成绩", "Bewertung", "Calificación"});
-    is_moodle_ =
-        id == 0U && maximum != 0U && grade && sheet_.records.size() > 1 && decimal_in(sheet_.records[1][0]) == 0;
-    if (!is_moodle_) return false;
+    // Moodle's ids are not plain numbers, but texts such as "Participant 123".
+    const bool has_text_ids = sheet_.records.size() > 1 && decimal_in(sheet_.records[1][0]) == 0;
+    if (!grade || !has_text_ids) return false;
+
+    is_moodle_ = true;
     grade_column_ = *grade;
     const std::vector<ColumnKind> columns = column_kinds(sheet_.records.front());
     for (std::size_t i = 1; i < sheet_.records.size(); ++i) {
@@ -98,7 +113,7 @@ bool Gradebook::read_moodle() {
                         "has no maximum grade, expected an assignment whose grade type is Point"};
         }
     }
-    // The download then has the ids of groups, which may equal those of other participants.
+    // The download of a group assignment has the ids of groups, which may equal those of other participants.
     if (column_named(sheet_, {"Group", "群组", "小组", "Gruppe", "Groupe", "Grupo"}))
         problem_ = {"line 1", "has groups, expected an assignment that each student submits alone"};
     return true;
@@ -108,7 +123,8 @@ bool Gradebook::read_moodle() {
 bool Gradebook::read_canvas() {
     const auto id = column_named(sheet_, {"ID"});
     const auto section = column_named(sheet_, {"Section"});
-    if (!id || !section || column_named(sheet_, {"Student", "LastName"}) != 0U) return false;
+    const bool begins_with_name = column_named(sheet_, {"Student", "LastName"}) == 0U;
+    if (!id || !section || !begins_with_name) return false;
     const std::vector<ColumnKind> columns = column_kinds(sheet_.records.front());
     for (std::size_t i = 1; i < sheet_.records.size(); ++i) {
         const Sheet::Record& record = sheet_.records[i];
@@ -122,10 +138,12 @@ bool Gradebook::read_canvas() {
 }
 
 std::vector<std::string> Gradebook::assignments() const {
+    if (is_moodle_) return {};
     std::vector<std::string> headers;
     for (const std::string& header : sheet_.records.front().cells) {
-        if (!is_moodle_ && header.ends_with(')') && !trailing_digits(header.substr(0, header.size() - 1)).empty())
-            headers.push_back(header);
+        const bool ends_with_id =
+            header.ends_with(')') && !trailing_digits(header.substr(0, header.size() - 1)).empty();
+        if (ends_with_id) headers.push_back(header);
     }
     return headers;
 }
@@ -148,8 +166,9 @@ void Gradebook::match(std::vector<MarkRow>& rows) const {
     }
     std::set<std::string> present;
     for (MarkRow& row : rows) {
-        const bool has_its_id = row.account.platform == students_.front().account.platform;
-        if (const Account* listed = has_its_id ? only_match(by_id, row.account.id) : listed_account(by_text, row)) {
+        const bool is_same_platform = row.account.platform == students_.front().account.platform;
+        const Account* listed = is_same_platform ? only_match(by_id, row.account.id) : listed_account(by_text, row);
+        if (listed != nullptr) {
             const std::string name = listed->name.empty() ? row.account.name : listed->name;
             row.account = *listed;
             row.account.name = name;
@@ -175,16 +194,20 @@ std::string Gradebook::filled(const std::map<std::string, double>& grades, const
     const auto write = [&](std::size_t record, double points) {
         sheet.records[record].cells[column] = fmt::format("{:.2f}", points);
     };
-    if (column == width) {
-        if (points_record_ > 0) write(points_record_, max_points / 100.0);
-        sheet.records.front().cells[column] = header.find_first_of("=+-@") == 0 ? '\'' + header : header;
+    const double own_maximum = max_points / 100.0;
+    const bool is_new_column = column == width;
+    if (is_new_column) {
+        if (points_record_ > 0) write(points_record_, own_maximum);
+        const bool looks_like_formula = header.find_first_of("=+-@") == 0;
+        sheet.records.front().cells[column] = looks_like_formula ? '\'' + header : header;
     }
     for (const auto& [account, record] : students_) {
-        const double maximum =
-            decimal_in(is_moodle_ ? sheet_.records[record][column + 1] : sheet_.records[points_record_][column]);
         const bool is_excused = file::is_same_name(sheet_.records[record][column], "EX");
-        if (grades.contains(account.id) && !is_excused)
-            write(record, grades.at(account.id) * (maximum > 0 ? maximum : max_points / 100.0));
+        if (is_excused || !grades.contains(account.id)) continue;
+        const double platform_maximum =
+            decimal_in(is_moodle_ ? sheet_.records[record][column + 1] : sheet_.records[points_record_][column]);
+        const double maximum = platform_maximum > 0 ? platform_maximum : own_maximum;
+        write(record, grades.at(account.id) * maximum);
     }
     return write_csv(sheet);
 }

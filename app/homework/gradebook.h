@@ -7,12 +7,12 @@ namespace app {
 
 class Gradebook {
   public:
-    // Returns nullopt if the sheet is neither.
+    // Returns nullopt unless the sheet is from Moodle or Canvas.
     static std::optional<Gradebook> recognize(const Sheet& sheet, const std::string& file);
 
     const std::string& file() const { return file_; }
     bool is_moodle() const { return is_moodle_; }
-    // Why it cannot be filled in.
+    // Returns why the grades cannot be filled in, or nullopt if they can.
     const std::optional<file::Problem>& problem() const { return problem_; }
 
     struct Student {
@@ -26,8 +26,9 @@ class Gradebook {
     // Finds one of them by its header, or by its title if that is unique. Returns an empty string if there is none.
     std::string find_assignment(std::string_view name) const;
 
-    // Gives each row the listed student's account, or flags it, and adds a row for each student who has none. A row
-    // from elsewhere belongs to the only student with its email, number or name.
+    // Gives each row the account of its student in the gradebook, or the flag NotListed. Adds a row for each student
+    // who has handed in nothing. A row from another platform is matched by its email, number or name, if that is
+    // unique.
     void match(std::vector<MarkRow>& rows) const;
 
     // Returns the CSV with these grades, each from 0 to 1 and keyed by the account's id, scaled to the platform's
@@ -36,6 +37,7 @@ class Gradebook {
     std::string filled(const std::map<std::string, double>& grades, const std::string& header, int max_points) const;
 
   private:
+    // Each returns whether the sheet is from its platform.
     bool read_moodle();
     bool read_canvas();
 
@@ -44,8 +46,8 @@ class Gradebook {
     bool is_moodle_ = false;
     std::optional<file::Problem> problem_;
     std::vector<Student> students_;
-    std::size_t grade_column_ = 0;  // Moodle: the maximum is in the next one
-    std::size_t points_record_ = 0; // Canvas: the one with the maxima, or 0
+    std::size_t grade_column_ = 0;  // for Moodle; the maximum grade is in the next column
+    std::size_t points_record_ = 0; // for Canvas: the record "Points Possible", or 0 if there is none
 };
 
 } // namespace app

@@ -1,5 +1,7 @@
 #include "app/homework/marking.h"
 
+#include <algorithm>
+
 namespace app {
 namespace {
 
@@ -11,17 +13,33 @@ std::string origin_key(const MarkRow& row) {
     return row.path + ':' + std::to_string(row.line) + ':' + hand_in_key(row);
 }
 
+// Returns the indexes of the rows: first those that need attention, then the missing students, then the rest.
 std::vector<std::size_t> by_urgency(std::span<const MarkRow> rows) {
-    const auto rank_of = [](const MarkRow& row) {
-        return row.status == MarkStatus::Missing ? 1 : row.needs_attention() ? 0 : 2;
+    enum class Urgency { NeedsAttention, Missing, None };
+    const auto urgency_of = [](const MarkRow& row) {
+        if (row.status == MarkStatus::Missing) return Urgency::Missing;
+        return row.needs_attention() ? Urgency::NeedsAttention : Urgency::None;
     };
     std::vector<std::size_t> order;
-    for (const int rank : {0, 1, 2}) {
+    for (const Urgency urgency : {Urgency::NeedsAttention, Urgency::Missing, Urgency::None}) {
         for (std::size_t row = 0; row < rows.size(); ++row) {
-            if (rank_of(rows[row]) == rank) order.push_back(row);
+            if (urgency_of(rows[row]) == urgency) order.push_back(row);
         }
     }
     return order;
+}
+
+// Returns the indexes of each student's rows. Rows without a known student are left out.
+std::vector<std::vector<std::size_t>> rows_by_student(std::span<const MarkRow> rows) {
+    std::vector<std::vector<std::size_t>> students;
+    std::map<std::string, std::size_t> index_by_identity;
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        if (rows[row].student().empty()) continue;
+        const auto [entry, is_new] = index_by_identity.emplace(rows[row].identity(), students.size());
+        if (is_new) students.emplace_back();
+        students[entry->second].push_back(row);
+    }
+    return students;
 }
 
 } // namespace
@@ -68,9 +86,13 @@ void Marking::clear() {
 
 void Marking::step() {
     if (!readers_.empty()) {
-        if (!readers_.front().is_done()) return readers_.front().read_next();
-        add(std::move(readers_.front().download()));
-        readers_.pop_front();
+        DownloadReader& reader = readers_.front();
+        if (reader.is_done()) {
+            add(std::move(reader.download()));
+            readers_.pop_front();
+        } else {
+            reader.read_next();
+        }
     } else if (marked_count_ < received_.rows.size()) {
         mark_row(*assignment_, received_.rows[marked_count_++]);
     } else {
@@ -88,8 +110,10 @@ void Marking::choose_hand_in(std::size_t row) {
 
 void Marking::identify_students(std::vector<MarkRow>& rows) const {
     std::set<std::string> listed;
-    for (std::size_t i = 0; can_fill_gradebook() && i < gradebook()->students().size(); ++i)
-        listed.insert(gradebook()->students()[i].account.key());
+    if (can_fill_gradebook()) {
+        for (const Gradebook::Student& student : gradebook()->students())
+            listed.insert(student.account.key());
+    }
     assign_accounts(rows, received_.submitters, listed);
     if (can_fill_gradebook()) gradebook()->match(rows);
     for (MarkRow& row : rows) {
@@ -102,23 +126,23 @@ void Marking::identify_students(std::vector<MarkRow>& rows) const {
 
 void Marking::compare() {
     is_compared_ = true;
-    std::vector<MarkRow>& rows = results_.rows = received_.rows;
+    results_.rows = received_.rows;
+    std::vector<MarkRow>& rows = results_.rows;
     identify_students(rows);
     compare_rows(rows);
 
-    std::map<std::string, std::size_t> students;
-    for (std::size_t row = 0; row < rows.size(); ++row) {
-        if (rows[row].needs_attention()) ++results_.attention_count;
-        if (rows[row].student().empty()) continue;
-        const auto [student, is_new] = students.emplace(rows[row].identity(), students.size());
-        if (is_new) results_.students.emplace_back();
-        results_.students[student->second].push_back(row);
-    }
+    results_.students = rows_by_student(rows);
+    results_.attention_count = static_cast<std::size_t>(std::ranges::count_if(rows, &MarkRow::needs_attention));
     results_.attention_first = by_urgency(rows);
     for (std::size_t task = 0; task < assignment_->exercises.size(); ++task)
         results_.tasks.push_back(practice::summarize_task(rows, task));
+    if (can_fill_gradebook()) compute_grades();
+}
+
+void Marking::compute_grades() {
     const double maximum = practice::max_points(*assignment_);
-    for (std::size_t student = 0; can_fill_gradebook() && maximum > 0 && student < students.size(); ++student) {
+    if (maximum <= 0) return;
+    for (std::size_t student = 0; student < results_.students.size(); ++student) {
         const MarkRow* row = practice::deciding_row(*assignment_, rows_of(student));
         if (row != nullptr && !row->flags.contains(MarkFlag::NotListed))
             results_.grades[row->account.id] = *total_points(*assignment_, *row) / maximum;

@@ -11,12 +11,12 @@ class Marking {
   public:
     // Marks all hand-ins again.
     void set_assignment(practice::Assignment assignment);
-    // What an earlier call has added does not get a second row.
+    // Adds hand-ins. Those that an earlier call has added do not get a second row.
     void add(DownloadReader reader);
     void add(Download download);
     // Keeps only the assignment.
     void clear();
-    // One of Gradebook::assignments(), or an empty string for a new column.
+    // Chooses the column for the grades: one of Gradebook::assignments(), or an empty string for a new column.
     void choose_column(std::string header) { column_ = std::move(header); }
     // Lets this row count instead of the other hand-ins of its student.
     void choose_hand_in(std::size_t row);
@@ -31,21 +31,23 @@ class Marking {
     const Gradebook* gradebook() const { return received_.gradebook ? &*received_.gradebook : nullptr; }
     bool can_fill_gradebook() const { return gradebook() != nullptr && !gradebook()->problem(); }
 
-    // The results are empty while it is busy, and without an assignment.
+    // The results are empty while is_busy() is true, and if there is no assignment.
     struct Results {
         std::vector<MarkRow> rows;                      // sorted by student
         std::vector<std::vector<std::size_t>> students; // the rows of each known student
         std::vector<practice::TaskSummary> tasks;       // by exercise
         std::map<std::string, double> grades;           // for Gradebook::filled
-        std::vector<std::size_t> attention_first;       // all rows; missing students follow the other cases
-        std::size_t attention_count = 0;                // of rows
+        std::vector<std::size_t> attention_first;       // all rows: problems, then missing students, then the rest
+        std::size_t attention_count = 0;                // the number of rows that need attention
     };
     const Results& results() const { return results_; }
     const std::vector<MarkRow>& rows() const { return results_.rows; }
     std::vector<const MarkRow*> rows_of(std::size_t student) const;
 
     // The following functions require an assignment and a gradebook.
-    // Unless another was chosen, it is the one with the assignment's title. Empty: a new one.
+
+    // Returns the header of the column for the grades: the chosen one, or else the one with the assignment's title. It
+    // is empty if the grades go into a new column.
     std::string column() const;
     std::string filled_gradebook(std::string_view language) const;
 
@@ -53,14 +55,15 @@ class Marking {
     void invalidate();
     void identify_students(std::vector<MarkRow>& rows) const;
     void compare();
+    void compute_grades();
 
     std::optional<practice::Assignment> assignment_;
     std::deque<DownloadReader> readers_;
     Download received_;
-    std::size_t marked_count_ = 0; // of its rows
+    std::size_t marked_count_ = 0; // how many of the received rows are marked
     bool is_compared_ = false;
     std::optional<std::string> column_;
-    std::set<std::string> superseded_; // each is a student and a hand-in
+    std::set<std::string> superseded_; // the keys of the hand-ins that choose_hand_in() has set aside
     Results results_;
 };
 

@@ -5,6 +5,7 @@
 
 #include "app/homework/review.h"
 #include "app/practice/assignment_files.h"
+#include "raft/core/join.h"
 #include "raft/file/text/json_writer.h"
 
 namespace app {
@@ -41,6 +42,17 @@ Json row_json(const practice::Assignment& assignment, const MarkRow& row) {
     return object;
 }
 
+// Gradescope calls the result of a task a test.
+Json gradescope_test(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
+                     const Language& language) {
+    const practice::Exercise& exercise = assignment.exercises[task];
+    return {{"name", numbered_title(assignment, task, language)},
+            {"score", points_json(points_of(exercise, row.tasks[task]))},
+            {"max_score", exercise.points},
+            {"output", review_text(review_task(assignment, row, task, language), language.catalog)},
+            {"visibility", "after_published"}};
+}
+
 } // namespace
 
 std::string marks_csv(const Marking& marking, const render::Catalog& catalog, bool has_decimal_comma) {
@@ -74,10 +86,10 @@ std::string marks_csv(const Marking& marking, const render::Catalog& catalog, bo
 }
 
 std::string marks_json(const Marking& marking) {
-    std::string text;
-    for (const MarkRow& row : marking.rows())
-        text += (text.empty() ? "\n  " : ",\n  ") + file::one_line(row_json(*marking.assignment(), row));
-    return '[' + text + "\n]\n";
+    const auto line_of = [&](const MarkRow& row) {
+        return "\n  " + file::one_line(row_json(*marking.assignment(), row));
+    };
+    return '[' + raft::join(marking.rows(), ",", line_of) + "\n]\n";
 }
 
 // A student sees at once whether the upload could be marked, but the points only when the teacher publishes them.
@@ -87,29 +99,26 @@ std::string gradescope_results(const Marking& marking, const Language& language)
     for (const MarkRow& row : marking.rows())
         rows.push_back(&row);
     const MarkRow* marked = practice::deciding_row(assignment, rows);
+    std::string output(language.catalog.get(marked == nullptr ? "marks.not_received" : "marks.received"));
     // Gradescope needs a score, so a changed task counts as 0 there, and the output says so.
     const auto outdated = std::ranges::find(rows, MarkStatus::TaskChanged, &MarkRow::status);
-    const bool is_outdated = marked == nullptr && outdated != rows.end();
-    if (is_outdated) marked = *outdated;
-    std::string output(language.catalog.get(is_outdated         ? "marks.received_outdated"
-                                            : marked == nullptr ? "marks.not_received"
-                                                                : "marks.received"));
+    if (marked == nullptr && outdated != rows.end()) {
+        marked = *outdated;
+        output = language.catalog.get("marks.received_outdated");
+    }
     for (const MarkRow* row : rows) {
         if (row->needs_attention()) output += '\n' + row->file + ": " + short_note_text(*row, language.catalog);
     }
-    Json results{{"score", 0}, {"output", output}, {"output_format", "text"}, {"tests", Json::array()}};
+
+    Json tests = Json::array();
     int total = 0;
-    for (std::size_t task = 0; marked != nullptr && task < assignment.exercises.size(); ++task) {
-        const int points = points_of(assignment.exercises[task], marked->tasks[task]);
-        total += points;
-        results["tests"].push_back(
-            {{"name", numbered_title(assignment, task, language)},
-             {"score", points_json(points)},
-             {"max_score", assignment.exercises[task].points},
-             {"output", review_text(review_task(assignment, *marked, task, language), language.catalog)},
-             {"visibility", "after_published"}});
+    if (marked != nullptr) {
+        for (std::size_t task = 0; task < assignment.exercises.size(); ++task) {
+            total += points_of(assignment.exercises[task], marked->tasks[task]);
+            tests.push_back(gradescope_test(assignment, *marked, task, language));
+        }
     }
-    results["score"] = points_json(total);
+    const Json results{{"score", points_json(total)}, {"output", output}, {"output_format", "text"}, {"tests", tests}};
     return indented_json(results);
 }
 

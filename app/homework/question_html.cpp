@@ -1,5 +1,7 @@
 #include "app/homework/question_html.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "app/framework/text/html_text.h"
@@ -17,25 +19,37 @@ body { font-family: Inter, Arial, "Liberation Sans", sans-serif; color: #000; ba
 .logs td { border: 1px solid #87929e; border-radius: 3px; font-weight: 700; }
 .logs thead th { font-size: .8em; font-weight: normal; height: 12px; })";
 
+constexpr std::string_view kDocumentTemplate = R"(<!doctype html>
+<html lang="{}">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<title>{}</title>
+<style>{}{}</style>
+{}
+</head>
+<body>
+{}</body>
+</html>
+)";
+
 } // namespace
 
 std::string html_document(const std::string& language, std::string_view title, std::string_view css,
                           const std::string& body) {
-    return "<!doctype html>\n<html lang=\"" + language +
-           "\">\n<head>\n<meta charset=\"utf-8\">\n"
-           "<meta name=\"viewport\" content=\"width=device-width\">\n<title>" +
-           render::escape_xml(title) + "</title>\n<style>" + std::string(kCommonCss).append(css) + "</style>\n" +
-           symbol_style() + "\n</head>\n<body>\n" + body + "</body>\n</html>\n";
+    return fmt::format(kDocumentTemplate, language, render::escape_xml(title), kCommonCss, css, symbol_style(), body);
 }
 
 std::string paragraph_html(std::string_view text, const std::string& css_class) {
     if (text.empty()) return {};
-    return (css_class.empty() ? "<p>" : "<p class=\"" + css_class + "\">") + html_of(text, raft::kMaxNodes) + "</p>\n";
+    const std::string start_tag = css_class.empty() ? "<p>" : "<p class=\"" + css_class + "\">";
+    return start_tag + html_of(text, raft::kMaxNodes) + "</p>\n";
 }
 
 render::TermTable printed_table_of(const practice::Quiz& quiz) {
     render::TermTable table = table_of(quiz);
-    if (quiz.is_about_message() && !table.rows.back().match_index) table.rows.resize(1);
+    const bool has_message_row = quiz.is_about_message() && !table.rows.back().match_index;
+    if (has_message_row) table.rows.resize(1);
     return table;
 }
 

@@ -1,4 +1,4 @@
-// What worksheets and feedback pages share.
+// The HTML that worksheets and feedback pages share.
 #pragma once
 
 #include "raft/practice/quiz.h"
@@ -13,7 +13,7 @@ std::string html_document(const std::string& language, std::string_view title, s
 // The text may have **bold** words and name nodes. An empty one gives no paragraph.
 std::string paragraph_html(std::string_view text, const std::string& css_class = {});
 
-// Has no row for a message, since the facts describe that.
+// Returns the question's table without the row for a message, because the printed facts describe the message.
 render::TermTable printed_table_of(const practice::Quiz& quiz);
 std::string table_html(const render::TermTable& table);
 

@@ -8,6 +8,7 @@
 #include "app/homework/question_html.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_text.h"
+#include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 #include "render/sentence.h"
 #include "render/svg.h"
@@ -24,8 +25,8 @@ constexpr float kLineHeight = 17;
 constexpr float kParagraphGap = 3;
 constexpr float kBlockGap = 10;
 constexpr float kTableRowHeight = 21;
-constexpr float kColumnWidth = 325;  // of 340, since the browser's font may be wider
-constexpr float kColumnHeight = 900; // of 920 on Letter
+constexpr float kColumnWidth = 325;  // less than the real 340, since the browser's font may be wider
+constexpr float kColumnHeight = 900; // less than the 920 that fit on Letter paper
 
 constexpr std::string_view kWorksheetCss = R"(
 @page { margin: 12mm; }
@@ -44,12 +45,12 @@ p, .logs { margin: 0 0 3px; }
 .answers td, .answers th { border: 1px solid #87929e; padding: .1em .2em; }
 )";
 
-// Stays in one column.
+// A piece of a sheet that is never split between two columns, with its estimated height.
 struct Block {
     std::string html;
     float height = kBlockGap;
 
-    // `text` takes as much space as the HTML.
+    // Adds the HTML `paragraph`. Its height is estimated from `text`, which must take as much space.
     void add(const std::string& paragraph, std::string_view text) {
         if (text.empty()) return;
         const render::Paragraph layout =
@@ -99,22 +100,27 @@ void add_situation(Block& block, std::span<const practice::Quiz> quizzes, std::s
 
 void add_choices(Block& block, const practice::Quiz& quiz, const render::Catalog& catalog) {
     std::string html;
-    std::string stand_in;
+    std::string text_to_measure;
     for (const std::string& choice : quiz.choices) {
         const std::string text = choice_text(quiz, choice, catalog);
         html += "<span class=\"choice\">☐ " + escape_xml(text) + "</span> ";
-        stand_in += "MM" + text + "i ";
+        text_to_measure += "MM" + text + "i "; // the letters are about as wide as the box and the margin
     }
-    block.add("<p>" + html + "</p>\n", stand_in);
+    block.add("<p>" + html + "</p>\n", text_to_measure);
 }
 
-std::vector<Block> blocks_of(const practice::Assignment& assignment, std::span<const PaperTask> tasks, bool is_key,
-                             const Language& language) {
+void add_solution(Block& block, const practice::Quiz& quiz, const render::Catalog& catalog) {
+    block.add("**" + choice_text(quiz, quiz.correct, catalog) + "** – " + quiz_reason(quiz, catalog));
+    block.add(quiz_details(quiz, catalog));
+}
+
+std::vector<Block> blocks_of(const practice::Assignment& assignment, std::span<const PaperTask> tasks,
+                             bool is_answer_key, const Language& language) {
     const render::Catalog& catalog = language.catalog;
     const bool is_weighted =
         std::ranges::any_of(tasks, [](const PaperTask& task) { return task.exercise->points != 1; });
     std::vector<Block> blocks;
-    const std::string instructions = is_key ? "" : localized_text(assignment.instructions, language.code);
+    const std::string instructions = is_answer_key ? "" : localized_text(assignment.instructions, language.code);
     for (const std::string_view line : file::split_at(instructions, '\n')) {
         if (!line.empty()) blocks.emplace_back().add_without_symbols(line);
     }
@@ -129,10 +135,8 @@ std::vector<Block> blocks_of(const practice::Assignment& assignment, std::span<c
             block.add_without_symbols(heading);
             add_situation(block, quizzes, i, catalog);
             block.add(quiz_question(quizzes[i], catalog));
-            if (is_key) {
-                block.add("**" + choice_text(quizzes[i], quizzes[i].correct, catalog) + "** – " +
-                          quiz_reason(quizzes[i], catalog));
-                block.add(quiz_details(quizzes[i], catalog));
+            if (is_answer_key) {
+                add_solution(block, quizzes[i], catalog);
             } else {
                 add_choices(block, quizzes[i], catalog);
             }
@@ -143,14 +147,14 @@ std::vector<Block> blocks_of(const practice::Assignment& assignment, std::span<c
 
 std::vector<std::string> columns_of(std::span<const Block> blocks) {
     std::vector<std::string> columns;
-    float space = 0;
+    float free_height = 0;
     for (const Block& block : blocks) {
-        if (block.height > space) {
+        if (block.height > free_height) {
             columns.emplace_back();
-            space = kColumnHeight;
+            free_height = kColumnHeight;
         }
         columns.back() += "<div class=\"block\">" + block.html + "</div>\n";
-        space -= block.height;
+        free_height -= block.height;
     }
     return columns;
 }
@@ -161,43 +165,46 @@ std::string page_html(std::string_view title, std::string_view subtitle, std::st
                        escape_xml(subtitle), corner, contents);
 }
 
-std::string sheet_html(std::string_view title, int sheet, std::vector<std::string> columns, bool is_key,
+std::string sheet_html(std::string_view title, int sheet, std::vector<std::string> columns, bool is_answer_key,
                        const render::Catalog& catalog) {
+    // A page has two columns. A student's sheet has an even number of pages, for printing on both sides.
     std::size_t pages = (columns.size() + 1) / 2;
-    if (!is_key) pages += pages % 2;
+    if (!is_answer_key) pages += pages % 2;
     columns.resize(2 * pages);
-    if (columns[2 * pages - 2].empty()) columns[2 * pages - 2] = paragraph_html(catalog.get("sheet.working"));
-    const std::string name = is_key ? "" : escape_xml(catalog.get("sheet.name")) + " <span class=\"blank\"></span>";
+    std::string& start_of_last_page = columns[2 * pages - 2];
+    if (start_of_last_page.empty()) start_of_last_page = paragraph_html(catalog.get("sheet.working"));
+
+    const std::string subtitle =
+        catalog.fill(is_answer_key ? "sheet.key" : "sheet.variant", {{"number", std::to_string(sheet)}});
+    const std::string name_field =
+        is_answer_key ? "" : escape_xml(catalog.get("sheet.name")) + " <span class=\"blank\"></span>";
     std::string html;
     for (std::size_t page = 0; page < pages; ++page) {
-        html +=
-            page_html(title, catalog.fill(is_key ? "sheet.key" : "sheet.variant", {{"number", std::to_string(sheet)}}),
-                      fmt::format("{}{}/{}", name, page + 1, pages),
-                      fmt::format("<div class=\"columns\"><div>\n{}</div><div>\n{}</div></div>\n", columns[2 * page],
-                                  columns[2 * page + 1]));
+        const std::string corner = fmt::format("{}{}/{}", name_field, page + 1, pages);
+        const std::string contents = fmt::format("<div class=\"columns\"><div>\n{}</div><div>\n{}</div></div>\n",
+                                                 columns[2 * page], columns[2 * page + 1]);
+        html += page_html(title, subtitle, corner, contents);
     }
     return html;
 }
 
 std::string answer_row(int sheet, std::span<const PaperTask> tasks, const render::Catalog& catalog) {
+    const auto short_answer = [&](const practice::Quiz& quiz) {
+        return quiz.kind == practice::Quiz::Kind::Electable ? quiz.correct : choice_text(quiz, quiz.correct, catalog);
+    };
     std::string html = fmt::format("<tr><th>{}</th>", sheet);
-    for (const PaperTask& task : tasks) {
-        std::string answers;
-        for (const practice::Quiz& quiz : task.quizzes) {
-            answers += answers.empty() ? "" : ", ";
-            answers +=
-                quiz.kind == practice::Quiz::Kind::Electable ? quiz.correct : choice_text(quiz, quiz.correct, catalog);
-        }
-        html += "<td>" + escape_xml(answers) + "</td>";
-    }
+    for (const PaperTask& task : tasks)
+        html += "<td>" + escape_xml(raft::join(task.quizzes, ", ", short_answer)) + "</td>";
     return html + "</tr>\n";
 }
 
 // The text shrinks to fit one page, as long as it stays legible.
 std::string answer_table(const std::string& rows, int sheets, std::size_t tasks, const render::Catalog& catalog) {
     constexpr float kMinFontSize = 8;
-    const float fitting = std::min(kColumnHeight / (1.7F * static_cast<float>(sheets + 1)),
-                                   2 * kColumnWidth / (3.2F * static_cast<float>(tasks + 1)));
+    constexpr float kAnswerHeight = 1.7F; // em
+    constexpr float kAnswerWidth = 3.2F;  // em
+    const float fitting = std::min(kColumnHeight / (kAnswerHeight * static_cast<float>(sheets + 1)),
+                                   2 * kColumnWidth / (kAnswerWidth * static_cast<float>(tasks + 1)));
     std::string head = "<th>" + escape_xml(catalog.get("sheet.column")) + "</th>";
     for (std::size_t task = 1; task <= tasks; ++task)
         head += fmt::format("<th>{}.</th>", task);
@@ -214,7 +221,7 @@ bool has_paper_questions(const practice::Assignment& assignment) {
     });
 }
 
-std::string worksheets_html(const practice::Assignment& assignment, int variants, bool is_key,
+std::string worksheets_html(const practice::Assignment& assignment, int variants, bool is_answer_key,
                             const Language& language) {
     const render::Catalog& catalog = language.catalog;
     const std::string title = lesson::strip_markup(localized_text(assignment.title, language.code));
@@ -223,10 +230,11 @@ std::string worksheets_html(const practice::Assignment& assignment, int variants
     std::vector<PaperTask> tasks;
     for (int sheet = 1; sheet <= variants; ++sheet) {
         tasks = tasks_of_sheet(assignment, sheet);
-        body += sheet_html(title, sheet, columns_of(blocks_of(assignment, tasks, is_key, language)), is_key, catalog);
+        body += sheet_html(title, sheet, columns_of(blocks_of(assignment, tasks, is_answer_key, language)),
+                           is_answer_key, catalog);
         answers += answer_row(sheet, tasks, catalog);
     }
-    if (is_key) {
+    if (is_answer_key) {
         body.insert(0, page_html(title, catalog.get("sheet.all_answers"), "",
                                  answer_table(answers, variants, tasks.size(), catalog)));
     }
