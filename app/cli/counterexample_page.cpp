@@ -43,7 +43,8 @@ int print_counterexample_page(const render::Catalog& catalog) {
     std::string page(kIntroduction);
     std::optional<std::size_t> section;
     for (const explore::Flaw& flaw : explore::all_flaws()) {
-        if (std::exchange(section, flaw.index()) != flaw.index()) page += kHeadings[flaw.index()];
+        if (section != flaw.index()) page += kHeadings[flaw.index()];
+        section = flaw.index();
         const std::string_view id = explore::id_of(flaw);
         std::string run = fmt::format("No run is known in which `{}` breaks a property or stalls.", id);
         if (explore::damage_of(flaw) != explore::Damage::Cost) {

@@ -8,6 +8,7 @@
 #include "app/cli/why_report.h"
 #include "app/framework/text/short_text.h"
 #include "app/play/files/open_document.h"
+#include "raft/core/join.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
@@ -28,10 +29,7 @@ struct ExplainOptions {
 };
 
 std::string claim_names() {
-    std::string names;
-    for (const std::string_view name : why::kClaimNames)
-        names.append(names.empty() ? "" : ", ").append(name);
-    return names;
+    return raft::join(why::kClaimNames, ", ");
 }
 
 std::size_t as_claim_index(const Argument& argument) {
@@ -74,7 +72,8 @@ struct ClaimSubject {
     raft::ClientId client() const {
         if (options.client) return *options.client;
         const auto waiting = std::ranges::find(world.clients, sim::Client::State::Waiting, &sim::Client::state);
-        return waiting != world.clients.end() ? waiting->id : world.clients.empty() ? 0 : world.clients.front().id;
+        if (waiting != world.clients.end()) return waiting->id;
+        return world.clients.empty() ? 0 : world.clients.front().id;
     }
 };
 
@@ -101,6 +100,40 @@ void seek(Session& session, const ExplainOptions& options) {
         if (!session.seek_target()) return;
         show_playing(session.now(), goal);
     }
+}
+
+// Returns the error message for a question that cannot be asked about this world.
+std::string inapplicable_claim_message(const why::Claim& claim, const sim::World& world, sim::Time at) {
+    const std::string moment = seconds_text(at);
+    if (!sim::Capabilities(world).knows_all_events()) {
+        return "asks for more than the trace reports at " + moment +
+               ", expected a question about the terms, votes or logs that it reports";
+    }
+    const bool needs_rules =
+        std::holds_alternative<why::IsSafe>(claim) || std::holds_alternative<why::SurvivesFailure>(claim);
+    if (needs_rules && !world.config.options.is_correct_raft()) {
+        return "asks about a guarantee of Raft, which does not apply with a disabled rule, "
+               "a mistake or a disk that has lost data, expected another question";
+    }
+    if (std::holds_alternative<why::HasVote>(claim)) {
+        return "has_vote needs a current leader, and a node that is a member or is being added, "
+               "which is not the case at " +
+               moment + ", expected another node or moment";
+    }
+    if (std::holds_alternative<why::Arrives>(claim)) {
+        return "asks about a message that is not in flight at " + moment +
+               " (it has arrived, was lost, or is not sent yet), expected one that `run --state` lists under messages";
+    }
+    if (std::holds_alternative<why::HasSteppedDown>(claim)) {
+        return "asks about a leader of an old term, but there is none at " + moment +
+               ", expected another question or moment";
+    }
+    if (std::holds_alternative<why::HasLeadersLog>(claim)) {
+        return "asks about the leader's log, but there is no current leader at " + moment +
+               ", expected another question or moment";
+    }
+    return "refers to something that does not exist at " + moment +
+           ", expected a running node, or an entry, client or message that exists then";
 }
 
 int explain_run(const ExplainOptions& options) {
@@ -132,41 +165,7 @@ int explain_run(const ExplainOptions& options) {
         claim = old_leader_claim(session.world()).value_or(*claim);
     }
     if (claim && !why::is_applicable(*claim, session.world())) {
-        if (!sim::Capabilities(session.world()).knows_all_events()) {
-            return report_bad_usage("--why-not",
-                                    "asks for more than the trace reports at " + seconds_text(options.at) +
-                                        ", expected a question about the terms, votes or logs that it reports");
-        }
-        const bool needs_rules =
-            std::holds_alternative<why::IsSafe>(*claim) || std::holds_alternative<why::SurvivesFailure>(*claim);
-        if (needs_rules && !session.world().config.options.is_correct_raft()) {
-            return report_bad_usage("--why-not",
-                                    "asks about a guarantee of Raft, which does not apply with a disabled rule, "
-                                    "a mistake or a disk that has lost data, expected another question");
-        }
-        if (std::holds_alternative<why::HasVote>(*claim)) {
-            return report_bad_usage("--why-not",
-                                    "has_vote needs a current leader, and a node that is a member or is being added, "
-                                    "which is not the case at " +
-                                        seconds_text(options.at) + ", expected another node or moment");
-        }
-        if (std::holds_alternative<why::Arrives>(*claim)) {
-            return report_bad_usage("--why-not", "asks about a message that is not in flight at " +
-                                                     seconds_text(options.at) +
-                                                     " (it has arrived, was lost, or is not sent yet), expected one "
-                                                     "that `run --state` lists under messages");
-        }
-        const bool about_old_leader = std::holds_alternative<why::HasSteppedDown>(*claim);
-        if (about_old_leader || std::holds_alternative<why::HasLeadersLog>(*claim)) {
-            return report_bad_usage(
-                "--why-not",
-                std::string(about_old_leader ? "asks about a leader of an old term, but there is none"
-                                             : "asks about the leader's log, but there is no current leader") +
-                    " at " + seconds_text(options.at) + ", expected another question or moment");
-        }
-        return report_bad_usage("--why-not",
-                                "refers to something that does not exist at " + seconds_text(options.at) +
-                                    ", expected a running node, or an entry, client or message that exists then");
+        return report_bad_usage("--why-not", inapplicable_claim_message(*claim, session.world(), options.at));
     }
     std::optional<render::Target> selected;
     if (options.node) selected = render::NodeTarget{*options.node};

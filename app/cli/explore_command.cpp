@@ -11,6 +11,7 @@
 #include "app/play/files/open_document.h"
 #include "app/play/text/flaw_text.h"
 #include "app/system/exit_code.h"
+#include "raft/core/join.h"
 #include "raft/lesson/condition_json.h"
 #include "raft/sim/capabilities.h"
 
@@ -45,12 +46,11 @@ void add_flaws(explore::Flaws& flaws, std::string_view option, const std::vector
     for (const std::string& id : ids) {
         const std::optional<explore::Flaw> flaw = explore::find_flaw(id);
         if (!flaw || !std::holds_alternative<Kind>(*flaw)) {
-            std::string known;
+            std::vector<std::string_view> known;
             for (const explore::Flaw& other : explore::all_flaws()) {
-                if (std::holds_alternative<Kind>(other))
-                    known.append(known.empty() ? "" : ", ").append(explore::id_of(other));
+                if (std::holds_alternative<Kind>(other)) known.push_back(explore::id_of(other));
             }
-            Argument{option, id}.reject("one of " + known);
+            Argument{option, id}.reject("one of " + raft::join(known, ", "));
         }
         if (!explore::contains(flaws, *flaw)) explore::toggle(flaws, *flaw);
     }
@@ -119,6 +119,14 @@ std::string search_report(const explore::Explorer& explorer, const render::Catal
     return lesson::strip_markup(report);
 }
 
+int search_exit_code(bool has_found, bool has_goal) {
+    constexpr int kExitInterrupted = 128 + SIGINT; // as a shell reports it
+    if (was_interrupted != 0 && !has_found) return kExitInterrupted;
+    // A goal is something to reach; without one, a finding is a violation.
+    const bool has_succeeded = has_goal ? has_found : !has_found;
+    return has_succeeded ? kExitSuccess : kExitCheckFailed;
+}
+
 int explore_cluster(const ExploreOptions& options) {
     const auto languages = load_languages_requiring(options.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
@@ -132,10 +140,7 @@ int explore_cluster(const ExploreOptions& options) {
         options.terms && options.log && !explore::traits_of(explorer.request().goal).needs_world;
     search(explorer, options.seconds || ends_by_itself ? options.seconds : kDefaultSeconds);
     const bool has_found = explorer.finding().has_value();
-    // A goal is something to reach; without one, a finding is bad news.
-    const int code = was_interrupted != 0 && !has_found      ? 128 + SIGINT
-                     : has_found == options.goal.has_value() ? kExitSuccess
-                                                             : kExitCheckFailed;
+    const int code = search_exit_code(has_found, options.goal.has_value());
     if (has_found && !options.out.empty()) {
         const int written = write_output(options.out, file::write_scenario(explorer.finding()->scenario), code);
         if (written != code || options.out == "-") return written;

@@ -41,6 +41,7 @@ struct HomeworkOptions {
 
 using HomeworkHandler = int (*)(const HomeworkOptions&, const practice::Assignment&, const Language&);
 
+// Loads the language and the teacher's copy of the assignment, and calls the handler. Returns the exit code.
 int with_assignment(const HomeworkOptions& options, HomeworkHandler handler) {
     const auto languages = load_languages_requiring(options.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
@@ -66,16 +67,21 @@ int check_outputs(const HomeworkOptions& options) {
     std::vector<std::string> taken{options.gradebook};
     for (const std::string& output : {options.out, options.filled, options.gradescope}) {
         if (output.empty()) continue;
-        if (std::ranges::any_of(
-                taken, [&](const std::string& other) { return !other.empty() && os::same_file(output, other); }))
+        const auto is_same = [&](const std::string& other) { return !other.empty() && os::same_file(output, other); };
+        if (std::ranges::any_of(taken, is_same))
             return report_bad_input(output, "writing", "is given to two options, expected another file");
         taken.push_back(output);
         const Download earlier = peek({&output, 1});
-        // The filled worksheet of an earlier call repeats the online texts.
-        if (earlier.gradebook ? output != options.filled : !earlier.rows.empty()) {
+        // --filled may replace the gradebook that an earlier call has written, even if that repeats students' answers.
+        const bool may_overwrite = earlier.gradebook ? output == options.filled : earlier.rows.empty();
+        if (!may_overwrite) {
             return report_bad_input(output, "writing",
                                     "holds a student's answers or a gradebook, expected another file");
         }
+    }
+    if (!options.feedback.empty() && !peek({&options.feedback, 1}).rows.empty()) {
+        return report_bad_input(options.feedback, "writing",
+                                "holds a student's answers, expected a folder or zip file of its own");
     }
     return kExitSuccess;
 }
@@ -107,6 +113,7 @@ void finish_marking(Marking& marking) {
     }
 }
 
+// Returns whether all marked work is from one student. The members of a group count as one.
 bool is_one_submission(const Marking& marking) {
     std::set<std::string> students;
     for (const MarkRow& row : marking.rows()) {
@@ -147,18 +154,20 @@ int write_gradebook(const std::string& path, const Marking& marking, const Langu
 }
 
 int write_marks(const HomeworkOptions& options, const Marking& marking, const Language& language) {
-    int code = options.feedback.empty() ? kExitSuccess : write_feedback(options.feedback, marking, language);
+    int code = kExitSuccess;
+    if (!options.feedback.empty()) code = write_feedback(options.feedback, marking, language);
     if (code == kExitSuccess && !options.gradescope.empty())
         code = write_output(options.gradescope, gradescope_results(marking, language), code);
     if (code == kExitSuccess && !options.filled.empty()) code = write_gradebook(options.filled, marking, language);
     if (code != kExitSuccess) return code;
-    return write_output(
-        options.out,
-        options.json ? marks_json(marking) : marks_csv(marking, language.catalog, options.has_decimal_comma), code);
+    const std::string table =
+        options.json ? marks_json(marking) : marks_csv(marking, language.catalog, options.has_decimal_comma);
+    return write_output(options.out, table, kExitSuccess);
 }
 
 int mark(const HomeworkOptions& options, const practice::Assignment& assignment, const Language& language) {
-    if (options.gradebook.empty() && !(options.filled + options.column).empty()) {
+    const bool needs_gradebook = !options.filled.empty() || !options.column.empty();
+    if (needs_gradebook && options.gradebook.empty()) {
         throw OptionError{options.filled.empty() ? "--column" : "--filled",
                           "is given alone, expected it with --gradebook"};
     }
@@ -170,20 +179,16 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
         show_reading(path);
     }
     if (const int code = check_outputs(options); code != kExitSuccess) return code;
-    if (!options.feedback.empty() && !peek({&options.feedback, 1}).rows.empty()) {
-        return report_bad_input(options.feedback, "writing",
-                                "holds a student's answers, expected a folder or zip file of its own");
-    }
 
     Marking marking;
     // The outputs of an earlier call may be in the same folder.
     const std::vector own_files{options.assignment, options.gradebook,  options.out,
                                 options.filled,     options.gradescope, options.feedback};
     marking.add(DownloadReader(options.files, own_files));
-    finish_marking(marking);
-    if (const int code = options.gradebook.empty() ? kExitSuccess : add_gradebook(options, marking);
-        code != kExitSuccess)
-        return code;
+    finish_marking(marking); // without an assignment, this only reads the files
+    if (!options.gradebook.empty()) {
+        if (const int code = add_gradebook(options, marking); code != kExitSuccess) return code;
+    }
     marking.set_assignment(assignment);
     finish_marking(marking);
     if (!options.gradescope.empty() && !is_one_submission(marking))
@@ -198,10 +203,11 @@ int print_worksheets(const HomeworkOptions& options, const practice::Assignment&
     }
     if (!options.key.empty() && os::same_file(options.out, options.key))
         throw OptionError{"--key", "is the same as --out, expected another file"};
-    const int code =
-        write_output(options.out, worksheets_html(assignment, options.variants, false, language), kExitSuccess);
+    const std::string sheets = worksheets_html(assignment, options.variants, /*is_answer_key=*/false, language);
+    const int code = write_output(options.out, sheets, kExitSuccess);
     if (code != kExitSuccess || options.key.empty()) return code;
-    return write_output(options.key, worksheets_html(assignment, options.variants, true, language), kExitSuccess);
+    const std::string answers = worksheets_html(assignment, options.variants, /*is_answer_key=*/true, language);
+    return write_output(options.key, answers, kExitSuccess);
 }
 
 HomeworkOptions& add_homework_options(Subcommand& command, HomeworkHandler handler) {

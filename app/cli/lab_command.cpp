@@ -1,6 +1,5 @@
 // `raftarium lab`: plays the trials of an experiment on all cores, and writes statistics, plots, CSV or a single run.
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <atomic>
 #include <future>
@@ -16,6 +15,7 @@
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
 #include "app/system/os/atomic_file.h"
+#include "raft/core/join.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/numbers.h"
 #include "raft/file/text/text_encoding.h"
@@ -33,7 +33,7 @@ struct LabOptions {
     lab::TrialNumber first_trial = 1;
     std::optional<lab::TrialNumber> trial;
     unsigned threads = std::max(1U, std::thread::hardware_concurrency());
-    std::vector<std::string> parts;
+    std::vector<std::string> parts; // the CSV files of --from
     bool json = false;
     bool prints_file = false;
     std::string out;
@@ -47,6 +47,33 @@ std::string option_of(lab::Setting setting) {
 
 // --- Choosing the settings ---
 
+// Returns each of the samples with each of the values, without equivalent duplicates.
+std::vector<lab::Sample> combine_samples(const std::vector<lab::Sample>& samples, lab::Setting setting,
+                                         const std::vector<lab::Value>& values) {
+    std::vector<lab::Sample> combined;
+    for (const lab::Sample& sample : samples) {
+        for (const lab::Value value : values) {
+            const lab::Settings added = sample.settings.with(setting, value);
+            const auto is_same = [&](const lab::Sample& other) { return other.settings.is_equivalent(added); };
+            if (std::ranges::none_of(combined, is_same)) combined.push_back({added});
+        }
+    }
+    return combined;
+}
+
+// Removes the samples whose settings the experiment refuses, and returns the first refusal.
+std::optional<lab::Refusal> remove_refused_samples(const lab::Experiment& experiment,
+                                                   std::vector<lab::Sample>& samples) {
+    std::optional<lab::Refusal> first_refusal;
+    std::erase_if(samples, [&](const lab::Sample& sample) {
+        const auto plan = lab::make_plan(experiment, sample.settings);
+        const auto* refusal = std::get_if<lab::Refusal>(&plan);
+        if (refusal != nullptr && !first_refusal) first_refusal = *refusal;
+        return refusal != nullptr;
+    });
+    return first_refusal;
+}
+
 // Returns every combination of the given values.
 std::vector<lab::Sample> requested_samples(const LabOptions& options, const lab::Experiment& experiment) {
     std::vector<lab::Sample> samples{{experiment.settings}};
@@ -59,37 +86,26 @@ std::vector<lab::Sample> requested_samples(const LabOptions& options, const lab:
                 option_of(setting),
                 fmt::format("gives too many combinations of settings, expected at most {}", lab::kMaxSamples)};
         }
-        for (const lab::Sample& sample : std::exchange(samples, {})) {
-            for (const lab::Value value : values) {
-                const lab::Settings added = sample.settings.with(setting, value);
-                const auto is_same = [&](const lab::Sample& other) { return other.settings.is_equivalent(added); };
-                if (std::ranges::none_of(samples, is_same)) samples.push_back({added});
-            }
-        }
+        samples = combine_samples(samples, setting, values);
     }
-    std::optional<lab::Refusal> refusal;
-    std::erase_if(samples, [&](const lab::Sample& sample) {
-        const auto plan = lab::make_plan(experiment, sample.settings);
-        const auto* found = std::get_if<lab::Refusal>(&plan);
-        if (found != nullptr && !refusal) refusal = *found;
-        return found != nullptr;
-    });
+    const std::optional<lab::Refusal> refusal = remove_refused_samples(experiment, samples);
     if (!refusal) return samples;
-    const std::string place = (refusal->conflict ? "--" : options.experiment + ": ") + refusal->location;
-    // The user has not chosen the values of such a sweep, so some of them may not fit.
+    const std::string location = (refusal->conflict ? "--" : options.experiment + ": ") + refusal->location;
+    // The user has not chosen the values of a default sweep, so it is no error if some of them are refused.
     const bool has_default_sweep = options.sweep && options.values[static_cast<std::size_t>(*options.sweep)].empty();
-    if (samples.empty() || !has_default_sweep) throw OptionError{place, refusal->message};
-    report_notes("--sweep", std::array{"left out the values for which " + place + ' ' + refusal->message});
+    if (samples.empty() || !has_default_sweep) throw OptionError{location, refusal->message};
+    report_notes("--sweep", std::array{"left out the values for which " + location + ' ' + refusal->message});
     return samples;
 }
 
-// A question with yes or no has no distribution to draw, so its plot is always a sweep.
+// Returns the setting on the plot's x axis, or nullopt for a plot of distributions. A question with yes or no has no
+// distribution to draw, so its plot is always a sweep. Throws if the samples cannot be plotted.
 std::optional<lab::Setting> plotted_sweep(const LabOptions& options, const lab::Experiment& experiment,
                                           std::span<const lab::Sample> samples) {
     std::optional<lab::Setting> sweep = options.sweep;
     if (!sweep && experiment.unit == lab::Unit::YesOrNo) {
         const std::vector<lab::Setting> varied = lab::differences(samples.front().settings, samples.back().settings);
-        sweep = (varied.empty() ? experiment.sliders : varied).front();
+        sweep = varied.empty() ? experiment.sliders.front() : varied.front();
     }
     std::vector<lab::Settings> curves;
     for (const lab::Sample& sample : samples) {
@@ -133,9 +149,21 @@ void play_samples(const LabOptions& options, const lab::Experiment& experiment, 
     std::vector<std::future<void>> workers;
     while (workers.size() + 1 < std::min<std::size_t>(options.threads, total))
         workers.push_back(std::async(std::launch::async | std::launch::deferred, play_next_trials, false));
-    play_next_trials(true);
+    play_next_trials(/*shows_progress=*/true);
     for (std::future<void>& worker : workers)
         worker.get();
+}
+
+// Writes a note about the first gap in the numbers of the trials, if there is one.
+void note_missing_trials(const std::vector<lab::Sample>& samples) {
+    const auto are_apart = [](const lab::Outcome& a, const lab::Outcome& b) { return a.trial + 1 != b.trial; };
+    for (const lab::Sample& sample : samples) {
+        const auto gap = std::ranges::adjacent_find(sample.outcomes, are_apart);
+        if (gap == sample.outcomes.end()) continue;
+        const std::string note = fmt::format("trials {} to {} are missing", gap->trial + 1, std::next(gap)->trial - 1);
+        report_notes("--from", std::array{note});
+        return;
+    }
 }
 
 int read_parts(const LabOptions& options, const lab::Experiment& experiment, std::vector<lab::Sample>& samples) {
@@ -150,21 +178,22 @@ int read_parts(const LabOptions& options, const lab::Experiment& experiment, std
         if (const auto problem = lab::read_csv(std::get<std::string>(text), experiment, samples))
             return report_bad_input(path, *problem);
     }
-    for (const lab::Sample& sample : samples) {
-        const auto gap = std::ranges::adjacent_find(
-            sample.outcomes, [](const auto& a, const auto& b) { return a.trial + 1 != b.trial; });
-        if (gap == sample.outcomes.end()) continue;
-        report_notes("--from",
-                     std::array{fmt::format("trials {} to {} are missing", gap->trial + 1, std::next(gap)->trial - 1)});
-        break;
-    }
+    note_missing_trials(samples);
     return kExitSuccess;
 }
 
 // --- Output ---
 
+// Returns two lines: the id and the title, and below the title the default of each slider.
+std::string experiment_listing(const std::string& id, std::string_view title, const lab::Experiment& experiment) {
+    std::string text = fmt::format("{:14}{}\n{:13}", id, title, "");
+    for (const lab::Setting setting : experiment.sliders)
+        text += ' ' + option_of(setting) + ' ' + lab::write_value(setting, experiment.settings.get(setting));
+    return text + '\n';
+}
+
 int list_experiments(const std::filesystem::path& assets, bool as_json, const Language& language) {
-    std::string text;
+    std::vector<std::string> items;
     for (const std::string& id : experiment_ids(assets)) {
         const std::string path = experiment_path(assets, id).string();
         const auto loaded = load_experiment(path);
@@ -172,16 +201,14 @@ int list_experiments(const std::filesystem::path& assets, bool as_json, const La
         const auto& experiment = std::get<lab::Experiment>(loaded);
         const std::string_view title = experiment.title.in(language.code);
         if (as_json) {
-            text += fmt::format("{}\n  {{ \"id\": {}, \"title\": {} }}", text.empty() ? "" : ",", file::in_quotes(id),
-                                file::in_quotes(title));
-            continue;
+            items.push_back(
+                fmt::format("\n  {{ \"id\": {}, \"title\": {} }}", file::in_quotes(id), file::in_quotes(title)));
+        } else {
+            items.push_back(experiment_listing(id, title, experiment));
         }
-        text += fmt::format("{:14}{}\n{:13}", id, title, "");
-        for (const lab::Setting setting : experiment.sliders)
-            text += ' ' + option_of(setting) + ' ' + lab::write_value(setting, experiment.settings.get(setting));
-        text += '\n';
     }
-    return print(as_json ? '[' + text + "\n]\n" : text, kExitSuccess);
+    if (as_json) return print('[' + raft::join(items, ",") + "\n]\n", kExitSuccess);
+    return print(raft::join(items, ""), kExitSuccess);
 }
 
 int write_trial(const LabOptions& options, const lab::Experiment& experiment, const Language& language) {
@@ -221,17 +248,21 @@ int write_results(const LabOptions& options, const lab::Experiment& experiment, 
     std::vector<lab::Sample> samples;
     if (options.parts.empty()) samples = requested_samples(options, experiment);
     if (const int code = read_parts(options, experiment, samples); code != kExitSuccess) return code;
-    PlotRequest request{.sweep = options.out.empty() ? std::nullopt : plotted_sweep(options, experiment, samples)};
+    // The plot is checked first, so that no trials are played for a plot that is then refused.
+    PlotRequest request{};
+    if (!options.out.empty()) request.sweep = plotted_sweep(options, experiment, samples);
     if (options.parts.empty()) play_samples(options, experiment, samples);
 
     // If one output fails, the others still keep the work.
-    int code = options.csv.empty() ? kExitSuccess
-                                   : write_output(options.csv, lab::write_csv(experiment, samples), kExitSuccess);
+    int code = kExitSuccess;
+    if (!options.csv.empty()) code = write_output(options.csv, lab::write_csv(experiment, samples), kExitSuccess);
     const std::vector<lab::Setting> settings = lab::reported_settings(experiment, samples);
     std::vector<LabResult> results;
     results.reserve(samples.size());
     for (lab::Sample& sample : samples)
-        request.results.push_back(&results.emplace_back(std::move(sample), experiment.unit));
+        results.emplace_back(std::move(sample), experiment.unit);
+    for (const LabResult& result : results)
+        request.results.push_back(&result);
     if (!options.out.empty()) code = std::max(code, write_plot(options, experiment, request, language, paint_png));
     if (options.out == "-" || options.csv == "-") return code;
     return print(options.json ? lab_json_report(experiment, results, settings)
@@ -241,10 +272,11 @@ int write_results(const LabOptions& options, const lab::Experiment& experiment, 
 
 // Finds out before the work begins whether its results can be written.
 int check_lab_outputs(const LabOptions& options, const std::string& experiment_file) {
-    if (!options.out.empty() && !options.trial) as_picture_name({"--out", options.out});
+    if (!options.out.empty() && !options.trial) as_picture_name({"--out", options.out}); // throws for any other name
     if (options.trial && (has_extension(options.out, ".svg") || has_extension(options.out, ".png")))
         Argument{"--out", options.out}.reject("the name of a scenario, such as run.json, with --trial");
-    if (std::ranges::count(std::array{options.out == "-", options.csv == "-", options.json}, true) > 1) {
+    const std::array uses_standard_output{options.out == "-", options.csv == "-", options.json};
+    if (std::ranges::count(uses_standard_output, true) > 1) {
         throw OptionError{"command line",
                           "has two results for standard output, expected only one of --json, --out - and --csv -"};
     }
@@ -252,8 +284,8 @@ int check_lab_outputs(const LabOptions& options, const std::string& experiment_f
     used.push_back(experiment_file);
     for (const std::string& path : {options.out, options.csv}) {
         if (path.empty() || path == "-") continue;
-        if (std::ranges::any_of(used,
-                                [&](const std::string& other) { return other == path || os::same_file(other, path); }))
+        const auto is_same = [&](const std::string& other) { return other == path || os::same_file(other, path); };
+        if (std::ranges::any_of(used, is_same))
             return report_bad_input(path, "writing", "is also an input or the other output, expected another file");
         used.push_back(path);
         std::error_code ignored;
@@ -275,7 +307,7 @@ int run_lab(const LabOptions& options, const PngPainter& paint_png) {
     const auto id = file::find_name(ids, options.experiment);
     const std::string path = id == ids.end() ? options.experiment : experiment_path(assets, *id).string();
     if (std::error_code error; path != "-" && !std::filesystem::exists(path, error))
-        Argument{"lab", path}.reject(fmt::format("a file, or one of {}", fmt::join(ids, ", ")));
+        Argument{"lab", path}.reject("a file, or one of " + raft::join(ids, ", "));
     const auto loaded = load_experiment(path);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
     const auto& experiment = std::get<lab::Experiment>(loaded);
@@ -305,9 +337,8 @@ void add_setting_option(Subcommand& command, lab::Setting setting, std::vector<l
     };
     const std::map<lab::SettingInfo::Kind, std::string> value_names{
         {Count, "N"}, {Percent, "PERCENT"}, {Time, "MS"}, {Range, "MIN-MAX"}, {Switch, "[on|off]"}, {Choice, "NAME"}};
-    const std::string help = info.kind == Choice
-                                 ? fmt::format("{}: {}", info.help, fmt::join(file::split_at(info.values, ','), ", "))
-                                 : std::string(info.help);
+    std::string help(info.help);
+    if (info.kind == Choice) help += ": " + raft::join(file::split_at(info.values, ','), ", ");
     CLI::Option* option = command.option(option_of(setting), value_names.at(info.kind), help, values, parse);
     option->expected(is_switch ? 0 : 1, 1)->group("Settings; each takes a list, such as 3,5,7");
 }

@@ -5,13 +5,14 @@
 #include <nlohmann/json.hpp>
 
 #include "app/lab/lab_text.h"
+#include "raft/core/join.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/lab/trials_csv.h"
 
 namespace app {
 namespace {
 
-// Like a time, an amount counts thousandths, and is null at its maximum.
+// An amount is written like a time: both count thousandths, and their maximum becomes null.
 file::Json amount_json(lab::Amount amount) {
     static_assert(lab::kUnfinished == sim::kNever && lab::kOne == sim::kMillisecond);
     return file::time_json(amount);
@@ -21,9 +22,10 @@ file::Json setting_json(const lab::Settings& settings, lab::Setting setting) {
     using enum lab::SettingInfo::Kind;
     switch (lab::info(setting).kind) {
         case Range: return file::range_json(settings.get(setting));
-        case Time:
-            return file::time_json(setting == lab::Setting::Uptime && settings[setting] == 0 ? sim::kNever
-                                                                                             : settings[setting]);
+        case Time: {
+            const bool never_crashes = setting == lab::Setting::Uptime && settings[setting] == 0;
+            return file::time_json(never_crashes ? sim::kNever : settings[setting]);
+        }
         case Switch: return settings[setting] != 0;
         case Choice: return lab::write_value(setting, settings.get(setting));
         case Count:
@@ -55,21 +57,22 @@ file::Json result_json(const lab::Experiment& experiment, const LabResult& resul
     return json;
 }
 
-// A line for each source, and one for the formula.
+// Returns the values to compare with: a line for each publication, and one for the formula.
 std::string reference_lines(const lab::Experiment& experiment, const lab::Settings& settings,
                             const Language& language) {
-    std::map<std::string, std::string> by_source;
+    std::map<std::string, std::vector<std::string>> by_source;
     for (const lab::PublishedValue* published : lab::published_for(experiment, settings)) {
-        std::string& values = by_source[std::string(published->source.in(language.code))];
-        values +=
-            fmt::format("{}{} {}", values.empty() ? "" : " · ", statistic_name(published->statistic, language.catalog),
-                        amount_text(published->value, experiment.unit));
+        const std::string source(published->source.in(language.code));
+        by_source[source].push_back(fmt::format("{} {}", statistic_name(published->statistic, language.catalog),
+                                                amount_text(published->value, experiment.unit)));
     }
     if (const auto theory = lab::theory_for(experiment, settings))
-        by_source[formula_name(*experiment.formula, language.catalog)] = amount_text(*theory, experiment.unit);
+        by_source[formula_name(*experiment.formula, language.catalog)] = {amount_text(*theory, experiment.unit)};
     std::string lines;
-    for (const auto& [source, values] : by_source)
-        lines += "  " + language.catalog.fill("lab.pair", {{"name", source}, {"value", values}}) + '\n';
+    for (const auto& [source, values] : by_source) {
+        lines +=
+            "  " + language.catalog.fill("lab.pair", {{"name", source}, {"value", raft::join(values, " · ")}}) + '\n';
+    }
     return lines;
 }
 
@@ -79,8 +82,10 @@ std::string extreme_trial_line(const lab::Experiment& experiment, const lab::Set
     const lab::Recording recording =
         lab::record_trial(std::get<lab::Plan>(lab::make_plan(experiment, settings)), outcome.trial);
     const std::string story = recording.outcome == outcome ? trial_story(recording, language.catalog) : "";
-    return fmt::format("{} · {}{}{}", language.catalog.get("lab.extreme"), trial_title(experiment, outcome, language),
-                       story.empty() ? "" : " · ", story);
+    std::string line =
+        fmt::format("{} · {}", language.catalog.get("lab.extreme"), trial_title(experiment, outcome, language));
+    if (!story.empty()) line += " · " + story;
+    return line;
 }
 
 } // namespace
@@ -104,10 +109,10 @@ std::string lab_text_report(const lab::Experiment& experiment, std::span<const L
 
 std::string lab_json_report(const lab::Experiment& experiment, std::span<const LabResult> results,
                             std::span<const lab::Setting> settings) {
-    std::string text;
-    for (const LabResult& result : results)
-        text += (text.empty() ? "[\n  " : ",\n  ") + file::one_line(result_json(experiment, result, settings));
-    return text + "\n]\n";
+    const auto line_of = [&](const LabResult& result) {
+        return file::one_line(result_json(experiment, result, settings));
+    };
+    return "[\n  " + raft::join(results, ",\n  ", line_of) + "\n]\n";
 }
 
 } // namespace app

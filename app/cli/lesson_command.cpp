@@ -1,6 +1,7 @@
 // `raftarium lesson`: checks, creates and prints lessons.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 
 #include "app/cli/progress_line.h"
@@ -13,6 +14,7 @@
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
 #include "app/system/os/atomic_file.h"
+#include "raft/core/join.h"
 #include "raft/lesson/compile.h"
 #include "raft/lesson/print.h"
 
@@ -27,11 +29,8 @@ struct LessonPrintOptions {
 };
 
 std::string verdict_line(const std::string& name, const lesson::CompiledLesson& compiled) {
-    std::string languages;
-    for (const std::string& language : compiled.lesson.languages)
-        languages += (languages.empty() ? "" : ", ") + language;
     return fmt::format("{}: valid, chapters: {}, steps: {}, languages: {}\n", name, compiled.lesson.chapters.size(),
-                       compiled.steps.size(), languages);
+                       compiled.steps.size(), raft::join(compiled.lesson.languages, ", "));
 }
 
 // The program's texts in this language, or in English if there is no translation.
@@ -56,8 +55,10 @@ void check_tasks(lesson::CompiledLesson& checked) {
     if (!practice::has_tasks(checked.lesson)) return;
     const auto assets = find_assets();
     const LoadedAssignment assignment = assignment_of(checked.lesson, assets.value_or(""));
-    if (const auto* problem = std::get_if<file::Problem>(&assignment))
-        return checked.defects.push_back({0, problem->location, problem->message});
+    if (const auto* problem = std::get_if<file::Problem>(&assignment)) {
+        checked.defects.push_back({0, problem->location, problem->message});
+        return;
+    }
     std::ranges::move(practice::defects_of(std::get<practice::Assignment>(assignment)),
                       std::back_inserter(checked.defects));
 }
@@ -115,16 +116,14 @@ int print_lesson(const LessonPrintOptions& options) {
     const int code = report_lesson_errors(options.lesson, compiled);
     const std::vector<std::string>& languages = compiled.lesson.languages;
     const std::string language = options.language.value_or(languages.front());
-    for (const std::string& available : languages) {
-        if (available != language) continue;
-        const std::optional<Language> ui_language = load_ui_language(language);
-        if (options.html && ui_language) return write_output(options.out, lesson_page(compiled, *ui_language), code);
-        return write_output(
-            options.out,
-            lesson::print(compiled, language, ui_language ? print_labels(*ui_language) : lesson::PrintLabels()), code);
+    if (std::ranges::find(languages, language) == languages.end()) {
+        return report_bad_usage("--lang",
+                                "\"" + language + "\" is not a language of this lesson, expected one of its languages");
     }
-    return report_bad_usage("--lang",
-                            "\"" + language + "\" is not a language of this lesson, expected one of its languages");
+    const std::optional<Language> ui_language = load_ui_language(language);
+    if (options.html && ui_language) return write_output(options.out, lesson_page(compiled, *ui_language), code);
+    const lesson::PrintLabels labels = ui_language ? print_labels(*ui_language) : lesson::PrintLabels();
+    return write_output(options.out, lesson::print(compiled, language, labels), code);
 }
 
 } // namespace

@@ -25,24 +25,32 @@ struct LogsOptions {
     std::string language = "en";
 };
 
-// Each argument is a log, unless the shell has split a text without quotes, such as 1 1 2 / 1 1 3, into its words.
-std::string typed_text(const std::vector<std::string>& arguments) {
-    const auto any_has = [&](const auto& matches) {
-        return std::ranges::any_of(arguments, matches, file::normalize_text);
+// Returns whether the shell has split a text without quotes, such as 1 1 2 / 1 1 3, into its words.
+bool was_split_by_shell(const std::vector<std::string>& arguments) {
+    const auto has_space = [](const std::string& argument) {
+        return argument.find_first_of(" \t\n") != std::string::npos;
     };
-    const bool was_quoted =
-        any_has([](const std::string& argument) { return argument.find_first_of(" \t\n") != std::string::npos; });
-    const bool was_split = !was_quoted && any_has([](const std::string& argument) {
+    const auto is_fragment_of_log = [](const std::string& argument) {
         return argument == "/" || argument.starts_with('@') || argument.ends_with(':') ||
                (argument.starts_with('[') && argument.ends_with(','));
-    });
+    };
+    return std::ranges::none_of(arguments, has_space, file::normalize_text) &&
+           std::ranges::any_of(arguments, is_fragment_of_log, file::normalize_text);
+}
+
+// Returns the arguments as one text. Normally each argument is a log, and becomes a line.
+std::string typed_text(const std::vector<std::string>& arguments) {
+    const char separator = was_split_by_shell(arguments) ? ' ' : '\n';
     std::string text;
-    for (const std::string& argument : arguments)
-        text += (file::normalize_text(argument).empty() ? "-" : argument) + (was_split ? ' ' : '\n');
+    for (const std::string& argument : arguments) {
+        const bool is_empty_log = file::normalize_text(argument).empty();
+        text += is_empty_log ? "-" : argument;
+        text += separator;
+    }
     return text;
 }
 
-// What was read, with a column for each index.
+// Returns the logs as they were understood, with a column for each index.
 std::string table_text(const practice::TypedLogs& typed, const render::Catalog& catalog) {
     const std::string_view heading = catalog.get("logs.index");
     std::size_t width = heading.size();
@@ -54,13 +62,14 @@ std::string table_text(const practice::TypedLogs& typed, const render::Catalog& 
         const practice::LogRow& row = typed.logs[node];
         while (indexes.size() < row.terms.size())
             indexes.push_back(indexes.size() + 1);
-        rows += fmt::format("{:{}}{:3}{}{}\n", practice::label_of(node, typed.labels), width, fmt::join(row.terms, ""),
-                            row.terms.empty() ? "  -" : "",
-                            row.current_term ? fmt::format("  @{}", *row.current_term) : "");
+        rows += fmt::format("{:{}}{:3}", practice::label_of(node, typed.labels), width, fmt::join(row.terms, ""));
+        if (row.terms.empty()) rows += "  -";
+        if (row.current_term) rows += fmt::format("  @{}", *row.current_term);
+        rows += '\n';
     }
-    const std::string ignored = ignored_text(typed, catalog);
-    return fmt::format("{:{}}{:3}\n{}{}{}", heading, width, fmt::join(indexes, ""), rows, ignored,
-                       ignored.empty() ? "" : "\n");
+    std::string text = fmt::format("{:{}}{:3}\n", heading, width, fmt::join(indexes, "")) + rows;
+    if (const std::string ignored = ignored_text(typed, catalog); !ignored.empty()) text += ignored + '\n';
+    return text;
 }
 
 std::string json_of(const practice::TypedLogs& typed, const practice::Possibility& possibility) {
@@ -93,11 +102,12 @@ std::string report_of(const practice::TypedLogs& typed, const practice::Possibil
     const auto add = [&](std::string_view question_key, const std::string& answer) {
         report += '\n' + std::string(catalog.get(question_key)) + '\n' + answer + '\n';
     };
-    add("quiz.kind_possible", catalog.fill("story.sentence", {{"what", possibility_verdict(possibility, catalog)}}) +
-                                  std::string(catalog.get("safety.then")) +
-                                  possibility_reason(possibility, caveats, logs, catalog, typed.labels));
+    const std::string verdict = catalog.fill("story.sentence", {{"what", possibility_verdict(possibility, catalog)}});
+    const std::string reason = possibility_reason(possibility, caveats, logs, catalog, typed.labels);
+    add("quiz.kind_possible", verdict + std::string(catalog.get("safety.then")) + reason);
     add("quiz.kind_electable", electable_text(logs, catalog, typed.labels));
-    // A loss continues the run above, whose terms may be higher than those in the logs.
+    // The explanation of how an entry can be lost continues the run that produces the logs. That run may end in higher
+    // terms than the typed ones.
     if (!possibility.obstacle) {
         add("quiz.kind_safe",
             safe_text(possibility.run ? possibility.run->logs : logs, caveats, catalog, typed.labels));

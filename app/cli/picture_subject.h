@@ -1,4 +1,4 @@
-// The style and the content of a picture, shared by `shot`, `film` and `lab`.
+// The style and the content of a picture, shared by the subcommands that write pictures and films.
 #pragma once
 
 #include <cstdint>

@@ -11,6 +11,7 @@
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
 #include "app/system/os/system.h"
+#include "raft/core/join.h"
 #include "raft/sim/capabilities.h"
 #include "render/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
@@ -46,16 +47,17 @@ bool is_emoji(char32_t code) {
 
 // Example: "holds ก (U+0E01), ข (U+0E02), which no font here has, …".
 std::string missing_glyphs_text(std::string_view text, const std::u32string& missing) {
-    std::string names;
+    std::vector<std::string> characters;
     while (!text.empty()) {
         const render::Character next = render::first_character(text);
         if (missing.find(next.code) != std::u32string::npos) {
             const std::string name =
                 fmt::format("{} (U+{:04X})", text.substr(0, next.bytes), static_cast<std::uint32_t>(next.code));
-            if (names.find(name) == std::string::npos) names += (names.empty() ? "" : ", ") + name;
+            if (std::ranges::find(characters, name) == characters.end()) characters.push_back(name);
         }
         text.remove_prefix(next.bytes);
     }
+    const std::string names = raft::join(characters, ", ");
     if (std::ranges::all_of(missing, is_emoji)) {
         return fmt::format("note: no available font has {}, so the window, PNG files and films show a placeholder",
                            names);

@@ -93,27 +93,31 @@ std::string state_json_of(const CheckedRun& checked_run) {
 std::string state_text(const sim::Server& server, const sim::World& world) {
     const sim::Capabilities known(world);
     const raft::Node& node = server.node;
-    const std::string term =
-        known.knows_term(node.id) ? std::to_string(server.up ? node.current_term : server.disk.current_term) : "?";
+    const raft::Term current_term = server.up ? node.current_term : server.disk.current_term;
+    const std::string term = known.knows_term(node.id) ? std::to_string(current_term) : "?";
     if (!server.up) return fmt::format("{:<9}  term {}", server.silent ? "silent" : "stopped", term);
     const bool is_learner = !known.can_simulate() && sim::membership_of(world, node.id) == sim::Membership::Learner;
     if (!known.knows_state(node.id)) return is_learner ? "no data  learner" : "no data";
-    return fmt::format("{:<9}  term {}{}{}{}{}", file::name_of(node.role), term,
-                       known.knows(sim::Detail::Commit, node.id) ? fmt::format("  commit {}", node.commit_index) : "",
-                       known.knows(sim::Detail::Value, node.id) ? fmt::format("  value {}", node.machine.value) : "",
-                       server.paused ? "  paused" : "", is_learner ? "  learner" : "");
+    std::string text = fmt::format("{:<9}  term {}", file::name_of(node.role), term);
+    if (known.knows(sim::Detail::Commit, node.id)) text += fmt::format("  commit {}", node.commit_index);
+    if (known.knows(sim::Detail::Value, node.id)) text += fmt::format("  value {}", node.machine.value);
+    if (server.paused) text += "  paused";
+    if (is_learner) text += "  learner";
+    return text;
 }
 
 std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scenario) {
-    const std::string name = file::printable(scenario.name, 200);
-    const sim::Capabilities capabilities(checked_run.world);
-    const std::string seed = capabilities.knows_timing() ? fmt::format(", seed {}", scenario.config.seed) : "";
-    std::string text = fmt::format("{}{}{} ms{}, {} events\n", name, name.empty() ? "" : ": ",
-                                   file::write_milliseconds(checked_run.world.now), seed, checked_run.world.events);
-    for (const sim::Server& server : checked_run.world.servers) {
-        const std::string original = name_in_trace(checked_run.world, server.node.id);
-        text += fmt::format("{}  {}{}{}\n", raft::name_of(server.node.id), state_text(server, checked_run.world),
-                            original.empty() ? "" : "  = ", original);
+    const sim::World& world = checked_run.world;
+    std::string text = file::printable(scenario.name, 200);
+    if (!text.empty()) text += ": ";
+    text += file::write_milliseconds(world.now) + " ms";
+    if (sim::Capabilities(world).knows_timing()) text += fmt::format(", seed {}", scenario.config.seed);
+    text += fmt::format(", {} events\n", world.events);
+    for (const sim::Server& server : world.servers) {
+        text += fmt::format("{}  {}", raft::name_of(server.node.id), state_text(server, world));
+        if (const std::string original = name_in_trace(world, server.node.id); !original.empty())
+            text += "  = " + original;
+        text += '\n';
     }
     if (checked_run.differs_at) text += raftarium::describe_difference(*checked_run.differs_at) + '\n';
     return text + raftarium::describe(checked_run.verdict) + '\n';

@@ -120,7 +120,7 @@ class Subcommand {
     std::list<Subcommand> subcommands_;
 };
 
-// Each of these is defined in its subcommand's source file, such as run.cpp.
+// Each of these is defined in its subcommand's source file, such as run_command.cpp.
 void add_run(Subcommand& program);
 void add_shot(Subcommand& program);
 void add_film(Subcommand& program);

@@ -53,6 +53,31 @@ void add_text(std::string& text, const AnswerText& answer) {
     add_lines(text, answer.outcome);
 }
 
+// Returns the violations and the wrong answer that have occurred by the session's current time.
+std::vector<WhyReport::ViolationText> violations_so_far(const Session& session, const Catalog& catalog) {
+    std::vector<WhyReport::ViolationText> texts;
+    for (const check::Violation* violation : session.history().first_violations()) {
+        if (violation->at > session.now()) continue;
+        std::string description;
+        if (check::is_in_figure_3(violation->property)) {
+            const ContradictionText facts = text_of(*violation, catalog);
+            description = facts.first + " · " + facts.second;
+        } else {
+            description = imported_violation_text(*violation, catalog);
+        }
+        texts.push_back({.at = violation->at,
+                         .name = std::string(catalog.get("safety." + std::string(check::id_of(*violation)))),
+                         .description = std::move(description)});
+    }
+    if (const why::WrongAnswer* wrong = session.wrong_answer(); wrong != nullptr && wrong->answer.at <= session.now()) {
+        const ContradictionText facts = text_of(*wrong, catalog);
+        texts.push_back({.at = wrong->answer.at,
+                         .name = name_of(*wrong, catalog),
+                         .description = facts.first.empty() ? facts.second : facts.first + " · " + facts.second});
+    }
+    return texts;
+}
+
 } // namespace
 
 WhyReport why_report(const Session& session, const std::optional<why::Claim>& claim,
@@ -73,25 +98,7 @@ WhyReport why_report(const Session& session, const std::optional<why::Claim>& cl
     report.clock = LogClock(session.world());
     report.names = trace_names_text(session.world(), language.catalog);
     report.trials = cache.trials.results();
-    for (const check::Violation* violation : session.history().first_violations()) {
-        if (violation->at > session.now()) continue;
-        const bool in_figure3 = check::is_in_figure_3(violation->property);
-        std::string description = in_figure3 ? std::string() : imported_violation_text(*violation, language.catalog);
-        if (in_figure3) {
-            const ContradictionText contradiction = text_of(*violation, language.catalog);
-            description = contradiction.first + " · " + contradiction.second;
-        }
-        report.violations.push_back(
-            {.at = violation->at,
-             .name = std::string(language.catalog.get("safety." + std::string(check::id_of(*violation)))),
-             .description = std::move(description)});
-    }
-    if (const why::WrongAnswer* wrong = session.wrong_answer(); wrong != nullptr && wrong->answer.at <= session.now()) {
-        const ContradictionText facts = text_of(*wrong, language.catalog);
-        report.violations.push_back({.at = wrong->answer.at,
-                                     .name = name_of(*wrong, language.catalog),
-                                     .description = (facts.first.empty() ? "" : facts.first + " · ") + facts.second});
-    }
+    report.violations = violations_so_far(session, language.catalog);
     return report;
 }
 
