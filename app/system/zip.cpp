@@ -40,19 +40,20 @@ long seek_stream(void* /*opaque*/, void* pointer, ZPOS64_T offset, int origin) {
     if (origin == ZLIB_FILEFUNC_SEEK_END)
         position = file.is_open() ? file.status().value_or(os::FileStatus{}).size : bytes.size();
     position += offset;
-    return !file.is_open() || file.seek(position) ? 0 : -1;
+    if (file.is_open() && !file.seek(position)) return -1;
+    return 0;
 }
 
 zlib_filefunc64_def callbacks_for(ZipStream& stream) {
     const auto succeed = [](void*, void*) { return 0; };
-    return {[](void* opaque, const void*, int) { return opaque; },
-            read_stream,
-            write_stream,
-            [](void*, void* pointer) -> ZPOS64_T { return stream_at(pointer).position; },
-            seek_stream,
-            succeed,
-            succeed,
-            &stream};
+    return {.zopen64_file = [](void* opaque, const void*, int) { return opaque; },
+            .zread_file = read_stream,
+            .zwrite_file = write_stream,
+            .ztell64_file = [](void*, void* pointer) -> ZPOS64_T { return stream_at(pointer).position; },
+            .zseek64_file = seek_stream,
+            .zclose_file = succeed,
+            .zerror_file = succeed,
+            .opaque = &stream};
 }
 
 // Archives do not name their code page, and not all that use UTF-8 say so. A Chinese character takes two high bytes,
@@ -63,8 +64,8 @@ std::string decoded_name(std::string name) {
     if (std::holds_alternative<file::Problem>(file::decode_text(name))) {
         const auto are_high = [](unsigned char a, unsigned char b) { return a > 0xA0 && b > 0xA0; };
         const bool is_chinese = std::ranges::adjacent_find(name, are_high) != name.end();
-        name =
-            os::from_code_page(name, is_chinese ? kGbk : kWesternDos).value_or(file::printable(name, 3 * name.size()));
+        const std::optional<std::string> converted = os::from_code_page(name, is_chinese ? kGbk : kWesternDos);
+        name = converted.value_or(file::printable(name, 3 * name.size()));
     }
     std::ranges::replace(name, '\\', '/'); // as Windows PowerShell writes them
     return name;
@@ -117,10 +118,11 @@ ZipWriter::ZipWriter() {
 // Writing to memory cannot fail.
 void ZipWriter::add(const std::string& name, std::string_view bytes) {
     constexpr uLong kUtf8Name = 1U << 11U;
-    constexpr uLong kMadeOnUnix = 3U << 8U; // otherwise Info-ZIP converts the name from a DOS code page
+    constexpr uLong kMadeOnUnix = 3U << 8U;             // otherwise Info-ZIP converts the name from a DOS code page
+    constexpr uLong kRegularFileMode = 0100644U << 16U; // rw-r--r--
     zip_fileinfo info{};
-    info.tmz_date.tm_mday = 1;
-    info.external_fa = 0100644U << 16U;
+    info.tmz_date.tm_mday = 1; // the earliest valid date
+    info.external_fa = kRegularFileMode;
     zipOpenNewFileInZip4(archive_, name.c_str(), &info, nullptr, 0, nullptr, 0, nullptr, Z_DEFLATED, Z_BEST_SPEED, 0,
                          -MAX_WBITS, DEF_MEM_LEVEL, Z_DEFAULT_STRATEGY, nullptr, 0, kMadeOnUnix, kUtf8Name);
     zipWriteInFileInZip(archive_, bytes.data(), static_cast<unsigned>(bytes.size()));

@@ -28,13 +28,13 @@ class ZipReader {
         std::uint64_t number = 0;
     };
 
-    // Stops listing after `max_entries` + 1.
+    // Lists at most `max_entries` + 1 entries, so that the caller can see that there are too many.
     ZipReader(ZipStream stream, std::size_t max_entries);
     ZipReader(const ZipReader&) = delete;
     ZipReader& operator=(const ZipReader&) = delete;
     ~ZipReader();
 
-    // If so, entries() has those that could be listed.
+    // If the archive is damaged, entries() has only the entries that could be listed.
     bool is_damaged() const { return is_damaged_; }
     const std::vector<Entry>& entries() const { return entries_; }
     // Returns nullopt if the entry is damaged or encrypted. It allocates the declared size, which the caller must

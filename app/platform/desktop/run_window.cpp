@@ -76,8 +76,10 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
         if (seconds_until_change <= 0 || program.has_pending_input()) frames_left = kFramesToSettle;
         const bool sleeps = frames_left <= 0;
         if (sleeps) {
-            window.wait(std::min({seconds_until_change, typing ? kTextCursorBlink : seconds_until_change,
-                                  file_dialog.waits() ? kDialogPollInterval : seconds_until_change}));
+            double timeout = seconds_until_change;
+            if (typing) timeout = std::min(timeout, kTextCursorBlink);
+            if (file_dialog.waits()) timeout = std::min(timeout, kDialogPollInterval);
+            window.wait(timeout);
             // The run was paused, so this time does not advance it.
             const double now = Window::seconds();
             if (typing) frames_left = 1;
@@ -100,8 +102,10 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
         draw(program, window, now - last_frame_time);
         last_frame_time = now;
         --frames_left;
-        if (std::string new_title = program.window_title(); new_title != title)
-            window.set_title(title = std::move(new_title));
+        if (std::string new_title = program.window_title(); new_title != title) {
+            title = std::move(new_title);
+            window.set_title(title);
+        }
     }
 }
 

@@ -244,8 +244,11 @@ void Window::request_close() {
 }
 
 void Window::wait(double timeout) {
-    if (timeout <= 0) return glfwPollEvents();
-    glfwWaitEventsTimeout(timeout);
+    if (timeout <= 0) {
+        glfwPollEvents();
+    } else {
+        glfwWaitEventsTimeout(timeout);
+    }
 }
 
 void Window::wait_for_next_frame(double last_frame_time) {

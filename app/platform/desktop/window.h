@@ -41,7 +41,7 @@ struct WindowFrame {
     int bottom = 0;
 };
 
-// Moves the window so that it lies on the screen with its frame. One that must shrink for that is also maximised.
+// Moves the window so that it lies on the screen with its frame. If it must shrink for that, it is also maximised.
 WindowGeometry fitted_placement(WindowGeometry window, const WindowFrame& frame, const ScreenArea& screen);
 
 struct WindowOptions {

@@ -27,16 +27,19 @@ File duplicate(int standard_descriptor) {
     return File(::fcntl(standard_descriptor, F_DUPFD_CLOEXEC, STDERR_FILENO + 1));
 }
 
+FileStatus::Kind file_kind_of(mode_t mode) {
+    if (S_ISREG(mode)) return FileStatus::Kind::Regular;
+    if (S_ISDIR(mode)) return FileStatus::Kind::Directory;
+    return FileStatus::Kind::Other;
+}
+
 FileStatus to_file_status(const struct stat& status) {
 #ifdef __APPLE__
     const timespec& modified = status.st_mtimespec;
 #else
     const timespec& modified = status.st_mtim;
 #endif
-    using enum FileStatus::Kind;
-    return {.kind = S_ISREG(status.st_mode)   ? Regular
-                    : S_ISDIR(status.st_mode) ? Directory
-                                              : Other,
+    return {.kind = file_kind_of(status.st_mode),
             .device = static_cast<std::uint64_t>(status.st_dev),
             .inode = status.st_ino,
             .size = static_cast<std::uint64_t>(status.st_size),

@@ -9,7 +9,8 @@ namespace app::os {
 std::optional<std::string> from_code_page(std::string bytes, int code_page) {
     iconv_t converter = iconv_open("UTF-8", ("CP" + std::to_string(code_page)).c_str());
     if (reinterpret_cast<std::intptr_t>(converter) == -1) return std::nullopt;
-    std::string text(3 * bytes.size(), '\0');
+    constexpr std::size_t kMaxUtf8BytesPerByte = 3;
+    std::string text(kMaxUtf8BytesPerByte * bytes.size(), '\0');
     char* in = bytes.data();
     char* out = text.data();
     std::size_t in_left = bytes.size();

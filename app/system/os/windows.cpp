@@ -95,10 +95,11 @@ void append_matches(const std::string& pattern, std::size_t from, std::vector<st
 void append_expanded(const std::string& argument, std::vector<std::string>& arguments) {
     constexpr std::string_view kLongPathPrefix = R"(\\?\)";
     const std::size_t from = argument.starts_with(kLongPathPrefix) ? kLongPathPrefix.size() : 0;
-    const std::size_t before = arguments.size();
-    if (argument.find_first_of("/\\", argument.find_first_of("*?", from)) != std::string::npos)
-        append_matches(argument, from, arguments);
-    if (arguments.size() == before) arguments.push_back(argument);
+    const std::size_t wildcard = argument.find_first_of("*?", from);
+    const bool has_wildcard_in_folder = argument.find_first_of("/\\", wildcard) != std::string::npos;
+    const std::size_t count_before = arguments.size();
+    if (has_wildcard_in_folder) append_matches(argument, from, arguments);
+    if (arguments.size() == count_before) arguments.push_back(argument);
 }
 
 } // namespace
@@ -123,7 +124,9 @@ std::wstring to_wide_path(const std::string& path) {
     std::wstring full(kMaxPathLength, 0);
     full.resize(GetFullPathNameW(wide.c_str(), kMaxPathLength, full.data(), nullptr));
     if (full.size() < MAX_PATH || full.starts_with(LR"(\\?\)")) return wide;
-    return full.starts_with(LR"(\\)") ? LR"(\\?\UNC)" + full.substr(1) : LR"(\\?\)" + full;
+    const bool is_network_path = full.starts_with(LR"(\\)");
+    if (is_network_path) return LR"(\\?\UNC)" + full.substr(1);
+    return LR"(\\?\)" + full;
 }
 
 std::optional<std::string> from_code_page(std::string bytes, int code_page) {

@@ -24,9 +24,11 @@ bool AtomicFile::replace_target() {
     // Virus scanners and the search indexer keep new files open for a moment.
     constexpr int kTries = 60;
     constexpr DWORD kPauseMilliseconds = 20;
-    for (int tries = 1; !check(MoveFileExW(to_wide_path(temporary_).c_str(), to_wide_path(target_).c_str(),
-                                           MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH));
-         ++tries) {
+    const auto try_move = [this] {
+        return check(MoveFileExW(to_wide_path(temporary_).c_str(), to_wide_path(target_).c_str(),
+                                 MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH));
+    };
+    for (int tries = 1; !try_move(); ++tries) {
         // create_temporary has checked the permissions, so "access denied" means that another program has it open.
         if (errno == EACCES) errno = ETXTBSY;
         if (tries == kTries) return false;

@@ -1,5 +1,5 @@
 // What only the desktop program needs from the operating system: other programs, graphics and input methods.
-// file_dialog.h has the rest.
+// native_file_dialog.h has the rest.
 #pragma once
 
 #include <cstdint>

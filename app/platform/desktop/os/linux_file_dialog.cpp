@@ -97,7 +97,8 @@ bool add_folder(sd_bus_message* message, const std::string& folder) {
 bool add_filter(sd_bus_message* message, const FileDialogRequest& request) {
     constexpr const char* kType = "a(sa(us))";
     const char* const kind = request.file_type_name.c_str();
-    // In the filters, 0 marks a pattern for file names.
+    // Each array is its length followed by its items. A filter is a name and an array of patterns, and the 0 before a
+    // pattern says that it is for file names.
     if (request.dialog == Dialog::Open) {
         return add_option(message, "filters", kType, 2, kind, 10, 0U, "*.json", 0U, "*.jsonl", 0U, "*.ndjson", 0U,
                           "*.log", 0U, "*.out", 0U, "*.txt", 0U, "*.zip", 0U, "*.csv", 0U, "*.xlsx", 0U, "*.docx", "*",

@@ -1,4 +1,4 @@
-// desktop.h and file_dialog.h for Windows.
+// desktop.h and native_file_dialog.h for Windows.
 #include "app/system/os/windows.h"
 
 // These need windows.h first.
@@ -39,15 +39,18 @@ bool open_pipe(File& read_end, File& write_end, bool child_reads) {
     return check(SetHandleInformation(child_reads ? read : write, HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT));
 }
 
+std::wstring file_patterns(Dialog dialog, const std::wstring& extension) {
+    if (dialog == Dialog::Open) return L"*.json;*.jsonl;*.ndjson;*.log;*.out;*.txt;*.zip;*.csv;*.xlsx;*.docx";
+    if (dialog == Dialog::Export || dialog == Dialog::ExportStage) return L"*.png;*.svg";
+    return L'*' + extension;
+}
+
 FileDialogAnswer show_dialog(const FileDialogRequest& request) {
     using namespace std::string_literals;
     const std::filesystem::path suggestion = request.path;
     const bool opens = request.dialog == Dialog::Open;
-    const bool is_picture = request.dialog == Dialog::Export || request.dialog == Dialog::ExportStage;
     const std::wstring extension = suggestion.extension().wstring();
-    const std::wstring patterns = opens        ? L"*.json;*.jsonl;*.ndjson;*.log;*.out;*.txt;*.zip;*.csv;*.xlsx;*.docx"
-                                  : is_picture ? L"*.png;*.svg"
-                                               : L'*' + extension;
+    const std::wstring patterns = file_patterns(request.dialog, extension);
     const std::wstring name = request.dialog == Dialog::SaveText ? patterns : to_wide(request.file_type_name);
     const std::wstring filters = name + L'\0' + patterns + L"\0*.*\0*.*\0"s;
     const std::wstring title = to_wide(request.title);
@@ -151,6 +154,7 @@ std::string window_id(GLFWwindow* /*window*/) {
 
 void place_input_method(GLFWwindow* window, const std::optional<TextCursor>& cursor) {
     HWND handle = glfwGetWin32Window(window);
+    // A window has a context only while its input method is enabled.
     HIMC context = ImmGetContext(handle);
     if (cursor && context == nullptr) {
         ImmAssociateContextEx(handle, nullptr, IACE_DEFAULT);
