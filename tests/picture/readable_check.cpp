@@ -234,12 +234,13 @@ Rect glyph_bounds(const Text& text) {
 }
 
 bool is_carried(const Scene& scene, const Text& text) {
+    if (text.align != Align::Center) return false;
     const Point middle = glyph_bounds(text).center();
-    return text.align == Align::Center && std::ranges::any_of(scene.hits, [&](const HitArea& area) {
-               return std::holds_alternative<MessageTarget>(area.target) &&
-                      std::abs(area.a.y - middle.y) < kOverhangTolerance &&
-                      std::abs(area.a.x - middle.x) < area.aim_radius;
-           });
+    return std::ranges::any_of(scene.hits, [&](const HitArea& area) {
+        const bool is_level = std::abs(area.a.y - middle.y) < kOverhangTolerance;
+        const bool is_near = std::abs(area.a.x - middle.x) < area.aim_radius;
+        return std::holds_alternative<MessageTarget>(area.target) && is_level && is_near;
+    });
 }
 
 void expect_readable(const Scene& scene, const Theme& theme) {

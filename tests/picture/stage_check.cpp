@@ -103,12 +103,13 @@ void expect_logs(const Scene& scene, const HitAreas& hits, const sim::World& wor
         const raft::Index last = log_of(world.servers[i]).last_index();
         if (!hits.entries.contains(node)) {
             const std::string count = "+" + std::to_string(last - snapshot_of(world.servers[i]).last_index());
+            if (count == "+0") continue;
+            ++hidden_logs[count];
             const auto written = std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
                 const auto* text = std::get_if<Text>(&shape);
                 return text != nullptr && (text->text == count || text->text == "…" + count);
             });
-            EXPECT_TRUE(count == "+0" || ++hidden_logs[count] <= written)
-                << "the log of " << raft::name_of(node) << " is missing";
+            EXPECT_LE(hidden_logs[count], written) << "the log of " << raft::name_of(node) << " is missing";
             continue;
         }
         const std::set<raft::Index>& visible = hits.entries.at(node);

@@ -40,12 +40,11 @@ TEST(Sentence, fits_any_width_and_draws_an_entry_with_its_term) {
         write(scene, sentence, {}, light_theme().text);
         draw_symbols(scene, sentence, {}, light_theme(), &world);
         picture_tests::expect_readable(scene, light_theme());
-        EXPECT_EQ(std::ranges::count_if(scene.shapes,
-                                        [](const Shape& shape) {
-                                            const auto* box = std::get_if<Box>(&shape);
-                                            return box != nullptr && box->fill == term_fill(light_theme(), 1);
-                                        }),
-                  2);
+        const auto has_fill_of_term_1 = [](const Shape& shape) {
+            const auto* box = std::get_if<Box>(&shape);
+            return box != nullptr && box->fill == term_fill(light_theme(), 1);
+        };
+        EXPECT_EQ(std::ranges::count_if(scene.shapes, has_fill_of_term_1), 2) << "the entry and the term";
         EXPECT_EQ(mention_under(sentence, {10, 15}).value().text, "C");
     }
 }

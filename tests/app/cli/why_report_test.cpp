@@ -51,9 +51,8 @@ TEST(WhyReport, plays_the_whole_trial_in_a_busy_cluster) {
         std::ranges::min_element(session.world().servers, {}, [](const sim::Server& server) {
             return server.node.current_term;
         })->node.id;
-    const raft::NodeId follower = std::ranges::find_if(session.world().servers, [](const sim::Server& server) {
-                                      return server.node.role == raft::Role::Follower;
-                                  })->node.id;
+    const auto is_follower = [](const sim::Server& server) { return server.node.role == raft::Role::Follower; };
+    const raft::NodeId follower = std::ranges::find_if(session.world().servers, is_follower)->node.id;
     const why::Claim claim = why::VotesFor{old_leader, follower};
     const app::WhyReport report = app::why_report(session, claim, {}, language);
     const why::Answer full = why::answer_to(session.run(), session.position(), claim);
@@ -151,10 +150,11 @@ TEST(WhyReport, answers_in_the_shipped_scenarios_are_short) {
                 std::istringstream words(text_of(report, english.catalog));
                 word_counts.push_back(std::vector<std::string>(std::istream_iterator<std::string>(words), {}).size());
                 const app::AnswerText& answer = report.data.answer.value();
-                EXPECT_LE(1 + !answer.details.empty() + !answer.because.empty() + !answer.outcome.empty() +
-                              answer.reasons.size(),
-                          8U)
-                    << name;
+                std::size_t sentences = 1 + answer.reasons.size(); // with the title
+                for (const std::string& part : {answer.details, answer.because, answer.outcome}) {
+                    if (!part.empty()) ++sentences;
+                }
+                EXPECT_LE(sentences, 8U) << name;
             }
         }
     }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/core/join.h"
 #include "render/draw.h"
 #include "render/stage_scene.h"
 #include "render/text_layout.h"
@@ -21,12 +22,12 @@ constexpr Rect kDesktop{0, 0, 1130, 690};
 constexpr Rect kPhone{0, 0, 393, 460};
 
 std::string text_in(const Scene& scene, Rect rect) {
-    std::string all;
+    std::vector<std::string> texts;
     for (const Shape& shape : scene.shapes) {
         const auto* text = std::get_if<Text>(&shape);
-        if (text != nullptr && rect.contains(text_box(*text).center())) all += (all.empty() ? "" : " ") + text->text;
+        if (text != nullptr && rect.contains(text_box(*text).center())) texts.push_back(text->text);
     }
-    return all;
+    return raft::join(texts, " ");
 }
 
 std::string text_in(const Scene& scene, raft::NodeId node) {

@@ -234,7 +234,6 @@ TEST(Message, requests_are_filled_and_replies_are_hollow) {
     EXPECT_EQ(dot(placed[1].at)->stroke.color, light_theme().follower);
 }
 
-// Throughout a busy run, message labels never overlap a node, a node's label or each other.
 std::ptrdiff_t count_texts_with(const Scene& scene, std::string_view words) {
     return std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
@@ -264,6 +263,7 @@ TEST(Message, keeps_its_color_while_the_rest_is_dimmed) {
     EXPECT_EQ(std::ranges::count_if(scene.shapes, is_vote_request), 4);
 }
 
+// Throughout a busy run, message labels never overlap a node, a node's label or each other.
 TEST(Message, labels_overlap_nothing) {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
                                                     {ms(300), sim::FireTimer{0}},

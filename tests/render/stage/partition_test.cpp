@@ -77,24 +77,29 @@ TEST(Partition, line_between_the_upper_and_the_lower_nodes_is_horizontal) {
 // Returns whether a closed curve encloses the point, or on which side of a straight line it lies.
 bool is_inside(const std::vector<Point>& curve, Point at) {
     if (curve.size() == 2) return dot(at - curve[0], {curve[1].y - curve[0].y, curve[0].x - curve[1].x}) > 0;
+    // A ray from a point inside to the right crosses the curve an odd number of times.
     bool inside = false;
     for (std::size_t i = 1; i < curve.size(); ++i) {
         const Point a = curve[i - 1];
         const Point b = curve[i];
-        if ((a.y > at.y) != (b.y > at.y) && at.x < a.x + (b.x - a.x) * (at.y - a.y) / (b.y - a.y)) inside = !inside;
+        const bool spans_ray = (a.y > at.y) != (b.y > at.y);
+        if (!spans_ray) continue;
+        const float crossing_x = a.x + (b.x - a.x) * (at.y - a.y) / (b.y - a.y);
+        if (at.x < crossing_x) inside = !inside;
     }
     return inside;
 }
 
-std::vector<HitArea> seats_in(const Scene& scene) {
-    std::vector<HitArea> seats;
-    std::ranges::copy_if(scene.hits, std::back_inserter(seats),
+std::vector<HitArea> node_areas_in(const Scene& scene) {
+    std::vector<HitArea> node_areas;
+    std::ranges::copy_if(scene.hits, std::back_inserter(node_areas),
                          [](const HitArea& hit) { return std::holds_alternative<NodeTarget>(hit.target); });
-    return seats;
+    return node_areas;
 }
 
 // Advances to the next way of dividing the nodes into groups. Returns false after the last.
 bool next_partition(sim::Partition& partition, int nodes) {
+    // Counts like an odometer. A node's group is at most one higher than all before it, so no partition comes twice.
     const auto first = partition.group.begin();
     for (auto node = first + nodes - 1; node != first; --node) {
         if (*node <= *std::max_element(first, node)) {
@@ -119,7 +124,7 @@ TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
         view.visible.log_table = area.width != 904;
         LayoutCache cache;
         const sim::World whole = sim::make_world(render_tests::config(nodes));
-        const std::vector<HitArea> seats = seats_in(stage_scene(whole, view, area, cache));
+        const std::vector<HitArea> node_areas = node_areas_in(stage_scene(whole, view, area, cache));
         std::optional<Rect> heal_button;
         for (sim::Partition partition{}; next_partition(partition, nodes);) {
             sim::World world = whole;
@@ -129,20 +134,20 @@ TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
             if (groups.count > 2 && nodes > 7 && !presenting) continue;
             SCOPED_TRACE(testing::Message() << group_names(groups, nodes) << ", " << area.width << " wide");
             const Scene scene = stage_scene(world, view, area, cache);
-            ASSERT_EQ(seats_in(scene), seats);
+            ASSERT_EQ(node_areas_in(scene), node_areas);
             ASSERT_GT(scene.heal_button.width, 0);
             ASSERT_EQ(scene.heal_button, heal_button.value_or(scene.heal_button));
             heal_button = scene.heal_button;
 
             // Two nodes are on the same side of all lines exactly if they are in the same group.
-            std::vector<std::vector<bool>> sides(seats.size());
+            std::vector<std::vector<bool>> sides(node_areas.size());
             for (const Shape& shape : scene.shapes) {
                 const auto* line = std::get_if<Polyline>(&shape);
                 if (line == nullptr || line->stroke.dash == 0) continue;
-                for (std::size_t node = 0; node < seats.size(); ++node)
-                    sides[node].push_back(is_inside(line->points, seats[node].a));
+                for (std::size_t node = 0; node < node_areas.size(); ++node)
+                    sides[node].push_back(is_inside(line->points, node_areas[node].a));
             }
-            for (std::size_t a = 0; a < seats.size(); ++a) {
+            for (std::size_t a = 0; a < node_areas.size(); ++a) {
                 for (std::size_t b = 0; b < a; ++b)
                     ASSERT_EQ(sides[a] == sides[b], groups.by_node[a] == groups.by_node[b]);
             }

@@ -77,7 +77,8 @@ TEST(CommitEffect, border_flashes_for_a_quarter_of_a_second) {
         const Scene scene = playback.scene_at(commit + later);
         const float width = border_of_entry(scene, kC);
         EXPECT_GT(width, settled) << seconds;
-        EXPECT_LT(width, std::exchange(previous, width)) << seconds;
+        EXPECT_LT(width, previous) << seconds;
+        previous = width;
         picture_tests::expect_readable(scene, *playback.view.theme);
     }
     EXPECT_EQ(border_of_entry(playback.scene_at(commit + ms(13)), kC), settled);

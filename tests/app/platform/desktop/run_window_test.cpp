@@ -77,8 +77,12 @@ class Display {
     // Xvfb keeps the screen in an XWD file, which ends with the pixels.
     render::Color color_at(render::Point at) const {
         std::ifstream screen(number_file_.parent_path() / "Xvfb_screen0", std::ios::binary);
-        screen.seekg(4 * ((static_cast<std::streamoff>(at.y) - 1000) * 1600 + static_cast<std::streamoff>(at.x)),
-                     std::ios::end);
+        constexpr std::streamoff kScreenWidth = 1600;
+        constexpr std::streamoff kScreenHeight = 1000;
+        constexpr std::streamoff kBytesPerPixel = 4;
+        const std::streamoff pixel =
+            static_cast<std::streamoff>(at.y) * kScreenWidth + static_cast<std::streamoff>(at.x);
+        screen.seekg(kBytesPerPixel * (pixel - kScreenWidth * kScreenHeight), std::ios::end);
         render::Color color;
         for (std::uint8_t* channel : {&color.b, &color.g, &color.r})
             *channel = static_cast<std::uint8_t>(screen.get());
