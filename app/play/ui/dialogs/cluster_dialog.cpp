@@ -135,7 +135,8 @@ class SegmentGroup {
     SegmentGroup(const Style& style, std::string_view field) : style_(style) { field_label(style, field); }
 
     bool add(const std::string& name, bool selected) {
-        if (!std::exchange(first_, false)) ImGui::SameLine(0, style_.em * 0.25F);
+        if (!first_) ImGui::SameLine(0, style_.em * 0.25F);
+        first_ = false;
         if (ImGui::GetContentRegionAvail().x < button_width(style_, name)) {
             ImGui::NewLine();
             if (!is_narrow(style_)) ImGui::SetCursorPosX(label_x(style_) + style_.em * kLabelWidth);
@@ -188,7 +189,11 @@ void extensions_row(const Style& style, ClusterForm& form) {
         all.insert(rule.rule);
         const bool selected = form.extensions.contains(rule.rule);
         if (segments.add(style.imgui_label("setup." + std::string(rule.id), rule.id), selected)) {
-            selected ? form.extensions.erase(rule.rule) : form.extensions.insert(rule.rule);
+            if (selected) {
+                form.extensions.erase(rule.rule);
+            } else {
+                form.extensions.insert(rule.rule);
+            }
             keep_leases_safe(form.extensions, rule.rule);
         }
         item_tooltip(style, style.text("rule." + std::string(rule.id) + ".says"));
@@ -206,6 +211,19 @@ void show_warnings(const Style& style, const std::vector<sim::TimingWarning>& wa
     if (warnings.empty()) return;
     const TextStyle text_style(style, kSmall);
     text_wrapped(style.text("setup.rule"), style.theme.muted_text);
+}
+
+// Warns about values that are valid, but may not do what the user expects.
+void show_new_cluster_warnings(const Style& style, const sim::Config& config) {
+    show_warnings(style, sim::timing_warnings(config.timing, raft::initial_members(config.options).size()));
+    const raft::RuleSet extensions = config.options.extensions;
+    if (extensions.contains(raft::Rule::PreVote) && !extensions.contains(raft::Rule::CheckQuorum))
+        text_wrapped(style.text("setup.pre_vote_alone"), style.theme.muted_text);
+}
+
+void show_timing_change_warnings(const Style& style, const sim::World& world, const sim::Config& config) {
+    show_warnings(style, timing_warnings(world, config.timing));
+    if (has_link_latencies(world)) text_wrapped(style.text("setup.own_latencies"), style.theme.muted_text);
 }
 
 } // namespace
@@ -228,15 +246,15 @@ std::variant<Cluster, ClusterFormProblem> ClusterDialog::parse() const {
 }
 
 bool ClusterDialog::draw_fields(const Style& style) {
-    const auto before = parse();
-    const auto* problem = std::get_if<ClusterFormProblem>(&before);
+    const auto parsed = parse();
+    const auto* problem = std::get_if<ClusterFormProblem>(&parsed);
     bool entered = false;
     const auto field = [&](ClusterField form_field, const char* id) {
-        entered |=
-            cluster_number_field(style, form_, form_field, id, problem != nullptr && problem->field == form_field);
+        const bool is_invalid = problem != nullptr && problem->field == form_field;
+        entered |= cluster_number_field(style, form_, form_field, id, is_invalid);
     };
-    const auto range = [&](std::string_view key, ClusterField min_field, ClusterField max_field, const char* min_id,
-                           const char* max_id) {
+    const auto range_row = [&](std::string_view key, ClusterField min_field, ClusterField max_field, const char* min_id,
+                               const char* max_id) {
         field_label(style, key);
         field(min_field, min_id);
         unit_label(style, style.text("setup.to"));
@@ -244,7 +262,7 @@ bool ClusterDialog::draw_fields(const Style& style) {
         field(max_field, max_id);
         unit_label(style, "ms");
     };
-    const auto snapshots = [&] {
+    const auto snapshots_row = [&] {
         field_label(style, "setup.snapshots");
         field(ClusterField::SnapshotEvery, "snapshots");
         unit_label(style, style.text("setup.snapshots_unit"));
@@ -267,24 +285,25 @@ bool ClusterDialog::draw_fields(const Style& style) {
     } else if (focus) {
         ImGui::SetKeyboardFocusHere();
     }
-    range("setup.election", ClusterField::ElectionMin, ClusterField::ElectionMax, "election_least", "election_most");
+    range_row("setup.election", ClusterField::ElectionMin, ClusterField::ElectionMax, "election_least",
+              "election_most");
     field_label(style, "setup.heartbeat");
     field(ClusterField::Heartbeat, "heartbeat");
     unit_label(style, "ms");
     if (is_new) group_heading(style, "setup.group_network");
-    range("setup.latency", ClusterField::LatencyMin, ClusterField::LatencyMax, "latency_least", "latency_most");
+    range_row("setup.latency", ClusterField::LatencyMin, ClusterField::LatencyMax, "latency_least", "latency_most");
     field_label(style, "setup.disk");
     field(ClusterField::Disk, "disk");
     unit_label(style, "ms");
     if (!is_new) {
-        snapshots();
+        snapshots_row();
         return entered;
     }
     field_label(style, "setup.loss");
     field(ClusterField::Loss, "loss");
     unit_label(style, "%");
     group_heading(style, "setup.group_snapshots");
-    snapshots();
+    snapshots_row();
     field_label(style, "setup.snapshot_parts");
     field(ClusterField::SnapshotParts, "snapshot_parts");
     group_heading(style, "setup.group_algorithm");
@@ -300,10 +319,9 @@ void ClusterDialog::show(const Style& style, const DialogContext& context, Dialo
     if (open_dialog_ != dialog) init(context, dialog);
     const bool is_new = dialog == Dialog::NewCluster;
     const char* id = shows_all_ ? "cluster_window_all" : "cluster_window"; // the long form gets a position of its own
-    if (!begin_dialog(style, style.text(is_new ? "setup.title" : "setup.timing_title"), id,
-                      is_new && shows_all_ ? kNewClusterWidth : kTimingWidth, actions)) {
-        return;
-    }
+    const std::string_view title = style.text(is_new ? "setup.title" : "setup.timing_title");
+    const float width = is_new && shows_all_ ? kNewClusterWidth : kTimingWidth;
+    if (!begin_dialog(style, title, id, width, actions)) return;
     bool entered = false;
     {
         const DialogBody body(style);
@@ -326,18 +344,13 @@ void ClusterDialog::show(const Style& style, const DialogContext& context, Dialo
         const TextStyle text_style(style, kSmall);
         text_wrapped(style.text("setup.lease_needs"), style.theme.muted_text);
     }
-    if (cluster != nullptr) {
-        const sim::Config& config = cluster->config;
-        show_warnings(style, is_new ? sim::timing_warnings(config.timing, raft::initial_members(config.options).size())
-                                    : timing_warnings(context.session.world(), config.timing));
-        const raft::RuleSet extensions = config.options.extensions;
-        if (is_new && extensions.contains(raft::Rule::PreVote) && !extensions.contains(raft::Rule::CheckQuorum))
-            text_wrapped(style.text("setup.pre_vote_alone"), style.theme.muted_text);
-        if (!is_new && has_link_latencies(context.session.world()))
-            text_wrapped(style.text("setup.own_latencies"), style.theme.muted_text);
-    } else {
+    if (cluster == nullptr) {
         const auto& problem = std::get<ClusterFormProblem>(result);
         text_wrapped(text_of(problem.notice, style.catalog), style.theme.trouble_text);
+    } else if (is_new) {
+        show_new_cluster_warnings(style, cluster->config);
+    } else {
+        show_timing_change_warnings(style, context.session.world(), cluster->config);
     }
     entered |= enter_accepts(choice_focused_);
     if (cluster != nullptr && (pressed || entered)) {

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
-#include <utility>
 
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/dialog_window.h"
@@ -19,7 +18,9 @@
 namespace app {
 namespace {
 
-constexpr float kTimeFieldWidth = 5; // em
+// In em.
+constexpr float kFilmDialogWidth = 42;
+constexpr float kTimeFieldWidth = 5;
 constexpr float kSpeedFieldWidth = 7;
 
 void draw_film_progress(const Style& style, const FilmProgress& film, Actions& actions) {
@@ -33,7 +34,7 @@ void draw_film_progress(const Style& style, const FilmProgress& film, Actions& a
 }
 
 void show_waiting(const Style& style, Actions& actions) {
-    if (!begin_dialog(style, style.text("film.title"), "film_waiting", 42, actions)) return;
+    if (!begin_dialog(style, style.text("film.title"), "film_waiting", kFilmDialogWidth, actions)) return;
     text_wrapped(style.text("film.probing"), style.theme.muted_text);
     end_dialog();
 }
@@ -48,16 +49,24 @@ std::string listed_endings(const FilmKinds& kinds, const render::Catalog& catalo
     return list;
 }
 
+void draw_film_duration(const Style& style, const RecordFilm& film, bool uses_slow_motion) {
+    const FilmTimes times{.from = film.from, .to = film.to, .speed = film.speed};
+    const double seconds = static_cast<double>(times.frame_count()) / kFilmFrameRate;
+    const std::string_view key = uses_slow_motion ? "film.lasts_longer" : "film.lasts";
+    text_wrapped(style.catalog.fill(key, {{"seconds", fmt::format("{:.1f}", seconds)}}), style.theme.text);
+}
+
 } // namespace
 
 void FilmDialog::init(const DialogContext& context) {
     const sim::Time end = context.session.end();
     const sim::Time from = std::min(context.view_state.visible_from, end);
+    const sim::Time to = std::max(from + sim::kMillisecond, std::min(context.view_state.visible_to, end));
     std::filesystem::path path = context.suggested_path;
     path.replace_extension(context.film_kinds->empty() ? "" : extension_of(context.film_kinds->front()));
     checked_path_.clear();
     form_ = {.from = render::seconds(from, 3),
-             .to = render::seconds(std::max(from + sim::kMillisecond, std::min(context.view_state.visible_to, end)), 3),
+             .to = render::seconds(to, 3),
              .speed = context.session.speed(),
              .path = path.string(),
              .has_captions = !context.lesson_in_control};
@@ -106,19 +115,26 @@ bool FilmDialog::would_overwrite(const RecordFilm& film) {
 }
 
 void FilmDialog::show(const Style& style, const DialogContext& context, Actions& actions) {
-    if (!context.film_kinds) return show_waiting(style, actions);
-    if (!std::exchange(open_, true)) init(context);
-    if (!begin_dialog(style, style.text("film.title"), "film_window", 42, actions)) return;
+    if (!context.film_kinds) {
+        show_waiting(style, actions);
+        return;
+    }
+    if (!open_) {
+        open_ = true;
+        init(context);
+    }
+    if (!begin_dialog(style, style.text("film.title"), "film_window", kFilmDialogWidth, actions)) return;
     if (context.film) {
         draw_film_progress(style, *context.film, actions);
-        return end_dialog();
+        end_dialog();
+        return;
     }
     form_.kinds = *context.film_kinds;
-    bool slow = context.window.settings.slow_motion;
+    bool wants_slow_motion = context.window.settings.slow_motion;
     {
         const DialogBody body(style);
         draw_fields(style);
-        if (checkbox(style, style.imgui_label("menu.slow_motion", "film_slow_motion").c_str(), &slow)) {
+        if (checkbox(style, style.imgui_label("menu.slow_motion", "film_slow_motion").c_str(), &wants_slow_motion)) {
             actions.emplace_back(ToggleSlowMotion{});
         }
         // The film of a lesson has the text of its card.
@@ -132,11 +148,8 @@ void FilmDialog::show(const Style& style, const DialogContext& context, Actions&
         problem.values = {{"endings", listed_endings(form_.kinds, style.catalog)}};
         text_wrapped(text_of(problem, style.catalog), style.theme.trouble_text);
     } else {
-        const FilmTimes times{.from = film->from, .to = film->to, .speed = film->speed};
-        const double seconds = static_cast<double>(times.frame_count()) / kFilmFrameRate;
-        const bool longer = slow && has_slow_motion(film->speed) && !context.lesson_in_control;
-        const std::string_view key = longer ? "film.lasts_longer" : "film.lasts";
-        text_wrapped(style.catalog.fill(key, {{"seconds", fmt::format("{:.1f}", seconds)}}), style.theme.text);
+        const bool uses_slow_motion = wants_slow_motion && has_slow_motion(film->speed) && !context.lesson_in_control;
+        draw_film_duration(style, *film, uses_slow_motion);
     }
     const bool overwrites = film != nullptr && would_overwrite(*film);
     if (overwrites) {

@@ -24,13 +24,14 @@ constexpr int kMaxHands = 9999;
 
 } // namespace
 
-// The field for the number of hands, and a bar for their share of the round.
+// Draws the field for the number of hands, and a bar for their share of the round.
 void HandsDialog::draw_bar(const Style& style, std::size_t round, std::size_t choice, float available_width) {
     int& hands = hands_[round][choice];
-    const bool is_current = (round == 1) == has_second_round_;
+    const bool is_current = round == current_round();
     ImGui::SetNextItemWidth(style.em * kCountFieldWidth);
     ImGui::BeginDisabled(!is_current);
-    ImGui::InputInt(("###hands_" + std::to_string(round + 1) + '_' + std::to_string(choice + 1)).c_str(), &hands, 0);
+    const std::string id = "###hands_" + std::to_string(round + 1) + '_' + std::to_string(choice + 1);
+    ImGui::InputInt(id.c_str(), &hands, 0);
     describe_field(std::to_string(hands));
     ImGui::EndDisabled();
     hands = std::clamp(hands, 0, kMaxHands);
@@ -38,7 +39,8 @@ void HandsDialog::draw_bar(const Style& style, std::size_t round, std::size_t ch
     const float share = total == 0 ? 0 : static_cast<float>(hands) / static_cast<float>(total);
     ImGui::SameLine();
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const float width = std::round(share * (available_width - text_width("100 %") - style.em * (kCountFieldWidth + 1)));
+    const float max_width = available_width - text_width("100 %") - style.em * (kCountFieldWidth + 1);
+    const float width = std::round(share * max_width);
     const float inset = std::round(style.em * 0.25F);
     ImGui::GetWindowDrawList()->AddRectFilled(
         {corner.x, corner.y + inset}, {corner.x + std::max(2.0F, width), corner.y + ImGui::GetFrameHeight() - inset},
@@ -51,7 +53,8 @@ HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContext& contex
     const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
     const std::string question =
         context.lesson->content().id + std::string(context.lesson->content().question->text.in({}));
-    if (std::exchange(question_, question) != question || hands_[0].size() != body.choices.size()) {
+    if (question_ != question || hands_[0].size() != body.choices.size()) {
+        question_ = question;
         hands_.fill(std::vector<int>(body.choices.size()));
         has_second_round_ = false;
     }
@@ -61,8 +64,8 @@ HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContext& contex
                 .choices = body.choices};
     const float inner_width = result.width - ImGui::GetStyle().ScrollbarSize;
     result.question_height = wrapped_height(result.question, inner_width - ImGui::GetFrameHeight()) + gap;
-    result.columns = std::clamp<std::size_t>(static_cast<std::size_t>(inner_width / (style.em * kMinChoiceWidth)), 1,
-                                             body.choices.size());
+    const auto fitting_columns = static_cast<std::size_t>(inner_width / (style.em * kMinChoiceWidth));
+    result.columns = std::clamp<std::size_t>(fitting_columns, 1, body.choices.size());
     result.column_width = std::floor(inner_width / static_cast<float>(result.columns));
     const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
     for (const std::string& choice : body.choices) {
@@ -102,27 +105,26 @@ void HandsDialog::draw_choices(const Style& style, const Plan& plan) {
 void HandsDialog::show(const Style& style, const Plan& plan, Actions& actions) {
     const float gap = std::round(style.em * kGap);
     const float left = std::round((ImGui::GetWindowWidth() - plan.width) / 2);
-    const float side = ImGui::GetFrameHeight();
-    const float buttons_top = plan.height - gap - side;
+    const float button_size = ImGui::GetFrameHeight();
+    const float buttons_top = plan.height - gap - button_size;
     ImGui::SetCursorPos({left, gap});
     if (ImGui::BeginChild("###hands", {plan.width, buttons_top - 2 * gap}, ImGuiChildFlags_NavFlattened)) {
         draw_choices(style, plan);
-        ImGui::SetCursorPos({plan.width - ImGui::GetStyle().ScrollbarSize - side, 0});
-        if (icon_button(style, "###close", Icon::Close, {side, side})) actions.emplace_back(ShowDialog{Dialog::None});
+        ImGui::SetCursorPos({plan.width - ImGui::GetStyle().ScrollbarSize - button_size, 0});
+        if (icon_button(style, "###close", Icon::Close, {button_size, button_size}))
+            actions.emplace_back(ShowDialog{Dialog::None});
     }
     ImGui::EndChild();
     ImGui::SetCursorPos({left, buttons_top});
-    if (ImGui::Button(
-            style.imgui_label(has_second_round_ ? "hands.first_round" : "hands.second_round", "other_round").c_str())) {
-        has_second_round_ = !has_second_round_;
-    }
+    const std::string_view other_round = has_second_round_ ? "hands.first_round" : "hands.second_round";
+    if (ImGui::Button(style.imgui_label(other_round, "other_round").c_str())) has_second_round_ = !has_second_round_;
     ImGui::SameLine();
     // The lesson goes on with the choice of the class.
-    const std::vector<int>& last = hands_[has_second_round_ ? 1 : 0];
-    const auto most = std::ranges::max_element(last);
-    if (primary_button(style, style.imgui_label("hands.reveal", "accept").c_str(), *most > 0)) {
+    const std::vector<int>& hands = hands_[current_round()];
+    const auto winner = std::ranges::max_element(hands);
+    if (primary_button(style, style.imgui_label("hands.reveal", "accept").c_str(), *winner > 0)) {
         actions.emplace_back(ShowDialog{Dialog::None});
-        actions.emplace_back(ChooseAnswer{static_cast<std::size_t>(most - last.begin())});
+        actions.emplace_back(ChooseAnswer{static_cast<std::size_t>(winner - hands.begin())});
     }
 }
 

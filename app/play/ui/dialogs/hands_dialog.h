@@ -33,6 +33,7 @@ class HandsDialog {
     void show(const Style& style, const Plan& plan, Actions& actions);
 
   private:
+    std::size_t current_round() const { return has_second_round_ ? 1 : 0; }
     void draw_bar(const Style& style, std::size_t round, std::size_t choice, float available_width);
     void draw_choices(const Style& style, const Plan& plan);
 

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/dialog_window.h"
@@ -83,8 +82,10 @@ bool RunUntilDialog::custom_condition(const Style& style) {
 }
 
 void RunUntilDialog::show(const Style& style, const DialogContext& context, Actions& actions) {
-    if (!begin_dialog(style, style.text("until.title"), "until_window", 42, actions)) return;
-    just_opened_ = !std::exchange(open_, true);
+    constexpr float kUntilDialogWidth = 42; // em
+    if (!begin_dialog(style, style.text("until.title"), "until_window", kUntilDialogWidth, actions)) return;
+    just_opened_ = !open_;
+    open_ = true;
     choice_focused_ = false;
     bool entered = false;
     {

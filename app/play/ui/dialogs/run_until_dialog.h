@@ -19,6 +19,7 @@ class RunUntilDialog {
     using Choice = RunUntilForm::Choice;
 
     void radio_button(const Style& style, Choice choice, const char* id);
+    // These two return whether the user pressed Enter in the field.
     bool number_field(const Style& style, std::string& text, Choice choice, const char* id);
     bool custom_condition(const Style& style);
 

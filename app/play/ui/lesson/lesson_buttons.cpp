@@ -30,6 +30,23 @@ void draw_round_arrow(ImDrawList& draw, ImVec2 center, float radius, ImU32 color
     draw.AddTriangleFilled({top.x, top.y + size}, {top.x - 1.3F * size, top.y}, {top.x, top.y - size}, color);
 }
 
+// Draws a triangle that points left or right, from `base_x` to `tip_x`.
+void draw_straight_arrow(ImDrawList& draw, float base_x, float tip_x, float y, float size, ImU32 color) {
+    const ImVec2 above{base_x, y - size * 0.6F};
+    const ImVec2 below{base_x, y + size * 0.6F};
+    // ImGui smooths the edges only of triangles whose corners are in clockwise order.
+    if (tip_x < base_x) {
+        draw.AddTriangleFilled(below, {tip_x, y}, above, color);
+    } else {
+        draw.AddTriangleFilled(above, {tip_x, y}, below, color);
+    }
+}
+
+float size_of_arrow(const Style& style, Arrow arrow) {
+    if (arrow == Arrow::None) return 0;
+    return style.em * (arrow == Arrow::Round ? 0.76F : 0.5F);
+}
+
 struct RowButton {
     const char* id;
     std::string_view text;
@@ -56,26 +73,27 @@ bool row_button(const Style& style, const RowButton& button) {
     const ImVec2 min = ImGui::GetItemRectMin();
     const ImVec2 max = ImGui::GetItemRectMax();
     const float middle = (min.y + max.y) / 2;
-    const float arrow_size = arrow == Arrow::None ? 0 : style.em * (arrow == Arrow::Round ? 0.76F : 0.5F);
+    const float arrow_size = size_of_arrow(style, arrow);
     const float gap = arrow == Arrow::None || text.empty() ? 0 : style.em * 0.5F;
     const float left = (min.x + max.x - text_width(text) - arrow_size - gap) / 2;
     const float text_x = std::round(arrow == Arrow::After ? left : left + arrow_size + gap);
-    const float tip_x = arrow == Arrow::Before ? left : left + text_width(text) + gap + arrow_size;
-    const float base_x = arrow == Arrow::Before ? left + arrow_size : tip_x - arrow_size;
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     draw.AddText({text_x, std::round(middle - ImGui::GetTextLineHeight() / 2)}, color, text.data(),
                  text.data() + text.size());
-    if (arrow == Arrow::Round) draw_round_arrow(draw, {left + arrow_size / 2, middle}, arrow_size / 2, color);
-    if (arrow == Arrow::None || arrow == Arrow::Round) return pressed;
-    const ImVec2 above{base_x, middle - arrow_size * 0.6F};
-    const ImVec2 below{base_x, middle + arrow_size * 0.6F};
-    // ImGui smooths the edges only of triangles whose corners are in clockwise order.
-    draw.AddTriangleFilled(arrow == Arrow::Before ? below : above, {tip_x, middle},
-                           arrow == Arrow::Before ? above : below, color);
+    switch (arrow) {
+        case Arrow::None: break;
+        case Arrow::Round: draw_round_arrow(draw, {left + arrow_size / 2, middle}, arrow_size / 2, color); break;
+        case Arrow::Before: draw_straight_arrow(draw, left + arrow_size, left, middle, arrow_size, color); break;
+        case Arrow::After: {
+            const float tip_x = left + text_width(text) + gap + arrow_size;
+            draw_straight_arrow(draw, tip_x - arrow_size, tip_x, middle, arrow_size, color);
+            break;
+        }
+    }
     return pressed;
 }
 
-// The button that leads to a comparison is named after it.
+// Returns the label of Next. If the next step begins a comparison, the label is the title of its chapter.
 std::string continue_text(const Style& style, const LessonPlayer& lesson) {
     const lesson::CompiledLesson& compiled = lesson.lesson();
     const std::size_t next = lesson.step() + 1;
@@ -94,18 +112,20 @@ struct ExtraButton {
 
 std::optional<ExtraButton> extra_button(const Style& style, const RunContext& context, float available_width) {
     constexpr float kMinWidthForClass = 30; // em; a phone has no use for a show of hands
-    ExtraButton button{"###lesson_why", "why.title",
-                       context.view_state.is_why_revealed() ? Action(ClosePanel{}) : AskWhyNot{}};
-    if (context.is_finished) {
-        button = {"###lesson_explore", "lesson.explore", LeaveLesson{}};
-    } else if (context.lesson->is_asking() && available_width >= kMinWidthForClass * style.em) {
-        button = {"###show_of_hands", "hands.title", ShowDialog{Dialog::ShowOfHands}};
-    } else if (context.lesson->is_asking() || context.lesson->step() == 0 ||
-               !find_urls(context.lesson->content().text.in({})).empty()) {
-        return std::nullopt; // an introduction and further reading have no event to explain
+    if (context.is_finished) return ExtraButton{"###lesson_explore", "lesson.explore", LeaveLesson{}};
+
+    const auto fits = [&](std::string_view key) { return row_button_width(style, key) <= available_width; };
+    if (context.lesson->is_asking()) {
+        if (available_width < kMinWidthForClass * style.em || !fits("hands.title")) return std::nullopt;
+        return ExtraButton{"###show_of_hands", "hands.title", ShowDialog{Dialog::ShowOfHands}};
     }
-    return context.is_finished || row_button_width(style, button.key) <= available_width ? std::optional(button)
-                                                                                         : std::nullopt;
+
+    // An introduction and further reading have no event to explain.
+    const bool is_introduction = context.lesson->step() == 0;
+    const bool is_further_reading = !find_urls(context.lesson->content().text.in({})).empty();
+    if (is_introduction || is_further_reading || !fits("why.title")) return std::nullopt;
+    const Action toggle_why = context.view_state.is_why_revealed() ? Action(ClosePanel{}) : AskWhyNot{};
+    return ExtraButton{"###lesson_why", "why.title", toggle_why};
 }
 
 } // namespace
@@ -136,33 +156,32 @@ void lesson_buttons(const Style& style, const RunContext& context, const LessonB
                     const render::Rect& row, bool focus, Actions& actions) {
     const LessonPlayer& lesson = *context.lesson;
     const auto extra = extra_button(style, context, row.width - plan.total_width() - plan.gap);
-    const float width = extra ? row_button_width(style, extra->key) : 0;
+    const float extra_width = extra ? row_button_width(style, extra->key) : 0;
     // In a narrow card, the last step's Next gives up some of its width to Explore.
-    const float shift = extra ? std::max(0.0F, width + plan.gap + plan.total_width() - row.width) : 0;
+    const float shift = extra ? std::max(0.0F, extra_width + plan.gap + plan.total_width() - row.width) : 0;
     const float replay_x = row.right() - plan.total_width() + shift;
     if (extra) {
-        ImGui::SetCursorScreenPos({replay_x - plan.gap - width, row.y});
-        if (row_button(style, {extra->id, style.text(extra->key), {width, plan.height}}))
+        ImGui::SetCursorScreenPos({replay_x - plan.gap - extra_width, row.y});
+        if (row_button(style, {extra->id, style.text(extra->key), {extra_width, plan.height}}))
             actions.push_back(extra->action);
         if (context.is_finished) item_tooltip(style, style.text("help.lesson_explore"));
     }
     ImGui::SetCursorScreenPos({replay_x, row.y});
-    if (row_button(style, {.id = "###lesson_replay",
+    const RowButton replay{.id = "###lesson_replay",
                            .text = plan.replay_width > plan.height ? style.text("lesson.replay") : "",
                            .size = {plan.replay_width, plan.height},
                            .arrow = Arrow::Round,
-                           .enabled = lesson.can_replay()}))
-        actions.emplace_back(ReplayStep{});
+                           .enabled = lesson.can_replay()};
+    if (row_button(style, replay)) actions.emplace_back(ReplayStep{});
     item_tooltip(style, style.text("help.lesson_replay"));
 
     ImGui::SetCursorScreenPos({replay_x + plan.replay_width + plan.gap, row.y});
-    if (row_button(style, {"###lesson_back",
-                           style.text("lesson.back"),
-                           {plan.back_width, plan.height},
-                           Arrow::Before,
-                           false,
-                           lesson.step() > 0}))
-        actions.emplace_back(LessonBack{});
+    const RowButton back{.id = "###lesson_back",
+                         .text = style.text("lesson.back"),
+                         .size = {plan.back_width, plan.height},
+                         .arrow = Arrow::Before,
+                         .enabled = lesson.step() > 0};
+    if (row_button(style, back)) actions.emplace_back(LessonBack{});
     item_tooltip(style, style.text("help.lesson_back"));
 
     ImGui::SetCursorScreenPos({row.right() - plan.next_width + shift, row.y});
@@ -172,7 +191,9 @@ void lesson_buttons(const Style& style, const RunContext& context, const LessonB
     if (focus && !asking) ImGui::SetKeyboardFocusHere();
     if (context.is_finished) {
         const std::string_view text = style.text(context.window.next_item != nullptr ? "course.next" : "lesson.done");
-        if (row_button(style, {"###lesson_next", text, size, Arrow::After, true})) actions.emplace_back(OpenNextItem{});
+        const RowButton next{
+            .id = "###lesson_next", .text = text, .size = size, .arrow = Arrow::After, .primary = true};
+        if (row_button(style, next)) actions.emplace_back(OpenNextItem{});
         return;
     }
     // The button is highlighted only when the step has ended and the lesson waits for the user.

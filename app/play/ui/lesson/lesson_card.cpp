@@ -91,8 +91,9 @@ float choice_text_size(float question_size) {
 
 float choice_width(const Style& style, std::string_view text, float size) {
     const TextStyle text_style(style, choice_text_size(size));
-    return std::max(style.em * 4,
-                    text_width(text) + std::round(style.em * choice_text_size(size) * kDigitSize) + style.em * 1.9F);
+    const float key_cap_size = std::round(style.em * choice_text_size(size) * kDigitSize);
+    const float min_width = style.em * 4;
+    return std::max(min_width, text_width(text) + key_cap_size + style.em * 1.9F);
 }
 
 float choice_height(const Style& style, float size) {
@@ -244,17 +245,20 @@ void reading_button(const Style& style, const LessonPlayer& lesson, Actions& act
     if (ImGui::Button(style.imgui_label("lesson.read", "lesson_read").c_str())) actions.emplace_back(ReadLesson{});
 }
 
+// Draws the chapter's title and the number of the step, and at the right what the lesson is waiting for. A finished
+// lesson names the next item of the course instead.
 void chapter_row(const Style& style, const RunContext& context, float width) {
     const LessonPlayer& lesson = *context.lesson;
     const std::string_view language = context.card_languages.first;
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const float line = ImGui::GetTextLineHeight();
+    const float line_height = ImGui::GetTextLineHeight();
     if (context.is_finished && context.window.next_item != nullptr) {
         const std::string next =
             ellipsize(next_item_text(style, context.window.course, *context.window.next_item), width);
         ImGui::SetCursorScreenPos({std::round(corner.x + width - text_width(next)), corner.y});
-        return text_colored(next, style.theme.text);
+        text_colored(next, style.theme.text);
+        return;
     }
     const auto& chapters = lesson.lesson().lesson.chapters;
     const std::size_t chapter = lesson.compiled_step().chapter;
@@ -280,8 +284,8 @@ void chapter_row(const Style& style, const RunContext& context, float width) {
         draw_right_aligned(waiting_text(style, context));
         const lesson::CompiledStep& step = lesson.compiled_step();
         const auto duration = static_cast<float>(std::max<sim::Time>(1, step.end - step.start));
-        progress_ring(style, {corner.x + available_width + ring, corner.y + line / 2},
-                      std::clamp(static_cast<float>(context.session.now() - step.start) / duration, 0.0F, 1.0F));
+        const float played = std::clamp(static_cast<float>(context.session.now() - step.start) / duration, 0.0F, 1.0F);
+        progress_ring(style, {corner.x + available_width + ring, corner.y + line_height / 2}, played);
     }
     ImGui::SetCursorScreenPos(corner);
     // The title is shortened first, because the student needs the counter more.
@@ -437,18 +441,18 @@ LessonCardPlan LessonCard::plan(const Style& style, const RunContext& context, c
     measure(style, context, space);
     const SymbolScope symbols = card_symbols(style, context);
     const float available_height = space.height - layout_card(style, space.width, 0).height;
-    LessonCardPlan plan =
-        layout_card(style, space.width,
-                    space.column ? std::max(measurement_.body_height, available_height) : measurement_.body_height);
+    const float text_height =
+        space.column ? std::max(measurement_.body_height, available_height) : measurement_.body_height;
+    LessonCardPlan plan = layout_card(style, space.width, text_height);
     const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
-    plan.text_size = text_size_of(
-        style, body, fitting_text_size(style, body, plan.text.width, reading_button_height(style, *context.lesson)));
+    const float reserved_height = reading_button_height(style, *context.lesson);
+    plan.text_size = text_size_of(style, body, fitting_text_size(style, body, plan.text.width, reserved_height));
     return plan;
 }
 
 void lesson_card(const Style& style, const RunContext& context, const LessonCardPlan& plan, bool focus,
                  Actions& actions) {
-    const float em = style.em;
+    const float rounding = style.em * 0.75F;
     const LessonPlayer& lesson = *context.lesson;
     const ImVec2 corner = ImGui::GetWindowPos();
     const auto on_screen = [&corner](const render::Rect& rect) {
@@ -456,12 +460,14 @@ void lesson_card(const Style& style, const RunContext& context, const LessonCard
     };
     const render::Rect card = on_screen(plan.card);
     ImDrawList& draw = *ImGui::GetWindowDrawList();
-    draw.AddRectFilled({card.x, card.y}, {card.right(), card.bottom()}, to_u32(style.theme.surface), em * 0.75F);
-    outlines::rect(draw, {card.x, card.y}, {card.right(), card.bottom()}, to_u32(style.theme.border), em * 0.75F);
+    draw.AddRectFilled({card.x, card.y}, {card.right(), card.bottom()}, to_u32(style.theme.surface), rounding);
+    outlines::rect(draw, {card.x, card.y}, {card.right(), card.bottom()}, to_u32(style.theme.border), rounding);
     const render::Rect row = on_screen(plan.row);
-    if (lesson.taken_over()) return exploring_row(style, plan.buttons, row, focus, actions);
-
-    lesson_progress_bar(style, lesson, card, em * 0.75F);
+    if (lesson.taken_over()) {
+        exploring_row(style, plan.buttons, row, focus, actions);
+        return;
+    }
+    lesson_progress_bar(style, lesson, card, rounding);
     const float link_width = reading_link(style, on_screen(plan.chapter), actions);
     ImGui::SetCursorPos({plan.chapter.x, plan.chapter.y});
     chapter_row(style, context, plan.chapter.width - link_width);
