@@ -1,7 +1,6 @@
 #include "app/play/ui/side_panel/clients_tab.h"
 
 #include <algorithm>
-#include <array>
 #include <string>
 #include <vector>
 
@@ -108,8 +107,8 @@ Clients visible_clients(const RunContext& context) {
 }
 
 const sim::Client* find_selected_client(const RunContext& context) {
-    const auto* target =
-        context.view_state.selected ? std::get_if<render::ClientTarget>(&*context.view_state.selected) : nullptr;
+    if (!context.view_state.selected) return nullptr;
+    const auto* target = std::get_if<render::ClientTarget>(&*context.view_state.selected);
     return target == nullptr ? nullptr : sim::find_client(context.world, target->client);
 }
 
@@ -210,7 +209,8 @@ void bulk_buttons(const Style& style, const RunContext& context, const Clients& 
 void clients_tab(const Style& style, const RunContext& context, Actions& actions) {
     if (context.world.clients.empty()) {
         text_wrapped(style.text("client.none"), style.theme.muted_text);
-        return text_wrapped(style.text("help.try_request"), style.theme.muted_text);
+        text_wrapped(style.text("help.try_request"), style.theme.muted_text);
+        return;
     }
     if (const sim::Client* client = find_selected_client(context)) {
         client_card(style, context, *client, actions);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
 
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/rich_text.h"
@@ -49,15 +48,31 @@ struct RowArrow {
 };
 
 RowArrow arrow_of(const ListedEvent& event) {
-    if (event.fold_key != 0)
-        return {event.fold_key == kLaterEventsKey ? "###later_events" : "###story", event.fold_key};
-    if (event.is_heartbeats) return {"###rounds", 0, "rounds.show"};
-    if (event.expand_key != 0)
-        return {"###steps", event.expand_key, event.steps_are_entries ? "act.entries" : "act.steps", event.step_count};
+    if (event.fold_key == kLaterEventsKey) return {.id = "###later_events", .key = event.fold_key};
+    if (event.fold_key != 0) return {.id = "###story", .key = event.fold_key};
+    if (event.is_heartbeats) return {.id = "###rounds", .tooltip_key = "rounds.show"};
+    if (event.expand_key != 0) {
+        const std::string_view tooltip_key = event.steps_are_entries ? "act.entries" : "act.steps";
+        return {.id = "###steps", .key = event.expand_key, .tooltip_key = tooltip_key, .count = event.step_count};
+    }
     for (const Sentence& sentence : event.sentences) {
-        if (!sentence.parts.empty()) return {"###parts", sentence.number, "act.parts", sentence.parts.size()};
+        if (sentence.parts.empty()) continue;
+        return {.id = "###parts", .key = sentence.number, .tooltip_key = "act.parts", .count = sentence.parts.size()};
     }
     return {};
+}
+
+// Draws a triangle that points down if the row is expanded, and to the right otherwise.
+void draw_row_arrow(ImDrawList& draw_list, ImVec2 center, float radius, bool is_expanded, ImU32 color) {
+    const float x = center.x;
+    const float y = center.y;
+    const float to_base = radius * 0.6F;
+    const float to_tip = radius * 0.7F;
+    if (is_expanded) {
+        draw_list.AddTriangleFilled({x - radius, y - to_base}, {x + radius, y - to_base}, {x, y + to_tip}, color);
+    } else {
+        draw_list.AddTriangleFilled({x - to_base, y - radius}, {x + to_tip, y}, {x - to_base, y + radius}, color);
+    }
 }
 
 // Names the row for screen readers. Usually the texts drawn on a control do that, but a row's drawing may be copied
@@ -79,14 +94,14 @@ void describe_row(const ListedEvent& event, bool is_current) {
 void EventRowPainter::begin_frame(const Style& style, float width, sim::Time latest, const LogClock& clock) {
     clock_ = clock;
     const TextStyle text_style(style, kSmall);
+    const std::string widest_time = clock.is_known() ? "00:00:00.000" : seconds_text(latest);
     const Layout layout{.width = width,
                         .em = style.em,
-                        // Wide enough for every time in the list.
-                        .time_width = std::max(text_width("00.000 s"),
-                                               text_width(clock.is_known() ? "00:00:00.000" : seconds_text(latest))),
+                        .time_width = std::max(text_width("00.000 s"), text_width(widest_time)),
                         .why_width = std::max(text_width(style.text("why.title")) + style.em, style.touch_size),
                         .arrow_width = std::max(std::round(1.7F * style.em), style.touch_size)};
-    if (std::exchange(layout_, layout) != layout) height_cache_.clear();
+    if (layout_ != layout) height_cache_.clear();
+    layout_ = layout;
     small_line_height_ = height_of(style, Piece{.kind = PieceKind::Small, .text = "x", .color = {}});
     title_line_height_ = height_of(style, Piece{.kind = PieceKind::Title, .text = "x", .color = {}});
 }
@@ -116,9 +131,12 @@ std::vector<EventRowPainter::Piece> EventRowPainter::pieces_of(const Style& styl
     const float em = layout_.em;
     const bool is_minor = event.weight == Quiet;
     const bool is_current = when == RowTime::Now;
-    const PieceKind title = is_minor                              ? PieceKind::Small
-                            : event.weight == Heavy || is_current ? PieceKind::Bold
-                                                                  : PieceKind::Title;
+    PieceKind title_kind = PieceKind::Title;
+    if (is_minor) {
+        title_kind = PieceKind::Small;
+    } else if (event.weight == Heavy || is_current) {
+        title_kind = PieceKind::Bold;
+    }
     const float left = std::round(em * (kEventTextX + (event.is_in_story ? kEventIndent : 0)));
     std::vector<Piece> pieces;
     const auto add_small = [&](const std::string& text, render::Color color) {
@@ -128,17 +146,21 @@ std::vector<EventRowPainter::Piece> EventRowPainter::pieces_of(const Style& styl
     for (const Sentence& sentence : event.sentences) {
         const bool muted = when == RowTime::Later || (is_minor && !is_current);
         const float why_width = is_current && pieces.empty() ? layout_.why_width : 0;
-        pieces.push_back({.kind = title,
+        pieces.push_back({.kind = title_kind,
                           .text = sentence.title,
                           .space_above = pieces.empty() ? 0 : 0.2F,
                           .color = muted ? theme.muted_text : theme.text,
                           .left = left,
                           .right = why_width + layout_.time_width + layout_.arrow_width,
                           .tone = when == RowTime::Later ? history::Tone::Quiet : sentence.tone});
-        if (is_current) add_small(sentence.detail, theme.text);
-        if (is_current) add_small(sentence.citation, theme.follower_text);
-        for (std::size_t i = 0; i < sentence.parts.size() && shows_parts; ++i)
-            add_small(sentence.parts[i], theme.text);
+        if (is_current) {
+            add_small(sentence.detail, theme.text);
+            add_small(sentence.citation, theme.follower_text);
+        }
+        if (shows_parts) {
+            for (const std::string& part : sentence.parts)
+                add_small(part, theme.text);
+        }
     }
     if (!is_current && !event.always_shows_details) return pieces;
     for (const std::string& note : event.details)
@@ -234,13 +256,8 @@ void EventRowPainter::draw_buttons(const Style& style, const ListedEvent& event,
     if (is_hovered && !arrow.tooltip_key.empty())
         item_tooltip(style, style.catalog.fill(arrow.tooltip_key, {{"count", std::to_string(arrow.count)}}));
     const ImU32 color = to_u32(is_hovered ? style.theme.text : style.theme.muted_text);
-    const ImVec2 c{arrow_x + layout_.arrow_width / 2, corner.y + height / 2};
-    const float r = layout_.em * 0.24F;
-    if (expanded.contains(arrow.key)) {
-        draw_list.AddTriangleFilled({c.x - r, c.y - r * 0.6F}, {c.x + r, c.y - r * 0.6F}, {c.x, c.y + r * 0.7F}, color);
-    } else {
-        draw_list.AddTriangleFilled({c.x - r * 0.6F, c.y - r}, {c.x + r * 0.7F, c.y}, {c.x - r * 0.6F, c.y + r}, color);
-    }
+    const ImVec2 center{arrow_x + layout_.arrow_width / 2, corner.y + height / 2};
+    draw_row_arrow(draw_list, center, layout_.em * 0.24F, expanded.contains(arrow.key), color);
 }
 
 namespace {
@@ -250,6 +267,7 @@ namespace {
 constexpr float kMarginAbove = 0.15F;
 constexpr float kMarginBelow = 0.3F;
 
+// Earlier rows are unloaded when those above the current row fill this many screens.
 constexpr float kLoadedScreens = 6;
 // A single story may have any number of events. Beyond this number, they are loaded only if the user scrolls to them.
 constexpr std::size_t kMaxRowsToFillTheList = 960;
@@ -278,11 +296,26 @@ void EventList::layout_rows(const Style& style, const RunContext& context) {
     float y = 0;
     for (std::size_t i = 0; i < events.lines.size(); ++i) {
         const ListedEvent& event = events.lines[i];
-        const float row = y + painter_.height_of_heading(style, event);
-        row_layouts_.push_back(
-            {y, row, row + painter_.height_of(style, event, row_time_of(i, events), context.view_state.expanded)});
-        y = row_layouts_.back().end_y;
+        const float row_y = y + painter_.height_of_heading(style, event);
+        const float end_y =
+            row_y + painter_.height_of(style, event, row_time_of(i, events), context.view_state.expanded);
+        row_layouts_.push_back({.heading_y = y, .row_y = row_y, .end_y = end_y});
+        y = end_y;
     }
+}
+
+// Returns the scroll position nearest to `scroll` that shows the current row with its margins.
+float EventList::scroll_for_current_row(const RunContext& context, float scroll, float available_height) const {
+    const EventListData& events = *context.data.events;
+    // The current row may be a story that began earlier. The end of the past is shown too, if both fit.
+    const float past_end = row_layouts_[std::min(events.past_line_count, events.lines.size() - 1)].end_y;
+    const float min_scroll = past_end - available_height * (shows_later_events_ ? 1 - kMarginBelow : 1);
+    const float max_scroll = row_layouts_[events.current_line].heading_y - available_height * kMarginAbove;
+
+    // Playback does not leave the newest row for an old story, from which it would soon jump back.
+    const bool is_newest = events.current_line + 1 >= events.past_line_count;
+    if (context.session.playing() && !is_newest) return min_scroll;
+    return std::min(std::max(scroll, min_scroll), max_scroll);
 }
 
 // Updates the scroll position. The visible rows stay in position on the screen when rows are added or removed above
@@ -302,20 +335,14 @@ void EventList::follow_current_row(const RunContext& context, float available_he
     // The rows of another branch may all be different.
     const bool branch_changed = branch_ != context.session.identity();
     branch_ = context.session.identity();
-    const bool showed_later_events = std::exchange(shows_later_events_, rows.size() > events.past_line_count + 1);
+    const bool showed_later_events = shows_later_events_;
+    shows_later_events_ = rows.size() > events.past_line_count + 1;
     if (current != current_row_ || time_jumped || branch_changed || shows_later_events_ != showed_later_events) {
         // A story needs many loaded events. If they were unloaded too soon, its line would vanish for a frame.
         if (layout.row_y > kLoadedScreens * available_height)
             load_range_.before = std::max(RowLimits{}.before, load_range_.before / 2);
         load_range_.after = RowLimits{}.after;
-        // The current row may be a story that began earlier. The end of the past is shown too, if both fit.
-        const float past_end = row_layouts_[std::min(events.past_line_count, rows.size() - 1)].end_y;
-        const float min_scroll = past_end - available_height * (shows_later_events_ ? 1 - kMarginBelow : 1);
-        const float max_scroll = layout.heading_y - available_height * kMarginAbove;
-        scroll = std::max(scroll, min_scroll);
-        // Playback does not leave the newest row for an old story, from which it would soon jump back.
-        const bool is_last = events.current_line + 1 >= events.past_line_count;
-        scroll = std::min(scroll, is_last || !context.session.playing() ? max_scroll : min_scroll);
+        scroll = scroll_for_current_row(context, scroll, available_height);
     } else if (was_fully_visible_) {
         const float revealing_scroll = std::min(std::max(scroll, layout.end_y - available_height), layout.row_y);
         // Ignore fractions of a pixel, or rounding would keep the list from scrolling.
@@ -346,10 +373,12 @@ void EventList::update_scroll_state(const EventListData& events, float available
 
 void EventList::show(const Style& style, const RunContext& context, Actions& actions) {
     const EventListData& events = *context.data.events;
-    // The time bar's menu turns this on.
-    if (bool is_on = context.view_state.minor_events;
-        is_on && checkbox(style, style.imgui_label("panel.every_message", "small_events").c_str(), &is_on))
-        actions.emplace_back(ToggleMinorEvents{});
+    // The time bar's menu turns minor events on. The checkbox appears only to turn them off again.
+    if (context.view_state.minor_events) {
+        bool is_on = true;
+        if (checkbox(style, style.imgui_label("panel.every_message", "small_events").c_str(), &is_on))
+            actions.emplace_back(ToggleMinorEvents{});
+    }
     if (events.lines.empty()) {
         empty_hint(style, context.session.playing());
         return;
@@ -380,12 +409,14 @@ float EventList::show_latest(const Style& style, const RunContext& context, cons
     const auto height_of = [&](std::size_t row) { return painter_.height_of(style, past[row], RowTime::Past, {}); };
     std::size_t first = past.size() - 1;
     float height = height_of(first);
-    while (first > 0 && height + height_of(first - 1) <= space.height)
-        height += height_of(--first);
+    while (first > 0 && height + height_of(first - 1) <= space.height) {
+        --first;
+        height += height_of(first);
+    }
     // The answer stays where it is while rows of other heights pass above it.
     const float reserved_height = std::round(std::max(height, context.session.playing() ? space.height : 0));
     float y = space.y + reserved_height - height;
-    for (std::size_t row = first; row < past.size(); y += height_of(row++)) {
+    for (std::size_t row = first; row < past.size(); ++row) {
         const bool is_current = row + 1 == past.size();
         ImGui::SetCursorPos({space.x, y});
         const ImVec2 corner = ImGui::GetCursorScreenPos();
@@ -395,6 +426,7 @@ float EventList::show_latest(const Style& style, const RunContext& context, cons
         describe_row(past[row], is_current);
         const auto fill = ImGui::IsItemHovered() ? std::optional(style.theme.sunken) : std::nullopt;
         painter_.draw(style, past[row], RowTime::Past, {}, corner, height_of(row), fill);
+        y += height_of(row);
     }
     return reserved_height + std::round(style.em * kRowPadding);
 }
@@ -425,19 +457,24 @@ void EventList::draw_row(const Style& style, const RunContext& context, std::siz
     const bool is_pressed =
         ImGui::InvisibleButton("###event", {size.x - painter_.arrow_width(), size.y}, ImGuiButtonFlags_EnableNav);
     describe_row(event, when == RowTime::Now);
-    if (is_pressed) actions.push_back(has_time ? Action(GoTo{event.at}) : ToggleEventExpanded{event.fold_key});
-    if (is_pressed && has_node) actions.emplace_back(Select{render::NodeTarget{node}});
+    if (is_pressed) {
+        actions.push_back(has_time ? Action(GoTo{event.at}) : ToggleEventExpanded{event.fold_key});
+        if (has_node) actions.emplace_back(Select{render::NodeTarget{node}});
+    }
     const bool right_clicked = ImGui::IsItemHovered() && ImGui::IsMouseClicked(ImGuiMouseButton_Right);
-    if (has_time && (right_clicked || (keyboard_navigation && ImGui::IsItemFocused() && menu_key_pressed()))) {
+    const bool menu_key_used = keyboard_navigation && ImGui::IsItemFocused() && menu_key_pressed();
+    if (has_time && (right_clicked || menu_key_used)) {
         actions.emplace_back(OpenMenu{render::TimeTarget{event.at}, has_node ? std::optional(node) : std::nullopt});
     }
     const history::ExpandedRows& expanded = context.view_state.expanded;
     const auto fill = when == RowTime::Now || ImGui::IsItemHovered() ? std::optional(style.theme.sunken) : std::nullopt;
     const auto draw = [&] { painter_.draw(style, event, when, expanded, corner, size.y, fill); };
-    // Only the text of a filled row reacts to the pointer.
-    if (visible && fill) draw();
-    if (visible && !fill)
+    // The text of a filled row reacts to the pointer. All other rows can be copied from the cache.
+    if (visible && fill) {
+        draw();
+    } else if (visible) {
         painted_rows_[i].draw(*ImGui::GetWindowDrawList(), {{corner.x, corner.y}, style.theme.dark}, draw);
+    }
     painter_.draw_buttons(style, event, when, expanded, corner, actions);
     ImGui::PopID();
     ImGui::PopItemFlag();

@@ -99,6 +99,7 @@ class EventList {
     };
 
     void layout_rows(const Style& style, const RunContext& context);
+    float scroll_for_current_row(const RunContext& context, float scroll, float available_height) const;
     void follow_current_row(const RunContext& context, float available_height);
     void update_scroll_state(const EventListData& events, float available_height);
     void draw_row(const Style& style, const RunContext& context, std::size_t i, Actions& actions);

@@ -1,7 +1,6 @@
 #include "app/play/ui/side_panel/node_tab.h"
 
 #include <algorithm>
-#include <array>
 #include <span>
 #include <vector>
 
@@ -40,16 +39,22 @@ void node_row(const Style& style, const sim::World& world, raft::NodeId node, Ac
         ImGui::SetCursorPosY(ImGui::GetCursorPosY() + padding_y);
         text_colored(text, color);
     };
-    const bool is_known = sim::Capabilities(world).knows_state(node);
-    cell(is_known || !server.up ? role_label(style, world, node) : "–", role_text_color(style.theme, server));
+    const auto number_or_dash = [](bool is_known, auto number) { return is_known ? std::to_string(number) : "–"; };
+    const sim::Capabilities capabilities(world);
+
+    const bool has_role = capabilities.knows_state(node) || !server.up;
+    cell(has_role ? role_label(style, world, node) : "–", role_text_color(style.theme, server));
+
     const raft::Term term = server.up ? server.node.current_term : server.disk.current_term;
-    cell(sim::Capabilities(world).knows_term(node) ? std::to_string(term) : "–", style.theme.text);
+    cell(number_or_dash(capabilities.knows_term(node), term), style.theme.text);
+
     const raft::Log& log = server.up ? server.node.log : server.disk.log;
-    const std::string length = sim::Capabilities(world).knows_log(node) ? std::to_string(log.last_index()) : "–";
-    const bool has_commit = server.up && sim::Capabilities(world).knows(sim::Detail::Commit, node);
-    cell((has_commit ? std::to_string(server.node.commit_index) : "–") + " / " + length, style.theme.text);
-    const bool has_value = server.up && sim::Capabilities(world).knows(sim::Detail::Value, node);
-    cell(has_value ? std::to_string(server.node.machine.value) : "–", style.theme.text);
+    const std::string length = number_or_dash(capabilities.knows_log(node), log.last_index());
+    const bool has_commit = server.up && capabilities.knows(sim::Detail::Commit, node);
+    cell(number_or_dash(has_commit, server.node.commit_index) + " / " + length, style.theme.text);
+
+    const bool has_value = server.up && capabilities.knows(sim::Detail::Value, node);
+    cell(number_or_dash(has_value, server.node.machine.value), style.theme.text);
 }
 
 } // namespace
@@ -199,7 +204,7 @@ EntryColumns columns_of_log(const Style& style, const sim::World& world, const r
     const TextStyle text_style(style, kSmall);
     const float number_width =
         std::max({text_width(style.text("facts.index")), text_width(style.text("facts.term")), text_width("0000")});
-    const float gaps = ImGui::GetStyle().CellPadding.x * 8;
+    const float gaps = ImGui::GetStyle().CellPadding.x * 8; // on both sides of four columns
     const float available_width = ImGui::GetContentRegionAvail().x - 2 * number_width - gaps;
     return {.number_width = number_width,
             .state_width = state_width,
@@ -217,6 +222,16 @@ void term_cell(const Style& style, raft::Term term, const std::string& text) {
     ImGui::Dummy(extent);
 }
 
+// Draws the state in its own cell, or below the command if the columns are stacked.
+void draw_entry_state(const Style& style, const EntryState& state, bool stacked) {
+    if (stacked) {
+        const TextStyle text_style(style, kSmall);
+        text_colored(style.text(state.key), state.color);
+    } else {
+        text_cell(std::string(style.text(state.key)), state.color);
+    }
+}
+
 void log_row(const Style& style, const sim::World& world, raft::NodeId node, const sim::Commitments& commitments,
              raft::Index index, bool stacked) {
     const raft::Entry& entry = sim::log_of(world.servers[node]).at(index);
@@ -226,9 +241,7 @@ void log_row(const Style& style, const sim::World& world, raft::NodeId node, con
     term_cell(style, entry.term, entry.term == 0 ? "?" : std::to_string(entry.term));
     ImGui::TableNextColumn();
     text_colored(ellipsize(command_text(entry.command), ImGui::GetContentRegionAvail().x), style.theme.text);
-    if (!stacked) return text_cell(std::string(style.text(state.key)), state.color);
-    const TextStyle text_style(style, kSmall);
-    text_colored(style.text(state.key), state.color);
+    draw_entry_state(style, state, stacked);
 }
 
 // Draws the row of a snapshot, which replaces the entries that it covers.
@@ -240,9 +253,7 @@ void snapshot_row(const Style& style, const sim::World& world, const raft::Snaps
     term_cell(style, snapshot.last_term(),
               snapshot.last_term() == 0 ? "?" : up_to + std::to_string(snapshot.last_term()));
     text_cell(render::snapshot_text(world, snapshot), style.theme.text);
-    if (!stacked) return text_cell(std::string(style.text("node.covered")), style.theme.leader_text);
-    const TextStyle text_style(style, kSmall);
-    text_colored(style.text("node.covered"), style.theme.leader_text);
+    draw_entry_state(style, {"node.covered", style.theme.leader_text}, stacked);
 }
 
 void entry_table(const Style& style, const sim::World& world, const sim::Server& server) {
@@ -258,9 +269,9 @@ void entry_table(const Style& style, const sim::World& world, const sim::Server&
     const EntryColumns columns = columns_of_log(style, world, log);
     constexpr ImGuiTableFlags kLogTableFlags = ImGuiTableFlags_SizingFixedFit | ImGuiTableFlags_BordersInnerH;
     if (!ImGui::BeginTable("###log", columns.stacked ? 3 : 4, kLogTableFlags)) return;
-    for (int i = 0; i < 2; ++i)
-        ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, columns.number_width);
-    setup_columns({1});
+    ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, columns.number_width); // index
+    ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, columns.number_width); // term
+    setup_columns({1});                                                                  // command
     if (!columns.stacked) ImGui::TableSetupColumn("", ImGuiTableColumnFlags_WidthFixed, columns.state_width);
     header_row(style, {style.text("facts.index"), style.text("facts.term"), style.text("facts.command")});
     // The newest entry is on top, because changes happen there.

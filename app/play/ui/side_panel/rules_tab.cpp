@@ -4,7 +4,6 @@
 #include <array>
 #include <cmath>
 #include <string>
-#include <utility>
 
 #include "app/framework/text/languages.h"
 #include "app/framework/text/short_text.h"
@@ -143,21 +142,24 @@ void lesson_button(const Style& style, const RunContext& context, raft::Rule rul
     if (ImGui::Button(label.c_str())) actions.emplace_back(OpenLesson{lesson->path, rule_lesson.chapter});
 }
 
+// Draws the button that searches the current run for a counterexample, with the rule disabled.
+void break_from_here_button(const Style& style, const sim::Config& config, raft::Rule rule, Actions& actions) {
+    ImGui::SameLine();
+    if (ImGui::GetContentRegionAvail().x < button_width(style, style.text("break.from_here"))) ImGui::NewLine();
+    if (ImGui::Button(style.imgui_label("break.from_here", "from_here").c_str())) {
+        explore::Flaws flaws = explore::flaws_of(config);
+        if (!explore::contains(flaws, rule)) explore::toggle(flaws, rule);
+        actions.emplace_back(ShowWhatBreaks{flaws, true});
+    }
+    item_tooltip(style, style.text("help.from_here"));
+}
+
 // Buttons for the counterexamples of the rule, and of the mistakes that get it wrong.
 void break_buttons(const Style& style, const sim::Config& config, raft::Rule rule, Actions& actions) {
     if (raft::can_be_disabled(rule) && explore::damage_of(rule) != explore::Damage::Cost) {
         if (ImGui::Button(style.imgui_label("break.show", "show_what_breaks").c_str()))
             actions.emplace_back(ShowWhatBreaks{{rule}});
-        if (sim::Capabilities(config).can_simulate()) {
-            ImGui::SameLine();
-            if (ImGui::GetContentRegionAvail().x < button_width(style, style.text("break.from_here"))) ImGui::NewLine();
-            if (ImGui::Button(style.imgui_label("break.from_here", "from_here").c_str())) {
-                explore::Flaws flaws = explore::flaws_of(config);
-                if (!explore::contains(flaws, rule)) explore::toggle(flaws, rule);
-                actions.emplace_back(ShowWhatBreaks{flaws, true});
-            }
-            item_tooltip(style, style.text("help.from_here"));
-        }
+        if (sim::Capabilities(config).can_simulate()) break_from_here_button(style, config, rule, actions);
     }
     const TextStyle text_style(style, kSmall);
     for (const raft::MistakeInfo& mistake : raft::kMistakes) {
@@ -207,9 +209,9 @@ void rule_card(const Style& style, const RunContext& context, raft::Rule rule, c
     if (context.world.config.options.disabled_rules.contains(rule)) {
         const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
         const std::string count = std::to_string(use.ignored);
-        text_wrapped(use.ignored == 0 ? std::string(style.text("rules.switched_off"))
-                                      : style.catalog.fill("rules.not_kept_to", {{"count", count}}),
-                     theme.trouble_text, available_width);
+        const std::string text = use.ignored == 0 ? std::string(style.text("rules.switched_off"))
+                                                  : style.catalog.fill("rules.not_kept_to", {{"count", count}});
+        text_wrapped(text, theme.trouble_text, available_width);
     }
     ImGui::Dummy({0, em * 0.05F});
     previous_next_buttons(style, context, rule, use, actions);
@@ -217,8 +219,7 @@ void rule_card(const Style& style, const RunContext& context, raft::Rule rule, c
     {
         const TextStyle text_style(style, kSmall);
         ImGui::AlignTextToFramePadding();
-        text_colored(!latest ? never_applied_text(style, context) : seconds_text(latest->sentence.at),
-                     theme.muted_text);
+        text_colored(latest ? seconds_text(latest->sentence.at) : never_applied_text(style, context), theme.muted_text);
     }
     if (latest) latest_use(style, *latest, available_width);
     ImGui::Dummy({0, em * 0.05F});
@@ -259,7 +260,9 @@ struct Highlight {
 };
 
 bool is_notable(raft::Rule rule, const history::RuleUse& use) {
-    return use.last() >= 0 && !is_routine(rule, use.last_held >= use.last_failed);
+    const bool was_applied = use.last() >= 0;
+    const bool held_last_time = use.last_held >= use.last_failed;
+    return was_applied && !is_routine(rule, held_last_time);
 }
 
 Highlight highlight_of(const RunContext& context, const RulesData& rules) {
@@ -274,18 +277,18 @@ Highlight highlight_of(const RunContext& context, const RulesData& rules) {
 
 bool is_rule_highlighted(const Highlight& highlight, sim::Time now, raft::Rule rule, const history::RuleUse& use) {
     if (!is_notable(rule, use)) return false;
-    return highlight.paused ? use.last() == highlight.last_applied_at && now - use.last() <= highlight.duration
-                            : now - use.last() <= highlight.duration;
+    if (highlight.paused && use.last() != highlight.last_applied_at) return false;
+    return now - use.last() <= highlight.duration;
 }
 
 // A filled circle means that the rule's condition was true, as on the timeline.
 void draw_result_circle(const Style& style, bool held, ImVec2 center, render::Color color) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();
-    const float r = style.em * 0.24F;
+    const float radius = style.em * 0.24F;
     if (held) {
-        draw.AddCircleFilled(center, r, to_u32(color), 20);
+        draw.AddCircleFilled(center, radius, to_u32(color), 20);
     } else {
-        draw.AddCircle(center, r * 0.85F, to_u32(color), 20, std::max(1.0F, style.em * 0.09F));
+        draw.AddCircle(center, radius * 0.85F, to_u32(color), 20, std::max(1.0F, style.em * 0.09F));
     }
 }
 
@@ -398,6 +401,7 @@ bool is_relevant(raft::Rule rule, const raft::Options& options, const RulesData&
             return other.box == box && use.held + use.failed > 0;
         });
     }
+    // The remaining rules are about snapshots.
     return options.snapshot_every > 0 || rules.use(raft::Rule::TakeSnapshot).held > 0;
 }
 
@@ -419,14 +423,16 @@ void RulesTab::show(const Style& style, const RunContext& context, Actions& acti
         for (const raft::RuleInfo& info : raft::kAllRules) {
             if (info.box != static_cast<raft::Box>(box)) continue;
             if (!is_relevant(info.rule, context.world.config.options, rules)) continue;
-            if (!std::exchange(has_heading, true)) box_heading(style, info.box);
+            if (!has_heading) box_heading(style, info.box);
+            has_heading = true;
             const history::RuleUse use = rules.use(info.rule);
             const bool highlighted = is_rule_highlighted(highlight, context.session.now(), info.rule, use);
             const RowExtent row = rule_row(style, context, info.rule, use, highlighted, actions);
             if (highlighted && !first_highlighted) first_highlighted = row;
             if (context.view_state.expanded_rule != info.rule) continue;
             rule_card(style, context, info.rule, use, rules.latest_use, actions);
-            if (expanded_rule_ != info.rule) scroll_into_view({row.top, ImGui::GetCursorPosY() + style.em});
+            const bool was_just_expanded = expanded_rule_ != info.rule;
+            if (was_just_expanded) scroll_into_view({row.top, ImGui::GetCursorPosY() + style.em});
         }
     }
     ImGui::PopStyleVar();

@@ -29,6 +29,15 @@ std::string property_id(Property property, std::string_view prefix) {
     return "###" + std::string(prefix) + "_" + std::string(check::id_of(property));
 }
 
+std::string_view spoken_status_key(check::Status status) {
+    switch (status) {
+        case check::Status::Holds: return "spoken.holds";
+        case check::Status::Violated: return "spoken.violated";
+        case check::Status::Unknown: break;
+    }
+    return "spoken.unknown";
+}
+
 // Draws the icon and the name of the property. A click expands or collapses its details.
 void property_header(const Style& style, Property property, check::Status status, Actions& actions) {
     const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
@@ -45,9 +54,7 @@ void property_header(const Style& style, Property property, check::Status status
     }
     const std::string_view icon = icon_of(status);
     const std::string_view name = style.text("safety." + std::string(check::id_of(property)));
-    // In the order of check::Status.
-    constexpr std::array kStatusKeys{"spoken.holds", "spoken.violated", "spoken.unknown"};
-    name_item(std::string(name).append(": ").append(style.text(kStatusKeys[static_cast<std::size_t>(status)])));
+    name_item(std::string(name).append(": ").append(style.text(spoken_status_key(status))));
     const ImU32 color = to_u32(color_of(style, status));
     const float y = corner.y + std::floor((size.y - line_height) / 2);
     draw.AddText({corner.x, y}, color, icon.data(), icon.data() + icon.size());
@@ -122,12 +129,11 @@ void linearizability_section(const Style& style, const RunContext& context, chec
     const why::WrongAnswer* wrong = context.session.wrong_answer();
     if (status == check::Status::Violated && wrong != nullptr) {
         contradiction_view(style, *wrong, actions);
+    } else if (status == check::Status::Holds) {
+        text_wrapped(text_of(clients, style.catalog), style.theme.text);
     } else {
-        text_wrapped(status == check::Status::Holds
-                         ? text_of(clients, style.catalog)
-                         : std::string(style.text(knows_clients ? "safety.linearizable.undecided"
-                                                                : "safety.linearizable.not_told")),
-                     style.theme.text);
+        const std::string_view key = knows_clients ? "safety.linearizable.undecided" : "safety.linearizable.not_told";
+        text_wrapped(style.text(key), style.theme.text);
     }
     ImGui::Unindent(style.em * kIndent);
     ImGui::Dummy({0, style.em * 0.45F});
@@ -192,6 +198,13 @@ void other_violations(const Style& style, const RunContext& context, Actions& ac
     }
 }
 
+// Returns the key of the text that says what an imported trace lacks for checking the property.
+std::string_view unchecked_property_key(Property property) {
+    if (property == Property::ElectionSafety) return "safety.not_told_leaders";
+    if (property == Property::LeaderAppendOnly || property == Property::LogMatching) return "safety.not_told_logs";
+    return "safety.not_told";
+}
+
 // Draws one of the five properties of Figure 3.
 void property_section(const Style& style, const RunContext& context, const check::Verdict& verdict, Property property,
                       Actions& actions) {
@@ -208,12 +221,7 @@ void property_section(const Style& style, const RunContext& context, const check
                            *contradiction, actions);
     } else if (status == check::Status::Unknown) {
         const TextStyle text_style(style, kSmall);
-        const bool is_about_logs =
-            property == check::Property::LeaderAppendOnly || property == check::Property::LogMatching;
-        text_wrapped(style.text(property == Property::ElectionSafety ? "safety.not_told_leaders"
-                                : is_about_logs                      ? "safety.not_told_logs"
-                                                                     : "safety.not_told"),
-                     style.theme.text);
+        text_wrapped(style.text(unchecked_property_key(property)), style.theme.text);
     } else if (status == check::Status::Holds) {
         const TextStyle text_style(style, kSmall);
         text_wrapped(why_it_holds(property, context.world, data.win ? &*data.win : nullptr, style.catalog),

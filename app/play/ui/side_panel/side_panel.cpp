@@ -33,6 +33,47 @@ void node_tab(const Style& style, const RunContext& context, bool highlighted, A
     }
 }
 
+// After a tab switch, the new tab's data is available only in the next frame.
+void draw_tab_content(const Style& style, const RunContext& context, Tab tab, SidePanelMemory& memory, bool highlighted,
+                      bool is_on_card, Actions& actions) {
+    switch (tab) {
+        case Tab::Events: memory.events.show(style, context, actions); break;
+        case Tab::Node: node_tab(style, context, highlighted, actions); break;
+        case Tab::Logs: break;
+        case Tab::Clients: clients_tab(style, context, actions); break;
+        case Tab::Why:
+            ImGui::PushStyleColor(ImGuiCol_Button, to_u32(is_on_card ? style.theme.surface : style.theme.sunken));
+            if (context.data.why != nullptr) why_tab(style, context, actions);
+            ImGui::PopStyleColor();
+            break;
+        case Tab::Rules:
+            if (context.data.rules) memory.rules.show(style, context, actions);
+            break;
+        case Tab::Safety:
+            if (context.data.safety != nullptr) safety_tab(style, context, actions);
+            break;
+    }
+}
+
+void close_panel_button(const Style& style, const SidePanelPlan& plan, Actions& actions) {
+    const float height = ImGui::GetFrameHeight();
+    ImGui::SetCursorPos(
+        {plan.width - plan.close_button_width, std::round(plan.tabs_top + (plan.tabs_height - height) / 2)});
+    if (icon_button(style, "###close_panel", Icon::Close, {plan.close_button_width, height}))
+        actions.emplace_back(ClosePanel{});
+    item_tooltip(style, style.text("panel.close"));
+}
+
+bool shows_safety_summary(const RunContext& context, const SidePanelPlan& plan) {
+    // The Safety tab shows everything that the summary does.
+    if (plan.current_tab == Tab::Safety) return false;
+    if (context.session.history().verdict(context.session.now()).is_broken()) return true;
+    // On a phone the summary would take the space of an event.
+    const bool is_phone = plan.width >= ImGui::GetIO().DisplaySize.x;
+    const bool has_opened_safety_tab = context.window.settings.tabs.contains(Tab::Safety);
+    return has_opened_safety_tab && !is_phone;
+}
+
 } // namespace
 
 float side_panel_width(const Style& style, float window_width, bool has_log_table) {
@@ -54,14 +95,7 @@ SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const RunContext&
     plan.tabs_height = std::max(std::round(em * 2.5F), style.touch_size);
     if (view_state.panel_collapsed && view_state.panel_revealed)
         plan.close_button_width = std::max(std::round(em * 2), style.touch_size);
-    // The Safety tab shows everything that the summary does. A user who has never opened that tab sees the summary only
-    // when a property is violated.
-    const bool violated = context.session.history().verdict(context.session.now()).is_broken();
-    // So does a user on a phone, where the summary would take the space of an event.
-    const bool is_phone = width >= ImGui::GetIO().DisplaySize.x;
-    const bool show_summary = plan.current_tab != Tab::Safety &&
-                              ((context.window.settings.tabs.contains(Tab::Safety) && !is_phone) || violated);
-    plan.footer_height = !show_summary ? 0 : plan.tabs_height;
+    if (shows_safety_summary(context, plan)) plan.footer_height = plan.tabs_height;
     return plan;
 }
 
@@ -70,14 +104,7 @@ void side_panel(const Style& style, const RunContext& context, const SidePanelPl
     ImGui::SetCursorPos({plan.margin, plan.tabs_top});
     if (plan.tabs_height > 0) tab_bar(style, plan.tabs, plan.current_tab, plan.tabs_height, actions);
     float content_top = ImGui::GetCursorPosY();
-    if (plan.close_button_width > 0) {
-        const float height = ImGui::GetFrameHeight();
-        ImGui::SetCursorPos(
-            {plan.width - plan.close_button_width, std::round(plan.tabs_top + (plan.tabs_height - height) / 2)});
-        if (icon_button(style, "###close_panel", Icon::Close, {plan.close_button_width, height}))
-            actions.emplace_back(ClosePanel{});
-        item_tooltip(style, style.text("panel.close"));
-    }
+    if (plan.close_button_width > 0) close_panel_button(style, plan, actions);
 
     const float bottom = ImGui::GetWindowHeight() - plan.footer_height;
     // An answer is a card below the events that have led to it. A short panel has space only for the answer.
@@ -98,24 +125,7 @@ void side_panel(const Style& style, const RunContext& context, const SidePanelPl
     const std::string id = "###" + std::string(name_of(plan.current_tab)); // each tab has its own scroll position
     if (ImGui::BeginChild(id.c_str(), {-inset, std::max(1.0F, bottom - content_top - inset)},
                           ImGuiChildFlags_AlwaysUseWindowPadding | ImGuiChildFlags_NavFlattened)) {
-        switch (plan.current_tab) {
-            case Tab::Events: memory.events.show(style, context, actions); break;
-            case Tab::Node: node_tab(style, context, highlighted, actions); break;
-            case Tab::Logs: break;
-            case Tab::Clients: clients_tab(style, context, actions); break;
-            // After a tab switch, the new tab's data is available only in the next frame.
-            case Tab::Why:
-                ImGui::PushStyleColor(ImGuiCol_Button, to_u32(has_card ? style.theme.surface : style.theme.sunken));
-                if (context.data.why != nullptr) why_tab(style, context, actions);
-                ImGui::PopStyleColor();
-                break;
-            case Tab::Rules:
-                if (context.data.rules) memory.rules.show(style, context, actions);
-                break;
-            case Tab::Safety:
-                if (context.data.safety != nullptr) safety_tab(style, context, actions);
-                break;
-        }
+        draw_tab_content(style, context, plan.current_tab, memory, highlighted, has_card, actions);
     }
     ImGui::EndChild();
     ImGui::PopStyleVar();

@@ -3,7 +3,6 @@
 #include <cmath>
 #include <sstream>
 #include <string>
-#include <utility>
 
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/rich_text.h"
@@ -92,7 +91,10 @@ void what_if_row(const Style& style, const TrialResult& trial, std::size_t numbe
 }
 
 void what_if_section(const Style& style, const PanelData& data, Actions& actions) {
-    if (data.trials_running) return remark(style, style.text("why.trying"));
+    if (data.trials_running) {
+        remark(style, style.text("why.trying"));
+        return;
+    }
     if (data.trials->empty()) return;
     heading(style, style.text("why.what_if"));
     for (std::size_t i = 0; i < data.trials->size(); ++i)
@@ -127,21 +129,21 @@ void event_section(const Style& style, const ViewState& view_state, std::string_
     heading(style, style.text(key));
     // The list begins with the nearest events; a button shows all of them.
     bool& show_all = *ImGui::GetStateStorage()->GetBoolRef(ImGui::GetID(key.data(), key.data() + key.size()));
-    const std::size_t count = show_all || events.size() <= kShortListSize + 1 ? events.size() : kShortListSize;
+    const bool is_short = events.size() <= kShortListSize + 1; // the button would take the space of one row
+    const std::size_t count = show_all || is_short ? events.size() : kShortListSize;
     for (std::size_t i = 0; i < count; ++i) {
         const std::string time = clock.brief(events[i].at);
         const std::string id = "###" + std::string(key) + std::to_string(i + 1);
-        const RowState row_state = evidence_row(style,
-                                                {.number = static_cast<int>(i) + 1,
-                                                 .title = events[i].title,
-                                                 .right_text = time,
-                                                 .connects_to_next = i + 1 < count},
-                                                id.c_str());
+        const EvidenceRow row{.number = static_cast<int>(i) + 1,
+                              .title = events[i].title,
+                              .right_text = time,
+                              .connects_to_next = i + 1 < count};
+        const RowState row_state = evidence_row(style, row, id.c_str());
         if (events[i].node < raft::kMaxNodes)
             highlight(row_state, render::NodeTarget{events[i].node}, view_state, actions);
         if (row_state.pressed) actions.emplace_back(GoTo{events[i].at});
     }
-    if (events.size() <= kShortListSize + 1) return;
+    if (is_short) return;
     const std::string text = show_all
                                  ? std::string(style.text("why.fewer"))
                                  : style.catalog.fill("why.more", {{"count", std::to_string(events.size() - count)}});
@@ -151,8 +153,9 @@ void event_section(const Style& style, const ViewState& view_state, std::string_
 void event_view(const Style& style, const ViewState& view_state, const ExplainedEvent& event, const LogClock& clock,
                 Actions& actions) {
     title(style, event.sentence.title);
-    remark(style,
-           clock.full(event.sentence.at) + (event.sentence.citation.empty() ? "" : " · ") + event.sentence.citation);
+    std::string subtitle = clock.full(event.sentence.at);
+    if (!event.sentence.citation.empty()) subtitle += " · " + event.sentence.citation;
+    remark(style, subtitle);
     if (!event.rule.empty()) remark(style, event.rule);
     if (!event.sentence.detail.empty()) text_wrapped(event.sentence.detail, style.theme.text);
     if (!event.changes.empty()) {
@@ -184,7 +187,8 @@ void why_tab(const Style& style, const RunContext& context, Actions& actions) {
     // Scroll to the top if the question has changed.
     const auto question_count = context.view_state.question_count;
     int& last_question_count = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("answer"));
-    if (std::exchange(last_question_count, question_count) != question_count) ImGui::SetScrollY(0);
+    if (last_question_count != question_count) ImGui::SetScrollY(0);
+    last_question_count = question_count;
     const CatalogScope texts(&style.catalog);
     if (why.answer) {
         const SymbolScope symbols(style, context.world);
