@@ -34,8 +34,11 @@ struct Obstacle {
 
 render::Rect text_bounds(const render::Text& text) {
     const float width = render::text_width(text.text, text.size, text.weight);
-    const float left = text.align == render::Align::Left ? 0 : text.align == render::Align::Right ? width : width / 2;
-    return {text.at.x - left, text.at.y - 0.8F * text.size, width, text.size};
+    float left_of_anchor = width / 2;
+    if (text.align == render::Align::Left) left_of_anchor = 0;
+    if (text.align == render::Align::Right) left_of_anchor = width;
+    const float ascent = 0.8F * text.size;
+    return {text.at.x - left_of_anchor, text.at.y - ascent, width, text.size};
 }
 
 std::vector<Obstacle> obstacles_of(const render::Scene& scene) {
@@ -98,12 +101,17 @@ void position_next_window(const Style& style, const StageOnScreen& stage, const 
     // Dear ImGui hides a new window in its first frame, and knows its size in the second one.
     const ImVec2 size = existing == nullptr ? ImVec2() : ImGui::CalcWindowNextAutoFitSize(existing);
     const bool is_visible = existing != nullptr && existing->WasActive && !existing->Hidden;
-    if (is_visible && existing->Pos.x + size.x <= stage.corner.x + stage.size.x)
-        return ImGui::SetNextWindowPos(existing->Pos);
+    if (is_visible && existing->Pos.x + size.x <= stage.corner.x + stage.size.x) {
+        ImGui::SetNextWindowPos(existing->Pos);
+        return;
+    }
     const auto position = style.touch_size > 0 ? std::nullopt : find_free_position(stage, anchor, size, style.em);
     const ImVec2 corner = stage.corner;
-    if (position) return ImGui::SetNextWindowPos({corner.x + position->x, corner.y + position->y});
-    set_next_window_beside(style, {corner.x + anchor.x, corner.y + anchor.y, anchor.width, anchor.height});
+    if (position) {
+        ImGui::SetNextWindowPos({corner.x + position->x, corner.y + position->y});
+    } else {
+        set_next_window_beside(style, {corner.x + anchor.x, corner.y + anchor.y, anchor.width, anchor.height});
+    }
 }
 
 namespace {
@@ -173,7 +181,8 @@ void message_buttons(const Style& style, const sim::World& world, sim::MessageId
 void card_title(const Style& style, const RunContext& context, const render::Target& target) {
     if (style.touch_size > 0) {
         fact_card(style, target, context.world);
-        return ImGui::Dummy({0, style.em * 0.2F});
+        ImGui::Dummy({0, style.em * 0.2F});
+        return;
     }
     const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
     ImGui::AlignTextToFramePadding();
@@ -189,7 +198,8 @@ void target_question_buttons(const Style& style, const RunContext& context, cons
     for (std::size_t i = 0; i < claims.size(); ++i) {
         const std::string label =
             question_text(claims[i], world, style.catalog) + "###card.why_" + std::to_string(i + 1);
-        if (!(i == 0 ? primary_button(style, label.c_str()) : ImGui::Button(label.c_str()))) continue;
+        const bool pressed = i == 0 ? primary_button(style, label.c_str()) : ImGui::Button(label.c_str());
+        if (!pressed) continue;
         actions.emplace_back(CloseActionCard{});
         actions.emplace_back(AskWhyNot{claims[i]});
     }

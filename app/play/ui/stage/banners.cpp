@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
 
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "raft/core/join.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {
@@ -16,6 +16,14 @@ constexpr float kHintPadding = 0.3F; // above and below
 
 float banner_button_width(const Style& style) {
     return ImGui::GetFrameHeight() + style.em;
+}
+
+// Lists the first `count` settings, and says how many more there are.
+std::string first_settings_text(const Style& style, std::vector<std::string> settings, std::size_t count) {
+    const std::size_t omitted = settings.size() - count;
+    settings.resize(count);
+    if (omitted > 0) settings.push_back(style.catalog.fill("conditions.more", {{"count", std::to_string(omitted)}}));
+    return raft::join(settings, " · ");
 }
 
 } // namespace
@@ -41,14 +49,12 @@ void scenario_hint(const Style& style, const ScenarioHintPlan& plan, Actions& ac
 
 float unusual_settings_line(const Style& style, const std::vector<std::string>& settings, float width) {
     const TextStyle text_style(style, kSmall);
-    std::string all;
+    const std::string all = raft::join(settings, " · ");
+    // The line names as many settings as fit, and at least one.
     std::string line;
-    for (std::size_t i = 0; i < settings.size(); ++i) {
-        all += (i == 0 ? "" : " · ") + settings[i];
-        const std::size_t rest = settings.size() - i - 1;
-        const std::string longer =
-            rest == 0 ? all : all + " · " + style.catalog.fill("conditions.more", {{"count", std::to_string(rest)}});
-        if (i == 0 || text_width(longer) <= width - 2 * style.em) line = longer;
+    for (std::size_t count = 1; count <= settings.size(); ++count) {
+        const std::string candidate = first_settings_text(style, settings, count);
+        if (count == 1 || text_width(candidate) <= width - 2 * style.em) line = candidate;
     }
     if (!line.empty()) {
         ImGui::SetCursorPos({std::round(std::max(0.0F, width - text_width(line)) / 2), std::round(style.em * 0.3F)});

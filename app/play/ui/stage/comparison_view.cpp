@@ -24,7 +24,8 @@ constexpr std::size_t kMaxTableRows = 7; // a longer table would not be read
 struct BranchHeader {
     const std::string& name;
     const char* button_id;
-    Actions on_choose; // the actions that end the comparison and continue with this branch; none: no button
+    // These actions end the comparison and continue with this branch. Without any, the header has no button.
+    Actions on_choose;
 };
 
 // On a touch screen, the buttons in the header are as large as a fingertip.
@@ -145,6 +146,21 @@ void difference_table(const Style& style, const Comparison& comparison, const Co
                    {width, plan.row_height}, {.label = more_label, .current = {}, .other = {}}, middle_width);
 }
 
+// Draws the lines below the two headers, and the one between the branches.
+void draw_comparison_borders(const Style& style, const ComparisonPlan& plan, ImVec2 corner, ImVec2 other_corner,
+                             ImVec2 stage_size) {
+    ImDrawList& draw_list = *ImGui::GetWindowDrawList();
+    const float line_width = std::max(1.0F, std::round(style.em / 15));
+    const auto border = to_u32(style.theme.border);
+    for (const ImVec2 at : {corner, other_corner}) {
+        const float header_bottom = at.y + plan.header_height;
+        draw_list.AddRectFilled({at.x, header_bottom - line_width}, {at.x + stage_size.x, header_bottom}, border);
+    }
+    const ImVec2 end = plan.stacked ? ImVec2{other_corner.x + stage_size.x, other_corner.y + line_width}
+                                    : ImVec2{other_corner.x + line_width, corner.y + plan.header_height + stage_size.y};
+    draw_list.AddRectFilled(other_corner, end, border);
+}
+
 } // namespace
 
 ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison, ImVec2 size) {
@@ -195,7 +211,10 @@ render::Scene comparison(const Style& style, const RunContext& context, const Le
 
     LessonFocus stage_focus = focus;
     // On a projector half the picture is too narrow for the clients. Their requests are in the table below.
-    if (style.presenting) stage_focus.layers.clients = stage_focus.layers.client_column = false;
+    if (style.presenting) {
+        stage_focus.layers.clients = false;
+        stage_focus.layers.client_column = false;
+    }
     const float top = corner.y + plan.header_height;
     ImGui::SetCursorScreenPos({corner.x, top});
     render::Scene scene = stage(style, context, stage_focus, {.size = stage_size}, memory, actions);
@@ -208,15 +227,7 @@ render::Scene comparison(const Style& style, const RunContext& context, const Le
     if (plan.row_height > 0)
         difference_table(style, compared, plan, {corner.x, corner.y + size.y - plan.table_height()}, size.x);
 
-    const float line_width = std::max(1.0F, std::round(style.em / 15));
-    const auto border = to_u32(style.theme.border);
-    for (const ImVec2 at : {corner, other_corner}) {
-        draw_list.AddRectFilled({at.x, at.y + plan.header_height - line_width},
-                                {at.x + branch_width, at.y + plan.header_height}, border);
-    }
-    const ImVec2 end = plan.stacked ? ImVec2{other_corner.x + branch_width, other_corner.y + line_width}
-                                    : ImVec2{other_corner.x + line_width, corner.y + plan.header_height + stage_size.y};
-    draw_list.AddRectFilled(other_corner, end, border);
+    draw_comparison_borders(style, plan, corner, other_corner, stage_size);
     return scene;
 }
 

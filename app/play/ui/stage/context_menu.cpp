@@ -11,6 +11,7 @@
 #include "app/play/ui/shared/context_menus.h"
 #include "app/play/ui/shared/fact_table.h"
 #include "app/play/ui/stage/members_bar.h"
+#include "raft/core/join.h"
 #include "raft/core/reflection.h"
 #include "raft/sim/world.h"
 
@@ -21,12 +22,12 @@ std::string node_item_label(const Style& style, std::string_view key, raft::Node
     return style.catalog.fill(key, {{"node", node_name(node, style.catalog)}}) + "###" + std::string(key);
 }
 
-// The requests retry if the request box says so.
+// Adds three sample requests. They take the setting for retries from the request box.
 void request_items(const Style& style, const ViewState& view_state, const sim::World& world, raft::ClientId client,
                    std::optional<raft::NodeId> to, Actions& actions) {
-    const std::int64_t value = 5;
-    for (const raft::Command& command :
-         {raft::Command{raft::Op::Set, value}, raft::Command{raft::Op::Add, 2}, raft::Command{raft::Op::Get, 0}}) {
+    const std::array samples{raft::Command{raft::Op::Set, 5}, raft::Command{raft::Op::Add, 2},
+                             raft::Command{raft::Op::Get, 0}};
+    for (const raft::Command& command : samples) {
         input_item(style, command_text(command), world,
                    sim::Request{client, to, command, view_state.request_form.retries}, actions);
     }
@@ -96,7 +97,8 @@ std::string_view join_or_leave_key(const sim::World& world, raft::NodeId node) {
         leader ? world.servers[*leader].node.configuration : sim::configuration_of(world);
     const bool is_member = configuration.members.contains(node);
     if (includes_target_member(world, {node})) return is_member ? "menu.leave" : "menu.stay_out";
-    return is_member ? "menu.stay" : configuration.contains(node) ? "menu.join_again" : "menu.join";
+    if (is_member) return "menu.stay";
+    return configuration.contains(node) ? "menu.join_again" : "menu.join";
 }
 
 void storage_fault_menu(const Style& style, const sim::World& world, raft::NodeId node, Actions& actions) {
@@ -182,8 +184,11 @@ void multi_selection_menu(const Style& style, const sim::World& world, raft::Nod
 // Shows the menu of a node, or that of all selected nodes if it is one of them.
 void node_or_selection_menu(const Style& style, const RunContext& context, raft::NodeId node, Actions& actions) {
     const raft::NodeSet selection = context.view_state.multi_selection;
-    if (selection.contains(node)) return multi_selection_menu(style, context.world, selection, actions);
-    node_menu(style, context, node, actions);
+    if (selection.contains(node)) {
+        multi_selection_menu(style, context.world, selection, actions);
+    } else {
+        node_menu(style, context, node, actions);
+    }
 }
 
 void link_menu(const Style& style, const sim::World& world, const render::LinkTarget& link, Actions& actions) {
@@ -264,20 +269,41 @@ void menu_header(const Style& style, const ViewState& view_state, const render::
                  const sim::World& world) {
     const auto* node = std::get_if<render::NodeTarget>(&target);
     if (node == nullptr || !view_state.multi_selection.contains(node->node)) {
-        return fact_card(style, target, world, FactDetail::Meanings);
+        fact_card(style, target, world, FactDetail::Meanings);
+        return;
     }
-    std::string names;
-    for (const raft::NodeId id : nodes_in(view_state.multi_selection))
-        names += (names.empty() ? "" : " ") + node_name(id, style.catalog);
+    const std::string names = raft::join(nodes_in(view_state.multi_selection), " ",
+                                         [&](raft::NodeId id) { return node_name(id, style.catalog); });
     const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
     text_colored(style.catalog.fill("menu.several", {{"nodes", names}}), style.theme.text);
+}
+
+void target_menu(const Style& style, const RunContext& context, const render::Target& target, Actions& actions) {
+    const ViewState& view_state = context.view_state;
+    const sim::World& world = context.world;
+    {
+        const CompactRows compact_rows;
+        menu_header(style, view_state, target, world);
+    }
+    menu_separator();
+    std::visit(raft::Overloaded{
+                   [&](const render::NodeTarget& t) { node_or_selection_menu(style, context, t.node, actions); },
+                   [&](const render::EntryTarget& t) { node_menu(style, context, t.node, actions); },
+                   [&](const render::LinkTarget& t) { link_menu(style, world, t, actions); },
+                   [&](const render::MessageTarget& t) { message_menu(style, world, t.message, actions); },
+                   [&](const render::ClientTarget& t) { client_menu(style, view_state, world, t.client, actions); },
+                   [&](const render::TimeTarget& t) {
+                       time_context_menu(style, context, t.at, view_state.menu->node, actions);
+                   },
+               },
+               target);
+    why_items(style, context, target, actions);
 }
 
 } // namespace
 
 void context_menu(const Style& style, const RunContext& context, Actions& actions) {
     const ViewState& view_state = context.view_state;
-    const sim::World& world = context.world;
     if (view_state.menu_requested) ImGui::OpenPopup("###menu");
     push_popup_style(style, Popup::Menu);
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
@@ -288,31 +314,12 @@ void context_menu(const Style& style, const RunContext& context, Actions& action
         if (ImGui::GetWindowPos().y > max_y || ImGui::GetWindowPos().y < 0) {
             ImGui::SetWindowPos({ImGui::GetWindowPos().x, std::clamp(ImGui::GetWindowPos().y, 0.0F, max_y)});
         }
-        if (view_state.menu && !view_state.menu->target) {
+        if (view_state.menu && view_state.menu->target) {
+            target_menu(style, context, *view_state.menu->target, actions);
+        } else if (view_state.menu) {
             stage_context_menu(style, context, actions);
             menu_separator();
             membership_items(style, context, actions);
-        }
-        if (view_state.menu && view_state.menu->target) {
-            const render::Target& target = *view_state.menu->target;
-            {
-                const CompactRows compact_rows;
-                menu_header(style, view_state, target, world);
-            }
-            menu_separator();
-            std::visit(
-                raft::Overloaded{
-                    [&](const render::NodeTarget& t) { node_or_selection_menu(style, context, t.node, actions); },
-                    [&](const render::EntryTarget& t) { node_menu(style, context, t.node, actions); },
-                    [&](const render::LinkTarget& t) { link_menu(style, world, t, actions); },
-                    [&](const render::MessageTarget& t) { message_menu(style, world, t.message, actions); },
-                    [&](const render::ClientTarget& t) { client_menu(style, view_state, world, t.client, actions); },
-                    [&](const render::TimeTarget& t) {
-                        time_context_menu(style, context, t.at, view_state.menu->node, actions);
-                    },
-                },
-                target);
-            why_items(style, context, target, actions);
         }
         ImGui::EndPopup();
     }

@@ -27,11 +27,11 @@ std::optional<render::Rect> free_corner(const render::StageLayout& layout, float
     for (const float x : {left, ring.right() - size.x}) {
         for (const float y : {ring.bottom() - size.y, ring.y}) {
             const render::Rect button{x, y, size.x, size.y};
-            const auto is_covered = [&](const render::NodeLayout& seat) {
-                const render::Point nearest{std::clamp(seat.center.x, button.x, button.right()),
-                                            std::clamp(seat.center.y, button.y, button.bottom())};
-                return render::overlap(button, seat.label) ||
-                       render::distance(nearest, seat.center) < layout.outer_radius();
+            const auto is_covered = [&](const render::NodeLayout& node) {
+                const render::Point nearest{std::clamp(node.center.x, button.x, button.right()),
+                                            std::clamp(node.center.y, button.y, button.bottom())};
+                return render::overlap(button, node.label) ||
+                       render::distance(nearest, node.center) < layout.outer_radius();
             };
             if (size.x <= ring.width && std::ranges::none_of(layout.nodes, is_covered)) return button;
         }
@@ -44,7 +44,8 @@ std::optional<render::Rect> free_corner(const render::StageLayout& layout, float
 void scroll_logs(const render::LogWindow& logs, std::int64_t columns, Actions& actions) {
     const auto first =
         static_cast<raft::Index>(std::max<std::int64_t>(1, static_cast<std::int64_t>(logs.first) + columns));
-    actions.emplace_back(ShowLogsFrom{first + (logs.last - logs.first) >= logs.newest ? 0 : first});
+    const bool reaches_newest = first + (logs.last - logs.first) >= logs.newest;
+    actions.emplace_back(ShowLogsFrom{reaches_newest ? 0 : first});
 }
 
 // The wheel scrolls by single columns, and the buttons by half of the visible ones.
@@ -52,9 +53,12 @@ void log_scrolling(const Style& style, const render::LogWindow& logs, Actions& a
     const ImGuiIO& io = ImGui::GetIO();
     const ImVec2 window = ImGui::GetWindowPos();
     const float wheel = io.KeyCtrl ? 0 : io.MouseWheel + io.MouseWheelH;
-    if (wheel != 0 && ImGui::IsWindowHovered() &&
-        logs.area.contains({io.MousePos.x - window.x, io.MousePos.y - window.y}))
-        scroll_logs(logs, static_cast<std::int64_t>(wheel < 0 ? std::ceil(-wheel) : -std::ceil(wheel)), actions);
+    const render::Point mouse{io.MousePos.x - window.x, io.MousePos.y - window.y};
+    if (wheel != 0 && ImGui::IsWindowHovered() && logs.area.contains(mouse)) {
+        // Rounding up lets the small steps of a touchpad scroll too.
+        const auto columns = static_cast<std::int64_t>(std::ceil(std::abs(wheel)));
+        scroll_logs(logs, wheel < 0 ? columns : -columns, actions);
+    }
 
     const float gap = std::round(0.3F * style.em);
     const ImVec2 size{ImGui::GetFrameHeight(), std::max(std::round(1.5F * style.em), style.touch_size)};
@@ -81,7 +85,7 @@ bool corner_buttons(const Style& style, const RunContext& context, const render:
     const float height = ImGui::GetFrameHeight();
     const float left = std::round(0.5F * style.em);
 
-    // The zoomed stage has no free corner, and the way back must always be there.
+    // The zoomed stage has no free corner, but it always needs the button that shows all nodes again.
     if (context.view_state.zoomed_node) {
         const std::string label = style.imgui_label("menu.look_at_all", "show_all_nodes");
         const ImVec2 size{button_width(style, label), height};
@@ -95,20 +99,22 @@ bool corner_buttons(const Style& style, const RunContext& context, const render:
     if (context.lesson != nullptr || (style.presenting && !offers_next)) return false;
     // If the title of the next item has no free corner, a shorter button may still have one. If that has none either,
     // the menu has the same command.
-    const std::string next = offers_next ? next_item_text(style, context.window.course, *context.window.next_item) : "";
-    for (const std::string& text : {next, std::string(style.text(offers_next ? "course.next" : "break.title"))}) {
+    const std::string next_title =
+        offers_next ? next_item_text(style, context.window.course, *context.window.next_item) : "";
+    const std::string short_text(style.text(offers_next ? "course.next" : "break.title"));
+    for (const std::string& text : {next_title, short_text}) {
         if (text.empty()) continue;
         const ImVec2 size{button_width(style, text), height};
         std::optional<render::Rect> corner = free_corner(layout, left, size);
         // A very small stage has no free corner, so the button uses the clients' column until a client appears.
         const render::Rect column = layout.client_column;
-        if (!corner && text != next && context.world.clients.empty())
+        if (!corner && text != next_title && context.world.clients.empty())
             corner = {column.right() - size.x, column.y, size.x, size.y};
         if (!corner) continue;
         begin_buttons("###break_button", *corner);
         if (segment_button(style, text + (offers_next ? "###next_item" : "###break_it"), offers_next))
             actions.push_back(offers_next ? Action(OpenNextItem{}) : ShowDialog{Dialog::BreakIt});
-        item_tooltip(style, offers_next ? next : style.text("help.break_it"));
+        item_tooltip(style, offers_next ? next_title : style.text("help.break_it"));
         ImGui::EndChild();
         return offers_next;
     }

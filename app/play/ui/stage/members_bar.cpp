@@ -65,15 +65,20 @@ void joint_change_chooser(const Style& style, const sim::World& world, Actions& 
     ImGuiStorage& storage = *ImGui::GetStateStorage();
     raft::NodeSet left_out(static_cast<std::uint16_t>(ImGui::IsWindowAppearing() ? 0 : storage.GetInt(key)));
     menu_heading(style, style.text("members.choose"));
-    float used = 0;
+    float row_width = 0;
     for (raft::NodeId node = 0; node < world.node_count(); ++node) {
         const std::string name = node_name(node, style.catalog);
         const float needed = button_width(style, name) + kGap * style.em;
-        if (used + needed > width) used = 0;
-        if (used > 0) ImGui::SameLine(0, kGap * style.em);
-        used += needed;
-        if (segment_button(style, name + "###member_" + name, !left_out.contains(node)))
-            left_out.contains(node) ? left_out.remove(node) : left_out.insert(node);
+        if (row_width + needed > width) row_width = 0;
+        if (row_width > 0) ImGui::SameLine(0, kGap * style.em);
+        row_width += needed;
+        const bool is_chosen = !left_out.contains(node);
+        if (!segment_button(style, name + "###member_" + name, is_chosen)) continue;
+        if (is_chosen) {
+            left_out.insert(node);
+        } else {
+            left_out.remove(node);
+        }
     }
     storage.SetInt(key, left_out.bits());
     {
@@ -81,11 +86,11 @@ void joint_change_chooser(const Style& style, const sim::World& world, Actions& 
         text_wrapped(style.text("help.joint_change"), style.theme.muted_text, width);
     }
     const raft::NodeSet chosen = raft::NodeSet::first(world.node_count()).without(left_out);
-    std::string_view obstacle = chosen.empty() ? "keys.why_last_member" : membership_obstacle(world);
+    const std::string_view obstacle = chosen.empty() ? "keys.why_last_member" : membership_obstacle(world);
     const Inputs inputs = obstacle.empty() ? set_members(world, chosen, true) : Inputs{};
-    if (obstacle.empty()) obstacle = "help.choose_other_members";
+    const std::string_view why_not = obstacle.empty() ? "help.choose_other_members" : obstacle;
     const std::string label = style.imgui_label("members.start_joint_change", "start_joint_change");
-    if (outcome_button(style, label, outcome_of_inputs(inputs, world, obstacle), true, actions))
+    if (outcome_button(style, label, outcome_of_inputs(inputs, world, why_not), true, actions))
         ImGui::ClosePopupToLevel(0, true);
 }
 
@@ -154,46 +159,46 @@ void members_bar(const Style& style, const RunContext& context, const MembersBar
 
     // The first button is the likely next step: to cancel the change that waits, or to let a server join.
     std::string next_label;
-    Outcome next;
+    Outcome next_outcome;
     if (!pending.empty()) {
         next_label = style.imgui_label("members.cancel", "cancel_change");
-        next = cancel_outcome(world);
+        next_outcome = cancel_outcome(world);
     } else if (!outside.empty()) {
         const raft::NodeId node = next_to_join(outside, context.view_state);
         CommandState state = command_state(context);
         state.nodes = {node};
         next_label = style.catalog.fill("members.join", {{"node", node_name(node, style.catalog)}}) + "###join";
-        next = outcome_of(Command::JoinOrLeave, state);
+        next_outcome = outcome_of(Command::JoinOrLeave, state);
     }
     // Where space is short, the other buttons are left to the menu of the stage.
     const std::string joint_label = style.imgui_label("menu.joint_change", "joint_change");
     const std::string full_text = pending.empty() ? members_text(world, style.catalog) : pending;
     const float text_space = plan.text_above ? 0 : text_width(full_text) + 2 * gap;
     float buttons_width = next_label.empty() ? 0 : button_width(style, next_label) + gap;
-    const auto reserve = [&](float width) {
+    const auto reserve_if_fits = [&](float width) {
         const bool fits = width > 0 && text_space + buttons_width + width <= available_width;
         if (fits) buttons_width += width + gap;
         return fits;
     };
-    const bool has_joint_button = reserve(button_width(style, joint_label));
-    const bool has_add_button = reserve(add_server_button_width(style, context));
+    const bool has_joint_button = reserve_if_fits(button_width(style, joint_label));
+    const bool has_add_button = reserve_if_fits(add_server_button_width(style, context));
 
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const auto move_to = [&](float width, float y) {
+    const auto center_cursor = [&](float width, float y) {
         ImGui::SetCursorScreenPos({std::round(corner.x + (plan.width - width) / 2), std::round(corner.y + y)});
     };
     const std::string text = ellipsize(full_text, available_width - (plan.text_above ? 0 : buttons_width));
-    move_to(text_width(text) + (plan.text_above ? 0 : buttons_width + gap), 0);
+    center_cursor(text_width(text) + (plan.text_above ? 0 : buttons_width + gap), 0);
     if (!plan.text_above) ImGui::AlignTextToFramePadding();
     text_colored(text, style.theme.text);
     if (text != full_text) item_tooltip(style, full_text);
     if (plan.text_above) {
-        move_to(buttons_width - gap, ImGui::GetTextLineHeight() + gap);
+        center_cursor(buttons_width - gap, ImGui::GetTextLineHeight() + gap);
     } else {
         ImGui::SameLine(0, 2 * gap);
     }
     if (!next_label.empty()) {
-        outcome_button(style, next_label, std::move(next), pending.empty(), actions);
+        outcome_button(style, next_label, std::move(next_outcome), pending.empty(), actions);
         ImGui::SameLine(0, gap);
     }
     if (has_joint_button) {

@@ -59,9 +59,8 @@ std::string leader_text(const Style& style, const sim::World& world, const Reque
     const sim::Client* client = clients.empty() ? nullptr : sim::find_client(world, clients.front());
     const raft::NodeId node = client == nullptr ? raft::NodeId{0} : client->target;
     const auto paused = sim::leader_even_if_paused(world);
-    const std::string_view key = !paused           ? "request.no_leader"
-                                 : *paused == node ? "request.paused_leader"
-                                                   : "request.paused_leader_and";
+    std::string_view key = "request.no_leader";
+    if (paused) key = *paused == node ? "request.paused_leader" : "request.paused_leader_and";
     return style.catalog.fill(
         key, {{"node", node_name(node, style.catalog)}, {"leader", node_name(paused.value_or(node), style.catalog)}});
 }
@@ -86,12 +85,12 @@ void choose_client(const Style& style, const sim::World& world, RequestForm& for
         form.client_count = 1;
     }
     for (const int count : kClientCounts) {
-        if (!list_item(client_count_label(style, count), "clients_" + std::to_string(count),
-                       std::string(style.text("request.at_once")), is_automatic && form.client_count == count)) {
-            continue;
+        const bool is_selected = is_automatic && form.client_count == count;
+        const std::string status(style.text("request.at_once"));
+        if (list_item(client_count_label(style, count), "clients_" + std::to_string(count), status, is_selected)) {
+            form.client.reset();
+            form.client_count = count;
         }
-        form.client.reset();
-        form.client_count = count;
     }
     if (!world.clients.empty()) menu_separator();
     ImGuiListClipper clipper;
@@ -147,13 +146,14 @@ std::string_view op_name(raft::Op op) {
     return kOperations[static_cast<std::size_t>(op)].second;
 }
 
+// Returns the form with the operation that the user has typed before the number, as in "add 5".
 RequestForm as_typed(RequestForm form) {
     extract_typed_op(form);
     return form;
 }
 
 void choose_op(const Style& style, raft::Op& op, float width) {
-    if (!begin_combo(style, "###op", kOperations[static_cast<std::size_t>(op)].second.data(), width)) return;
+    if (!begin_combo(style, "###op", op_name(op).data(), width)) return;
     for (const auto& [value, name] : kOperations) {
         if (combo_item(std::string(name), value == op)) op = value;
     }
@@ -173,6 +173,29 @@ void draw_chip(const Style& style, const RequestForm& form, render::Point center
                   {em, render::Weight::SemiBold, render::Align::Center, style.theme.client_text});
 }
 
+// Returns the space before the operation that centers the command in the chip. The number's field stays wide enough for
+// a finger.
+float chip_text_indent(const Style& style, const RequestForm& form, float chip_width) {
+    const float spare = chip_width - text_width(op_name(form.op));
+    const float number_width = form.op == raft::Op::Get ? 0 : 0.3F * style.em + text_width(form.number);
+    const float centered = (spare - number_width) / 2;
+    const float min_indent = 0.4F * style.em;
+    return std::floor(std::max(min_indent, std::min(centered, spare - style.touch_size)));
+}
+
+// A press on the chip becomes a drag when the mouse leaves the chip upward.
+void update_chip_drag(ValueChip& chip, bool accepts_press, bool is_invalid) {
+    const ImVec2 pressed_at = ImGui::GetIO().MouseClickedPos[ImGuiMouseButton_Left];
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left))
+        chip.is_pressed = accepts_press && chip.rect.contains({pressed_at.x, pressed_at.y});
+    const bool is_mouse_above = ImGui::IsMousePosValid() && ImGui::GetMousePos().y < chip.rect.y;
+    if (chip.is_pressed && !is_invalid && is_mouse_above) {
+        chip.is_dragged = true;
+        ImGui::ClearActiveID();
+    }
+    if (chip.is_dragged || !ImGui::IsMouseDown(ImGuiMouseButton_Left)) chip.is_pressed = false;
+}
+
 // A click on the value edits it, and a drag picks it up. The field accepts any text: an invalid number is marked but
 // not changed, and an operation may precede the number ("add 5"). Returns whether the user pressed Enter in the field.
 bool value_field(const Style& style, const RunContext& context, RequestForm& form, ValueChip& chip) {
@@ -184,10 +207,7 @@ bool value_field(const Style& style, const RunContext& context, RequestForm& for
     const ImVec2 max{chip.rect.right(), chip.rect.bottom()};
     const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
     const std::string_view op = op_name(form.op);
-    const float spare = chip.rect.width - text_width(op);
-    const float number_width = form.op == raft::Op::Get ? 0 : 0.3F * em + text_width(form.number);
-    const float indent =
-        std::floor(std::max(0.4F * em, std::min((spare - number_width) / 2, spare - style.touch_size)));
+    const float indent = chip_text_indent(style, form, chip.rect.width);
     const float op_width = std::floor(indent + text_width(op));
 
     // A button covers the idle field, which would open a phone's keyboard as soon as a drag begins.
@@ -200,14 +220,7 @@ bool value_field(const Style& style, const RunContext& context, RequestForm& for
         ImGui::GetCurrentContext()->NavActivateId = field;
         ImGui::GetCurrentContext()->NavActivateFlags = ImGuiActivateFlags_PreferInput;
     }
-    const ImVec2 pressed_at = ImGui::GetIO().MouseClickedPos[ImGuiMouseButton_Left];
-    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left))
-        chip.is_pressed = (is_editing || is_hovered) && chip.rect.contains({pressed_at.x, pressed_at.y});
-    if (chip.is_pressed && !is_invalid && ImGui::IsMousePosValid() && ImGui::GetMousePos().y < min.y) {
-        chip.is_dragged = true;
-        ImGui::ClearActiveID();
-    }
-    if (chip.is_dragged || !ImGui::IsMouseDown(ImGuiMouseButton_Left)) chip.is_pressed = false;
+    update_chip_drag(chip, is_editing || is_hovered, is_invalid);
 
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     const ImU32 ink = to_u32(is_invalid ? style.theme.trouble_text : style.theme.client_text);
@@ -222,8 +235,9 @@ bool value_field(const Style& style, const RunContext& context, RequestForm& for
     ImGui::PushStyleColor(ImGuiCol_FrameBg, to_u32(render::kNone));
     ImGui::PushStyleColor(ImGuiCol_Text, ink);
     std::string typed; // GET has no number. If the user types one, the operation becomes SET.
-    ImGui::InputText("###number", form.op != raft::Op::Get ? &form.number : &typed, ImGuiInputTextFlags_AutoSelectAll);
-    describe_field(form.op != raft::Op::Get ? form.number : typed, op);
+    std::string& text = form.op == raft::Op::Get ? typed : form.number;
+    ImGui::InputText("###number", &text, ImGuiInputTextFlags_AutoSelectAll);
+    describe_field(text, op);
     ImGui::PopStyleColor(2);
     ImGui::PopStyleVar();
     if (!typed.empty()) {
@@ -284,7 +298,8 @@ void choose_retries(const Style& style, RequestForm& form) {
 void options_button(const Style& style, const sim::World& world, RequestForm& form, ImVec2 box_corner) {
     constexpr const char* kLabel = "•••###request_options";
     const bool is_default = form == RequestForm{.op = form.op, .number = form.number, .to = {}, .client = {}};
-    if (is_default ? flat_button(style, kLabel) : segment_button(style, kLabel, true)) ImGui::OpenPopup(kPopup);
+    const bool pressed = is_default ? flat_button(style, kLabel) : segment_button(style, kLabel, true);
+    if (pressed) ImGui::OpenPopup(kPopup);
     item_tooltip(style, style.text("help.request_options"));
     const float bottom = box_corner.y - kPadding * style.em;
     ImGui::SetNextWindowPos({box_corner.x, bottom}, ImGuiCond_Always, {0, 1});
@@ -314,6 +329,19 @@ float frame_width(const Style& style) {
     const float send_width =
         std::max(button_width(style, style.text("request.send")), button_width(style, style.text("request.start")));
     return std::ceil(style.em * (kValueWidth + 4 * kPadding) + send_width + button_width(style, "•••"));
+}
+
+// Sends the request. If the user has aimed it at a node that has no leader, it waits at that node instead.
+void send_or_hold_request(const RunContext& context, const RequestForm& request, const std::vector<sim::Input>& inputs,
+                          bool was_dropped, Actions& actions) {
+    const bool is_for_one_side = request.to && !request.retries && sim::groups_of(context.world).count > 1;
+    if ((was_dropped || is_for_one_side) && lacks_leader(context.world, *request.to)) {
+        if (context.lesson_in_control()) actions.emplace_back(TakeOver{});
+        actions.emplace_back(HoldRequest{request});
+    } else {
+        actions.emplace_back(ApplyInputs{inputs});
+    }
+    if (was_dropped) actions.emplace_back(RememberGesture{Gesture::Write});
 }
 
 } // namespace
@@ -382,13 +410,13 @@ void request_box(const Style& style, const RunContext& context, const RequestBox
         std::ranges::any_of(inputs, [&](const sim::Input& input) { return sim::has_effect(world, input); });
     ImGui::SameLine(0, std::round(padding));
     bool pressed = primary_button(style, style.imgui_label(send_label_key(request), "send").c_str(), can_send);
-    // The click that closes the options counts as well.
+    // While the options are open, a click on Send closes them and also sends.
     if (ImGui::IsPopupOpen(kPopup) && ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup))
         pressed = ImGui::IsMouseClicked(ImGuiMouseButton_Left);
     if (ImGui::IsItemHovered()) {
-        item_tooltip(style,
-                     client_preview(style, world, request) + " → " +
-                         (request.to ? node_name(*request.to, style.catalog) : leader_text(style, world, request)));
+        const std::string receiver =
+            request.to ? node_name(*request.to, style.catalog) : leader_text(style, world, request);
+        item_tooltip(style, client_preview(style, world, request) + " → " + receiver);
     }
     ImGui::SameLine(0, std::round(padding));
     options_button(style, world, form, top_left);
@@ -401,14 +429,7 @@ void request_box(const Style& style, const RunContext& context, const RequestBox
     const bool sent = can_send && (pressed || enter_was_pressed || dropped_on);
     if (sent) increment_value(form);
     if (form != context.view_state.request_form) actions.emplace_back(form);
-    const bool is_for_one_side = request.to && !request.retries && sim::groups_of(world).count > 1;
-    if (sent && (dropped_on || is_for_one_side) && lacks_leader(world, *request.to)) {
-        if (context.lesson_in_control()) actions.emplace_back(TakeOver{});
-        actions.emplace_back(HoldRequest{request});
-    } else if (sent) {
-        actions.emplace_back(ApplyInputs{inputs});
-    }
-    if (sent && dropped_on) actions.emplace_back(RememberGesture{Gesture::Write});
+    if (sent) send_or_hold_request(context, request, inputs, dropped_on.has_value(), actions);
     if (!can_send && enter_was_pressed) actions.emplace_back(FocusRequestBox{}); // let the user correct the input
 }
 

@@ -1,4 +1,4 @@
-// The place of a run's caption, at the bottom of the stage.
+// Lays out and draws a run's caption, at the bottom of the stage.
 #pragma once
 
 #include "app/framework/ui/style.h"
@@ -10,7 +10,7 @@ namespace app {
 
 struct RunCaptionPlan {
     render::Rect card = {}; // relative to the stage's corner; empty if the nodes need all the space
-    float height = 0;       // that it takes from the stage, below the controls; 0 if it is beside them
+    float height = 0;       // what the caption takes from the stage below the controls; 0 if it is beside them
 };
 
 // A short stage has no space for the note. If it is wide, the caption goes beside the request box, and leaves

@@ -33,29 +33,36 @@ std::optional<render::Rect> bounds_of(const render::Scene& scene, const render::
                                    [&](const render::HitArea& area) { return area.target == target; });
     if (last == scene.hits.rend()) return std::nullopt;
     const auto* entry = std::get_if<render::EntryTarget>(&target);
-    const auto node = entry == nullptr ? scene.hits.end()
-                                       : std::ranges::find(scene.hits, render::Target(render::NodeTarget{entry->node}),
-                                                           &render::HitArea::target);
-    return node == scene.hits.end() ? bounds_of(*last) : render::bounding_rect(bounds_of(*last), bounds_of(*node));
+    if (entry == nullptr) return bounds_of(*last);
+    const auto node =
+        std::ranges::find(scene.hits, render::Target(render::NodeTarget{entry->node}), &render::HitArea::target);
+    if (node == scene.hits.end()) return bounds_of(*last);
+    return render::bounding_rect(bounds_of(*last), bounds_of(*node));
 }
 
 // Positions the next menu beside a target. A link is too long for that, so its menu opens at the mouse.
 void position_menu(const Style& style, const StageOnScreen& stage, const KeyboardTargets& keys,
                    const render::Target& target) {
-    if (keys.focused == target && keys.rect) return set_next_window_beside(style, *keys.rect);
+    if (keys.focused == target && keys.rect) {
+        set_next_window_beside(style, *keys.rect);
+        return;
+    }
     const auto bounds = bounds_of(stage.scene, target);
     if (!bounds || std::holds_alternative<render::LinkTarget>(target)) return;
     const ImVec2 corner = stage.corner;
     set_next_window_beside(style, {corner.x + bounds->x, corner.y + bounds->y, bounds->width, bounds->height});
 }
 
-// The same for a tooltip, which also avoids other nodes.
+// Positions the next tooltip beside a target, where it covers no other node.
 void position_tooltip(const Style& style, const StageOnScreen& stage, const KeyboardTargets& keys,
                       const render::Target& target) {
     const auto bounds = bounds_of(stage.scene, target);
     const bool is_anchored = bounds && keys.focused != target && !std::holds_alternative<render::LinkTarget>(target);
-    if (!is_anchored) return position_menu(style, stage, keys, target);
-    position_next_window(style, stage, *bounds, "##Tooltip_00"); // the name is Dear ImGui's
+    if (is_anchored) {
+        position_next_window(style, stage, *bounds, "##Tooltip_00"); // the name is Dear ImGui's
+    } else {
+        position_menu(style, stage, keys, target);
+    }
 }
 
 // With keyboard navigation, the focused item counts as hovered. Enter opens its menu, or chooses it if it answers a
@@ -82,8 +89,8 @@ std::optional<render::Target> stage_target_at(const Style& style, const RunConte
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return target;
     constexpr double kMaxAimingSpeed = 0.005; // a message then takes seconds to cross its link
     const bool is_slow = !context.session.playing() || context.session.speed() <= kMaxAimingSpeed;
-    render::Scene rest;
-    std::ranges::copy_if(scene.hits, std::back_inserter(rest.hits), [&](const render::HitArea& area) {
+    render::Scene without_heartbeats;
+    std::ranges::copy_if(scene.hits, std::back_inserter(without_heartbeats.hits), [&](const render::HitArea& area) {
         const auto* hit = std::get_if<render::MessageTarget>(&area.target);
         const sim::InFlight* message = hit == nullptr ? nullptr : context.world.network.find(hit->message);
         if (message == nullptr || message->due == sim::kNever) return true;
@@ -91,7 +98,7 @@ std::optional<render::Target> stage_target_at(const Style& style, const RunConte
         return render::message_texts(context.world, *message, style.catalog).priority !=
                render::MessagePriority::Routine;
     });
-    const auto below = render::hit_test(rest, mouse, style.touch_size);
+    const auto below = render::hit_test(without_heartbeats, mouse, style.touch_size);
     return below && std::holds_alternative<render::LinkTarget>(*below) ? below : target;
 }
 
@@ -99,10 +106,10 @@ std::optional<render::Target> stage_target_at(const Style& style, const RunConte
 struct Pointer {
     render::Point at;
     std::optional<render::Target> target = {};
-    std::optional<render::LinkTarget> link = {}; // that a click cuts or restores
+    std::optional<render::LinkTarget> link = {}; // the link that a click cuts or restores
     bool on_heal_button = false;
     bool can_partition = false;
-    bool only_closes_card = false; // unless it is a double click
+    bool only_closes_card = false; // a single click closes the open card, and only a double click changes the link
 };
 
 Pointer pointer_at(const Style& style, const RunContext& context, const render::View& view, const render::Scene& scene,
@@ -119,7 +126,7 @@ Pointer pointer_at(const Style& style, const RunContext& context, const render::
         return {.at = mouse, .on_heal_button = true};
     Pointer pointer{mouse, stage_target_at(style, context, scene, mouse)};
     pointer.can_partition = !on_item;
-    // A finger that closes a card can hardly miss all links.
+    // A tap that is meant to close a card often hits a link by accident.
     pointer.only_closes_card = style.touch_size > 0 && context.view_state.card_open;
     const auto* link = pointer.target ? std::get_if<render::LinkTarget>(&*pointer.target) : nullptr;
     if (link != nullptr) pointer.link = *link;
@@ -156,41 +163,53 @@ bool deliver_clicked(const std::optional<render::Target>& target, const ManualMo
     return false;
 }
 
+// If the world moves under a resting mouse, the item that appears there is not hovered until the mouse moves.
+void update_stage_hover(const std::optional<render::Target>& target, const ViewState& view_state, bool has_key_focus,
+                        Actions& actions) {
+    const ImVec2 moved_by = ImGui::GetIO().MouseDelta;
+    const bool moved = moved_by.x != 0 || moved_by.y != 0;
+    const bool target_changed = target != view_state.hovered;
+    if (moved) {
+        const bool was_hovered_elsewhere = target && view_state.hovered_in != Picture::Stage;
+        if (target_changed || was_hovered_elsewhere) actions.emplace_back(Hover{target});
+    } else if (target_changed && view_state.hovered && !has_key_focus) {
+        actions.emplace_back(Hover{});
+    }
+}
+
+void select_clicked_target(const Pointer& pointer, const RunContext& context, Actions& actions) {
+    const std::optional<render::Target>& target = pointer.target;
+    const bool is_node = target && std::holds_alternative<render::NodeTarget>(*target);
+    const bool is_entry = target && std::holds_alternative<render::EntryTarget>(*target);
+    const bool is_message = target && std::holds_alternative<render::MessageTarget>(*target);
+    actions.emplace_back(
+        Select{.target = pointer.link ? std::nullopt : target, .opens_card = is_node || is_entry || is_message});
+    // Pause, or the message would arrive before the user has read its card.
+    if (is_message && context.session.playing() && !context.lesson_in_control()) actions.emplace_back(PlayOrPause{});
+}
+
 void handle_stage_mouse(const Pointer& pointer, const RunContext& context, bool has_key_focus, const ManualMode* manual,
                         Actions& actions) {
     const ViewState& view_state = context.view_state;
     const std::optional<render::Target>& target = pointer.target;
-    // If the world moves under a resting mouse, the item that appears there is not hovered until the mouse moves.
-    const ImVec2 moved_by = ImGui::GetIO().MouseDelta;
-    const bool moved = moved_by.x != 0 || moved_by.y != 0;
-    const bool hovered_elsewhere = moved && target && view_state.hovered_in != Picture::Stage;
-    if (hovered_elsewhere || (target != view_state.hovered && (moved || (view_state.hovered && !has_key_focus)))) {
-        actions.emplace_back(Hover{moved ? target : std::nullopt});
-    }
+    update_stage_hover(target, view_state, has_key_focus, actions);
 
     const auto* node = target ? std::get_if<render::NodeTarget>(&*target) : nullptr;
-    // A modifier turns the left button into a drawing tool.
-    const bool drawing = ImGui::GetIO().KeyShift || ImGui::GetIO().KeyCtrl;
-    if (drawing && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
-        if (node != nullptr && !ImGui::GetIO().KeyCtrl) actions.emplace_back(ToggleSelected{node->node});
-        return;
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
+        // A modifier turns the left button into a drawing tool.
+        if (ImGui::GetIO().KeyCtrl) return;
+        if (ImGui::GetIO().KeyShift) {
+            if (node != nullptr) actions.emplace_back(ToggleSelected{node->node});
+            return;
+        }
+        const bool was_delivered = deliver_clicked(target, manual, view_state, actions);
+        if (!was_delivered) select_clicked_target(pointer, context, actions);
     }
-    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) && !deliver_clicked(target, manual, view_state, actions)) {
-        const bool is_message = target && std::holds_alternative<render::MessageTarget>(*target);
-        const bool is_entry = target && std::holds_alternative<render::EntryTarget>(*target);
-        actions.emplace_back(Select{.target = pointer.link ? std::nullopt : target,
-                                    .opens_card = node != nullptr || is_entry || is_message});
-        // Pause, or the message would arrive before the user has read its card.
-        if (is_message && context.session.playing() && !context.lesson_in_control())
-            actions.emplace_back(PlayOrPause{});
-    }
-    if (!target && ImGui::IsMouseClicked(ImGuiMouseButton_Right)) actions.emplace_back(OpenMenu{});
-    if (!target) return;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
         // A node of a multiple selection keeps the selection: its menu is for all selected nodes.
         const bool in_multi_selection = node != nullptr && view_state.multi_selection.contains(node->node);
-        if (!in_multi_selection) actions.emplace_back(Select{target});
-        actions.emplace_back(OpenMenu{*target});
+        if (target && !in_multi_selection) actions.emplace_back(Select{target});
+        actions.emplace_back(OpenMenu{target});
     }
 }
 
@@ -222,15 +241,9 @@ bool draw_card_if_open(const Style& style, const RunContext& context, const Stag
     return true;
 }
 
-} // namespace
-
-render::Scene stage(const Style& style, const RunContext& context, const LessonFocus& focus, const StageSpace& space,
-                    const StageMemory& memory, Actions& actions) {
-    const ViewState& view_state = context.view_state;
-    const sim::World& world = context.world;
-    const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const auto manual = context.lesson_in_control() ? std::nullopt : manual_mode_of(context.session, world, view_state);
-    render::View view = view_of(style, view_state, context.session.speed(), focus);
+render::View view_of_stage(const Style& style, const RunContext& context, const LessonFocus& focus,
+                           const StageSpace& space, const std::optional<ManualMode>& manual) {
+    render::View view = view_of(style, context.view_state, context.session.speed(), focus);
     view.violation = context.data.violation;
     if (context.data.why != nullptr && context.data.why->answer) {
         for (const ReasonText& reason : context.data.why->answer->reasons)
@@ -243,12 +256,53 @@ render::Scene stage(const Style& style, const RunContext& context, const LessonF
         view.hovered = target_of(*manual->selected_choice());
     if (context.data.comparison != nullptr) {
         view.compared_with = &context.data.comparison->world;
-        clear_foreign_message_highlights(Picture::Stage, view_state, view);
+        clear_foreign_message_highlights(Picture::Stage, context.view_state, view);
     }
-    view.interactive = sim::Capabilities(world).accepts_inputs() && !context.lesson_in_control();
+    view.interactive = sim::Capabilities(context.world).accepts_inputs() && !context.lesson_in_control();
     view.motion = context.session.motion();
     view.log_panel = {space.size.x, 0, space.log_panel_size.x, space.log_panel_size.y};
     view.violation_panel = {view.log_panel.x, view.log_panel.bottom(), view.log_panel.width, space.violation_height};
+    return view;
+}
+
+// Shows what a click on a link or on the heal button would do.
+void preview_stage_click(const Style& style, const RunContext& context, const Pointer& pointer, render::Scene& scene) {
+    const bool can_click = !ImGui::IsMouseDown(ImGuiMouseButton_Left) && ImGui::GetIO().KeyMods == 0 &&
+                           context.view_state.line_tool == LineTool::None && style.touch_size <= 0;
+    if (!can_click) return;
+    if (pointer.link || pointer.on_heal_button) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    if (pointer.link && context.view_state.hovered == pointer.target)
+        draw_link_tool(style, context.world, *pointer.link, pointer.at, scene);
+}
+
+// Draws the action card, the tooltip and the context menu.
+void draw_stage_popups(const Style& style, const RunContext& context, const StageOnScreen& stage,
+                       const KeyboardTargets& keys, bool under_mouse, Actions& actions) {
+    const ViewState& view_state = context.view_state;
+    const bool dragging = ImGui::IsMouseDown(ImGuiMouseButton_Left);
+    const bool has_card = draw_card_if_open(style, context, stage, actions);
+    const bool shows_tooltip = (under_mouse || keys.focused) && !view_state.menu_open && !dragging && !has_card;
+    if (view_state.hovered && view_state.hovered_for >= kHoverDelay && shows_tooltip) {
+        position_tooltip(style, stage, keys, *view_state.hovered);
+        fact_tooltip(style, *view_state.hovered, context.world);
+    }
+    // The menu opens beside its target, unless it was requested in a list: then it opens there.
+    const bool requested_here = under_mouse || view_state.keyboard_focus;
+    if (view_state.menu_requested && requested_here && view_state.menu && view_state.menu->target) {
+        position_menu(style, stage, keys, *view_state.menu->target);
+    }
+    context_menu(style, context, actions);
+}
+
+} // namespace
+
+render::Scene stage(const Style& style, const RunContext& context, const LessonFocus& focus, const StageSpace& space,
+                    const StageMemory& memory, Actions& actions) {
+    const ViewState& view_state = context.view_state;
+    const sim::World& world = context.world;
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const auto manual = context.lesson_in_control() ? std::nullopt : manual_mode_of(context.session, world, view_state);
+    const render::View view = view_of_stage(style, context, focus, space, manual);
     const float top = std::min(space.top_margin, space.size.y / 2);
     render::Scene scene =
         render::stage_scene(world, view, {0, top, space.size.x, space.size.y - top}, memory.layout_cache);
@@ -260,11 +314,7 @@ render::Scene stage(const Style& style, const RunContext& context, const LessonF
     const bool under_mouse = ImGui::IsItemHovered();
     const Pointer pointer = under_mouse ? pointer_at(style, context, view, scene, mouse) : Pointer{mouse};
     memory.gesture.update(style, world, mouse, scene, actions);
-    const bool can_click = !ImGui::IsMouseDown(ImGuiMouseButton_Left) && ImGui::GetIO().KeyMods == 0 &&
-                           view_state.line_tool == LineTool::None && style.touch_size <= 0;
-    if (can_click && (pointer.link || pointer.on_heal_button)) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    if (can_click && pointer.link && view_state.hovered == pointer.target)
-        draw_link_tool(style, world, *pointer.link, mouse, scene);
+    preview_stage_click(style, context, pointer, scene);
     draw_held_requests(style, world, view_state.held_requests, scene);
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
     draw_list.PushClipRect(corner, {corner.x + size.x, corner.y + std::max(size.y, view.violation_panel.bottom())},
@@ -290,20 +340,7 @@ render::Scene stage(const Style& style, const RunContext& context, const LessonF
         actions.emplace_back(Hover{});
     }
     handle_stage_keys(keys, context, actions);
-    const bool dragging = ImGui::IsMouseDown(ImGuiMouseButton_Left);
-    const StageOnScreen on_screen{scene, corner, size, top};
-    const bool has_card = draw_card_if_open(style, context, on_screen, actions);
-    const bool shows_tooltip = (under_mouse || has_key_focus) && !view_state.menu_open && !dragging && !has_card;
-    if (view_state.hovered && view_state.hovered_for >= kHoverDelay && shows_tooltip) {
-        position_tooltip(style, on_screen, keys, *view_state.hovered);
-        fact_tooltip(style, *view_state.hovered, world);
-    }
-    // The menu opens beside its target, unless it was requested in a list: then it opens there.
-    const bool requested_here = under_mouse || view_state.keyboard_focus;
-    if (view_state.menu_requested && requested_here && view_state.menu && view_state.menu->target) {
-        position_menu(style, on_screen, keys, *view_state.menu->target);
-    }
-    context_menu(style, context, actions);
+    draw_stage_popups(style, context, StageOnScreen{scene, corner, size, top}, keys, under_mouse, actions);
     return scene;
 }
 

@@ -47,6 +47,18 @@ void draw_hint_icon(const Style& style, Gesture gesture, render::Point center) {
     render::paint(icon, *ImGui::GetWindowDrawList(), style.fonts, center);
 }
 
+// Returns the size of the wrapped text, or nullopt if it does not fit beside its icon.
+std::optional<ImVec2> fit_hint_text(std::string_view text, float icon_width, const render::Rect& area) {
+    // These fractions of the text's width give two even lines, two uneven lines, and one line.
+    for (const float fraction : {0.57F, 0.68F, 1.02F}) {
+        const float width = std::ceil(fraction * text_width(text));
+        const float height = wrapped_height(text, width);
+        const float max_height = std::min(2 * ImGui::GetTextLineHeight(), area.height);
+        if (height <= max_height && icon_width + width <= area.width) return ImVec2{width, height};
+    }
+    return std::nullopt;
+}
+
 // A hint that does not fit appears when an earlier one has gone.
 void draw_hints(const Style& style, const Settings& settings, render::Rect area, ImVec2 corner) {
     const float icon_width = std::round(kHintIconWidth * style.em);
@@ -54,15 +66,9 @@ void draw_hints(const Style& style, const Settings& settings, render::Rect area,
     for (const Hint& hint : kHints) {
         if (settings.*hint.is_used) continue;
         const std::string_view text = style.text(hint.key);
-        // Two even lines are preferred, then two uneven ones, then one.
-        float width = 0;
-        float height = 0;
-        const bool fits = std::ranges::any_of(std::array{0.57F, 0.68F, 1.02F}, [&](float fraction) {
-            width = std::ceil(fraction * text_width(text));
-            height = wrapped_height(text, width);
-            return height <= std::min(2 * ImGui::GetTextLineHeight(), area.height) && icon_width + width <= area.width;
-        });
-        if (!fits) continue;
+        const std::optional<ImVec2> size = fit_hint_text(text, icon_width, area);
+        if (!size) continue;
+        const auto [width, height] = *size;
         const ImVec2 at{std::round(corner.x + area.x), std::round(corner.y + area.center().y - height / 2)};
         draw_hint_icon(style, hint.gesture, {at.x + 0.7F * style.em, at.y + height / 2});
         draw_wrapped({at.x + icon_width, at.y}, width, text, style.theme.muted_text);

@@ -11,6 +11,49 @@ namespace app {
 
 using render::Point;
 
+namespace {
+
+// Returns a vector at a right angle to `along`. It points to the positive side of a partition's line.
+Point partition_normal(Point along) {
+    return {-along.y, along.x};
+}
+
+// Returns the nodes on the positive side of the line, or nullopt if the stage is zoomed in and does not show all nodes.
+std::optional<raft::NodeSet> nodes_on_positive_side(const render::Scene& scene, int node_count, Point from,
+                                                    Point along) {
+    const Point normal = partition_normal(along);
+    raft::NodeSet side;
+    for (raft::NodeId node = 0; node < node_count; ++node) {
+        const render::HitArea* disc = disc_of(scene, node);
+        if (disc == nullptr) return std::nullopt;
+        const Point offset = disc->a - from;
+        if (offset.x * normal.x + offset.y * normal.y > 0) side.insert(node);
+    }
+    return side;
+}
+
+// Draws the line through the whole stage, shades its smaller side, and marks the links that it would cut.
+void draw_partition_preview(const Style& style, int node_count, raft::NodeSet positive_side, Point from, Point along,
+                            render::Scene& scene) {
+    const float reach = scene.area.width + scene.area.bottom();
+    const Point first = from - along * reach;
+    const Point last = from + along * reach;
+    const bool is_positive_side_smaller = 2 * positive_side.size() <= node_count;
+    const Point depth = partition_normal(along) * (is_positive_side_smaller ? reach : -reach);
+    scene.shapes.emplace_back(
+        render::Polygon{{first, last, last + depth, first + depth}, render::faded(style.theme.trouble, 0.08F), {}});
+
+    std::vector<render::LinkTarget> links;
+    for (const render::HitArea& area : scene.hits) {
+        const auto* link = std::get_if<render::LinkTarget>(&area.target);
+        if (link != nullptr && positive_side.contains(link->from) != positive_side.contains(link->to))
+            links.push_back(*link);
+    }
+    render::draw_slash(scene, {style.theme, style.em}, first, last, links, false);
+}
+
+} // namespace
+
 const render::HitArea* disc_of(const render::Scene& scene, raft::NodeId node) {
     const auto found = std::ranges::find_if(scene.hits, [&](const render::HitArea& area) {
         return !area.rect && area.target == render::Target(render::NodeTarget{node});
@@ -69,8 +112,9 @@ void StageGesture::begin_on_link(const render::Scene& scene, const sim::World& w
                                  Point at, bool needs_double_click) {
     constexpr float kEndFraction = 0.28F;
     begin(Kind::Partition, at);
-    click_ = Click{.once = toggle_link(world, link.from, link.to), .at = at};
-    if (needs_double_click) std::swap(click_->once, click_->twice);
+    const auto toggle = toggle_link(world, link.from, link.to);
+    click_ =
+        needs_double_click ? Click{.once = std::nullopt, .twice = toggle, .at = at} : Click{.once = toggle, .at = at};
     const float fraction = render::fraction_along_link(scene, link, at);
     if (fraction < kEndFraction) click_->twice = toggle_link_one_way(world, link.from, link.to);
     if (fraction > 1 - kEndFraction) click_->twice = toggle_link_one_way(world, link.to, link.from);
@@ -81,15 +125,17 @@ void StageGesture::begin_on_heal_button(Point at) {
     click_ = Click{.once = sim::Heal{}, .at = at};
 }
 
+// Decides whether the last click was a single or a double click, as soon as that is known.
 void StageGesture::update_last_click(const Style& style, Point mouse, Actions& actions) {
     if (!last_click_) return;
     const bool in_time =
         ImGui::GetTime() - last_click_->time < static_cast<double>(ImGui::GetIO().MouseDoubleClickTime);
     if (in_time && !ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return;
-    const bool is_double = in_time && render::distance(mouse, last_click_->at) <
-                                          std::max(style.em / 2, ImGui::GetIO().MouseDoubleClickMaxDist);
+    const float max_distance = std::max(style.em / 2, ImGui::GetIO().MouseDoubleClickMaxDist);
+    const bool is_double = in_time && render::distance(mouse, last_click_->at) < max_distance;
     const std::optional<sim::Input>& input = is_double ? last_click_->twice : last_click_->once;
-    if (last_click_->twice && input) actions.emplace_back(ApplyInputs{*input});
+    // A click that is not pending was applied when the button was released.
+    if (has_pending_click() && input) actions.emplace_back(ApplyInputs{*input});
     last_click_.reset();
     // The second press is used up, so that it does not undo the first.
     if (is_double) begin(Kind::Partition, mouse);
@@ -132,20 +178,11 @@ void StageGesture::update_partition(const Style& style, const sim::World& world,
     const Point from = path_.front();
     const Point to = path_.back();
     const Point along = render::direction(from, to);
-    const Point normal{-along.y, along.x};
     // Going back to the start cancels the line.
     if (render::distance(from, to) < style.em) return;
-    bool divides = !render::links_crossed(scene, from - along * style.em, to).empty();
-    raft::NodeSet side;
-    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
-        const render::HitArea* disc = disc_of(scene, node);
-        if (disc == nullptr) {
-            divides = false; // the stage is zoomed in, so the sides are not known
-        } else if ((disc->a.x - from.x) * normal.x + (disc->a.y - from.y) * normal.y > 0) {
-            side.insert(node);
-        }
-    }
-    Inputs inputs = divides ? separate(world, side) : Inputs{};
+    const bool touches_link = !render::links_crossed(scene, from - along * style.em, to).empty();
+    const std::optional<raft::NodeSet> side = nodes_on_positive_side(scene, world.node_count(), from, along);
+    Inputs inputs = touches_link && side ? separate(world, *side) : Inputs{};
     actions.emplace_back(CloseActionCard{});
     if (released && inputs.empty()) {
         actions.emplace_back(ShowNotice{{.key = "gesture.separates_none", .values = {}}});
@@ -155,23 +192,11 @@ void StageGesture::update_partition(const Style& style, const sim::World& world,
     } else if (inputs.empty()) {
         render::draw_slash(scene, {style.theme, style.em}, from, to, {}, false);
     } else {
-        // The smaller side is shaded.
-        const float reach = scene.area.width + scene.area.bottom();
-        const Point first = from - along * reach;
-        const Point last = from + along * reach;
-        const Point depth = normal * (2 * side.size() <= world.node_count() ? reach : -reach);
-        scene.shapes.emplace_back(
-            render::Polygon{{first, last, last + depth, first + depth}, render::faded(style.theme.trouble, 0.08F), {}});
-        std::vector<render::LinkTarget> links;
-        for (const render::HitArea& area : scene.hits) {
-            const auto* link = std::get_if<render::LinkTarget>(&area.target);
-            if (link != nullptr && side.contains(link->from) != side.contains(link->to)) links.push_back(*link);
-        }
-        render::draw_slash(scene, {style.theme, style.em}, first, last, links, false);
+        draw_partition_preview(style, world.node_count(), *side, from, along, scene);
     }
 }
 
-// A straight line from the first point to the mouse.
+// Cuts or restores the links that a straight line from the first point to the mouse crosses.
 void StageGesture::update_slash(const Style& style, const sim::World& world, bool released, render::Scene& scene,
                                 Actions& actions) const {
     const bool restoring = restores_ || ImGui::GetIO().KeyShift;
@@ -181,7 +206,10 @@ void StageGesture::update_slash(const Style& style, const sim::World& world, boo
     std::erase_if(links, [&](const render::LinkTarget& link) {
         return link_state(world, link.from, link.to) == (restoring ? LinkState::Intact : LinkState::Cut);
     });
-    if (!released) return render::draw_slash(scene, {style.theme, style.em}, from, to, links, restoring);
+    if (!released) {
+        render::draw_slash(scene, {style.theme, style.em}, from, to, links, restoring);
+        return;
+    }
     if (links.empty()) {
         actions.emplace_back(ShowNotice{{.key = restoring ? "gesture.mends_none" : "gesture.cuts_none", .values = {}}});
         return;
@@ -199,8 +227,11 @@ void StageGesture::update_slash(const Style& style, const sim::World& world, boo
 
 void StageGesture::update_lasso(const Style& style, bool released, render::Scene& scene, Actions& actions) const {
     const raft::NodeSet nodes = render::nodes_within(scene, path_);
-    if (!released) return render::draw_lasso(scene, {style.theme, style.em}, path_, nodes);
-    if (!nodes.empty()) actions.emplace_back(SelectNodes{nodes});
+    if (!released) {
+        render::draw_lasso(scene, {style.theme, style.em}, path_, nodes);
+    } else if (!nodes.empty()) {
+        actions.emplace_back(SelectNodes{nodes});
+    }
 }
 
 } // namespace app

@@ -32,7 +32,7 @@ class StageGesture {
 
     // If `restores` is set, the line restores links even without Shift.
     void begin(Kind kind, render::Point at, bool restores = false);
-    // These begin a partition, which is a click on the link or the button unless the mouse moves.
+    // These begin a click on the link or the button. If the mouse moves, it becomes a partition instead.
     void begin_on_link(const render::Scene& scene, const sim::World& world, const render::LinkTarget& link,
                        render::Point at, bool needs_double_click);
     void begin_on_heal_button(render::Point at);
@@ -44,7 +44,7 @@ class StageGesture {
 
   private:
     struct Click {
-        std::optional<sim::Input> once;
+        std::optional<sim::Input> once; // what a single click does
         // What a double click does instead. If it is set, `once` waits until no second click can follow, so that the
         // run records only one of them.
         std::optional<sim::Input> twice = {};
