@@ -43,7 +43,8 @@ std::string notice_text(const Style& style, const NoticeContext& context) {
 // Returns the catalog key of the button's label, or an empty string if there is no button.
 std::string_view button_key(const NoticeContext& context) {
     if (shows_progress(context)) return "app.stop_here";
-    switch (context.view_state.notice ? context.view_state.notice->offer : Notice::Offer::None) {
+    if (!context.view_state.notice) return {};
+    switch (context.view_state.notice->offer) {
         case Notice::Offer::ReplacedBranch: return "app.bring_back";
         case Notice::Offer::UserBranch: return "app.own_future";
         case Notice::Offer::None: break;
@@ -87,7 +88,10 @@ void draw_progress(const Style& style, float fraction) {
 }
 
 void handle_button(const NoticeContext& context, Actions& actions) {
-    if (shows_progress(context)) return actions.push_back(CancelSeek{});
+    if (shows_progress(context)) {
+        actions.emplace_back(CancelSeek{});
+        return;
+    }
     actions.emplace_back(RestoreBranch{});
     actions.emplace_back(DismissNotice{});
 }
@@ -101,7 +105,7 @@ float notice_row_height(const Style& style, float text_height) {
 void compute_layout(NoticePlan& plan, const Style& style, const NoticeContext& context, float width) {
     const TextStyle text_style(style, plan.text_scale);
     const float em = style.em;
-    const float frame = ImGui::GetFrameHeight();
+    const float button_height = ImGui::GetFrameHeight();
     const std::string_view key = button_key(context);
     const float button = buttons_width(style, context);
     const float dismiss_width = shows_progress(context) ? 0 : button_width(style, kDismiss) + em * kButtonGap / 2;
@@ -116,10 +120,41 @@ void compute_layout(NoticePlan& plan, const Style& style, const NoticeContext& c
         widest = std::max(widest, text_width(line));
     plan.text_height = wrapped_height(plan.text, plan.wrap_width);
     const float text_row = notice_row_height(style, plan.text_height);
-    const float row = plan.button_below ? std::max(widest, button) : widest + buttons_space;
-    plan.card_width = std::ceil(row + dismiss_width + em * 2 * kPaddingX);
-    plan.card_height =
-        std::round(text_row + (plan.button_below ? frame + em * kNoticePaddingY : 0) + em * 2 * kNoticePaddingY);
+    const float row_width = plan.button_below ? std::max(widest, button) : widest + buttons_space;
+    plan.card_width = std::ceil(row_width + dismiss_width + em * 2 * kPaddingX);
+    plan.card_height = std::round(text_row + (plan.button_below ? button_height + em * kNoticePaddingY : 0) +
+                                  em * 2 * kNoticePaddingY);
+}
+
+void dismiss_notice_button(const Style& style, Actions& actions) {
+    ImGui::PushStyleColor(ImGuiCol_Button, to_u32(render::kNone));
+    ImGui::PushStyleColor(ImGuiCol_Text, to_u32(style.theme.surface));
+    if (ImGui::Button((std::string(kDismiss) + "###dismiss").c_str(), {button_width(style, kDismiss), 0}))
+        actions.emplace_back(DismissNotice{});
+    name_item(style.text("spoken.close"));
+    ImGui::PopStyleColor(2);
+}
+
+void notice_buttons(const Style& style, const NoticeContext& context, Actions& actions) {
+    ImGui::PushStyleColor(ImGuiCol_Button, to_u32(style.theme.surface));
+    const char* const id = shows_progress(context) ? "stop_here" : "bring_back";
+    if (ImGui::Button(style.imgui_label(button_key(context), id).c_str())) handle_button(context, actions);
+    if (const auto other = branch_to_compare(style, context)) {
+        ImGui::SameLine(0, style.em * kButtonGap / 2);
+        if (ImGui::Button(style.imgui_label("futures.compare_button", "compare_with_cut").c_str()))
+            actions.emplace_back(Compare{other});
+    }
+    ImGui::PopStyleColor();
+}
+
+// Puts the notice above an open dialog, which dims the rest of the window, but below menus.
+void raise_notice_window(const NoticeContext& context) {
+    const auto& popups = ImGui::GetCurrentContext()->OpenPopupStack;
+    if (!context.view_state.menu_open) {
+        ImGui::BringWindowToDisplayFront(ImGui::GetCurrentWindow());
+    } else if (!popups.empty() && popups.front().Window != nullptr) {
+        ImGui::BringWindowToDisplayBehind(ImGui::GetCurrentWindow(), popups.front().Window);
+    }
 }
 
 } // namespace
@@ -163,44 +198,28 @@ void notice_card(const Style& style, const NoticeContext& context, const NoticeP
         const TextStyle text_style(style, plan.text_scale);
         const float left = em * kPaddingX;
         const float padding_y = std::round(em * kNoticePaddingY);
-        const float frame = ImGui::GetFrameHeight();
-        const float row = notice_row_height(style, plan.text_height);
-        ImGui::SetCursorPos({left, std::round(padding_y + (row - plan.text_height) / 2)});
+        const float button_height = ImGui::GetFrameHeight();
+        const float row_height = notice_row_height(style, plan.text_height);
+        ImGui::SetCursorPos({left, std::round(padding_y + (row_height - plan.text_height) / 2)});
         text_wrapped(plan.text, style.theme.surface, plan.wrap_width);
         float right = plan.card_width - left;
         if (!shows_progress(context)) {
             right -= button_width(style, kDismiss);
-            ImGui::SetCursorPos({right, std::round(padding_y + (row - frame) / 2)});
-            ImGui::PushStyleColor(ImGuiCol_Button, to_u32(render::kNone));
-            ImGui::PushStyleColor(ImGuiCol_Text, to_u32(style.theme.surface));
-            if (ImGui::Button((std::string(kDismiss) + "###dismiss").c_str(), {button_width(style, kDismiss), 0}))
-                actions.emplace_back(DismissNotice{});
-            name_item(style.text("spoken.close"));
-            ImGui::PopStyleColor(2);
+            ImGui::SetCursorPos({right, std::round(padding_y + (row_height - button_height) / 2)});
+            dismiss_notice_button(style, actions);
             right -= em * kButtonGap / 2;
         }
-        if (const std::string_view key = button_key(context); !key.empty()) {
-            ImGui::SetCursorPos({plan.button_below ? left : right - buttons_width(style, context),
-                                 std::round(plan.button_below ? padding_y + row + em * kNoticePaddingY
-                                                              : padding_y + (row - frame) / 2)});
-            ImGui::PushStyleColor(ImGuiCol_Button, to_u32(style.theme.surface));
-            const char* const id = shows_progress(context) ? "stop_here" : "bring_back";
-            if (ImGui::Button(style.imgui_label(key, id).c_str())) handle_button(context, actions);
-            if (const auto other = branch_to_compare(style, context)) {
-                ImGui::SameLine(0, em * kButtonGap / 2);
-                if (ImGui::Button(style.imgui_label("futures.compare_button", "compare_with_cut").c_str()))
-                    actions.emplace_back(Compare{other});
+        if (!button_key(context).empty()) {
+            if (plan.button_below) {
+                ImGui::SetCursorPos({left, std::round(padding_y + row_height + em * kNoticePaddingY)});
+            } else {
+                ImGui::SetCursorPos(
+                    {right - buttons_width(style, context), std::round(padding_y + (row_height - button_height) / 2)});
             }
-            ImGui::PopStyleColor();
+            notice_buttons(style, context, actions);
         }
         if (shows_progress(context)) draw_progress(style, progress_of(*context.run->session.progress()));
-        // Draw the notice above an open dialog, which dims the rest of the window, but below menus.
-        const auto& popups = ImGui::GetCurrentContext()->OpenPopupStack;
-        if (!context.view_state.menu_open) {
-            ImGui::BringWindowToDisplayFront(ImGui::GetCurrentWindow());
-        } else if (!popups.empty() && popups.front().Window != nullptr) {
-            ImGui::BringWindowToDisplayBehind(ImGui::GetCurrentWindow(), popups.front().Window);
-        }
+        raise_notice_window(context);
     }
     ImGui::End();
     ImGui::PopStyleColor();

@@ -78,7 +78,8 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
 
     const bool small = window.x < kMinWidth * em || window.y < kMinHeight * em;
     const bool collapsed = context.window.settings.panels_hidden; // by the user's setting
-    if (!style.presenting && style.text_scale <= 1 && !small && !collapsed) return result;
+    const bool shows_everything = !style.presenting && style.text_scale <= 1 && !small && !collapsed;
+    if (shows_everything) return result;
     if (visible.side_panel() && (collapsed || style.presenting || window.x < kMinWidthForSidePanel * em))
         result.panel_collapsible = true;
     if (result.panel_collapsible && !context.view_state.panel_revealed) visible.tabs = visible.pointed_tabs();
@@ -88,8 +89,8 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     // On a phone the lesson's text refers to the stage, which is larger without the timeline.
     const bool phone = style.touch_size > 0 && side_panel_width(style, window.x) >= window.x;
     if (visible.timeline && !timeline_highlighted) {
-        visible.timeline =
-            height_left >= timeline_height && !collapsed && !((style.presenting || phone) && lesson_in_control);
+        const bool lesson_needs_stage = (style.presenting || phone) && lesson_in_control;
+        visible.timeline = height_left >= timeline_height && !collapsed && !lesson_needs_stage;
     }
     if (visible.timeline) height_left -= timeline_height;
     if (visible.request_box && !visible.points_at(Panel::Request)) {

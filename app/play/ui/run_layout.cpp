@@ -62,7 +62,8 @@ class RunLayout {
     bool has_time_bar() const { return !context_.lesson_in_control() || focus_.points_at(Panel::TopBar); }
     bool has_log_table() const { return focus_.layers.log_table && focus_.layers.log_space; }
 
-    // Returns the height of the top bar, the lesson card and the time bar, until lay_out_below().
+    // Returns the height of the top bar, the lesson card and the time bar. It is valid only before lay_out_below(),
+    // which adds more strips.
     float used_height() const {
         return top_ + height_of(below_) + (has_time_bar() ? plan_time_bar(style_, false, false).height : 0);
     }
@@ -83,6 +84,8 @@ class RunLayout {
     void draw_stage(const render::Rect& rect, ImVec2 log_panel_size, float violation_height);
     float draw_unusual_settings(float width);
     void draw_side_panel(const render::Rect& rect);
+
+    ImVec2 draw_middle(float top, float height);
 
     const Style& style_;
     const RunContext& context_;
@@ -122,7 +125,8 @@ void RunLayout::lay_out_above() {
     // The hint gives way to other bars, and to a comparison.
     if (comparison_ || !above_.empty()) return;
     // While presenting, the nodes need the hint's space, and the lecturer says what to look for.
-    std::string hint(!style_.presenting && size_.y > style_.em * kMinHeightForHint ? context_.scenario_hint : "");
+    const bool has_space_for_hint = !style_.presenting && size_.y > style_.em * kMinHeightForHint;
+    std::string hint(has_space_for_hint ? context_.scenario_hint : "");
     if (!sim::Capabilities(context_.world).can_simulate() && !context_.view_state.hint_closed) {
         hint = trace_notes_text(context_.world, context_.session.history().verdict(context_.session.now()),
                                 style_.catalog);
@@ -136,7 +140,8 @@ void RunLayout::lay_out_above() {
 // `available_height` is the window's height without the bars and the lesson card.
 std::optional<TimelinePlan> RunLayout::timeline_plan(float available_height) const {
     const int nodes = context_.world.node_count();
-    if ((!comparison_ || context_.lesson_in_control()) && !focus_.timeline) return std::nullopt;
+    const bool is_users_comparison = comparison_ && !context_.lesson_in_control();
+    if (!focus_.timeline && !is_users_comparison) return std::nullopt;
     constexpr float kPhoneSize = 42; // em; on a phone, two stages need all the space
     if (comparison_ && (context_.window.settings.panels_hidden || size_.x < kPhoneSize * style_.em))
         return std::nullopt;
@@ -171,8 +176,11 @@ void RunLayout::lay_out_below() {
     }
     if (timeline_plan) {
         strips.push_back(make_strip("###timeline", *timeline_plan, background, Edge::Top, [this](const auto& plan) {
-            comparison_ ? comparison_timelines(style_, context_, plan, memory_.timeline, actions_)
-                        : timeline(style_, context_, memory_.timeline, actions_);
+            if (comparison_) {
+                comparison_timelines(style_, context_, plan, memory_.timeline, actions_);
+            } else {
+                timeline(style_, context_, memory_.timeline, actions_);
+            }
         }));
         strips.back().region = Region::Timeline;
         strips.back().highlighted = focus_.points_at(Panel::Timeline);
@@ -209,9 +217,12 @@ void RunLayout::lay_out_card() {
                           [this](const auto& plan) { memory_.hands_dialog.show(style_, plan, actions_); });
     }
     card.region = Region::LessonCard;
-    if (!beside) return below_.push_back(std::move(card));
-    card.width = space.width;
-    card_beside_stage_ = std::move(card);
+    if (beside) {
+        card.width = space.width;
+        card_beside_stage_ = std::move(card);
+    } else {
+        below_.push_back(std::move(card));
+    }
 }
 
 void RunLayout::lay_out_side_panel() {
@@ -252,6 +263,7 @@ void RunLayout::lay_out() {
     memory_.panel_collapsible = layout.panel_collapsible;
     memory_.panel_and_request_box_fit = layout.panel_and_request_box_fit;
 
+    // The bars must know that there is a comparison, but its plan depends on their height.
     if (context_.data.comparison != nullptr) comparison_.emplace();
     lay_out_above();
     lay_out_below();
@@ -268,10 +280,11 @@ void RunLayout::lay_out() {
 }
 
 bool RunLayout::has_region(Region region) const {
+    if (region == Region::Stage || region == Region::TopBar) return true;
+    if (region == Region::SidePanel && side_) return true;
+    if (region == Region::LessonCard && card_beside_stage_) return true;
     const auto matches = [region](const Strip& strip) { return strip.region == region; };
-    return region == Region::Stage || region == Region::TopBar || (region == Region::SidePanel && side_) ||
-           (region == Region::LessonCard && card_beside_stage_) || std::ranges::any_of(above_, matches) ||
-           std::ranges::any_of(below_, matches);
+    return std::ranges::any_of(above_, matches) || std::ranges::any_of(below_, matches);
 }
 
 // Returns the region whose first control gets the keyboard focus in this frame, or nullopt if the focus does not move.
@@ -288,11 +301,15 @@ std::optional<Region> RunLayout::next_focused_region() {
     // that is drawn again.
     ImGui::SetNavCursorVisible(true);
     ImGui::GetCurrentContext()->NavId = 0;
-    if (view_state.focus == ViewState::Focus::Card) return focused = Region::LessonCard;
+    if (view_state.focus == ViewState::Focus::Card) {
+        focused = Region::LessonCard;
+        return focused;
+    }
     int next = focused ? static_cast<int>(*focused) + 1 : 0;
     while (!has_region(static_cast<Region>(next % kRegionCount)))
         ++next;
-    return focused = static_cast<Region>(next % kRegionCount);
+    focused = static_cast<Region>(next % kRegionCount);
+    return focused;
 }
 
 void RunLayout::begin_region(const char* id, const render::Rect& rect, render::Color background,
@@ -333,7 +350,9 @@ float RunLayout::log_panel_height(float column_height) const {
         return render::cluster_logs_height(context_.world.node_count(), pitch, style_.em) +
                2 * render::kLogPanelMargin * style_.em;
     };
-    const float available = std::min(0.56F * column_height, column_height - kMinSidePanelHeight * style_.em);
+    constexpr float kMaxFractionOfColumn = 0.56F;
+    const float available =
+        std::min(kMaxFractionOfColumn * column_height, column_height - kMinSidePanelHeight * style_.em);
     if (available < height_with(render::kTightRowPitch) - 2 * style_.em) return 0;
     // Manual mode adds its list of next events to the column.
     const float spare = manual_mode_ ? 0 : column_height - kPreferredSidePanelHeight * style_.em;
@@ -361,7 +380,8 @@ void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size, floa
         memory_.stage = comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height},
                                    {memory_.node_positions, memory_.gesture, memory_.stage_painter},
                                    memory_.compared_node_positions, actions_);
-        return ImGui::EndChild();
+        ImGui::EndChild();
+        return;
     }
     const float top_margin = draw_unusual_settings(rect.width);
     const ImVec2 size{rect.width, rect.height};
@@ -414,6 +434,31 @@ void RunLayout::draw_side_panel(const render::Rect& rect) {
     end_region(Edge::Left, !focus_.pointed_tabs().empty());
 }
 
+// Draws the stage and the side panel between the strips. Returns the size of the stage.
+ImVec2 RunLayout::draw_middle(float top, float height) {
+    const bool is_side_below = side_ && side_->width >= size_.x; // as on a phone
+    const bool is_side_beside = side_ && !is_side_below;
+    float stage_height = height;
+    if (is_side_below) {
+        const float stage_fraction = side_->current_tab == Tab::Why ? 0.42F : 0.5F;
+        stage_height = std::round(stage_fraction * height);
+    }
+    const float side_width = is_side_beside ? side_->width : 0;
+    const float lesson_card_width = card_beside_stage_ ? card_beside_stage_->width : 0;
+    const float stage_width = std::max(1.0F, size_.x - side_width - lesson_card_width);
+
+    // The right column holds the table of logs, the caption of a violation and the side panel.
+    const float logs_height = side_width > 0 && has_log_table() ? log_panel_height(height) : 0;
+    const float logs_width = logs_height > 0 ? side_width : 0;
+    const float violation_height = logs_height > 0 ? violation_panel_height({side_width, height - logs_height}) : 0;
+    const float above_side = logs_height + violation_height;
+
+    draw_stage({0, top, stage_width, stage_height}, {logs_width, logs_height}, violation_height);
+    if (is_side_below) draw_side_panel({0, top + stage_height, size_.x, height - stage_height});
+    if (is_side_beside) draw_side_panel({stage_width, top + above_side, side_width, height - above_side});
+    return {stage_width, stage_height};
+}
+
 ScreenLayout RunLayout::draw() {
     lay_out();
     focus_request_ = next_focused_region();
@@ -421,19 +466,7 @@ ScreenLayout RunLayout::draw() {
     for (const Strip& strip : above_)
         y = draw_strip(strip, y).bottom();
     const float middle_height = std::max(1.0F, size_.y - height_of(below_) - y);
-    const bool side_below = side_ && side_->width >= size_.x; // as on a phone
-    const float stage_height =
-        side_below ? std::round((side_->current_tab == Tab::Why ? 0.42F : 0.5F) * middle_height) : middle_height;
-    const float side_width = side_ && !side_below ? side_->width : 0;
-    const float stage_width =
-        std::max(1.0F, size_.x - side_width - (card_beside_stage_ ? card_beside_stage_->width : 0));
-    const float logs_height = side_width > 0 && has_log_table() ? log_panel_height(middle_height) : 0;
-    const float violation_height =
-        logs_height > 0 ? violation_panel_height({side_width, middle_height - logs_height}) : 0;
-    draw_stage({0, y, stage_width, stage_height}, {logs_height > 0 ? side_width : 0, logs_height}, violation_height);
-    if (side_below) draw_side_panel({0, y + stage_height, size_.x, middle_height - stage_height});
-    const float above_side = logs_height + violation_height;
-    if (side_ && !side_below) draw_side_panel({stage_width, y + above_side, side_width, middle_height - above_side});
+    const ImVec2 stage_size = draw_middle(y, middle_height);
     memory_.card_rect = {0, size_.y, size_.x, 0};
     if (card_beside_stage_) memory_.card_rect = draw_strip(*card_beside_stage_, y);
     y = size_.y - height_of(below_);
@@ -442,26 +475,29 @@ ScreenLayout RunLayout::draw() {
         if (strip.region == Region::LessonCard) memory_.card_rect = rect;
         y = rect.bottom();
     }
-    if (context_.view_state.dialog == Dialog::ShowOfHands &&
-        (context_.lesson == nullptr || !context_.lesson->is_asking()))
+    const bool is_asking = context_.lesson != nullptr && context_.lesson->is_asking();
+    if (context_.view_state.dialog == Dialog::ShowOfHands && !is_asking)
         actions_.emplace_back(ShowDialog{Dialog::None});
     claim_tab_key(context_.view_state);
     // A notice overlays the stage, so that nothing moves. On a phone it covers the top bar instead.
     const float notice_top = notice_covers_bar(style_) ? 0 : memory_.stage_corner.y;
-    return {render::Rect{0, notice_top, stage_width, stage_height}, focus_request_ == Region::TopBar};
+    return {render::Rect{0, notice_top, stage_size.x, stage_size.y}, focus_request_ == Region::TopBar};
 }
 
 } // namespace
 
 ScreenLayout draw_run(const Style& style, const RunContext& context, FrameMemory& memory, Actions& actions) {
     const history::Identity& run = context.session.run().identity(0);
-    if (std::exchange(memory.run, run) != run) memory.gesture = {};
+    if (memory.run != run) {
+        memory.run = run;
+        memory.gesture = {};
+    }
     memory.value.rect = {};
     memory.offers_next_item = false;
 
     const ScreenLayout layout = RunLayout(style, context, memory, actions).draw();
 
-    // What was not drawn does not go on moving.
+    // The animation of the value ends if the request box was not drawn.
     if (memory.value.rect.width <= 0) memory.value = {};
     memory.is_animating = memory.gesture.has_pending_click();
     return layout;

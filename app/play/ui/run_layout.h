@@ -36,7 +36,7 @@ struct FrameMemory {
     render::LayoutCache node_positions; // on the stage
     render::LayoutCache compared_node_positions;
     StageGesture gesture;                  // on the stage
-    history::Identity run;                 // which `gesture` belongs to
+    history::Identity run;                 // the run that `gesture` belongs to
     ValueChip value;                       // of the request box
     bool is_animating = false;             // the next frame differs even without input
     render::Scene stage;                   // as last painted, laid out at the origin
@@ -45,8 +45,8 @@ struct FrameMemory {
     TabSet tabs = TabSet::all();           // of the side panel
     bool panel_collapsible = false;        // see ResponsiveLayout
     bool panel_and_request_box_fit = true; // see ResponsiveLayout
-    bool shows_log_table = false;          // and not the logs beside the nodes
-    bool offers_next_item = false;         // with a button on the stage
+    bool shows_log_table = false;          // the logs are in a table instead of beside the nodes
+    bool offers_next_item = false;         // a button on the stage leads to the next item of the course
     render::Rect card_rect;                // the screen rectangle of the lesson card's strip; empty without a lesson
 };
 

@@ -49,6 +49,12 @@ CaptionLayout layout_caption(const Style& style, const Caption& caption, const C
     return layout;
 }
 
+render::Color caption_tint(const render::Theme& theme, Caption::Tone tone) {
+    if (tone == Caption::Tone::Trouble) return theme.trouble;
+    if (tone == Caption::Tone::Prompt) return theme.accent;
+    return theme.surface;
+}
+
 } // namespace
 
 void caption_card(const Style& style, const Caption& caption, const CaptionCardPlan& plan,
@@ -57,9 +63,7 @@ void caption_card(const Style& style, const Caption& caption, const CaptionCardP
     const CaptionLayout layout = layout_caption(style, caption, plan, draw_buttons != nullptr);
     const render::Theme& theme = style.theme;
     const bool is_trouble = caption.tone == Caption::Tone::Trouble;
-    const render::Color tint = is_trouble                              ? theme.trouble
-                               : caption.tone == Caption::Tone::Prompt ? theme.accent
-                                                                       : theme.surface;
+    const render::Color tint = caption_tint(theme, caption.tone);
     const float offset = plan.is_subtitle ? std::floor(layout.spare_height / 2) : 0;
     ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(render::mixed(tint, theme.surface, 0.1F)));
     ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {2 * layout.padding, std::max(0.0F, layout.padding + offset)});

@@ -13,9 +13,8 @@ CommandState command_state(const RunContext& context) {
 
 void command_item(const Style& style, CommandState state, Command command, Actions& actions, const CommandItem& item) {
     const CommandInfo& command_info = info(command);
-    const std::string label = item.label.empty()
-                                  ? style.imgui_label(command_info.menu, item.id.empty() ? command_info.menu : item.id)
-                                  : item.label;
+    const std::string_view id = item.id.empty() ? command_info.menu : item.id;
+    const std::string label = item.label.empty() ? style.imgui_label(command_info.menu, id) : item.label;
     state.nodes = item.nodes;
     Outcome outcome = outcome_of(command, state);
     const bool available = !outcome.why_not;

@@ -107,6 +107,7 @@ void time_context_menu(const Style& style, const RunContext& context, sim::Time 
         }
     }
     menu_separator();
+    // Zooming in halves the visible range, and centers it on `at`.
     const sim::Time quarter = (context.view_state.visible_to - context.view_state.visible_from) / 4;
     if (ImGui::MenuItem(style.imgui_label("menu.zoom_in", "zoom_in").c_str())) {
         const sim::Time from = std::max<sim::Time>(0, at - quarter);

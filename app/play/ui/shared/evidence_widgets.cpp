@@ -42,6 +42,18 @@ void majority_bracket(const Style& style, ImVec2 left, float width, std::string_
                  text.data(), text.data() + text.size());
 }
 
+void draw_dashed_disc(const Style& style, ImVec2 center, float radius) {
+    constexpr int kDashes = 10;
+    constexpr float kHalfTurn = 3.14159265F;
+    constexpr float kDashAngle = kHalfTurn / kDashes * 1.2F;
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    for (int dash = 0; dash < kDashes; ++dash) {
+        const float from = static_cast<float>(dash) * 2 * kHalfTurn / kDashes;
+        draw.PathArcTo(center, radius - 1, from, from + kDashAngle, 6);
+        outlines::path(draw, to_u32(style.theme.muted_text), std::max(1.0F, style.em * 0.08F));
+    }
+}
+
 } // namespace
 
 RowState evidence_row(const Style& style, const EvidenceRow& row, const char* id) {
@@ -118,12 +130,7 @@ void majority_tally(const Style& style, const MajorityTally& tally) {
         if (matches) {
             draw.AddCircleFilled({x, y}, radius, to_u32(style.theme.leader), 32);
         } else {
-            constexpr int kDashes = 10;
-            for (int dash = 0; dash < kDashes; ++dash) {
-                const float from = static_cast<float>(dash) * 2 * 3.14159265F / kDashes;
-                draw.PathArcTo({x, y}, radius - 1, from, from + 3.14159265F / kDashes * 1.2F, 6);
-                outlines::path(draw, to_u32(style.theme.muted_text), std::max(1.0F, em * 0.08F));
-            }
+            draw_dashed_disc(style, {x, y}, radius);
         }
         const TextStyle text_style(style, kSmall, render::Weight::Bold);
         const char name = raft::name_of(node);

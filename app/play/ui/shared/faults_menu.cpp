@@ -45,8 +45,8 @@ bool has_two_groups(const sim::Partition& partition, int nodes) {
 }
 
 // Draws the column of a node: the node in its row, and the empty slot in the other row.
-void draw_link_column(const Style& style, ImVec2 corner, ImVec2 size, std::string_view name, int row, bool is_leader,
-                      bool hovered) {
+void draw_partition_column(const Style& style, ImVec2 corner, ImVec2 size, std::string_view name, int row,
+                           bool is_leader, bool hovered) {
     const render::Theme& theme = style.theme;
     const float height = size.y / 2;
     const float radius = kChipRadius * style.em;
@@ -83,8 +83,9 @@ void partition_chooser(const Style& style, const RunContext& context, Actions& a
     }
 
     const float max_column_width = (ImGui::GetIO().DisplaySize.x - 4 * style.em) / static_cast<float>(nodes);
-    const ImVec2 size{std::round(std::min(std::max(kColumnWidth * style.em, style.touch_size), max_column_width)),
-                      std::max(2 * std::round(kRowHeight * style.em), style.touch_size)};
+    const float column_width = std::min(std::max(kColumnWidth * style.em, style.touch_size), max_column_width);
+    const float column_height = std::max(2 * std::round(kRowHeight * style.em), style.touch_size);
+    const ImVec2 size{std::round(column_width), column_height};
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float gap = std::round(0.1F * style.em);
     for (int row = 0; row < 2; ++row) {
@@ -104,8 +105,9 @@ void partition_chooser(const Style& style, const RunContext& context, Actions& a
         }
         name_item(node_name(node, style.catalog));
         mark_item_on(partition.group[node] != 0);
-        draw_link_column(style, position, size, node_name(node, style.catalog), partition.group[node], leader == node,
-                         ImGui::IsItemHovered() || (ImGui::GetIO().NavVisible && ImGui::IsItemFocused()));
+        const bool hovered = ImGui::IsItemHovered() || (ImGui::GetIO().NavVisible && ImGui::IsItemFocused());
+        draw_partition_column(style, position, size, node_name(node, style.catalog), partition.group[node],
+                              leader == node, hovered);
     }
     const std::string label = input_text(partition, nodes, style.catalog) + "###partition_groups";
     const bool possible = has_two_groups(partition, nodes) && sim::has_effect(world, partition);
@@ -160,21 +162,25 @@ std::vector<MenuRow> process_rows(const Style& style, const sim::World& world) {
 }
 
 std::vector<RowGroup> network_menus(const Style& style, const sim::World& world) {
-    std::vector<RowGroup> menus{{style.imgui_label("faults.loss", "loss")},
-                                {style.imgui_label("faults.latency", "latency")},
-                                {style.imgui_label("faults.duplicates", "duplicates")}};
     const auto add = [&](RowGroup& menu, const std::string& label, const sim::Input& input) {
-        menu.rows.push_back({label, ApplyInputs{input}, !sim::has_effect(world, input) && !read_only_reason(world)});
+        const bool is_current = !sim::has_effect(world, input) && !read_only_reason(world);
+        menu.rows.push_back({label, ApplyInputs{input}, is_current});
     };
+
+    RowGroup losses{style.imgui_label("faults.loss", "loss")};
     for (const int percent : kLosses)
-        add(menus[0], fmt::format("{0} %###loss{0}", percent), sim::Loss{percent, {}, {}});
+        add(losses, fmt::format("{0} %###loss{0}", percent), sim::Loss{percent, {}, {}});
+
+    RowGroup latencies{style.imgui_label("faults.latency", "latency")};
     for (const sim::Range& range : kLatencies) {
         const std::string id = "###latency" + std::to_string(range.min / sim::kMillisecond);
-        add(menus[1], render::milliseconds(range) + id, sim::Latency{range, {}, {}});
+        add(latencies, render::milliseconds(range) + id, sim::Latency{range, {}, {}});
     }
+
+    RowGroup duplicates{style.imgui_label("faults.duplicates", "duplicates")};
     for (const int percent : kDuplicates)
-        add(menus[2], fmt::format("{0} %###duplicate{0}", percent), sim::Duplicate{percent});
-    return menus;
+        add(duplicates, fmt::format("{0} %###duplicate{0}", percent), sim::Duplicate{percent});
+    return {losses, latencies, duplicates};
 }
 
 std::vector<MenuRow> situation_rows(const Style& style) {

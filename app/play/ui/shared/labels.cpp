@@ -1,6 +1,5 @@
 #include "app/play/ui/shared/labels.h"
 
-#include <array>
 #include <string>
 
 #include "app/framework/text/short_text.h"
@@ -26,16 +25,14 @@ std::string role_label(const Style& style, const sim::World& world, raft::NodeId
 }
 
 ClientStateLabel client_state_label(const Style& style, sim::Client::State state) {
-    struct StateStyle {
-        std::string_view icon;
-        render::Color color;
-    };
-    const std::array<StateStyle, 4> states{{{"… ", style.theme.muted_text},
-                                            {"✓ ", style.theme.leader_text},
-                                            {"✗ ", style.theme.trouble_text},
-                                            {"? ", style.theme.trouble_text}}};
-    const StateStyle& state_style = states.at(static_cast<std::size_t>(state));
-    return {std::string(state_style.icon) + std::string(style.text(client_state_key(state))), state_style.color};
+    const std::string text(style.text(client_state_key(state)));
+    switch (state) {
+        case sim::Client::State::Waiting: return {"… " + text, style.theme.muted_text};
+        case sim::Client::State::Done: return {"✓ " + text, style.theme.leader_text};
+        case sim::Client::State::Failed: return {"✗ " + text, style.theme.trouble_text};
+        case sim::Client::State::Unknown: break;
+    }
+    return {"? " + text, style.theme.trouble_text};
 }
 
 } // namespace app

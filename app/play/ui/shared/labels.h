@@ -1,4 +1,4 @@
-// Labels for the states of nodes and clients, and the legend for the marks in logs.
+// Labels for the states of nodes and clients.
 #pragma once
 
 #include <string>

@@ -28,6 +28,7 @@ void safety_summary(const Style& style, const RunContext& context, ImVec2 size, 
     const check::Verdict verdict = context.session.history().verdict(context.session.now());
     check::Status status = verdict.is_broken() ? Violated : Holds;
     std::string name;
+    // The loop runs backward, so that the name is that of the first violated property.
     for (std::size_t i = check::kFigure3PropertyCount; i-- > 0;) {
         const auto property = static_cast<check::Property>(i);
         if (verdict.status_of(property) == Violated) name = style.text("safety." + std::string(check::id_of(property)));
@@ -44,7 +45,11 @@ void safety_summary(const Style& style, const RunContext& context, ImVec2 size, 
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     draw_wrapped({corner.x, corner.y + (size.y - wrapped_height(text, size.x)) / 2}, size.x, text,
                  color_of(style, has_events ? status : Unknown));
-    if (status != Violated || !context.view_state.tabs.contains(Tab::Safety)) return ImGui::Dummy(size);
+    const bool is_clickable = status == Violated && context.view_state.tabs.contains(Tab::Safety);
+    if (!is_clickable) {
+        ImGui::Dummy(size);
+        return;
+    }
     if (ImGui::InvisibleButton((text + "###violation").c_str(), size, ImGuiButtonFlags_EnableNav))
         actions.emplace_back(ShowTab{Tab::Safety});
 }

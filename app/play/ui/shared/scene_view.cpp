@@ -95,16 +95,27 @@ Areas areas_in(const render::Scene& scene, Accepts accepts) {
     return areas;
 }
 
-// Puts the nodes first, then clients, messages and links.
+// The keyboard and screen readers visit the targets in this order.
+int reading_rank(const render::HitArea* area) {
+    return std::visit(raft::Overloaded{
+                          [](const render::NodeTarget&) { return 0; },
+                          [](const render::ClientTarget&) { return 1; },
+                          [](const render::MessageTarget&) { return 2; },
+                          [](const render::LinkTarget&) { return 3; },
+                          [](const render::EntryTarget&) { return 4; },
+                          [](const render::TimeTarget&) { return 5; },
+                      },
+                      area->target);
+}
+
 void sort_for_reading(Areas& areas) {
-    constexpr std::array<std::size_t, 6> kRank{0, 3, 2, 1, 4, 5}; // of node, link, message, client, entry, time
-    std::ranges::stable_sort(areas, {}, [&](const auto* area) { return kRank[area->target.index()]; });
+    std::ranges::stable_sort(areas, {}, reading_rank);
 }
 
 template <class IsTabStop>
 KeyboardTargets add_items(const Style& style, const Areas& areas, render::Point corner, IsTabStop is_tab_stop) {
     KeyboardTargets result;
-    const ImGuiContext& g = *ImGui::GetCurrentContext();
+    const ImGuiContext& imgui = *ImGui::GetCurrentContext();
     for (const render::HitArea* area : areas) {
         const render::Rect rect = rect_of(style, *area, corner);
         const ImRect box(rect.x, rect.y, rect.right(), rect.bottom());
@@ -112,12 +123,12 @@ KeyboardTargets add_items(const Style& style, const Areas& areas, render::Point 
         ImGui::PushItemFlag(ImGuiItemFlags_NoTabStop, !is_tab_stop(area->target));
         ImGui::ItemAdd(box, id);
         ImGui::PopItemFlag();
-        if (g.NavId == id && g.NavCursorVisible) {
+        if (imgui.NavId == id && imgui.NavCursorVisible) {
             result.focused = area->target;
             result.rect = rect;
             ImGui::RenderNavCursor(box, id);
         }
-        if (g.NavActivateId == id) result.pressed = area->target;
+        if (imgui.NavActivateId == id) result.pressed = area->target;
     }
     return result;
 }
@@ -156,7 +167,7 @@ KeyboardTargets navigate_timeline(const Style& style, const render::Scene& scene
     };
     const auto nearest = std::ranges::min_element(areas, {}, distance_from_now);
     if (nearest == areas.end()) return {};
-    std::rotate(areas.begin(), nearest, nearest + 1);
+    std::rotate(areas.begin(), nearest, nearest + 1); // moves the nearest mark to the front
     const render::Target stop = areas.front()->target;
     return add_items(style, areas, corner, [&](const render::Target& target) { return target == stop; });
 }

@@ -8,7 +8,10 @@ namespace app {
 namespace {
 
 std::string_view key_name(ImGuiKey key) {
-    if (key >= ImGuiKey_Keypad0 && key <= ImGuiKey_Keypad9) return ImGui::GetKeyName(key) + std::size("Keypad") - 1;
+    if (key >= ImGuiKey_Keypad0 && key <= ImGuiKey_Keypad9) {
+        constexpr std::string_view kKeypadPrefix = "Keypad";
+        return std::string_view(ImGui::GetKeyName(key)).substr(kKeypadPrefix.size());
+    }
     switch (key) {
         case ImGuiKey_LeftArrow: return "←";
         case ImGuiKey_RightArrow: return "→";
@@ -74,8 +77,10 @@ bool is_captured(ImGuiKey key, const CommandState& state) {
 
 void handle_key(std::string key, bool repeated, CommandState state, Actions& actions) {
     const std::string pressed_key = key;
-    if (const std::string_view last = std::string_view(key).substr(key.rfind(' ') + 1); is_digit(last) && last != "0") {
-        state.digit = static_cast<std::size_t>(last.front() - '0');
+    // The command table has one entry for the digits 1 to 9.
+    const std::string_view without_modifiers = std::string_view(key).substr(key.rfind(' ') + 1);
+    if (is_digit(without_modifiers) && without_modifiers != "0") {
+        state.digit = static_cast<std::size_t>(without_modifiers.front() - '0');
         key.replace(key.size() - 1, 1, "1 … 9");
     }
     const CommandInfo* command = command_of_key(key);
@@ -89,8 +94,10 @@ void handle_key(std::string key, bool repeated, CommandState state, Actions& act
     }
     state.is_repeat = repeated;
     Outcome outcome = outcome_of(command->command, state);
-    if (outcome.why_not)
-        std::tie(outcome.why_not->refused, outcome.why_not->digit) = std::pair(command->command, state.digit);
+    if (outcome.why_not) {
+        outcome.why_not->refused = command->command;
+        outcome.why_not->digit = state.digit;
+    }
     append(actions, std::move(outcome));
 }
 
@@ -108,13 +115,15 @@ Actions actions_of_keys(const CommandState& state) {
     for_each_pressed_key([&](ImGuiKey key) {
         const std::string name = chord_name(key);
         if (is_captured(key, state) || is_digit(name)) return; // digits are read as characters
-        handle_key(name, !ImGui::IsKeyPressed(key, false), state, actions);
+        const bool is_repeat = !ImGui::IsKeyPressed(key, false);
+        handle_key(name, is_repeat, state, actions);
     });
     if (ImGui::GetIO().WantTextInput || state.view_state.menu_open) return actions;
-    // Read these as characters, because their keys differ between keyboard layouts.
+    // Digits and punctuation are read as characters, because their keys differ between keyboard layouts.
     for (const ImWchar typed : ImGui::GetIO().InputQueueCharacters) {
         const bool is_letter = (typed >= 'a' && typed <= 'z') || (typed >= 'A' && typed <= 'Z');
-        if (typed > ' ' && typed < 127 && !is_letter) handle_key({static_cast<char>(typed)}, false, state, actions);
+        const bool is_visible_ascii = typed > ' ' && typed <= '~';
+        if (is_visible_ascii && !is_letter) handle_key({static_cast<char>(typed)}, false, state, actions);
     }
     return actions;
 }

@@ -8,14 +8,18 @@
 namespace app {
 namespace {
 
+// The panel has three tabs. In the enum, each is followed by the other views that it holds.
 Tab tab_that_holds(Tab view) {
-    return view >= Tab::Rules ? Tab::Rules : view >= Tab::Node ? Tab::Node : Tab::Events;
+    if (view >= Tab::Rules) return Tab::Rules;
+    if (view >= Tab::Node) return Tab::Node;
+    return Tab::Events;
 }
 
 std::string tab_label(const Style& style, Tab tab, const std::string& key_prefix, const std::string& id_prefix) {
     return style.imgui_label(key_prefix + std::string(name_of(tab)), id_prefix + std::string(name_of(tab)));
 }
 
+// Returns the views of `tabs` that `holder` holds, or all of them if there is no holder.
 std::vector<Tab> views_in(TabSet tabs, std::optional<Tab> holder) {
     std::vector<Tab> views;
     for (int i = 0; i < kTabCount; ++i) {
@@ -46,12 +50,17 @@ void tab_bar(const Style& style, TabSet tabs, Tab current, float height, Actions
         ImGui::SameLine(0, 0);
     }
     ImGui::NewLine();
-    // An answer opens under its event, so it needs no button here.
+    // A second row selects among the views of the current tab. Events needs none, because an answer opens under its
+    // event.
     const std::vector<Tab> views = views_in(tabs, tab_that_holds(current));
     if (views.size() < 2 || views.front() == Tab::Events) return;
     const TextStyle text_style(style, kSmall);
     for (const Tab view : views) {
-        view == views.front() ? ImGui::SetCursorPosX(corner.x) : ImGui::SameLine();
+        if (view == views.front()) {
+            ImGui::SetCursorPosX(corner.x);
+        } else {
+            ImGui::SameLine();
+        }
         const std::string label = view == tab_that_holds(view) ? tab_label(style, view, "panel.view_", "view_")
                                                                : tab_label(style, view, "panel.", "tab_");
         if (segment_button(style, label, view == current)) actions.emplace_back(ShowTab{view});

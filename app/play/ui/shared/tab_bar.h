@@ -7,7 +7,7 @@ namespace app {
 
 // Returns a menu row for each view.
 std::vector<MenuRow> tab_rows(const Style& style, TabSet tabs);
-// Draws at ImGui's cursor, and leaves that below the bar.
+// Draws at ImGui's cursor, and leaves the cursor below the bar.
 void tab_bar(const Style& style, TabSet tabs, Tab current, float height, Actions& actions);
 
 } // namespace app

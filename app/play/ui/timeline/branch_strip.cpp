@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cmath>
 #include <string>
-#include <utility>
 
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/widgets.h"
@@ -57,7 +56,8 @@ std::vector<render::BranchLine> lines_of(const Style& style, const RunContext& c
 // A menu with the names of all branches.
 void all_branches_menu(const Style& style, const RunContext& context, const std::string& caption, Actions& actions) {
     if (!begin_menu_button(style, (caption + "###more_futures").c_str(), "###all_futures")) {
-        return item_tooltip(style, style.text("help.futures_more"));
+        item_tooltip(style, style.text("help.futures_more"));
+        return;
     }
     const history::BranchId current = context.session.position().branch;
     std::vector<MenuRow> rows;
@@ -89,6 +89,41 @@ void branch_buttons(const Style& style, const RunContext& context, Actions& acti
     all_branches_menu(style, context, caption, actions);
     ImGui::SameLine(0, kTitleGap * style.em);
     compare_button(style, context, actions);
+}
+
+// Returns whether the user chose the item.
+bool delete_branch_item(const Style& style, const RunContext& context, history::BranchId branch) {
+    const auto deleted = context.session.run().with_descendants(branch);
+    const bool deletes_current = std::ranges::binary_search(deleted, context.session.position().branch);
+    // In a lesson, the current branch cannot be deleted, because the lesson's own branch would then be shown.
+    const bool cannot_delete = branch == 0 || (context.lesson != nullptr && deletes_current);
+    const std::string caption =
+        deleted.size() == 1
+            ? std::string(style.text("futures.delete"))
+            : style.catalog.fill("futures.delete_several", {{"count", std::to_string(deleted.size() - 1)}});
+    return ImGui::MenuItem((caption + "###future_delete").c_str(), nullptr, false, !cannot_delete);
+}
+
+// Opens the menu above the strip, so that it covers no branch. It extends toward the middle of the window.
+void position_branch_menu(const Style& style, const ViewState& view_state) {
+    const ImVec2 strip_position = ImGui::GetWindowPos();
+    const float x = view_state.keyboard_focus ? strip_position.x + style.em * 8 : ImGui::GetIO().MousePos.x;
+    const bool is_in_right_half = x > ImGui::GetIO().DisplaySize.x / 2;
+    const ImVec2 pivot{is_in_right_half ? 1.0F : 0.0F, 1};
+    ImGui::SetNextWindowPos({x, strip_position.y - style.em * 0.3F}, ImGuiCond_Appearing, pivot);
+}
+
+// Returns whether the user pressed Enter in the field.
+bool branch_name_field(const Style& style, const history::Run& run, history::BranchId branch, std::string& name) {
+    ImGui::AlignTextToFramePadding();
+    text_colored(style.text("futures.new_name"), style.theme.muted_text);
+    ImGui::SameLine(0, style.em * 0.6F);
+    ImGui::SetNextItemWidth(style.em * 14);
+    const std::string default_name = name_by_user_action(run, branch, style.catalog);
+    const bool is_entered =
+        ImGui::InputTextWithHint("###future_name", default_name.c_str(), &name, ImGuiInputTextFlags_EnterReturnsTrue);
+    describe_field(name, style.text("futures.new_name"));
+    return is_entered;
 }
 
 } // namespace
@@ -127,7 +162,8 @@ void BranchStrip::show(const Style& style, const RunContext& context, const Bran
         branch_buttons(style, context, actions);
         ImGui::SameLine(0, kTitleGap * style.em);
         current_branch_button(style, context);
-        return menu(style, context, actions);
+        menu(style, context, actions);
+        return;
     }
     const ViewState& view_state = context.view_state;
     const ImVec2 corner = ImGui::GetWindowPos();
@@ -202,13 +238,10 @@ void BranchStrip::menu(const Style& style, const RunContext& context, Actions& a
     const history::Run& run = context.session.run();
     if (!menu_branch_) return;
     const history::BranchId branch = *menu_branch_;
-    if (std::exchange(menu_requested_, false)) {
+    if (menu_requested_) {
+        menu_requested_ = false;
         ImGui::OpenPopup(kMenu);
-        // Open the menu above the strip, so that it covers no branch.
-        const ImVec2 strip_position = ImGui::GetWindowPos();
-        const float x = context.view_state.keyboard_focus ? strip_position.x + style.em * 8 : ImGui::GetIO().MousePos.x;
-        ImGui::SetNextWindowPos({x, strip_position.y - style.em * 0.3F}, ImGuiCond_Appearing,
-                                {x > ImGui::GetIO().DisplaySize.x / 2 ? 1.0F : 0.0F, 1});
+        position_branch_menu(style, context.view_state);
     }
     push_popup_style(style, Popup::Menu);
     const bool open = run.has(branch) && ImGui::BeginPopup(kMenu);
@@ -228,19 +261,8 @@ void BranchStrip::menu(const Style& style, const RunContext& context, Actions& a
         text_colored(branch_name(run, branch, style.catalog), style.theme.text);
     }
     // Branch 0 is the original run. It cannot be named, not even in files.
-    if (branch != 0) {
-        ImGui::AlignTextToFramePadding();
-        text_colored(style.text("futures.new_name"), style.theme.muted_text);
-        ImGui::SameLine(0, style.em * 0.6F);
-        ImGui::SetNextItemWidth(style.em * 14);
-        const std::string default_name = name_by_user_action(run, branch, style.catalog);
-        const bool is_entered = ImGui::InputTextWithHint("###future_name", default_name.c_str(), &new_name_,
-                                                         ImGuiInputTextFlags_EnterReturnsTrue);
-        describe_field(new_name_, style.text("futures.new_name"));
-        if (is_entered) {
-            apply_and_close(RenameBranch{branch, new_name_});
-        }
-    }
+    if (branch != 0 && branch_name_field(style, run, branch, new_name_))
+        apply_and_close(RenameBranch{branch, new_name_});
     menu_separator();
     if (ImGui::MenuItem(style.imgui_label("compared.go_on", "future_go_on").c_str(), nullptr, false,
                         branch != current)) {
@@ -250,16 +272,7 @@ void BranchStrip::menu(const Style& style, const RunContext& context, Actions& a
                         style.touch_size > 0 ? nullptr : "=", false, branch != current)) {
         actions.emplace_back(Compare{branch});
     }
-    const auto deleted = run.with_descendants(branch);
-    // In a lesson, the current branch cannot be deleted, because the lesson's own branch would then be shown.
-    const bool cannot_delete =
-        branch == 0 || (context.lesson != nullptr && std::ranges::binary_search(deleted, current));
-    const std::string caption =
-        deleted.size() == 1
-            ? std::string(style.text("futures.delete"))
-            : style.catalog.fill("futures.delete_several", {{"count", std::to_string(deleted.size() - 1)}});
-    if (ImGui::MenuItem((caption + "###future_delete").c_str(), nullptr, false, !cannot_delete))
-        apply_and_close(DeleteBranch{branch});
+    if (delete_branch_item(style, context, branch)) apply_and_close(DeleteBranch{branch});
     ImGui::EndPopup();
     pop_popup_style();
 }

@@ -32,21 +32,21 @@ void overview_strip(const Style& style, const RunContext& context, ImVec2 size, 
     const sim::Time end = std::max(context.session.end(), sim::kMillisecond);
     const render::Timeline& timeline = context.data.timeline;
     const render::View view = view_of(style, context.view_state, context.session.speed());
+    // The times in the key are rounded to less than a pixel, so that a growing run is not repainted in every frame.
     constexpr std::uint64_t kMaxPixels = 4096;
     const auto step = static_cast<sim::Time>(std::bit_floor(static_cast<std::uint64_t>(end) / kMaxPixels + 1));
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
-    cache.draw(draw_list,
-               {.branch = context.session.identity(),
-                .end = end / step * step,
-                .known_until = timeline.known_until / step * step,
-                .marks = timeline.outline->marks().size() + timeline.outline->commits().size(),
-                .rect = {corner.x, corner.y, size.x, size.y},
-                .dark = style.theme.dark,
-                .catalog = &style.catalog},
-               [&] {
-                   render::paint(render::overview_history_scene(timeline, view, area, end), draw_list, style.fonts,
-                                 {corner.x, corner.y});
-               });
+    const OverviewKey key{.branch = context.session.identity(),
+                          .end = end / step * step,
+                          .known_until = timeline.known_until / step * step,
+                          .marks = timeline.outline->marks().size() + timeline.outline->commits().size(),
+                          .rect = {corner.x, corner.y, size.x, size.y},
+                          .dark = style.theme.dark,
+                          .catalog = &style.catalog};
+    cache.draw(draw_list, key, [&] {
+        render::paint(render::overview_history_scene(timeline, view, area, end), draw_list, style.fonts,
+                      {corner.x, corner.y});
+    });
     const render::Scene scene =
         render::overview_position_scene(timeline, view, area,
                                         {.end = end,

@@ -10,6 +10,7 @@
 
 namespace app {
 
+// The history in the strip is painted again only when this key changes.
 struct OverviewKey {
     history::Identity branch;
     sim::Time end = 0; // rounded to less than a pixel, like `known_until`

@@ -28,9 +28,8 @@ void speed_slider(const Style& style, double speed, float width, Actions& action
         const double new_speed = snapped_speed_at(std::clamp(position, 0.0, 1.0));
         if (new_speed != speed) actions.emplace_back(SetSpeed{new_speed});
     }
-    if (const int steps = describe_slider(style.text("film.speed"), speed_name(speed), slider_position(speed));
-        steps != 0)
-        actions.push_back(steps > 0 ? Action(Faster{}) : Action(Slower{}));
+    const int requested_steps = describe_slider(style.text("film.speed"), speed_name(speed), slider_position(speed));
+    if (requested_steps != 0) actions.push_back(requested_steps > 0 ? Action(Faster{}) : Action(Slower{}));
     if (hovered && ImGui::GetIO().MouseWheel != 0) {
         actions.push_back(ImGui::GetIO().MouseWheel > 0 ? Action(Faster{}) : Action(Slower{}));
     }
@@ -50,6 +49,7 @@ void speed_slider(const Style& style, double speed, float width, Actions& action
 
 // In em.
 constexpr float kSliderWidth = 9;
+constexpr float kNarrowTimeBarWidth = 44;
 constexpr float kMinWidthForLogsButton = 60;
 
 constexpr std::array<std::pair<StepKind, std::string_view>, 5> kStepKinds{{{StepKind::Election, "election"},
@@ -85,9 +85,10 @@ void step_items(const Style& style, const RunContext& context, Actions& actions)
         step_buttons(style, context, kind, id, actions);
         ImGui::AlignTextToFramePadding();
         const bool to_node = kind == StepKind::Message && node;
-        text_colored(to_node ? style.catalog.fill("steps.message_to", {{"node", node_name(*node, style.catalog)}})
-                             : std::string(style.text("steps." + id)),
-                     style.theme.text);
+        const std::string text =
+            to_node ? style.catalog.fill("steps.message_to", {{"node", node_name(*node, style.catalog)}})
+                    : std::string(style.text("steps." + id));
+        text_colored(text, style.theme.text);
         if (kind != context.view_state.step_kind || style.touch_size > 0) continue;
         ImGui::SameLine(0, style.em * 1.5F);
         text_colored("Shift ← →", style.theme.muted_text);
@@ -110,6 +111,18 @@ void playback_buttons(const Style& style, const RunContext& context, float gap, 
            manual && !manual->replays ? "help.hand_play" : "help.play");
     button("###step", Icon::Step, Command::Next,
            manual && context.session.waits_for_user() ? "help.hand_step" : "help.step");
+}
+
+// Draws the button that shows the speed and opens the menu of playback.
+void speed_menu_button(const Style& style, const RunContext& context, Actions& actions) {
+    if (begin_menu_button(style, (speed_name(context.speed) + "###time_menu").c_str(), "###time_popup")) {
+        playback_items(style, context, actions);
+        ImGui::EndPopup();
+        pop_popup_style();
+    } else {
+        const bool is_in_slow_motion = context.speed < context.session.speed();
+        item_tooltip(style, style.text(is_in_slow_motion ? "help.slow_motion" : "help.time_menu"));
+    }
 }
 
 } // namespace
@@ -142,25 +155,19 @@ TimeBarPlan plan_time_bar(const Style& style, bool offers_timeline, bool shows_t
 
 void time_bar(const Style& style, const RunContext& context, const TimeBarPlan& plan,
               render::PaintCache<OverviewKey>& cache, Actions& actions) {
-    const bool is_narrow = ImGui::GetWindowWidth() < style.em * 44;
+    const bool is_narrow = ImGui::GetWindowWidth() < style.em * kNarrowTimeBarWidth;
     const float gap = std::round(style.em * (is_narrow ? 0.2F : 0.5F));
     const float y = std::round((plan.height - ImGui::GetFrameHeight()) / 2);
     ImGui::SetCursorPos({2 * gap, y});
     playback_buttons(style, context, gap, actions);
     // The widths do not follow the texts, so that nothing moves while the run plays.
     const float left = ImGui::GetCursorPosX() + menu_button_width(style, "1/100×");
-    if (begin_menu_button(style, (speed_name(context.speed) + "###time_menu").c_str(), "###time_popup")) {
-        playback_items(style, context, actions);
-        ImGui::EndPopup();
-        pop_popup_style();
-    } else {
-        item_tooltip(style,
-                     style.text(context.speed < context.session.speed() ? "help.slow_motion" : "help.time_menu"));
-    }
-    const std::string label = (is_narrow ? "" : std::string(style.text("menu.timeline")) + " ") +
-                              (plan.shows_timeline ? "▼" : "▲") + "###toggle_timeline";
+    speed_menu_button(style, context, actions);
+
     float right = ImGui::GetWindowWidth() - gap;
     if (plan.offers_timeline) {
+        const std::string title = is_narrow ? "" : std::string(style.text("menu.timeline")) + " ";
+        const std::string label = title + (plan.shows_timeline ? "▼" : "▲") + "###toggle_timeline";
         right -= button_width(style, label);
         ImGui::SetCursorPos({right, y});
         if (flat_button(style, label.c_str())) actions.emplace_back(ToggleTimeline{});

@@ -8,7 +8,7 @@ namespace app {
 
 struct TimeBarPlan {
     float height = 0;
-    bool offers_timeline = false; // it is the user's choice, and would fit
+    bool offers_timeline = false; // the user may open or close the timeline, and it would fit
     bool shows_timeline = false;
 };
 

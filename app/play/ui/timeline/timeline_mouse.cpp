@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
 
 #include "app/framework/ui/widgets.h"
 #include "app/play/ui/shared/scene_view.h"
@@ -44,12 +43,14 @@ void toggle_whole_run(const RunContext& context, TimelineState& state, Actions& 
     const ShowTimeRange current_range{context.view_state.visible_from, context.view_state.visible_to};
     const ShowTimeRange full_range = full_time_range(context.session);
     state.hovered.reset();
+    // Nine tenths of the run count as the whole run.
     const bool shows_full_range = 10 * (current_range.to - current_range.from) >= 9 * full_range.to;
     if (!shows_full_range) {
         state.previous_range = current_range;
         actions.emplace_back(full_range);
     } else if (state.previous_range) {
-        actions.emplace_back(*std::exchange(state.previous_range, std::nullopt));
+        actions.emplace_back(*state.previous_range);
+        state.previous_range.reset();
     }
 }
 
@@ -90,12 +91,17 @@ void handle_press(const RunContext& context, const MouseTarget& under_pointer, b
                   Actions& actions) {
     state.pressed_on_names = on_names;
     state.pressed_on_item = under_pointer.item.has_value();
-    if (under_pointer.name) return press_name(*under_pointer.name, actions);
+    if (under_pointer.name) {
+        press_name(*under_pointer.name, actions);
+        return;
+    }
     if (on_names || ImGui::GetIO().KeyShift) return;
     if (ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) {
         state.pressed_on_item = true;
+        // Undo the first click, which has moved the playhead.
         if (context.session.now() != state.time_before_press) actions.emplace_back(GoTo{state.time_before_press});
-        return toggle_whole_run(context, state, actions);
+        toggle_whole_run(context, state, actions);
+        return;
     }
     state.time_before_press = context.session.now();
     if (under_pointer.item) press_item(*under_pointer.item, actions);
@@ -114,8 +120,11 @@ void update_hovered(const DrawnTimeline& drawn, const MouseTarget& under_pointer
     const auto current = std::ranges::find_if(drawn.items, [&](const render::TimelineItemArea& item_area) {
         return item_area.item.kind == old.kind && item_area.item.at == old.at && item_area.item.target == old.target;
     });
-    if (current == drawn.items.end()) return state.hovered.reset();
-    state.hovered->item = current->item;
+    if (current == drawn.items.end()) {
+        state.hovered.reset();
+    } else {
+        state.hovered->item = current->item;
+    }
 }
 
 // Zooming and scrolling move the items away from the mouse, so none stays hovered.
@@ -128,6 +137,14 @@ void handle_wheel(const RunContext& context, sim::Time at, TimelineState& state,
     } else if (io.MouseWheel != 0) {
         zoom(context, at, io.MouseWheel, actions);
     }
+}
+
+void open_timeline_menu(const MouseTarget& under_pointer, sim::Time time_at_mouse, Actions& actions) {
+    OpenMenu menu{render::TimeTarget{under_pointer.item ? under_pointer.item->at : time_at_mouse}};
+    if (under_pointer.name) {
+        if (const auto* node = std::get_if<render::NodeTarget>(&*under_pointer.name)) menu.node = node->node;
+    }
+    actions.emplace_back(menu);
 }
 
 } // namespace
@@ -160,7 +177,8 @@ void handle_timeline_mouse(const RunContext& context, const DrawnTimeline& drawn
         if (state.under_mouse != drawn.branch) return;
         state.under_mouse.reset();
         state.hovered.reset();
-        return update_hover(view_state, Picture::Timeline, false, {}, actions);
+        update_hover(view_state, Picture::Timeline, false, {}, actions);
+        return;
     }
     state.under_mouse = drawn.branch;
     update_hovered(drawn, under_pointer, state);
@@ -168,11 +186,7 @@ void handle_timeline_mouse(const RunContext& context, const DrawnTimeline& drawn
     // A right click opens the menu. If the mouse was moved with the right button, it has panned the timeline instead.
     const bool not_moved =
         io.MouseDragMaxDistanceSqr[ImGuiMouseButton_Right] < io.MouseDragThreshold * io.MouseDragThreshold;
-    if (ImGui::IsMouseReleased(ImGuiMouseButton_Right) && not_moved) {
-        const auto* node = under_pointer.name ? std::get_if<render::NodeTarget>(&*under_pointer.name) : nullptr;
-        actions.emplace_back(OpenMenu{render::TimeTarget{under_pointer.item ? under_pointer.item->at : at},
-                                      node != nullptr ? std::optional(node->node) : std::nullopt});
-    }
+    if (ImGui::IsMouseReleased(ImGuiMouseButton_Right) && not_moved) open_timeline_menu(under_pointer, at, actions);
     handle_wheel(context, at, state, actions);
 }
 

@@ -21,7 +21,7 @@ struct TimelineState {
     std::optional<HoveredItem> hovered; // the item that is hovered or has the keyboard focus
 
     std::optional<history::BranchId> under_mouse; // the branch whose timeline is under the mouse
-    // Also set by a double click; the playhead does not follow the mouse until it is dragged.
+    // The playhead stays at the item until the mouse is dragged. A double click sets this too.
     bool pressed_on_item = false;
     bool pressed_on_names = false;   // the press was on the names of the lanes, so the playhead does not move at all
     sim::Time time_before_press = 0; // the current time before the press

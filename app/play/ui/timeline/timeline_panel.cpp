@@ -11,6 +11,7 @@
 #include "app/play/ui/shared/context_menus.h"
 #include "app/play/ui/shared/fact_table.h"
 #include "app/play/ui/shared/scene_view.h"
+#include "raft/core/join.h"
 #include "render/timeline_scene.h"
 
 namespace app {
@@ -19,6 +20,10 @@ namespace {
 constexpr float kMaxCardWidth = 30; // em
 constexpr float kMinHintWidth = 18; // em; a narrower space is left empty
 constexpr float kNameHeight = 1.5F; // em; height of the name above each of two timelines
+
+// The smallest timeline has these heights, in em.
+constexpr float kMinLaneHeight = 1.1F;
+constexpr float kMinHeightAroundLanes = 3.2F;
 
 void draw_sentence(const Style& style, const Sentence& sentence) {
     const float width = style.em * kMaxCardWidth;
@@ -88,14 +93,12 @@ void filter_line(const Style& style, const ViewState& view_state, Actions& actio
     if (!view_state.message_filter.is_active()) return;
     const TextStyle text_style(style, kSmall);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    std::string label;
-    if (!view_state.message_filter.nodes.empty()) {
-        label = style.catalog.fill("timeline.only_of",
-                                   {{"nodes", listed_names(view_state.message_filter.nodes, style.catalog)}});
-    }
-    if (!view_state.message_filter.show_heartbeats) {
-        label += (label.empty() ? "" : " · ") + std::string(style.text("timeline.no_heartbeats"));
-    }
+    const render::MessageFilter& filter = view_state.message_filter;
+    std::vector<std::string> parts;
+    if (!filter.nodes.empty())
+        parts.push_back(style.catalog.fill("timeline.only_of", {{"nodes", listed_names(filter.nodes, style.catalog)}}));
+    if (!filter.show_heartbeats) parts.emplace_back(style.text("timeline.no_heartbeats"));
+    const std::string label = raft::join(parts, " · ");
     const std::string button = style.imgui_label("timeline.all_messages", "all_messages");
     const float available_width = ImGui::GetContentRegionAvail().x - 3 * style.em -
                                   text_width(style.text("timeline.all_messages")) -
@@ -112,9 +115,10 @@ void filter_line(const Style& style, const ViewState& view_state, Actions& actio
 std::optional<render::TimelineItem> mark_at(std::span<const render::TimelineItemArea> items,
                                             const render::Target& target) {
     const auto* time_target = std::get_if<render::TimeTarget>(&target);
+    if (time_target == nullptr) return std::nullopt;
     const auto found = std::ranges::find_if(items, [&](const render::TimelineItemArea& item_area) {
-        return time_target != nullptr && item_area.item.at == time_target->at &&
-               item_area.item.kind >= render::TimelineItem::Kind::Commit;
+        const bool is_mark = item_area.item.kind >= render::TimelineItem::Kind::Commit;
+        return is_mark && item_area.item.at == time_target->at;
     });
     return found == items.end() ? std::nullopt : std::optional(found->item);
 }
@@ -141,8 +145,8 @@ std::optional<render::Rect> handle_keys(const Style& style, const RunContext& co
 
 // The times at which the rule selected in the Rules tab was applied; empty if there is none.
 std::span<const render::Occurrence> occurrences_of(const RunContext& context) {
-    return context.data.rules ? std::span<const render::Occurrence>(context.data.rules->occurrences)
-                              : std::span<const render::Occurrence>();
+    if (!context.data.rules) return {};
+    return context.data.rules->occurrences;
 }
 
 // The times when a property was first violated. Violations at the same time are one alarm with several names.
@@ -251,7 +255,7 @@ float filter_height(const Style& style, const ViewState& view_state) {
 TimelinePlan plan_timeline(const Style& style, int nodes, float window_height) {
     // A single lane alone leaves too little height for the clients' requests.
     const float preferred = style.em * std::max(3.6F + 2.5F * static_cast<float>(nodes), 7.4F);
-    const float min_height = style.em * (3.2F + 1.1F * static_cast<float>(nodes));
+    const float min_height = style.em * (kMinHeightAroundLanes + kMinLaneHeight * static_cast<float>(nodes));
     // When presenting, the nodes need the space, and lanes of the minimum height are already readable.
     const float max_height = style.presenting ? 0 : window_height * 0.26F;
     return {.height = std::round(std::min(preferred, std::max(min_height, max_height)))};
@@ -276,7 +280,8 @@ TimelinePlan plan_comparison_timelines(const Style& style, int nodes, float heig
     };
     for (const auto [count, max_fraction] : {Choice{2, 0.42F}, Choice{1, 0.25F}}) {
         const float unit = static_cast<float>(count) * style.em;
-        const float min_height = unit * (kNameHeight + 3.2F + 1.1F * static_cast<float>(nodes));
+        const float min_height =
+            unit * (kNameHeight + kMinHeightAroundLanes + kMinLaneHeight * static_cast<float>(nodes));
         const float preferred = unit * (kNameHeight + 3.4F + 1.7F * static_cast<float>(nodes));
         if (min_height <= max_fraction * height)
             return {.height = std::round(std::min(preferred, max_fraction * height)), .count = count};
