@@ -13,7 +13,8 @@ bool collects_accessibility() {
 }
 
 AccessibleNode* accessible_item(ImGuiID id) {
-    NodeCollector::Entry* entry = collects_accessibility() ? NodeCollector::current()->find(id) : nullptr;
+    if (!collects_accessibility()) return nullptr;
+    NodeCollector::Entry* entry = NodeCollector::current()->find(id);
     return entry == nullptr ? nullptr : &entry->node;
 }
 
@@ -74,16 +75,17 @@ void mark_text_as(AccessibleNode::Role role) {
     if (NodeCollector* collector = NodeCollector::current()) collector->set_role_of_text(role);
 }
 
-void note_shortened_text(std::string_view shown, std::string_view whole) {
+void note_shortened_text(std::string_view shortened, std::string_view whole) {
     NodeCollector* collector = NodeCollector::current();
     if (collector == nullptr) return;
-    collector->shortened_text = shown;
+    collector->shortened_text = shortened;
     collector->whole_text = whole;
 }
 
 void accessible_tooltip(std::string_view text) {
     NodeCollector* collector = NodeCollector::current();
-    NodeCollector::Entry* entry = collector == nullptr ? nullptr : collector->find(ImGui::GetItemID());
+    if (collector == nullptr) return;
+    NodeCollector::Entry* entry = collector->find(ImGui::GetItemID());
     if (entry != nullptr && entry->tooltip.empty()) entry->tooltip = text;
 }
 

@@ -60,7 +60,7 @@ bool collects_accessibility();
 // Returns the node of the last ImGui item, or null if this frame is not collected. An item without a role is left out
 // unless the caller gives it one. The pointer is valid until the next item or text.
 AccessibleNode* accessible_item();
-// The same for an earlier item of this frame.
+// Returns the node of an earlier item of this frame, or null.
 AccessibleNode* accessible_item(ImGuiID id);
 
 // These describe the last item.
@@ -78,12 +78,12 @@ int describe_slider(std::string_view name, std::string_view value, double positi
 void accessible_text(std::string_view text, const render::Rect& rect);
 // Gives the text that was added last another role.
 void mark_text_as(AccessibleNode::Role role);
-// If `shown` is the next text, screen readers get `whole` instead.
-void note_shortened_text(std::string_view shown, std::string_view whole);
+// If `shortened` is the next text, screen readers get `whole` instead.
+void note_shortened_text(std::string_view shortened, std::string_view whole);
 // The tooltip names the last item if that has no name, and describes it otherwise.
 void accessible_tooltip(std::string_view text);
 
-// Adds a button that is a part of a picture and no ImGui item. `id` must be unique in the window.
+// Adds a button that is part of a picture, and not an ImGui item. `id` must be unique in the window.
 void accessible_button(const std::string& id, const render::Rect& rect, std::string name, std::string description);
 // Returns whether a screen reader has pressed such a button. That happens only in a collected frame.
 bool is_accessible_button_pressed(const std::string& id);

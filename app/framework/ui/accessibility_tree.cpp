@@ -13,7 +13,9 @@ using Kind = AccessibleRequest::Kind;
 // Makes Dear ImGui activate the item in this frame, as it does for Enter.
 void activate_item(ImGuiID id, ImGuiActivateFlags flags) {
     ImGuiContext& imgui = *ImGui::GetCurrentContext();
-    imgui.NavActivateId = imgui.NavActivateDownId = imgui.NavActivatePressedId = id;
+    imgui.NavActivateId = id;
+    imgui.NavActivateDownId = id;
+    imgui.NavActivatePressedId = id;
     imgui.NavActivateFlags = flags;
 }
 
@@ -34,17 +36,20 @@ AccessibilityTree::~AccessibilityTree() = default;
 
 const AccessibleNode* AccessibilityTree::focused() const {
     const auto found = std::ranges::find(sources_, focused_id_, &Source::id);
-    return focused_id_ == 0 || found == sources_.end() ? nullptr
-                                                       : &nodes_[static_cast<std::size_t>(found - sources_.begin())];
+    if (focused_id_ == 0 || found == sources_.end()) return nullptr;
+    return &nodes_[static_cast<std::size_t>(found - sources_.begin())];
 }
 
 void AccessibilityTree::begin_frame(const Style& style, bool takes_input) {
-    const bool is_due = std::exchange(wants_refresh_, false) || has_requests() || visible_focus() != focused_id_;
+    const bool is_due = wants_refresh_ || has_requests() || visible_focus() != focused_id_;
+    wants_refresh_ = false;
     if (!is_enabled_ || !is_due) return;
     collector_ = std::make_unique<NodeCollector>(style);
     if (has_requests() && takes_input) {
         constexpr int kMaxAttempts = 8; // a field may refuse the focus
-        if (handle(requests_.front()) || ++attempts_ == kMaxAttempts) {
+        const bool is_handled = handle(requests_.front());
+        ++attempts_;
+        if (is_handled || attempts_ == kMaxAttempts) {
             requests_.pop_front();
             attempts_ = 0;
             wants_refresh_ = true; // the next frame shows the effect
@@ -90,7 +95,9 @@ bool AccessibilityTree::handle(const AccessibleRequest& request) {
             break;
         }
         case Kind::Fill:
-        case Kind::Submit: return !node->is_field() || edit_field(request, source);
+        case Kind::Submit:
+            if (node->is_field()) return edit_field(request, source);
+            break;
         case Kind::Leave:
             if (ImGui::GetActiveID() == source.id) ImGui::ClearActiveID();
             break;

@@ -41,7 +41,10 @@ class AccessibilityTree {
 
     // Collects the next frame. From the first call on, each frame that moves the keyboard focus or handles a request
     // is collected too.
-    void refresh() { is_enabled_ = wants_refresh_ = true; }
+    void refresh() {
+        is_enabled_ = true;
+        wants_refresh_ = true;
+    }
 
     // The nodes of the last collected frame. While a modal dialog is open, they are only its own.
     const std::vector<AccessibleNode>& nodes() const { return nodes_; }
@@ -75,7 +78,7 @@ class AccessibilityTree {
     std::vector<Source> sources_; // by the index of the node
     std::unique_ptr<class NodeCollector> collector_;
     std::deque<AccessibleRequest> requests_;
-    int attempts_ = 0; // at the first request
+    int attempts_ = 0; // the number of frames that have tried to handle the first request
     ImGuiID focused_id_ = 0;
     int version_ = 0;
     int visit_ = 0;

@@ -6,7 +6,6 @@
 #include <cfloat>
 #include <cmath>
 #include <string>
-#include <utility>
 
 #include "app/framework/ui/widgets.h"
 
@@ -26,9 +25,12 @@ float& stored_float(const char* key) {
 // Keeps the active field visible when a phone's keyboard takes half of the screen.
 void scroll_to_active_field() {
     ImGuiWindow* const body = ImGui::GetCurrentWindow();
-    const float previous = std::exchange(stored_float("height"), body->Size.y);
+    float& last_height = stored_float("height");
+    const bool has_shrunk = body->Size.y < last_height;
+    last_height = body->Size.y;
     const ImGuiContext& context = *ImGui::GetCurrentContext();
-    if (body->Size.y >= previous || context.ActiveIdWindow != body || context.ActiveId != context.NavId) return;
+    const bool has_active_field = context.ActiveIdWindow == body && context.ActiveId == context.NavId;
+    if (!has_shrunk || !has_active_field) return;
     ImGui::ScrollToRect(body, ImGui::WindowRectRelToAbs(body, body->NavRectRel[ImGuiNavLayer_Main]));
 }
 
@@ -111,8 +113,8 @@ void cancel_button(const Style& style, Actions& actions) {
 }
 
 std::size_t dialog_columns(const Style& style, float min_column_width, std::size_t max_columns) {
-    return std::clamp<std::size_t>(
-        static_cast<std::size_t>(ImGui::GetContentRegionAvail().x / (min_column_width * style.em)), 1, max_columns);
+    const auto fitting = static_cast<std::size_t>(ImGui::GetContentRegionAvail().x / (min_column_width * style.em));
+    return std::clamp<std::size_t>(fitting, 1, max_columns);
 }
 
 bool enter_accepts(bool choice_focused) {

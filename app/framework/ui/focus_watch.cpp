@@ -1,7 +1,5 @@
 #include "app/framework/ui/focus_watch.h"
 
-#include <utility>
-
 namespace app {
 
 void FocusWatch::on_item(ImGuiID id, const ImRect& /*box*/, const ImGuiLastItemData* data) {
@@ -13,7 +11,9 @@ bool FocusWatch::release_lost_focus() const {
     const bool is_moving = imgui.NavId != focused_ || imgui.NavMoveSubmitted || imgui.NavInitResult.ID != 0;
     if (is_usable_ || is_moving) return false;
     imgui.NavId = 0;
-    return std::exchange(imgui.NavCursorVisible, false);
+    const bool was_visible = imgui.NavCursorVisible;
+    imgui.NavCursorVisible = false;
+    return was_visible;
 }
 
 } // namespace app

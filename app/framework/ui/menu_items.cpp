@@ -63,6 +63,7 @@ Submenu::~Submenu() {
 }
 
 void menu_rows(const Style& style, const std::vector<MenuRow>& rows, Actions& actions) {
+    // If there are too many rows, the last line of the menu opens a submenu with the rest.
     const auto end = rows.size() > kMaxMenuRows ? rows.begin() + kMaxMenuRows - 1 : rows.end();
     const bool has_check_marks = std::ranges::any_of(rows, &MenuRow::checked);
     for (const MenuRow& row : std::vector(rows.begin(), end)) {

@@ -46,7 +46,7 @@ struct RowGroup {
     std::vector<MenuRow> rows = {};
 };
 inline constexpr std::size_t kMaxMenuRows = 12;
-// Further rows go into a submenu.
+// Adds the rows to the open menu. Those that exceed kMaxMenuRows go into a submenu.
 void menu_rows(const Style& style, const std::vector<MenuRow>& rows, Actions& actions);
 // Draws nothing if there are no rows.
 void submenu_of_rows(const Style& style, const std::string& label, const std::vector<MenuRow>& rows, Actions& actions);

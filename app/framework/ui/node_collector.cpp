@@ -19,8 +19,9 @@ std::string_view trimmed(std::string_view text) {
 
 // A tooltip may end with its keys in parentheses. Returns where they begin.
 std::size_t start_of_keys(std::string_view tooltip) {
-    return std::min(
-        {tooltip.size(), tooltip.find("  ("), tooltip.ends_with("）") ? tooltip.rfind("（") : tooltip.size()});
+    const std::size_t in_english = tooltip.find("  (");
+    const std::size_t in_chinese = tooltip.ends_with("）") ? tooltip.rfind("（") : std::string_view::npos;
+    return std::min({in_english, in_chinese, tooltip.size()});
 }
 
 // Returns whether the label is empty or has only signs such as "?" or "…", which say nothing when they are read aloud.
@@ -40,11 +41,14 @@ void append_words(std::string& text, std::string_view more) {
     text += more;
 }
 
+// Names a control that has no label: by the entry before it, or else by its tooltip. The rest of the tooltip becomes
+// its description.
 void complete_name(NodeCollector::Entry& entry, const NodeCollector::Entry* before) {
     AccessibleNode& node = entry.node;
     std::string_view tooltip = entry.tooltip;
-    if (node.name.empty() && (node.is_field() || node.role == Role::Combo) && before != nullptr &&
-        before->source.window == entry.source.window) {
+    const bool needs_label = node.name.empty() && (node.is_field() || node.role == Role::Combo);
+    const bool follows_in_window = before != nullptr && before->source.window == entry.source.window;
+    if (needs_label && follows_in_window) {
         const Role role = before->node.role;
         const bool is_label = role == Role::Text || role == Role::Radio || role == Role::Checkbox;
         if (role == Role::Heading || (is_label && tooltip.empty())) node.name = before->node.name;
@@ -96,9 +100,10 @@ NodeCollector::Entry& NodeCollector::add(ImGuiID id, const render::Rect& rect) {
 }
 
 NodeCollector::Entry* NodeCollector::find(ImGuiID id) {
+    if (id == 0) return nullptr;
     const auto found =
         std::find_if(entries_.rbegin(), entries_.rend(), [id](const Entry& entry) { return entry.source.id == id; });
-    return id == 0 || found == entries_.rend() ? nullptr : &*found;
+    return found == entries_.rend() ? nullptr : &*found;
 }
 
 void NodeCollector::on_item(ImGuiID id, const ImRect& box, const ImGuiLastItemData* data) {
@@ -134,7 +139,7 @@ void NodeCollector::add_text(std::string_view text, const render::Rect& rect) {
         AccessibleNode& node = last.node;
         const bool has_label = node.is_control() || node.role == Role::Code;
         if (has_label && node.rect.contains({rect.x + 1, rect.y + 1})) {
-            last.is_named_by_text |= node.name.empty();
+            if (node.name.empty()) last.is_named_by_text = true;
             if (last.is_named_by_text) append_words(node.name, text);
             return;
         }
@@ -142,7 +147,8 @@ void NodeCollector::add_text(std::string_view text, const render::Rect& rect) {
         const bool continues_line = rect.x > node.rect.x && rect.y == node.rect.y;
         if (node.role == Role::Text && continues_line) {
             node.rect.width = rect.right() - node.rect.x;
-            return append_words(node.name, text);
+            append_words(node.name, text);
+            return;
         }
     }
     AccessibleNode& node = add(0, rect).node;
@@ -162,8 +168,8 @@ std::vector<NodeCollector::Entry> NodeCollector::finish() {
     std::erase_if(entries_, [dialog](const Entry& entry) {
         ImGuiWindow* window = entry.source.window;
         const bool is_covered = dialog != nullptr && !ImGui::IsWindowWithinBeginStackOf(window, dialog);
-        return entry.node.role == Role::None || is_covered ||
-               (window->RootWindow->Flags & ImGuiWindowFlags_Tooltip) != 0;
+        const bool is_in_tooltip = (window->RootWindow->Flags & ImGuiWindowFlags_Tooltip) != 0;
+        return entry.node.role == Role::None || is_covered || is_in_tooltip;
     });
     put_title_first(entries_);
     ImGuiStorage counts;
@@ -178,8 +184,9 @@ std::vector<NodeCollector::Entry> NodeCollector::finish() {
         node.is_being_edited = node.is_field() && id == ImGui::GetActiveID();
         // A text is known by its position in its window, so that it stays the same element when its words change.
         const ImGuiID kind = ImHashData(&node.role, sizeof node.role, id != 0 ? id : window->ID);
-        const int number = ++*counts.GetIntRef(kind);
-        node.key = ImHashData(&number, sizeof number, kind);
+        int& count_of_kind = *counts.GetIntRef(kind);
+        ++count_of_kind;
+        node.key = ImHashData(&count_of_kind, sizeof count_of_kind, kind);
     }
     return std::move(entries_);
 }

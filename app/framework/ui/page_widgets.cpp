@@ -46,12 +46,15 @@ std::string text_in_rows(const render::Scene& scene) {
         if (text == nullptr) continue;
         const auto near = rows.lower_bound(text->at.y - text->size / 2);
         const bool has_row = near != rows.end() && near->first <= text->at.y + text->size / 2;
-        (has_row ? near->second : rows[text->at.y]).emplace(text->at.x, text->text);
+        const float row_y = has_row ? near->first : text->at.y;
+        rows[row_y].emplace(text->at.x, text->text);
     }
     std::string all;
     for (const auto& [y, row] : rows) {
-        for (const auto& [x, text] : row)
-            all.append(all.empty() ? "" : " ").append(text);
+        for (const auto& [x, text] : row) {
+            if (!all.empty()) all += ' ';
+            all += text;
+        }
         all += '.';
     }
     return all;
@@ -63,7 +66,8 @@ std::string text_in_rows(const render::Scene& scene) {
 
 bool is_stacked(const Style& style) {
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
-    return screen.x < screen.y || screen.x < style.em * 36;
+    constexpr float kMinWidthForTwoPanes = 36; // em
+    return screen.x < screen.y || screen.x < style.em * kMinWidthForTwoPanes;
 }
 
 void push_task_spacing(const Style& style) {
@@ -80,17 +84,22 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
         picture.height = std::round(panes.picture_height);
         panel = {0, picture.bottom(), panel.width, panel.height - picture.height};
     } else if (panes.left_panel_width > 0) {
-        panel.width = picture.x = std::round(std::min(em * panes.left_panel_width, picture.width / 2));
+        panel.width = std::round(std::min(em * panes.left_panel_width, picture.width / 2));
+        picture.x = panel.width;
         picture.width -= panel.width;
     } else {
-        picture.width -= std::round(std::clamp(picture.width * 0.36F, std::min(em * 27, picture.width / 2), em * 30));
+        const float min_panel_width = std::min(em * 27, picture.width / 2);
+        const float max_panel_width = em * 30;
+        picture.width -= std::round(std::clamp(picture.width * 0.36F, min_panel_width, max_panel_width));
         panel = {picture.width, panel.y, panel.width - picture.width, panel.height};
     }
-    const ImVec2 padding = stacks || panel.height < em * 26 ? ImVec2{em * 0.8F, em * 0.4F} : ImVec2{em * 1.4F, em};
+    const bool is_compact = stacks || panel.height < em * 26;
+    const ImVec2 padding = is_compact ? ImVec2{em * 0.8F, em * 0.4F} : ImVec2{em * 1.4F, em};
     const float buttons_height = ImGui::GetFrameHeight() + 2 * std::round(padding.y);
     panel.height -= buttons_height;
-    draw_pane("###picture", picture, {panes.left_panel_width > 0 ? padding.x : padding.x / 2, padding.y / 2},
-              style.theme.background, ImGuiWindowFlags_HorizontalScrollbar, panes.picture);
+    const ImVec2 picture_padding{panes.left_panel_width > 0 ? padding.x : padding.x / 2, padding.y / 2};
+    draw_pane("###picture", picture, picture_padding, style.theme.background, ImGuiWindowFlags_HorizontalScrollbar,
+              panes.picture);
     draw_pane("###panel_" + id, panel, padding, style.theme.surface, 0, panes.panel);
     draw_pane("###buttons", {panel.x, panel.bottom(), panel.width, buttons_height}, padding, style.theme.surface,
               ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse, panes.buttons);
@@ -98,10 +107,9 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
 
 void draw_column(const Style& style, const char* id, float width, const std::function<void()>& contents) {
     const render::Rect rect = rest_of_window();
-    draw_pane(
-        id, rect,
-        {std::max(style.em * 0.8F, (rect.width - width * style.em) / 2), style.em * (is_stacked(style) ? 0.6F : 1.6F)},
-        style.theme.background, 0, contents);
+    const float padding_x = std::max(style.em * 0.8F, (rect.width - width * style.em) / 2);
+    const float padding_y = style.em * (is_stacked(style) ? 0.6F : 1.6F);
+    draw_pane(id, rect, {padding_x, padding_y}, style.theme.background, 0, contents);
 }
 
 void draw_side_by_side(const Style& style, float left_share, const std::function<void()>& left,
@@ -176,6 +184,7 @@ void tinted_box(const Style& style, render::Color color, const std::function<voi
     draw.ChannelsSetCurrent(1);
     ImGui::SetCursorPosY(ImGui::GetCursorPosY() + padding);
     const float inset = std::round(padding * 1.4F);
+    // Dear ImGui has no indent on the right side, so the content region is narrowed directly.
     float& right = ImGui::GetCurrentWindow()->ContentRegionRect.Max.x;
     ImGui::Indent(inset);
     right -= inset;
@@ -199,13 +208,15 @@ void continue_row(const Style& style, std::string_view label) {
 void draw_check_mark(const Style& style, ImVec2 center, CheckMark mark) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     const float radius = style.em * 0.5F;
-    const float line = std::max(1.5F, style.em * 0.11F);
-    if (mark == CheckMark::Open) draw.AddCircle(center, radius - line / 2, to_u32(style.theme.link), 0, line);
+    const float line_width = std::max(1.5F, style.em * 0.11F);
+    if (mark == CheckMark::Open)
+        draw.AddCircle(center, radius - line_width / 2, to_u32(style.theme.link), 0, line_width);
     if (mark != CheckMark::Done) return;
     draw.AddCircleFilled(center, radius, to_u32(style.theme.leader_text));
     const ImVec2 bottom{center.x - radius * 0.12F, center.y + radius * 0.36F};
-    draw.AddLine({center.x - radius * 0.48F, center.y}, bottom, to_u32(style.theme.surface), line);
-    draw.AddLine(bottom, {center.x + radius * 0.44F, center.y - radius * 0.4F}, to_u32(style.theme.surface), line);
+    draw.AddLine({center.x - radius * 0.48F, center.y}, bottom, to_u32(style.theme.surface), line_width);
+    draw.AddLine(bottom, {center.x + radius * 0.44F, center.y - radius * 0.4F}, to_u32(style.theme.surface),
+                 line_width);
 }
 
 void check_mark(const Style& style, CheckMark mark) {
@@ -238,11 +249,11 @@ bool list_row(const Style& style, const ListRow& row) {
     }
 
     ImDrawList& draw = *ImGui::GetWindowDrawList();
-    const float line = row.is_highlighted ? 2 : 1;
+    const float line_width = row.is_highlighted ? 2 : 1;
     const render::Color fill = row.is_highlighted ? render::mixed(theme.accent, theme.surface, 0.14F) : theme.surface;
     draw.AddRectFilled(min, max, to_u32(row.is_highlighted ? theme.accent : theme.border), style.em * 0.4F);
-    draw.AddRectFilled({min.x + line, min.y + line}, {max.x - line, max.y - line},
-                       to_u32(ImGui::IsItemHovered() ? theme.sunken : fill), style.em * 0.4F - line);
+    draw.AddRectFilled({min.x + line_width, min.y + line_width}, {max.x - line_width, max.y - line_width},
+                       to_u32(ImGui::IsItemHovered() ? theme.sunken : fill), style.em * 0.4F - line_width);
     const float middle = min.y + height / 2;
     draw_check_mark(style, {min.x + padding + style.em / 2, middle}, row.mark);
     draw_wrapped({min.x + indent, std::round(middle - text_height / 2)}, wrap_width, row.text, theme.text);
@@ -262,8 +273,8 @@ std::optional<std::string> text_field(const char* id, std::string_view hint, std
 }
 
 std::optional<render::Target> scene_item(const Style& style, const render::Scene& scene) {
-    ImGui::SetCursorPosX(ImGui::GetCursorPosX() +
-                         std::floor(std::max(0.0F, ImGui::GetContentRegionAvail().x - scene.area.width) / 2));
+    const float spare_width = std::max(0.0F, ImGui::GetContentRegionAvail().x - scene.area.width);
+    ImGui::SetCursorPosX(ImGui::GetCursorPosX() + std::floor(spare_width / 2));
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
     const bool is_pressed =

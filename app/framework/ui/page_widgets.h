@@ -44,7 +44,7 @@ void prose(const Style& style, std::string_view text, render::Color color, float
 void title_text(const Style& style, std::string_view text);
 // The title and the text below it that begin a page, from the catalog keys KEY and KEY.about.
 void page_heading(const Style& style, const std::string& key);
-// With space above it. `remark` is at its right end.
+// Draws a small heading with space above it. `remark` is at its right end.
 void section_heading(const Style& style, std::string_view text, std::string_view remark = {});
 // Draws the contents on a pale background of this color.
 void tinted_box(const Style& style, render::Color color, const std::function<void()>& contents);

@@ -23,13 +23,15 @@ float exact_text_width(std::string_view text) {
     return ImGui::GetFont()->CalcTextSizeA(ImGui::GetFontSize(), FLT_MAX, 0, text.data(), text.data() + text.size()).x;
 }
 
+bool continues_utf8_character(char byte) {
+    return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
+}
+
 // Returns the byte offset of the character at distance `x` from the left end of the line.
 std::size_t byte_at(std::string_view line, float x) {
     std::size_t at = 0;
     for (std::size_t next = 1; next <= line.size(); ++next) {
-        const bool is_character_start =
-            next == line.size() || (static_cast<unsigned char>(line[next]) & 0xC0U) != 0x80U;
-        if (!is_character_start) continue;
+        if (next < line.size() && continues_utf8_character(line[next])) continue;
         if (exact_text_width(line.substr(0, next)) > x) return at;
         at = next;
     }
@@ -160,7 +162,8 @@ void text_wrapped(std::string_view text, render::Color color, float width) {
         const render::Paragraph paragraph = layout_in_current_font(text, width, nodes);
         draw_in_current_font(paragraph, ImGui::GetCursorScreenPos(), color);
         ImGui::Dummy({width, paragraph.height()});
-        return accessible_text(text, item_rect());
+        accessible_text(text, item_rect());
+        return;
     }
     const auto lines = wrapped_lines(text, width);
     // One ImGui item without spacing between its lines.
@@ -198,7 +201,8 @@ void url_links(const Style& style, const render::Paragraph& paragraph, ImVec2 co
             const float width = render::text_width(url, paragraph.size, weight);
             const float top = corner.y + static_cast<float>(piece.line) * paragraph.pitch;
             ImGui::SetCursorScreenPos({left, top});
-            const std::string id = "###address" + std::to_string(++count);
+            ++count;
+            const std::string id = "###address" + std::to_string(count);
             if (ImGui::InvisibleButton(id.c_str(), {width, paragraph.pitch}, ImGuiButtonFlags_EnableNav)) {
                 actions.emplace_back(OpenUrl{std::string(url)});
             }

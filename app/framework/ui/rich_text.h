@@ -68,7 +68,7 @@ void draw_wrapped(ImVec2 corner, float width, std::string_view text, render::Col
 
 // Draws at ImGui's cursor, in the available width.
 void text_wrapped(std::string_view text, render::Color color);
-// The same with another width.
+// Draws at ImGui's cursor, in this width.
 void text_wrapped(std::string_view text, render::Color color, float width);
 
 // Draws the result of render::layout_sentence() for `markup`. Reserves no space in ImGui's layout.

@@ -35,8 +35,8 @@ class SymbolScope {
     const SymbolScope* outer_;
 };
 
-// While this object exists, all sentences are made of this catalog's texts, so their symbols need no guess
-// (mentions.h). With nullptr, and outside of such a scope, they may be an author's.
+// While this object exists, all sentences come from this catalog, which knows where "A" is an article and not a node
+// (mentions.h). With nullptr, and outside of such a scope, they may be an author's prose, where grammar decides.
 class CatalogScope {
   public:
     explicit CatalogScope(const render::Catalog* catalog);

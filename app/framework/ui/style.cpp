@@ -13,6 +13,8 @@ namespace app {
 namespace {
 
 constexpr float kDefaultEm = 16; // in a window of 1600 × 1000
+constexpr float kSmallestEm = 6;
+constexpr float kLargestEm = 96;
 
 ImFont* add_face(fonts::Face face) {
     ImFont* font = nullptr;
@@ -87,8 +89,11 @@ float text_width(std::string_view text) {
 std::string ellipsize(std::string_view text, float width) {
     if (text_width(text) <= width) return std::string(text);
     std::vector<render::Character> characters;
-    for (std::string_view rest = text; !rest.empty(); rest.remove_prefix(characters.back().bytes))
+    std::string_view rest = text;
+    while (!rest.empty()) {
         characters.push_back(render::first_character(rest));
+        rest.remove_prefix(characters.back().bytes);
+    }
     std::string shorter(text);
     while (!characters.empty()) {
         shorter.resize(shorter.size() - characters.back().bytes);
@@ -119,8 +124,8 @@ void set_style(const render::Theme& theme, float em, float touch_size) {
     imgui.ChildBorderSize = 0;
     imgui.PopupRounding = std::round(em * 0.6F);
     imgui.PopupBorderSize = 1;
-    imgui.FramePadding = {std::round(em * 0.75F),
-                          std::max(std::round(em * 0.36F), std::ceil((touch_size - imgui.FontSizeBase * kSmall) / 2))};
+    const float touch_padding = std::ceil((touch_size - imgui.FontSizeBase * kSmall) / 2);
+    imgui.FramePadding = {std::round(em * 0.75F), std::max(std::round(em * 0.36F), touch_padding)};
     imgui.FrameRounding = std::round(em * 0.5F);
     imgui.FrameBorderSize = 0;
     imgui.ItemSpacing = {std::round(em * 0.55F), std::round(em * 0.45F)};
@@ -196,8 +201,8 @@ float em_for(float width, float height, float content_scale, const TextSizeSetti
         max_em = width / kOneMenuWidth;
     }
     em *= static_cast<float>(settings.percent) / 100;
-    const float clamped_em = fonts::crisp_em(std::clamp(em, 6.0F, std::clamp(max_em, 6.0F, 96.0F)));
-    if (!settings.presenting) return clamped_em;
+    max_em = std::clamp(max_em, kSmallestEm, kLargestEm);
+    if (!settings.presenting) return fonts::crisp_em(std::clamp(em, kSmallestEm, max_em));
     const float scale = static_cast<float>(std::max(settings.percent, 100)) / 100;
     return render::presenting_em(std::min(render::kMinNormalTextFraction * height * scale, width / kMenuBarWidth),
                                  height);

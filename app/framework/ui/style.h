@@ -52,7 +52,7 @@ ImU32 to_u32(render::Color color);
 ImVec4 to_vec4(render::Color color);
 
 void text_colored(std::string_view text, render::Color color);
-// The same for one line of a longer text, which the caller passes to accessible_text() as a whole.
+// Draws one line of a longer text, which the caller passes to accessible_text() as a whole.
 void text_line(std::string_view line, render::Color color);
 float text_width(std::string_view text);
 

@@ -1,7 +1,6 @@
 #include "app/framework/ui/widgets.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 #include <imgui_internal.h>
@@ -43,10 +42,10 @@ void draw_icon(ImDrawList& draw, Icon icon, ImVec2 center, float size, ImU32 col
             break;
 
         case Icon::Close: {
-            const float r = size * 0.4F;
+            const float arm = size * 0.4F;
             const float width = std::max(1.5F, size * 0.14F);
-            draw.AddLine({center.x - r, center.y - r}, {center.x + r, center.y + r}, color, width);
-            draw.AddLine({center.x - r, center.y + r}, {center.x + r, center.y - r}, color, width);
+            draw.AddLine({center.x - arm, center.y - arm}, {center.x + arm, center.y + arm}, color, width);
+            draw.AddLine({center.x - arm, center.y + arm}, {center.x + arm, center.y - arm}, color, width);
             break;
         }
     }
@@ -68,11 +67,21 @@ void place_tooltip(const Style& style, float width) {
     const bool in_menu = (window.Flags & ImGuiWindowFlags_Popup) != 0 && (window.Flags & ImGuiWindowFlags_Modal) == 0;
     const float left = window.Pos.x - gap;
     const float right = window.Pos.x + window.Size.x + gap;
-    if (in_menu && right + width <= screen.x) return ImGui::SetNextWindowPos({right, min.y});
-    if (in_menu && left >= width) return ImGui::SetNextWindowPos({left, min.y}, ImGuiCond_Always, {1, 0});
-    const bool below = min.y + max.y < screen.y;
+    if (in_menu && right + width <= screen.x) {
+        ImGui::SetNextWindowPos({right, min.y});
+        return;
+    }
+    if (in_menu && left >= width) {
+        ImGui::SetNextWindowPos({left, min.y}, ImGuiCond_Always, {1, 0});
+        return;
+    }
+    const bool is_in_upper_half = min.y + max.y < screen.y;
     const float x = std::clamp(min.x, 0.0F, std::max(0.0F, screen.x - width));
-    ImGui::SetNextWindowPos({x, below ? max.y + gap : min.y - gap}, ImGuiCond_Always, {0, below ? 0.0F : 1.0F});
+    if (is_in_upper_half) {
+        ImGui::SetNextWindowPos({x, max.y + gap}, ImGuiCond_Always, {0, 0});
+    } else {
+        ImGui::SetNextWindowPos({x, min.y - gap}, ImGuiCond_Always, {0, 1});
+    }
 }
 
 void push_button_colors(render::Color fill, render::Color hovered, render::Color text_color) {
@@ -91,7 +100,8 @@ void pop_button_colors() {
 bool pressed_since_hovered() {
     const ImGuiContext& imgui = *ImGui::GetCurrentContext();
     const bool enabled = (imgui.LastItemData.ItemFlags & ImGuiItemFlags_Disabled) == 0;
-    return enabled && imgui.IO.MouseClickedTime[0] >= imgui.Time - static_cast<double>(imgui.HoverItemDelayTimer);
+    const double hovered_since = imgui.Time - static_cast<double>(imgui.HoverItemDelayTimer);
+    return enabled && imgui.IO.MouseClickedTime[ImGuiMouseButton_Left] >= hovered_since;
 }
 
 } // namespace
@@ -172,10 +182,11 @@ bool icon_button(const Style& style, const char* id, Icon icon, ImVec2 size, boo
 }
 
 void draw_down_arrow(const Style& style, ImVec2 center, ImU32 color) {
-    const float r = style.em * 0.2F;
-    const float y = center.y + r * 0.25F;
-    ImGui::GetWindowDrawList()->AddTriangleFilled({center.x - r, y - r * 0.6F}, {center.x + r, y - r * 0.6F},
-                                                  {center.x, y + r * 0.6F}, color);
+    const float radius = style.em * 0.2F;
+    const float y = center.y + radius * 0.25F;
+    ImGui::GetWindowDrawList()->AddTriangleFilled({center.x - radius, y - radius * 0.6F},
+                                                  {center.x + radius, y - radius * 0.6F}, {center.x, y + radius * 0.6F},
+                                                  color);
 }
 
 float menu_button_width(const Style& style, std::string_view text) {
@@ -205,10 +216,16 @@ bool begin_menu_at_item(const Style& style, const char* popup) {
     const ImVec2 max = ImGui::GetItemRectMax();
     // The menu extends towards the middle of the window, so that it stays inside.
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
-    const ImVec2 pivot{min.x + max.x > screen.x ? 1.0F : 0.0F, min.y + max.y > screen.y ? 1.0F : 0.0F};
+    const bool leftwards = min.x + max.x > screen.x;
+    const bool upwards = min.y + max.y > screen.y;
+    const ImVec2 pivot{leftwards ? 1.0F : 0.0F, upwards ? 1.0F : 0.0F};
     const float gap = style.em * 0.3F;
-    const float x = screen.x < screen.y ? pivot.x * screen.x : std::lerp(min.x, max.x, pivot.x);
-    ImGui::SetNextWindowPos({x, pivot.y > 0 ? min.y - gap : max.y + gap}, ImGuiCond_Always, pivot);
+    const float item_edge = leftwards ? max.x : min.x;
+    const float screen_edge = leftwards ? screen.x : 0;
+    const bool is_portrait = screen.x < screen.y;
+    const float x = is_portrait ? screen_edge : item_edge;
+    const float y = upwards ? min.y - gap : max.y + gap;
+    ImGui::SetNextWindowPos({x, y}, ImGuiCond_Always, pivot);
     // If the menu is too tall for the window, it scrolls.
     ImGui::SetNextWindowSizeConstraints({0, 0}, {screen.x, std::max(min.y, screen.y - max.y) - 2 * gap});
     push_popup_style(style, Popup::Menu);
@@ -349,7 +366,8 @@ void set_next_window_beside(const Style& style, const render::Rect& item) {
     const bool upwards = item.center().y > 0.5F * screen.y;
     if (screen.x < kPhoneWidth * style.em) { // no space beside the item, so use the space above or below
         const float y = upwards ? item.y - gap : item.bottom() + gap;
-        return ImGui::SetNextWindowPos({screen.x / 2, y}, ImGuiCond_Always, {0.5F, upwards ? 1.0F : 0.0F});
+        ImGui::SetNextWindowPos({screen.x / 2, y}, ImGuiCond_Always, {0.5F, upwards ? 1.0F : 0.0F});
+        return;
     }
     // Prefer the left side, where the window does not cover the side panel, but only if it fits: otherwise ImGui would
     // move it onto the item.

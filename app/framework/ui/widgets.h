@@ -20,7 +20,7 @@ bool flat_button(const Style& style, const char* label);
 
 // A button of a row of choices. It is dark while it is selected.
 bool segment_button(const Style& style, const std::string& label, bool selected);
-// The same with `ink` in place of the color of text.
+// This overload uses `ink` in place of the color of text.
 bool segment_button(const Style& style, const std::string& label, bool selected, render::Color ink);
 
 // A checkbox with a border that is visible on every background.
@@ -34,7 +34,7 @@ bool icon_button(const Style& style, const char* id, Icon icon, ImVec2 size, boo
 // A flat button that opens a popup below it. Returns true if the popup is open: the caller then fills it and calls
 // ImGui::EndPopup and pop_popup_style.
 bool begin_menu_button(const Style& style, const char* label, const char* popup);
-// The same for a button that the caller has just drawn, and whose popup it opens.
+// Works like begin_menu_button for a button that the caller has just drawn. The caller also opens the popup.
 bool begin_menu_at_item(const Style& style, const char* popup);
 void draw_down_arrow(const Style& style, ImVec2 center, ImU32 color);
 float menu_button_width(const Style& style, std::string_view text);
