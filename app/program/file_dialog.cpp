@@ -14,6 +14,7 @@ namespace app {
 namespace {
 
 constexpr std::size_t kMaxItems = 500;
+constexpr float kFileDialogWidth = 42;  // em
 constexpr float kReservedHeight = 8.8F; // em; the height around the list, not counting three rows of controls
 
 constexpr FileDialogLabels kOpenLabels{"file.open_title", "file.open", "file.kind_runs"};
@@ -63,8 +64,8 @@ Action action_of(Dialog dialog, const std::string& path) {
         // use `path` unchanged.
         const std::string complete_path = with_extension(dialog, path);
         std::error_code error;
-        return SaveScenario{complete_path != path && std::filesystem::exists(complete_path, error) ? path
-                                                                                                   : complete_path};
+        const bool would_replace_other = complete_path != path && std::filesystem::exists(complete_path, error);
+        return SaveScenario{would_replace_other ? path : complete_path};
     }
     return ExportPicture{.path = path, .timeline = dialog == Dialog::Export};
 }
@@ -92,7 +93,8 @@ void FileDialog::read_folder() {
         return items_.size() < kMaxItems;
     });
     std::ranges::sort(items_, [](const Item& a, const Item& b) {
-        return a.is_folder != b.is_folder ? a.is_folder : a.name < b.name;
+        if (a.is_folder != b.is_folder) return a.is_folder; // folders come first
+        return a.name < b.name;
     });
 }
 
@@ -111,14 +113,15 @@ void FileDialog::draw_file_list(const Style& style, Dialog dialog) {
             const std::string label = item.name + (item.is_folder ? "/" : "") + "###file_" + item.name;
             if (!ImGui::Selectable(label.c_str(), false, ImGuiSelectableFlags_AllowDoubleClick)) continue;
             selected = item.is_folder ? folder_ / item.name / "" : folder_ / item.name;
-            double_clicked_ |=
-                !item.is_folder && dialog == Dialog::Open && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left);
+            const bool can_open = !item.is_folder && dialog == Dialog::Open;
+            if (can_open && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) double_clicked_ = true;
         }
         if (items_.empty()) text_colored(style.text("file.nothing_here"), style.theme.muted_text);
         if (!selected.empty()) {
-            const bool keeps_name = dialog != Dialog::Open && selected.filename().empty();
+            const bool enters_folder = selected.filename().empty();
+            const bool keeps_name = dialog != Dialog::Open && enters_folder;
             path_ = (keeps_name ? selected / std::filesystem::path(path_).filename() : selected).string();
-            if (selected.filename().empty()) read_folder();
+            if (enters_folder) read_folder();
             focus_requested_ = true; // so that Enter accepts the name
         }
     }
@@ -140,7 +143,7 @@ void FileDialog::show(const Style& style, Dialog dialog, const std::string& sugg
                       Actions& actions) {
     if (open_dialog_ != dialog) init(dialog, suggestion);
     const FileDialogLabels& labels = *file_dialog_labels(dialog);
-    if (!begin_dialog(style, style.text(labels.title), "file_window", 42, actions)) return;
+    if (!begin_dialog(style, style.text(labels.title), "file_window", kFileDialogWidth, actions)) return;
 
     if (focus_requested_) ImGui::SetKeyboardFocusHere();
     focus_requested_ = false;

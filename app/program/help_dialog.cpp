@@ -34,7 +34,10 @@ void touch_gestures(const Style& style) {
 
 // Draws the page that illustrates each mouse gesture, at ImGui's cursor and in the available width.
 void gestures_page(const Style& style) {
-    if (style.touch_size > 0) return touch_gestures(style);
+    if (style.touch_size > 0) {
+        touch_gestures(style);
+        return;
+    }
     const TextStyle text_style(style, kSmall);
     const float em = style.em;
     const auto gestures = render::gesture_helps();
@@ -45,10 +48,10 @@ void gestures_page(const Style& style) {
         (available_width - em * kGestureGap * static_cast<float>(columns - 1)) / static_cast<float>(columns);
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     float y = corner.y;
-    for (std::size_t row = 0; row < gestures.size(); row += columns) {
+    for (std::size_t row_start = 0; row_start < gestures.size(); row_start += columns) {
         float caption_height = 0; // the maximum in this row
-        for (std::size_t i = row; i < std::min(gestures.size(), row + columns); ++i) {
-            const float x = std::round(corner.x + static_cast<float>(i - row) * (width + em * kGestureGap));
+        for (std::size_t i = row_start; i < std::min(gestures.size(), row_start + columns); ++i) {
+            const float x = std::round(corner.x + static_cast<float>(i - row_start) * (width + em * kGestureGap));
             const render::Scene picture =
                 render::gesture_help_scene(gestures[i], style.theme, {0, 0, width, em * kGestureHeight}, em);
             render::paint(picture, draw, style.fonts, {x, y});
@@ -148,14 +151,17 @@ void key_group(const Style& style, const KeyGroup& group, float keys_width) {
 // Distributes the groups over columns of about equal height, so that all keys fit in a small window.
 void keys_page(const Style& style) {
     const std::vector<KeyGroup> groups = key_groups();
-    const auto lines_of = [](const KeyGroup& group) { return group.rows.size() + 2; };
+    constexpr std::size_t kLinesAroundGroup = 2; // its heading, and the gap below it
+    const auto lines_of = [](const KeyGroup& group) { return group.rows.size() + kLinesAroundGroup; };
     std::size_t total_lines = 0;
     for (const KeyGroup& group : groups)
         total_lines += lines_of(group);
     std::vector<std::vector<const KeyGroup*>> columns(dialog_columns(style, 22, 3));
     std::size_t line = 0;
     for (const KeyGroup& group : groups) {
-        columns[(line + lines_of(group) / 2) * columns.size() / total_lines].push_back(&group);
+        // A group goes into the column that its middle line falls in.
+        const std::size_t middle_line = line + lines_of(group) / 2;
+        columns[middle_line * columns.size() / total_lines].push_back(&group);
         line += lines_of(group);
     }
     if (!ImGui::BeginTable("###keys", static_cast<int>(columns.size()), ImGuiTableFlags_SizingStretchSame)) return;
@@ -195,18 +201,76 @@ enum class Symbol {
     Tally
 };
 
+// Paints the symbols of the legend for which render/ has no function.
+struct LegendPainter {
+    ImDrawList& draw;
+    const render::Theme& theme;
+    ImVec2 center;
+    float radius;
+    float line_width;
+
+    // Returns a point by its offset from the center, in units of the radius.
+    ImVec2 at(float x, float y) const { return {center.x + radius * x, center.y + radius * y}; }
+
+    void draw_commit() const {
+        draw.AddLine(at(-1.5F, 0), at(1.5F, 0), to_u32(theme.leader), line_width * 2.4F);
+        draw.AddQuadFilled(at(-0.8F, 0), at(0, -1), at(0.8F, 0), at(0, 1), to_u32(theme.surface));
+        draw.AddQuadFilled(at(-0.55F, 0), at(0, -0.7F), at(0.55F, 0), at(0, 0.7F), to_u32(theme.text));
+    }
+
+    void draw_cut() const {
+        draw.AddLine(at(-0.5F, -0.5F), at(0.5F, 0.5F), to_u32(theme.trouble), line_width * 1.5F);
+        draw.AddLine(at(-0.5F, 0.5F), at(0.5F, -0.5F), to_u32(theme.trouble), line_width * 1.5F);
+    }
+
+    // Fills a majority of the pips, and draws a line after them.
+    void draw_tally() const {
+        constexpr int kPips = 5;
+        constexpr int kMiddlePip = 2;
+        const float pitch = radius * 0.62F;
+        for (int i = 0; i < kPips; ++i) {
+            const ImVec2 pip{center.x + pitch * static_cast<float>(i - kMiddlePip), center.y};
+            const bool is_filled = i <= kMiddlePip;
+            const render::Color color = is_filled ? theme.leader : theme.muted_text;
+            if (is_filled) draw.AddCircleFilled(pip, radius * 0.18F, to_u32(color), 16);
+            draw.AddCircle(pip, radius * 0.18F, to_u32(color), 16, line_width * 0.6F);
+        }
+        const float x = center.x + pitch * 0.5F;
+        draw.AddLine({x, center.y - radius * 0.6F}, {x, center.y + radius * 0.6F}, to_u32(theme.text), line_width);
+    }
+
+    void draw_disk() const {
+        draw.AddCircleFilled(center, radius, to_u32(theme.text), 32);
+        draw.AddRectFilled(at(-0.5F, -0.55F), at(0.5F, 0.55F), to_u32(theme.surface), radius * 0.25F);
+        for (const float y : {-0.28F, 0.12F})
+            draw.AddLine(at(-0.5F, y), at(0.5F, y), to_u32(theme.text), line_width);
+    }
+
+    void draw_clock() const {
+        draw.AddCircleFilled(center, radius, to_u32(theme.text), 32);
+        draw.AddCircle(center, radius * 0.66F, to_u32(theme.surface), 32, line_width);
+        draw.AddLine(center, at(0, -0.48F), to_u32(theme.surface), line_width);
+        draw.AddLine(center, at(0.34F, 0.12F), to_u32(theme.surface), line_width);
+    }
+
+    void draw_read() const {
+        draw.AddCircleFilled(center, radius, to_u32(theme.text), 32);
+        const ImVec2 size = ImGui::CalcTextSize("?");
+        draw.AddText({center.x - size.x / 2, center.y - size.y / 2}, to_u32(theme.surface), "?");
+    }
+};
+
 void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
     ImDrawList& draw = *ImGui::GetWindowDrawList();
     const render::Theme& theme = style.theme;
-    const float r = style.em * 0.55F;
-    const float thin = std::max(1.0F, style.em * 0.1F);
-    const ImVec2 min{center.x - r * 1.5F, center.y - r * 0.8F};
-    const ImVec2 max{center.x + r * 1.5F, center.y + r * 0.8F};
+    const float radius = style.em * 0.55F;
+    const float line_width = std::max(1.0F, style.em * 0.1F);
+    const LegendPainter painter{draw, theme, center, radius, line_width};
     render::Scene scene;
     const auto node = [&](render::DisplayedRole role) {
-        render::draw_node_symbol(scene, theme, {0, role}, {}, 1.2F * r);
+        render::draw_node_symbol(scene, theme, {0, role}, {}, 1.2F * radius);
     };
-    const render::Rect box = render::rect_around({}, 3 * r, 2.3F * r);
+    const render::Rect box = render::rect_around({}, 3 * radius, 2.3F * radius);
     const auto entry = [&](render::EntryBorder border) {
         render::draw_entry(scene, theme, {.term = 1, .border = border}, box, style.em * kSmall);
     };
@@ -215,65 +279,27 @@ void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
         case Symbol::Candidate: node(render::DisplayedRole::Candidate); break;
         case Symbol::Leader: node(render::DisplayedRole::Leader); break;
         case Symbol::Stopped: node(render::DisplayedRole::Stopped); break;
-        case Symbol::Request: draw.AddCircleFilled(center, r * 0.7F, to_u32(theme.leader), 32); break;
+        case Symbol::Request: draw.AddCircleFilled(center, radius * 0.7F, to_u32(theme.leader), 32); break;
         case Symbol::Reply:
-            scene.shapes.emplace_back(render::Circle{{}, r, theme.surface, {theme.follower, thin}});
-            render::draw_answer(scene, {}, r, true, theme.leader);
+            scene.shapes.emplace_back(render::Circle{{}, radius, theme.surface, {theme.follower, line_width}});
+            render::draw_answer(scene, {}, radius, true, theme.leader);
             break;
         case Symbol::Entry: entry(render::EntryBorder::Solid); break;
-        case Symbol::CommitBar: render::draw_log_marker(scene, theme, render::LogMarker::Committed, {}, 3 * r); break;
+        case Symbol::CommitBar:
+            render::draw_log_marker(scene, theme, render::LogMarker::Committed, {}, 3 * radius);
+            break;
         case Symbol::UncommittedEntry: entry(render::EntryBorder::Dashed); break;
         case Symbol::LostEntry:
             entry(render::EntryBorder::Dashed);
             render::strike_through(scene, theme, box);
             break;
-        case Symbol::Commit:
-            draw.AddLine({min.x, center.y}, {max.x, center.y}, to_u32(theme.leader), thin * 2.4F);
-            draw.AddQuadFilled({center.x - r * 0.8F, center.y}, {center.x, center.y - r},
-                               {center.x + r * 0.8F, center.y}, {center.x, center.y + r}, to_u32(theme.surface));
-            draw.AddQuadFilled({center.x - r * 0.55F, center.y}, {center.x, center.y - r * 0.7F},
-                               {center.x + r * 0.55F, center.y}, {center.x, center.y + r * 0.7F}, to_u32(theme.text));
-            break;
-        case Symbol::Cut:
-            draw.AddLine({center.x - r * 0.5F, center.y - r * 0.5F}, {center.x + r * 0.5F, center.y + r * 0.5F},
-                         to_u32(theme.trouble), thin * 1.5F);
-            draw.AddLine({center.x - r * 0.5F, center.y + r * 0.5F}, {center.x + r * 0.5F, center.y - r * 0.5F},
-                         to_u32(theme.trouble), thin * 1.5F);
-            break;
-        case Symbol::Tally: {
-            const float pitch = r * 0.62F;
-            for (int i = 0; i < 5; ++i) {
-                const ImVec2 pip{center.x + pitch * static_cast<float>(i - 2), center.y};
-                const render::Color color = i < 3 ? theme.leader : theme.muted_text;
-                if (i < 3) draw.AddCircleFilled(pip, r * 0.18F, to_u32(color), 16);
-                draw.AddCircle(pip, r * 0.18F, to_u32(color), 16, thin * 0.6F);
-            }
-            const float mark = center.x + pitch * 0.5F;
-            draw.AddLine({mark, center.y - r * 0.6F}, {mark, center.y + r * 0.6F}, to_u32(theme.text), thin);
-            break;
-        }
-        case Symbol::Disk:
-            draw.AddCircleFilled(center, r, to_u32(theme.text), 32);
-            draw.AddRectFilled({center.x - r * 0.5F, center.y - r * 0.55F}, {center.x + r * 0.5F, center.y + r * 0.55F},
-                               to_u32(theme.surface), r * 0.25F);
-            for (const float offset_y : {-0.28F, 0.12F}) {
-                draw.AddLine({center.x - r * 0.5F, center.y + offset_y * r},
-                             {center.x + r * 0.5F, center.y + offset_y * r}, to_u32(theme.text), thin);
-            }
-            break;
-        case Symbol::Clock:
-            draw.AddCircleFilled(center, r, to_u32(theme.text), 32);
-            draw.AddCircle(center, r * 0.66F, to_u32(theme.surface), 32, thin);
-            draw.AddLine(center, {center.x, center.y - r * 0.48F}, to_u32(theme.surface), thin);
-            draw.AddLine(center, {center.x + r * 0.34F, center.y + r * 0.12F}, to_u32(theme.surface), thin);
-            break;
-        case Symbol::Read: {
-            draw.AddCircleFilled(center, r, to_u32(theme.text), 32);
-            const ImVec2 size = ImGui::CalcTextSize("?");
-            draw.AddText({center.x - size.x / 2, center.y - size.y / 2}, to_u32(theme.surface), "?");
-            break;
-        }
-        case Symbol::Client: draw.AddCircle(center, r, to_u32(theme.client), 32, thin * 1.6F); break;
+        case Symbol::Commit: painter.draw_commit(); break;
+        case Symbol::Cut: painter.draw_cut(); break;
+        case Symbol::Tally: painter.draw_tally(); break;
+        case Symbol::Disk: painter.draw_disk(); break;
+        case Symbol::Clock: painter.draw_clock(); break;
+        case Symbol::Read: painter.draw_read(); break;
+        case Symbol::Client: draw.AddCircle(center, radius, to_u32(theme.client), 32, line_width * 1.6F); break;
     }
     render::paint(scene, draw, style.fonts, {center.x, center.y});
 }
@@ -343,11 +369,11 @@ void page_tabs(const Style& style, HelpPage current, Actions& actions) {
     if (style.touch_size > 0 && left + total_width + 2 * style.touch_size <= ImGui::GetWindowWidth())
         ImGui::SetCursorPos({left, ImGui::GetCursorStartPos().y});
     const float scale = std::min(1.0F, ImGui::GetContentRegionAvail().x / total_width);
+    const HelpPage current_tab = current == HelpPage::AllKeys ? HelpPage::Keys : current;
     for (const PageTab& tab : kPages) {
         const ImVec2 size{std::max(tab_width(style, label_of(tab)) * scale, style.touch_size), ImGui::GetFrameHeight()};
         if (&tab != &kPages.front()) ImGui::SameLine(0, 0);
-        if (tab_button(style, label_of(tab), size,
-                       tab.page == (current == HelpPage::AllKeys ? HelpPage::Keys : current)))
+        if (tab_button(style, label_of(tab), size, tab.page == current_tab))
             actions.emplace_back(ShowHelpPage{tab.page});
     }
     ImGui::Dummy({0, style.em * 0.3F});
@@ -367,9 +393,8 @@ void common_keys_page(const Style& style, Actions& actions) {
 // Calls `draw` in one column, and lists things to try in another.
 template <class Draw>
 void with_suggestions(const Style& style, const Draw& draw) {
-    if (!ImGui::BeginTable("###help_columns", static_cast<int>(dialog_columns(style, 30, 2)),
-                           ImGuiTableFlags_SizingStretchSame))
-        return;
+    const auto columns = static_cast<int>(dialog_columns(style, 30, 2));
+    if (!ImGui::BeginTable("###help_columns", columns, ImGuiTableFlags_SizingStretchSame)) return;
     ImGui::TableNextColumn();
     draw();
     ImGui::TableNextColumn();
@@ -383,7 +408,8 @@ void draw_help_window(const Style& style, HelpPage page, const LessonLibrary& le
     {
         const DialogBody body(style);
         int& previous_page = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("page"));
-        if (std::exchange(previous_page, static_cast<int>(page)) != static_cast<int>(page)) ImGui::SetScrollY(0);
+        if (previous_page != static_cast<int>(page)) ImGui::SetScrollY(0);
+        previous_page = static_cast<int>(page);
         switch (page) {
             case HelpPage::Keys: with_suggestions(style, [&] { common_keys_page(style, actions); }); break;
             case HelpPage::AllKeys: keys_page(style); break;

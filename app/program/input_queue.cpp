@@ -13,20 +13,21 @@ struct ActionEvents {
     Kind kind = Kind::None;
     ImGuiKey key = ImGuiKey_None;
 
+    // Returns whether the event belongs to this action. The first event that the user acts with decides its kind.
     bool accepts(const ImGuiInputEvent& event) {
         switch (event.Type) {
             case ImGuiInputEventType_Key: return accepts_key(event.Key);
             // The character of a key follows directly after the key event.
-            case ImGuiInputEventType_Text: return kind == Kind::Key || begin(Kind::Character);
-            case ImGuiInputEventType_MouseButton: return begin(Kind::Button);
-            case ImGuiInputEventType_MouseWheel: return kind == Kind::Wheel || begin(Kind::Wheel);
+            case ImGuiInputEventType_Text: return kind == Kind::Key || try_begin(Kind::Character);
+            case ImGuiInputEventType_MouseButton: return try_begin(Kind::Button);
+            case ImGuiInputEventType_MouseWheel: return kind == Kind::Wheel || try_begin(Kind::Wheel);
             // Mouse movements and focus changes are accepted only before an action has begun.
             default: return kind == Kind::None;
         }
     }
 
   private:
-    bool begin(Kind new_kind) {
+    bool try_begin(Kind new_kind) {
         if (kind != Kind::None) return false;
         kind = new_kind;
         return true;
@@ -34,9 +35,10 @@ struct ActionEvents {
 
     bool accepts_key(const ImGuiInputEventKey& event) {
         if (is_modifier(event.Key)) return kind == Kind::None;
+        // The release of the action's own key waits for the next frame, so that this frame sees the key down.
         if (!event.Down) return kind == Kind::None || (kind == Kind::Key && event.Key != key);
         key = event.Key;
-        return begin(Kind::Key);
+        return try_begin(Kind::Key);
     }
 };
 

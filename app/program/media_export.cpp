@@ -97,7 +97,8 @@ std::optional<std::string> FilmRecording::record_frames(const Style& style, cons
                 {.history = moment.history, .world = moment.world, .seconds = 1.0 / kFilmFrameRate}, style.catalog);
         }
         if (auto error = writer_->add(export_of(style, view_state, moment, contents).scenes)) return error;
-        if (++frames_done_ == moments_.frame_count()) writer_->end();
+        ++frames_done_;
+        if (frames_done_ == moments_.frame_count()) writer_->end();
     }
     return std::nullopt;
 }

@@ -111,8 +111,9 @@ AutosaveText autosave_text(const file::Scenario& scenario) {
     // If the last branch is the current one, new inputs are appended to its list; otherwise to the run's list.
     const bool in_branch = scenario.current_branch > 0 && scenario.current_branch == scenario.branches.size();
     file::Scenario rest = scenario;
-    const std::vector<sim::TimedInput> tail_inputs = std::move(in_branch ? rest.branches.back().inputs : rest.inputs);
-    (in_branch ? rest.branches.back().inputs : rest.inputs).clear();
+    std::vector<sim::TimedInput> tail_inputs;
+    std::vector<sim::TimedInput>& last_list = in_branch ? rest.branches.back().inputs : rest.inputs;
+    tail_inputs.swap(last_list); // these are written last, so they leave `rest`
     rest.until.reset();
     const int format = file::required_format(scenario);
     const auto members = nlohmann::ordered_json::parse(file::write_scenario(rest, format));
@@ -157,8 +158,10 @@ std::optional<file::Scenario> read_autosave(std::string_view text) {
     if (auto scenario = read_complete(text)) return scenario;
     // Valid JSON cannot come from an interrupted write, so the file is something else.
     if (std::holds_alternative<file::JsonValue>(file::parse_json(text))) return std::nullopt;
+    // Remove lines from the end until closing the brackets gives a valid run.
+    constexpr std::string_view kTrailingFiller(", \n\0", 4);
     for (int line = 0; line < kMaxBrokenLines; ++line) {
-        text = text.substr(0, text.find_last_not_of(std::string_view(", \n\0", 4)) + 1);
+        text = text.substr(0, text.find_last_not_of(kTrailingFiller) + 1);
         if (const auto closing = missing_brackets(text)) {
             auto scenario = read_complete(std::string(text) + *closing);
             // Inputs are only appended to a file that already has at least one.
@@ -233,8 +236,9 @@ bool AutosaveFile::write_at(std::size_t offset, std::string_view bytes) {
 }
 
 std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool include_autosave) {
+    if (autosave.empty()) return {};
     std::vector<EarlierRun> runs;
-    for (int age = include_autosave ? 0 : 1; age <= kMaxEarlierRuns && !autosave.empty(); ++age) {
+    for (int age = include_autosave ? 0 : 1; age <= kMaxEarlierRuns; ++age) {
         const std::string path = autosave_path(autosave, age).string();
         if (const auto status = os::status_of(path))
             runs.push_back({path, local_time(static_cast<std::time_t>(status->seconds))});
@@ -297,9 +301,12 @@ std::optional<FileProblem> Autosave::close(const Session& session) {
 }
 
 void Autosave::set_aside_unless_empty(const history::Run& run) {
-    const auto saved = run_ == history::Identity() ? writer_.load_last() : std::nullopt;
-    const bool has_inputs =
-        run_ == history::Identity() ? saved && !file::current_inputs(*saved).empty() : writer_.input_count() > 0;
+    const bool is_from_last_session = run_ == history::Identity();
+    bool has_inputs = writer_.input_count() > 0;
+    if (is_from_last_session) {
+        const auto saved = writer_.load_last();
+        has_inputs = saved && !file::current_inputs(*saved).empty();
+    }
     run_ = run.identity(0);
     if (!has_inputs) return;
     set_aside(writer_.file());
@@ -315,16 +322,18 @@ std::optional<FileProblem> Autosave::save(const Session& session) {
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
     const bool appended = session.identity() == inputs_identity_ && session.version() == version_ + 1 &&
                           inputs.size() == writer_.input_count() + 1;
-    const bool later = inputs.size() < 2 || inputs[inputs.size() - 2].at < inputs.back().at;
+    const bool starts_group = inputs.size() < 2 || inputs[inputs.size() - 2].at < inputs.back().at;
     // An input that older formats lack changes the version at the beginning of the file.
     const bool same_format = inputs.empty() || file::required_format(inputs.back().input) == 1;
     inputs_identity_ = session.identity();
     version_ = session.version();
-    if (appended && later && same_format && writer_.append(inputs.back(), session.end())) return std::nullopt;
+    if (appended && starts_group && same_format && writer_.append(inputs.back(), session.end())) return std::nullopt;
 
     auto problem = writer_.save(session.scenario());
     // Report the problem only once, until saving works again.
-    if (std::exchange(problem_reported_, problem.has_value()) && problem) return std::nullopt;
+    const bool was_reported = problem_reported_;
+    problem_reported_ = problem.has_value();
+    if (was_reported) return std::nullopt;
     return problem;
 }
 

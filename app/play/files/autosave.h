@@ -127,7 +127,7 @@ class Autosave {
 
     // Call when the user continues an earlier run.
     std::optional<FileProblem> resume_earlier(const EarlierRun& earlier, const Session& session);
-    // The run with the identity `before` has a new one since a server was added. Its file is not set aside for that.
+    // Call when adding a server has changed the run's identity from `before`, so that its file is not set aside.
     void follow(const history::Identity& before, const history::Run& run);
 
     // The runs that the user can go back to, the newest first, without the current run and the offered one.

@@ -37,15 +37,15 @@ void add_flawed_chapter(LessonBuilder& builder, const file::Scenario& scenario, 
         builder.add_step(builder.texts(verdict), story.begin, kMoveSpeed);
     }
     const bool stalls = std::holds_alternative<explore::Stall>(story.breakage);
-    std::map<const Catalog*, std::vector<std::string>> texts;
+    std::map<const Catalog*, std::vector<std::string>> texts; // cached, because step_texts() words all steps at once
     const auto text_of_step = [&](std::size_t step, const Catalog& catalog) {
         if (!texts.contains(&catalog)) texts[&catalog] = step_texts(story, catalog);
         return texts[&catalog][step];
     };
     for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
-        const bool time_runs = stalls && i + 1 == story.step_ends.size();
+        const bool shows_stall = stalls && i + 1 == story.step_ends.size();
         builder.add_step(builder.texts([&](const Catalog& catalog) { return text_of_step(i, catalog); }),
-                         story.step_ends[i], time_runs ? kStallSpeed : kMoveSpeed);
+                         story.step_ends[i], shows_stall ? kStallSpeed : kMoveSpeed);
     }
     builder.add_step(builder.texts([&](const Catalog& catalog) { return breakage_text(story.breakage, catalog); }),
                      story.run.known_until(0), kMoveSpeed);
@@ -64,11 +64,12 @@ void add_correct_chapter(LessonBuilder& builder, const file::Scenario& scenario,
     builder.begin_chapter("correct", builder.texts_of(blames_disk ? "break.with_disk" : "break.with_rule"), correct,
                           story.begin);
     builder.lesson().episodes.back().beside = {scenario.config, scenario.inputs, builder.lesson().lesson.title};
-    builder.add_step(builder.texts_of("story.same_moves"), end, stalls ? kStallSpeed : kRepeatSpeed).auto_advance =
-        true;
+    auto& repetition = builder.add_step(builder.texts_of("story.same_moves"), end, stalls ? kStallSpeed : kRepeatSpeed);
+    repetition.auto_advance = true;
+    const std::string_view outcome_key = stalls ? "story.makes_progress" : "story.stays_safe";
     const auto conclusion = [&](const Catalog& catalog) {
         std::string text = departure ? departure_text(story, run.history(0), *departure, catalog)
-                                     : std::string(catalog.get(stalls ? "story.makes_progress" : "story.stays_safe"));
+                                     : std::string(catalog.get(outcome_key));
         if (flaws.size() == 1) text += std::string(catalog.get("safety.then")) + card_of(flaws.front(), catalog).says;
         return text;
     };

@@ -1,7 +1,6 @@
 #include "app/play/lesson/lesson_focus.h"
 
 #include <algorithm>
-#include <array>
 #include <span>
 #include <utility>
 
@@ -13,7 +12,8 @@ namespace {
 // Returns whether a step of this chapter shows the layer, or a step of any chapter if `chapter` is nullopt.
 bool ever_shows(const lesson::CompiledLesson& lesson, std::optional<std::size_t> chapter, std::string_view layer) {
     return std::ranges::any_of(lesson.steps, [&](const lesson::CompiledStep& step) {
-        return step.chapter == chapter.value_or(step.chapter) && !step.hidden.contains(layer);
+        const bool is_in_chapter = !chapter || step.chapter == *chapter;
+        return is_in_chapter && !step.hidden.contains(layer);
     });
 }
 
@@ -128,8 +128,10 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
     for (const std::string& part : pointed.parts) {
         if (const auto panel = panel_named(part)) focus.pointed_panels.push_back(*panel);
     }
-    for (raft::NodeId node = 0; node < world.node_count() && focus.points_at(Panel::LogTable); ++node)
-        focus.pointed_spots.emplace_back(sim::PartTarget{node, sim::NodePart::Log});
+    if (focus.points_at(Panel::LogTable)) {
+        for (raft::NodeId node = 0; node < world.node_count(); ++node)
+            focus.pointed_spots.emplace_back(sim::PartTarget{node, sim::NodePart::Log});
+    }
     // Show the tabs that the lesson refers to, whichever tab the user had open.
     if (const TabSet tabs = focus.pointed_tabs(); !tabs.empty()) focus.tabs = tabs;
     focus.dim_rest = content.dim_rest;

@@ -38,7 +38,8 @@ void extract_typed_op(RequestForm& form) {
     for (const auto& [op, name] : kOperations) {
         if (!typed.starts_with(file::normalize_name(name))) continue;
         const std::string rest = file::normalize_text(std::string_view(typed).substr(name.size()));
-        if (!rest.empty() && rest.front() >= 'A') continue;
+        const bool is_longer_word = !rest.empty() && rest.front() >= 'A'; // such as "settle"
+        if (is_longer_word) continue;
         form.op = op;
         form.number = op == raft::Op::Get ? "0" : rest;
         return;

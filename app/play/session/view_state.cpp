@@ -28,8 +28,9 @@ void follow_playhead(ViewState& view_state, sim::Time now) {
     const sim::Time span = view_state.visible_to - view_state.visible_from;
     const auto playhead_offset = static_cast<sim::Time>(static_cast<double>(span) * kPlayheadPosition);
     if (now >= view_state.visible_from && now <= view_state.visible_from + playhead_offset) return;
-    view_state.visible_from =
-        std::max<sim::Time>(0, now < view_state.visible_from ? now - span / 10 : now - playhead_offset);
+    // After a jump back, the playhead is near the left edge.
+    const sim::Time new_offset = now < view_state.visible_from ? span / 10 : playhead_offset;
+    view_state.visible_from = std::max<sim::Time>(0, now - new_offset);
     view_state.visible_to = view_state.visible_from + span;
 }
 
@@ -59,8 +60,9 @@ void show_next_tab(ViewState& view_state) {
 void drop_missing_nodes(ViewState& view_state, const sim::World& world) {
     if (view_state.zoomed_node && *view_state.zoomed_node >= world.node_count()) view_state.zoomed_node.reset();
     if (const auto node = view_state.selected_node(); node && *node >= world.node_count()) view_state.selected.reset();
-    if (view_state.multi_selection.bits() >> world.node_count() != 0) view_state.multi_selection = {};
-    if (view_state.message_filter.nodes.bits() >> world.node_count() != 0) view_state.message_filter.nodes = {};
+    const raft::NodeSet existing = raft::NodeSet::first(world.node_count());
+    if (!view_state.multi_selection.without(existing).empty()) view_state.multi_selection = {};
+    if (!view_state.message_filter.nodes.without(existing).empty()) view_state.message_filter.nodes = {};
     if (view_state.request_form.to && *view_state.request_form.to >= world.node_count())
         view_state.request_form.to.reset();
 }
@@ -97,8 +99,22 @@ namespace {
 
 // Returns the set with `node` added or removed.
 raft::NodeSet toggled(raft::NodeSet nodes, raft::NodeId node) {
-    nodes.contains(node) ? nodes.remove(node) : nodes.insert(node);
+    if (nodes.contains(node)) {
+        nodes.remove(node);
+    } else {
+        nodes.insert(node);
+    }
     return nodes;
+}
+
+// Expands the item, or collapses it if it is the expanded one.
+template <class Item>
+void toggle_expanded_item(std::optional<Item>& expanded, Item item) {
+    if (expanded == item) {
+        expanded.reset();
+    } else {
+        expanded = item;
+    }
 }
 
 // Selects the nodes. The panels describe one of them: `newest` if given, or else the previously selected node if it is
@@ -121,124 +137,122 @@ ShowTimeRange full_time_range(const Session& session) {
 }
 
 void apply(ViewState& view_state, const ViewAction& action) {
-    std::visit(raft::Overloaded{
-                   [&](const Select& select) {
-                       view_state.selected = select.target;
-                       view_state.selected_in = select.picture;
-                       view_state.card_open = select.opens_card;
-                       view_state.multi_selection = {};
-                       // Scroll the log table to a selected entry, unless the user has just clicked it there.
-                       const bool entry = select.target && std::holds_alternative<render::EntryTarget>(*select.target);
-                       if (entry && !select.opens_card) view_state.logs_from = 0;
-                   },
-                   [&](CloseActionCard) { view_state.card_open = false; },
-                   [&](const ToggleSelected& toggle) {
-                       const raft::NodeSet nodes = toggled(view_state.selected_nodes(), toggle.node);
-                       const bool added = nodes.contains(toggle.node);
-                       select(view_state, nodes, added ? std::optional(toggle.node) : std::nullopt);
-                   },
-                   [&](const SelectNodes& added) {
-                       select(view_state, view_state.selected_nodes().union_with(added.nodes), {});
-                   },
-                   [&](const Hover& hover) {
-                       // The mouse moved to another picture, which has already reported its own hover.
-                       if (!hover.target && hover.picture != view_state.hovered_in) return;
-                       view_state.hovered_in = hover.picture;
-                       view_state.hovered = hover.target;
-                       view_state.hovered_for = 0;
-                   },
-                   [&](const OpenMenu& menu) {
-                       view_state.menu = menu;
-                       view_state.card_open = false;
-                       view_state.menu_requested = true;
-                   },
-                   [&](const ShowTab& show) {
-                       view_state.tab = show.tab;
-                       // The hovered text disappears with the previous tab.
-                       if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();
-                       reveal_panel(view_state);
-                   },
-                   [&](const AskWhyNot& ask) {
-                       view_state.question = ask.claim;
-                       ++view_state.question_count;
-                       view_state.question_entry.reset();
-                       view_state.tab = Tab::Why;
-                       reveal_panel(view_state);
-                       view_state.panel_revealed = true; // the next frame finds out whether the tab was hidden
-                   },
-                   [&](ShowNextTab) { show_next_tab(view_state); },
-                   [&](ClosePanel) { view_state.panel_revealed = false; },
-                   [&](const ShowDialog& show) { view_state.dialog = show.dialog; },
-                   [&](const ShowHelpPage& show) { view_state.help_page = show.page; },
-                   [&](const PressedKey& pressed) {
-                       view_state.pressed_key = pressed;
-                       view_state.seconds_since_key_press = 0;
-                   },
-                   [&](FocusRequestBox) {
-                       view_state.focus_request_box = view_state.request_revealed = true;
-                       if (!view_state.panel_and_request_box_fit) view_state.panel_revealed = false;
-                   },
-                   [&](FocusNextPart) {
-                       view_state.keyboard_focus = true;
-                       view_state.focus = ViewState::Focus::NextPart;
-                   },
-                   [&](LeaveKeyboardFocus) { view_state.keyboard_focus = false; },
-                   [&](const ShowTimeRange& range) { set_time_range(view_state, range); },
-                   [&](const FilterLane& lane) {
-                       raft::NodeSet& nodes = view_state.message_filter.nodes;
-                       nodes = toggled(nodes, lane.node);
-                   },
-                   [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
-                   [&](ShowAllMessages) { view_state.message_filter = {}; },
-                   [&](const ShowLogTable& show) { view_state.log_table = show.visible; },
-                   [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
-                   [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
-                   [&](const ToggleEventExpanded& toggle) {
-                       if (view_state.expanded.erase(toggle.number) == 0) view_state.expanded.insert(toggle.number);
-                   },
-                   [&](const ToggleRuleExpanded& toggle) {
-                       view_state.expanded_rule =
-                           view_state.expanded_rule == toggle.rule ? std::nullopt : std::optional(toggle.rule);
-                   },
-                   [&](const TogglePropertyExpanded& toggle) {
-                       view_state.expanded_property = view_state.expanded_property == toggle.property
-                                                          ? std::nullopt
-                                                          : std::optional(toggle.property);
-                   },
-                   [&](const RememberStepKind& step) { view_state.step_kind = step.kind; },
-                   [&](const ZoomToNode& zoom) {
-                       const bool zooms_out = !zoom.node || view_state.zoomed_node == zoom.node;
-                       view_state.zoomed_node = zooms_out ? std::nullopt : zoom.node;
-                       view_state.card_open = false; // it would stay where the node was
-                   },
-                   [&](const Compare& compare) {
-                       view_state.compared_branch = compare.branch;
-                       if (compare.branch) view_state.notice.reset(); // the notice may offer to show the same branch
-                       // A selected message belonged only to the other branch.
-                       if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))
-                           view_state.selected.reset();
-                   },
-                   [&](const SelectNext& next) { view_state.selected_next = next.input; },
-                   [&](DismissNotice) { view_state.notice.reset(); },
-                   [&](DismissHint) { view_state.hint_closed = true; },
-                   [&](const ShowNotice& show) { show_notice(view_state, show.notice); },
-                   [&](const HideClients& hide) {
-                       view_state.hidden_clients.insert(view_state.hidden_clients.end(), hide.clients.begin(),
-                                                        hide.clients.end());
-                   },
-                   [&](ShowAllClients) { view_state.hidden_clients.clear(); },
-                   [&](const SetLineTool& set) {
-                       // Once the line is started, the instructions for drawing it are obsolete.
-                       if (set.tool == LineTool::None) view_state.notice.reset();
-                       view_state.line_tool = set.tool;
-                   },
-                   [&](const HoldRequest& hold) {
-                       view_state.held_requests.push_back(hold.form);
-                       view_state.is_hold_newest = true;
-                   },
-                   [&](const RequestForm& form) { view_state.request_form = form; },
-               },
-               action);
+    std::visit(
+        raft::Overloaded{
+            [&](const Select& select) {
+                view_state.selected = select.target;
+                view_state.selected_in = select.picture;
+                view_state.card_open = select.opens_card;
+                view_state.multi_selection = {};
+                // Scroll the log table to a selected entry, unless the user has just clicked it there.
+                const bool entry = select.target && std::holds_alternative<render::EntryTarget>(*select.target);
+                if (entry && !select.opens_card) view_state.logs_from = 0;
+            },
+            [&](CloseActionCard) { view_state.card_open = false; },
+            [&](const ToggleSelected& toggle) {
+                const raft::NodeSet nodes = toggled(view_state.selected_nodes(), toggle.node);
+                const bool added = nodes.contains(toggle.node);
+                select(view_state, nodes, added ? std::optional(toggle.node) : std::nullopt);
+            },
+            [&](const SelectNodes& added) {
+                select(view_state, view_state.selected_nodes().union_with(added.nodes), {});
+            },
+            [&](const Hover& hover) {
+                // The mouse moved to another picture, which has already reported its own hover.
+                if (!hover.target && hover.picture != view_state.hovered_in) return;
+                view_state.hovered_in = hover.picture;
+                view_state.hovered = hover.target;
+                view_state.hovered_for = 0;
+            },
+            [&](const OpenMenu& menu) {
+                view_state.menu = menu;
+                view_state.card_open = false;
+                view_state.menu_requested = true;
+            },
+            [&](const ShowTab& show) {
+                view_state.tab = show.tab;
+                // The hovered text disappears with the previous tab.
+                if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();
+                reveal_panel(view_state);
+            },
+            [&](const AskWhyNot& ask) {
+                view_state.question = ask.claim;
+                ++view_state.question_count;
+                view_state.question_entry.reset();
+                view_state.tab = Tab::Why;
+                reveal_panel(view_state);
+                view_state.panel_revealed = true; // the next frame finds out whether the tab was hidden
+            },
+            [&](ShowNextTab) { show_next_tab(view_state); },
+            [&](ClosePanel) { view_state.panel_revealed = false; },
+            [&](const ShowDialog& show) { view_state.dialog = show.dialog; },
+            [&](const ShowHelpPage& show) { view_state.help_page = show.page; },
+            [&](const PressedKey& pressed) {
+                view_state.pressed_key = pressed;
+                view_state.seconds_since_key_press = 0;
+            },
+            [&](FocusRequestBox) {
+                view_state.focus_request_box = true;
+                view_state.request_revealed = true;
+                if (!view_state.panel_and_request_box_fit) view_state.panel_revealed = false;
+            },
+            [&](FocusNextPart) {
+                view_state.keyboard_focus = true;
+                view_state.focus = ViewState::Focus::NextPart;
+            },
+            [&](LeaveKeyboardFocus) { view_state.keyboard_focus = false; },
+            [&](const ShowTimeRange& range) { set_time_range(view_state, range); },
+            [&](const FilterLane& lane) {
+                raft::NodeSet& nodes = view_state.message_filter.nodes;
+                nodes = toggled(nodes, lane.node);
+            },
+            [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
+            [&](ShowAllMessages) { view_state.message_filter = {}; },
+            [&](const ShowLogTable& show) { view_state.log_table = show.visible; },
+            [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
+            [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
+            [&](const ToggleEventExpanded& toggle) {
+                const bool was_expanded = view_state.expanded.erase(toggle.number) > 0;
+                if (!was_expanded) view_state.expanded.insert(toggle.number);
+            },
+            [&](const ToggleRuleExpanded& toggle) { toggle_expanded_item(view_state.expanded_rule, toggle.rule); },
+            [&](const TogglePropertyExpanded& toggle) {
+                toggle_expanded_item(view_state.expanded_property, toggle.property);
+            },
+            [&](const RememberStepKind& step) { view_state.step_kind = step.kind; },
+            [&](const ZoomToNode& zoom) {
+                const bool zooms_out = !zoom.node || view_state.zoomed_node == zoom.node;
+                view_state.zoomed_node = zooms_out ? std::nullopt : zoom.node;
+                view_state.card_open = false; // it would stay where the node was
+            },
+            [&](const Compare& compare) {
+                view_state.compared_branch = compare.branch;
+                if (compare.branch) view_state.notice.reset(); // the notice may offer to show the same branch
+                // A selected message belonged only to the other branch.
+                if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))
+                    view_state.selected.reset();
+            },
+            [&](const SelectNext& next) { view_state.selected_next = next.input; },
+            [&](DismissNotice) { view_state.notice.reset(); },
+            [&](DismissHint) { view_state.hint_closed = true; },
+            [&](const ShowNotice& show) { show_notice(view_state, show.notice); },
+            [&](const HideClients& hide) {
+                view_state.hidden_clients.insert(view_state.hidden_clients.end(), hide.clients.begin(),
+                                                 hide.clients.end());
+            },
+            [&](ShowAllClients) { view_state.hidden_clients.clear(); },
+            [&](const SetLineTool& set) {
+                // Once the line is started, the instructions for drawing it are obsolete.
+                if (set.tool == LineTool::None) view_state.notice.reset();
+                view_state.line_tool = set.tool;
+            },
+            [&](const HoldRequest& hold) {
+                view_state.held_requests.push_back(hold.form);
+                view_state.is_hold_newest = true;
+            },
+            [&](const RequestForm& form) { view_state.request_form = form; },
+        },
+        action);
 }
 
 void show_notice(ViewState& view_state, Notice notice) {
@@ -275,21 +289,21 @@ namespace {
 // Another run or branch may use the same id for a different message.
 void forget_stale_message_targets(ViewState& view_state, const Session& session) {
     const history::Run& run = session.run();
-    sim::Time common = -1;
+    sim::Time common_until = -1; // the previous branch and the current one are equal up to this time
     for (history::BranchId previous = 0; previous < run.branch_count(); ++previous) {
         if (run.identity(previous) == view_state.inputs_identity)
-            common = run.common_until(previous, session.position().branch);
+            common_until = run.common_until(previous, session.position().branch);
     }
     for (std::optional<render::Target>* target : {&view_state.selected, &view_state.hovered}) {
         if (!is_message(*target)) continue;
         const sim::InFlight* message = session.world().network.find(std::get<render::MessageTarget>(**target).message);
-        if (message == nullptr || message->sent > common) target->reset();
+        if (message == nullptr || message->sent > common_until) target->reset();
     }
 }
 
 struct QuestionEntry {
     raft::NodeId node;
-    raft::Index* index;
+    raft::Index* index; // points into the question
 };
 
 std::optional<QuestionEntry> question_entry_of(std::optional<why::Claim>& question) {
@@ -305,7 +319,10 @@ std::optional<QuestionEntry> question_entry_of(std::optional<why::Claim>& questi
 // different index, or may have been replaced.
 void track_question_entry(ViewState& view_state, const sim::World& world) {
     const auto subject = question_entry_of(view_state.question);
-    if (!subject) return view_state.question_entry.reset();
+    if (!subject) {
+        view_state.question_entry.reset();
+        return;
+    }
     const raft::Log& log = sim::log_of(world.servers[subject->node]);
     const bool in_log = *subject->index <= log.last_index();
     if (!view_state.question_entry) {
