@@ -15,13 +15,20 @@ bool has_scroll_bar(const ImGuiWindow& window) {
     return window.ScrollMax.y > 0 && (window.Flags & ImGuiWindowFlags_NoScrollWithMouse) == 0;
 }
 
+// A `delta_y` of 0 means that the direction is not known.
+bool can_scroll_by(const ImGuiWindow& window, float delta_y) {
+    if (delta_y == 0) return true;
+    return delta_y > 0 ? window.Scroll.y < window.ScrollMax.y : window.Scroll.y > 0;
+}
+
 } // namespace
 
 ImGuiKey key_of(std::string_view code) {
-    const auto key_in_range = [&](std::string_view prefix, char first, int count, ImGuiKey key) {
-        const bool fits = code.size() == prefix.size() + 1 && code.starts_with(prefix);
-        const int number = fits ? code.back() - first : -1;
-        return number >= 0 && number < count ? static_cast<ImGuiKey>(key + number) : ImGuiKey_None;
+    // Reads codes such as "KeyA" to "KeyZ": the prefix, then one of `count` characters from `first` on.
+    const auto key_in_range = [&](std::string_view prefix, char first, int count, ImGuiKey first_key) {
+        if (code.size() != prefix.size() + 1 || !code.starts_with(prefix)) return ImGuiKey_None;
+        const int number = code.back() - first;
+        return number >= 0 && number < count ? static_cast<ImGuiKey>(first_key + number) : ImGuiKey_None;
     };
     if (const ImGuiKey letter_key = key_in_range("Key", 'A', 26, ImGuiKey_A)) return letter_key;
     if (const ImGuiKey digit = key_in_range("Digit", '0', 10, ImGuiKey_0)) return digit;
@@ -81,9 +88,7 @@ bool consumes_scroll(const ViewState& view_state, ImVec2 at, float delta_y) {
     for (; window != nullptr; window = window->ParentWindow) {
         if ((window->Flags & ImGuiWindowFlags_Popup) != 0) return true;
         if (std::string_view(window->Name).find("###timeline") != std::string_view::npos) return true; // it zooms
-        const bool can_scroll =
-            delta_y == 0 || (delta_y > 0 ? window->Scroll.y < window->ScrollMax.y : window->Scroll.y > 0);
-        if (has_scroll_bar(*window) && can_scroll) return true;
+        if (has_scroll_bar(*window) && can_scroll_by(*window, delta_y)) return true;
         if ((window->Flags & ImGuiWindowFlags_ChildWindow) == 0) break;
     }
     return false;
@@ -97,12 +102,18 @@ bool scroll_by_touch(ImVec2 at, bool is_vertical, float delta) {
     bool is_consumed = in_menu && is_vertical; // a swipe along a menu does not choose an entry
     const std::size_t axis = is_vertical ? 1 : 0;
     for (; window != nullptr; window = window->ParentWindow) {
-        if (is_vertical ? has_scroll_bar(*window) : window->ScrollbarX && window->InnerRect.Contains(at)) {
+        const bool scrolls_sideways = window->ScrollbarX && window->InnerRect.Contains(at);
+        const bool scrolls = is_vertical ? has_scroll_bar(*window) : scrolls_sideways;
+        if (scrolls) {
             // Several moves may arrive before the next frame applies the first one.
             const float from = window->ScrollTarget[axis] < FLT_MAX ? window->ScrollTarget[axis] : window->Scroll[axis];
             const float to = std::clamp(from - delta, 0.0F, window->ScrollMax[axis]);
-            is_vertical ? ImGui::SetScrollY(window, to) : ImGui::SetScrollX(window, to);
-            delta -= from - to;
+            if (is_vertical) {
+                ImGui::SetScrollY(window, to);
+            } else {
+                ImGui::SetScrollX(window, to);
+            }
+            delta -= from - to; // the parent window gets the rest
             is_consumed = true;
         }
         if ((window->Flags & ImGuiWindowFlags_ChildWindow) == 0) break;

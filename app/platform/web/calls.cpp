@@ -69,10 +69,12 @@ EMSCRIPTEN_KEEPALIVE void raftarium_close_menus(Page* page) {
 // Returns whether Escape would close or cancel anything.
 EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
-    return view_state.dialog != app::Dialog::None || view_state.menu_open || view_state.keyboard_focus ||
-           (page->program().is_on_page() && page->program().can_go_back()) || view_state.compared_branch ||
-           view_state.zoomed_node || view_state.selected || (view_state.panel_collapsed && view_state.panel_revealed) ||
-           ImGui::GetIO().WantTextInput;
+    const bool has_overlay = view_state.dialog != app::Dialog::None || view_state.menu_open ||
+                             (view_state.panel_collapsed && view_state.panel_revealed);
+    const bool has_focus = view_state.keyboard_focus || ImGui::GetIO().WantTextInput;
+    const bool has_selection = view_state.selected || view_state.zoomed_node || view_state.compared_branch;
+    const bool can_leave_page = page->program().is_on_page() && page->program().can_go_back();
+    return has_overlay || has_focus || has_selection || can_leave_page;
 }
 
 // Called when a touch that began at (x, y) has moved; see scroll_by_touch.
@@ -147,10 +149,14 @@ EMSCRIPTEN_KEEPALIVE void raftarium_system_theme(Page* page, bool dark) {
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_key(Page* page, const char* code, bool down, int modifiers) {
+    // The page's script sets these bits in `modifiers`.
+    constexpr int kCtrlBit = 1;
+    constexpr int kShiftBit = 2;
+    constexpr int kAltBit = 4;
     ImGuiIO& io = ImGui::GetIO();
-    io.AddKeyEvent(ImGuiMod_Ctrl, (modifiers & 1) != 0);
-    io.AddKeyEvent(ImGuiMod_Shift, (modifiers & 2) != 0);
-    io.AddKeyEvent(ImGuiMod_Alt, (modifiers & 4) != 0);
+    io.AddKeyEvent(ImGuiMod_Ctrl, (modifiers & kCtrlBit) != 0);
+    io.AddKeyEvent(ImGuiMod_Shift, (modifiers & kShiftBit) != 0);
+    io.AddKeyEvent(ImGuiMod_Alt, (modifiers & kAltBit) != 0);
     if (const ImGuiKey key = app::key_of(code); key != ImGuiKey_None) io.AddKeyEvent(key, down);
     page->wake();
 }
@@ -246,8 +252,13 @@ EMSCRIPTEN_KEEPALIVE void raftarium_answer(Page* page, const char* path) {
 // `lines` has a path on each line.
 EMSCRIPTEN_KEEPALIVE void raftarium_drop(Page* page, const char* lines) {
     app::OpenDropped dropped{{""}};
-    for (const char c : std::string_view(lines))
-        c == '\n' ? dropped.paths.push_back("") : dropped.paths.back().push_back(c);
+    for (const char c : std::string_view(lines)) {
+        if (c == '\n') {
+            dropped.paths.emplace_back();
+        } else {
+            dropped.paths.back() += c;
+        }
+    }
     page->program().apply(dropped);
     page->wake();
 }

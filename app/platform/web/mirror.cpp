@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <initializer_list>
-#include <utility>
 
 #pragma clang diagnostic ignored "-Wextra-semi" // the macro EM_JS ends with a semicolon of its own
 
@@ -40,7 +39,9 @@ int state_bits(const AccessibleNode& node) {
 } // namespace
 
 void Mirror::update(const AccessibilityTree& tree) {
-    if (std::exchange(version_, tree.version()) == tree.version() || tree.nodes() == nodes_) return;
+    if (version_ == tree.version()) return;
+    version_ = tree.version();
+    if (tree.nodes() == nodes_) return;
     std::vector<ImGuiID> keys;
     for (const AccessibleNode& node : tree.nodes()) {
         keys.push_back(node.key);
@@ -50,8 +51,9 @@ void Mirror::update(const AccessibilityTree& tree) {
                               node.value.c_str(), node.description.c_str(), state_bits(node), node.percent, node.rect.x,
                               node.rect.y, node.rect.width, node.rect.height);
     }
-    raftarium_mirror_order(keys.data(), static_cast<int>(keys.size()),
-                           std::exchange(visit_, tree.visit()) != tree.visit());
+    const bool is_new_screen = visit_ != tree.visit();
+    visit_ = tree.visit();
+    raftarium_mirror_order(keys.data(), static_cast<int>(keys.size()), is_new_screen);
     nodes_ = tree.nodes();
 }
 

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cstdlib>
 #include <memory>
-#include <utility>
 #include "app/system/os/system.h"
 
 #pragma clang diagnostic ignored "-Wextra-semi" // the macro EM_JS ends with a semicolon of its own
@@ -57,7 +56,8 @@ bool has_pasted_text = false;
 void set_clipboard(ImGuiContext& context, std::string_view text) {
     ImVector<char>& buffer = context.ClipboardHandlerData;
     buffer.resize(static_cast<int>(text.size()) + 1);
-    *std::ranges::copy(text, buffer.begin()).out = 0;
+    std::ranges::copy(text, buffer.begin());
+    buffer.back() = '\0';
 }
 
 } // namespace
@@ -68,7 +68,10 @@ void set_pasted_text(std::string_view text) {
 }
 
 bool open_copied() {
-    if (std::exchange(has_pasted_text, false)) return false;
+    if (has_pasted_text) {
+        has_pasted_text = false;
+        return false;
+    }
     raftarium_read_clipboard();
     return true;
 }
@@ -148,8 +151,11 @@ void update_page(int cursor, bool typing, const std::string& title, const std::s
 } // namespace app::script
 
 std::optional<std::string> app::os::from_code_page(std::string bytes, int code_page) {
-    std::string text(3 * bytes.size() + 1, '\0');
-    text.resize(static_cast<std::size_t>(raftarium_decode(bytes.data(), static_cast<int>(bytes.size()), code_page,
-                                                          text.data(), static_cast<int>(text.size()))));
-    return text.empty() && !bytes.empty() ? std::nullopt : std::optional(std::move(text));
+    constexpr std::size_t kMaxUtf8BytesPerByte = 3;
+    std::string text(kMaxUtf8BytesPerByte * bytes.size() + 1, '\0');
+    const int size = raftarium_decode(bytes.data(), static_cast<int>(bytes.size()), code_page, text.data(),
+                                      static_cast<int>(text.size()));
+    if (size == 0 && !bytes.empty()) return std::nullopt;
+    text.resize(static_cast<std::size_t>(size));
+    return text;
 }

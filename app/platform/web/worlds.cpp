@@ -44,7 +44,10 @@ EMSCRIPTEN_KEEPALIVE void raftarium_worlds(const char* path) {
 EMSCRIPTEN_KEEPALIVE void raftarium_branch_fingerprint(const char* path, int branch, const char* at) {
     auto loaded = app::load_scenario(path);
     auto* scenario = std::get_if<file::Scenario>(&loaded);
-    if (scenario == nullptr) return app::script::announce("is refused", {});
+    if (scenario == nullptr) {
+        app::script::announce("is refused", {});
+        return;
+    }
     scenario->current_branch = static_cast<std::size_t>(branch);
     const std::vector<sim::TimedInput> inputs = file::current_inputs(*scenario);
     sim::Cursor cursor(scenario->config);
