@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 
 namespace app {
@@ -14,21 +15,22 @@ using lab::Setting;
 using SettingValues = std::map<Setting, lab::Value>;
 
 std::string setting_assignments(const lab::Settings& settings, const std::vector<Setting>& listed, char equals,
-                                char separator) {
-    std::string text;
-    for (const Setting setting : listed) {
-        if (!text.empty()) text += separator;
-        text += std::string(lab::info(setting).name) + equals + lab::write_value(setting, settings.get(setting));
-    }
-    return text;
+                                std::string_view separator) {
+    return raft::join(listed, separator, [&](Setting setting) {
+        return std::string(lab::info(setting).name) + equals + lab::write_value(setting, settings.get(setting));
+    });
 }
 
+// Adds an assignment such as "nodes=3" to `values`. Returns false if the text is not one.
 bool read_setting(std::string_view text, char equals, SettingValues& values) {
     const std::vector<std::string_view> sides = file::split_at(text, equals);
-    const auto setting = sides.size() == 2 ? lab::find_setting(sides.front()) : std::nullopt;
-    const auto value = setting ? lab::parse_value(*setting, sides.back()) : std::nullopt;
-    if (value) values[*setting] = *value;
-    return value.has_value();
+    if (sides.size() != 2) return false;
+    const auto setting = lab::find_setting(sides.front());
+    if (!setting) return false;
+    const auto value = lab::parse_value(*setting, sides.back());
+    if (!value) return false;
+    values[*setting] = *value;
+    return true;
 }
 
 lab::Settings overridden(lab::Settings settings, const SettingValues& values) {
@@ -41,7 +43,8 @@ lab::Settings overridden(lab::Settings settings, const SettingValues& values) {
 std::size_t trial_count_in(std::string_view text) {
     std::size_t count = 0;
     const char* const end = text.data() + text.size();
-    return std::from_chars(text.data(), end, count).ptr == end && count <= kMaxWindowTrials ? count : 0;
+    const bool is_number = std::from_chars(text.data(), end, count).ptr == end;
+    return is_number && count <= kMaxWindowTrials ? count : 0;
 }
 
 } // namespace
@@ -83,13 +86,14 @@ bool is_view_parameter(std::string_view name) {
 }
 
 std::string view_parameters(const lab::Experiment& experiment, const LabView& view) {
+    // A list of assignments must not be empty, so it names the number of nodes if nothing differs.
     const auto changes = [](const lab::Settings& settings, const lab::Settings& base) {
         const std::vector<Setting> different = lab::differences(settings, base);
         return different.empty() ? std::vector{Setting::Nodes} : different;
     };
-    std::string text = setting_assignments(view.settings, changes(view.settings, experiment.settings), '=', '&');
+    std::string text = setting_assignments(view.settings, changes(view.settings, experiment.settings), '=', "&");
     for (const lab::Settings& curve : view.kept)
-        text += "&keep=" + setting_assignments(curve, changes(curve, view.settings), ':', ',');
+        text += "&keep=" + setting_assignments(curve, changes(curve, view.settings), ':', ",");
     if (view.sweep != experiment.sweep)
         text.append("&sweep=").append(view.sweep ? lab::info(*view.sweep).name : "none");
     if (view.trials != experiment.trials) text += "&trials=" + std::to_string(view.trials);
@@ -127,18 +131,19 @@ LabView read_view(const lab::Experiment& experiment, std::string_view parameters
 std::string link_to_measure(std::string_view experiment_id, const lab::Settings& cluster) {
     std::vector<Setting> listed;
     std::ranges::copy_if(lab::kSettings, std::back_inserter(listed), lab::describes_cluster);
-    return "#lab=" + std::string(experiment_id) + '&' + setting_assignments(cluster, listed, '=', '&');
+    return "#lab=" + std::string(experiment_id) + '&' + setting_assignments(cluster, listed, '=', "&");
 }
 
-// The loss is the one that all links have at least.
+// If the links differ in their loss, the lowest one counts.
 lab::Settings cluster_settings(const sim::World& world) {
     lab::Settings settings(world.config);
     settings.set(Setting::Nodes, sim::configuration_of(world).members.size());
     std::optional<int> loss;
     for (const sim::Server& from : world.servers) {
         for (const sim::Server& to : world.servers) {
-            if (&from != &to)
-                loss = std::min<int>(loss.value_or(100), world.network.link(from.node.id, to.node.id).loss_percent);
+            if (&from == &to) continue;
+            const int link_loss = world.network.link(from.node.id, to.node.id).loss_percent;
+            loss = std::min(loss.value_or(100), link_loss);
         }
     }
     settings.set(Setting::Loss, loss.value_or(0));

@@ -22,6 +22,7 @@ constexpr ImGuiTreeNodeFlags kSectionFlags =
 
 // --- Sliders ---
 
+// Adds up to ten times for each power of ten. Below 10 ms, it adds only whole milliseconds and the series 1, 2, 5.
 void add_round_times(Stops& stops, sim::Time min, sim::Time max) {
     for (sim::Time decade = 100; decade <= max; decade *= 10) {
         for (const sim::Time tenths : {10, 12, 15, 20, 25, 30, 40, 50, 60, 75}) {
@@ -33,15 +34,18 @@ void add_round_times(Stops& stops, sim::Time min, sim::Time max) {
     }
 }
 
-// A time reaches somewhat beyond the values of its sweep. Others can be typed.
+// The slider of a time reaches somewhat beyond the values of its sweep. The user can type any other value.
 Stops stops_of(Setting setting, const lab::Settings& settings) {
     const lab::SettingInfo& info = lab::info(setting);
     Stops stops;
     if (!info.is_time()) {
         const bool is_percent = info.kind == lab::SettingInfo::Kind::Percent;
-        for (std::int64_t value = info.limits.min; value <= settings.max_of(setting);
-             value += is_percent && value >= 5 ? 5 : 1)
+        std::int64_t value = info.limits.min;
+        while (value <= settings.max_of(setting)) {
             stops.push_back(value);
+            const bool has_coarse_steps = is_percent && value >= 5;
+            value += has_coarse_steps ? 5 : 1;
+        }
         return stops;
     }
     const std::vector<lab::Value> usual = lab::parse_values(setting, info.values);
@@ -50,8 +54,16 @@ Stops stops_of(Setting setting, const lab::Settings& settings) {
     return stops;
 }
 
+// Returns the index of the first stop that is not below the value, or else of the last stop.
 int index_of_stop(const Stops& stops, std::int64_t value) {
     return static_cast<int>(std::lower_bound(stops.begin(), stops.end() - 1, value) - stops.begin());
+}
+
+std::int64_t moved_by_stops(const Stops& stops, std::int64_t value, int steps) {
+    // A value between two stops already has the index of the next one.
+    if (steps == 1 && !std::ranges::binary_search(stops, value)) steps = 0;
+    const int index = std::clamp(index_of_stop(stops, value) + steps, 0, static_cast<int>(stops.size()) - 1);
+    return stops[static_cast<std::size_t>(index)];
 }
 
 // Returns the number of stops by which the arrow keys move the last item.
@@ -63,6 +75,53 @@ int arrow_steps() {
         if (ImGui::IsKeyPressed(key)) steps += key == ImGuiKey_LeftArrow ? -1 : 1;
     }
     return steps;
+}
+
+// The parts of a slider on the screen.
+struct SliderLayout {
+    render::Rect track;
+    float radius = 0;   // of a handle
+    float pitch = 0;    // the distance between two stops
+    float first_x = 0;  // the center of the first handle
+    float second_x = 0; // equals `first_x` unless the value is a range
+};
+
+struct HandleMove {
+    bool is_second_handle = false;
+    int steps = 0; // the number of stops, to the right if it is positive
+};
+
+// Call while the slider is dragged. Returns the move that brings the grabbed handle to the mouse.
+HandleMove dragged_handle_move(const SliderLayout& layout, bool is_range) {
+    ImGuiStorage& drag = *ImGui::GetStateStorage();
+    const float mouse = ImGui::GetIO().MousePos.x;
+    if (ImGui::IsItemActivated()) {
+        const bool grabs_second = is_range && mouse > (layout.first_x + layout.second_x) / 2;
+        const float offset = mouse - (grabs_second ? layout.second_x : layout.first_x);
+        drag.SetBool(ImGui::GetID("grabs_second"), grabs_second);
+        drag.SetFloat(ImGui::GetID("grab_offset"), std::abs(offset) <= layout.radius ? offset : 0);
+    }
+    if (!ImGui::IsMousePosValid()) return {};
+
+    const bool is_second = drag.GetBool(ImGui::GetID("grabs_second"));
+    const float grab_offset = drag.GetFloat(ImGui::GetID("grab_offset"));
+    const float handle_x = is_second ? layout.second_x : layout.first_x;
+    const float wanted_x = std::clamp(mouse - grab_offset, layout.track.x, layout.track.right());
+    return {is_second, static_cast<int>(std::lround((wanted_x - handle_x) / layout.pitch))};
+}
+
+void draw_setting_slider(const Style& style, const SliderLayout& layout) {
+    const render::Theme& theme = style.theme;
+    const float y = layout.track.y + layout.track.height / 2;
+    const float half_height = 0.17F * style.em;
+    const render::Rect rail{layout.track.x, y - half_height, layout.track.width, 2 * half_height};
+    const render::Rect between_handles{layout.first_x, rail.y, layout.second_x - layout.first_x, rail.height};
+    render::Scene scene{.shapes = {render::Box{rail, half_height, theme.ring_track, {}},
+                                   render::Box{between_handles, 0, theme.text, {}}}};
+    const render::Color fill = ImGui::IsItemHovered() ? theme.sunken : theme.surface;
+    for (const float x : {layout.first_x, layout.second_x})
+        scene.shapes.emplace_back(render::Circle{{x, y}, layout.radius - 1, fill, {theme.text, 0.11F * style.em}});
+    render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {0, 0});
 }
 
 // In a range, the first handle moves both ends, and the second sets the width on a scale of its own. On a common scale
@@ -81,55 +140,32 @@ lab::Value slider_track(const Style& style, Setting setting, const lab::Settings
                       std::max(std::round(1.5F * style.em), style.touch_size)};
     const float radius = style.em * (style.touch_size > 0 ? 0.85F : 0.55F);
     const float gap = is_range ? 2 * radius : 0;
-    const float pitch =
-        (size.x - 2 * radius - gap) / static_cast<float>(std::max<std::size_t>(1, starts.size() + widths.size() - 2));
-    const float first = corner.x + radius + pitch * static_cast<float>(index_of_stop(starts, start));
-    const float second = first + gap + pitch * static_cast<float>(index_of_stop(widths, width));
+    const std::size_t intervals = std::max<std::size_t>(1, (starts.size() - 1) + (widths.size() - 1));
+    const float pitch = (size.x - 2 * radius - gap) / static_cast<float>(intervals);
+    const float first_x = corner.x + radius + pitch * static_cast<float>(index_of_stop(starts, start));
+    const float second_x = first_x + gap + pitch * static_cast<float>(index_of_stop(widths, width));
+    const SliderLayout layout{{corner.x, corner.y, size.x, size.y}, radius, pitch, first_x, second_x};
     const std::string label =
         settings_text(settings, {&setting, 1}, style.catalog) + "###slider_" + std::string(info.name);
     ImGui::InvisibleButton(label.c_str(), size, ImGuiButtonFlags_EnableNav);
 
-    int steps = arrow_steps();
+    HandleMove move{.is_second_handle = is_range && ImGui::GetIO().KeyShift, .steps = arrow_steps()};
     if (collects_accessibility()) {
-        steps += describe_slider(setting_name(setting, style.catalog),
-                                 setting_value_text(setting, settings.get(setting), style.catalog),
-                                 static_cast<double>((first - corner.x) / size.x));
+        move.steps += describe_slider(setting_name(setting, style.catalog),
+                                      setting_value_text(setting, settings.get(setting), style.catalog),
+                                      static_cast<double>((first_x - corner.x) / size.x));
     }
-    bool moves_width = is_range && ImGui::GetIO().KeyShift;
-    if (ImGui::IsItemActive() && ImGui::IsMouseDown(ImGuiMouseButton_Left)) {
-        ImGuiStorage& drag = *ImGui::GetStateStorage();
-        const float mouse = ImGui::GetIO().MousePos.x;
-        if (ImGui::IsItemActivated()) {
-            const bool grabs_second = is_range && mouse > (first + second) / 2;
-            const float offset = mouse - (grabs_second ? second : first);
-            drag.SetBool(ImGui::GetID("grabs_second"), grabs_second);
-            drag.SetFloat(ImGui::GetID("grab_offset"), std::abs(offset) <= radius ? offset : 0);
+    if (ImGui::IsItemActive() && ImGui::IsMouseDown(ImGuiMouseButton_Left))
+        move = dragged_handle_move(layout, is_range);
+    if (move.steps != 0) {
+        if (move.is_second_handle) {
+            width = moved_by_stops(widths, width, move.steps);
+        } else {
+            start = moved_by_stops(starts, start, move.steps);
         }
-        moves_width = drag.GetBool(ImGui::GetID("grabs_second"));
-        const float wanted =
-            std::clamp(mouse - drag.GetFloat(ImGui::GetID("grab_offset")), corner.x, corner.x + size.x);
-        steps = ImGui::IsMousePosValid()
-                    ? static_cast<int>(std::lround((wanted - (moves_width ? second : first)) / pitch))
-                    : 0;
-    }
-    if (steps != 0) {
-        const Stops& stops = moves_width ? widths : starts;
-        std::int64_t& moved = moves_width ? width : start;
-        if (steps == 1 && !std::ranges::binary_search(stops, moved)) steps = 0; // its index is that of the next stop
-        moved = stops[static_cast<std::size_t>(
-            std::clamp(index_of_stop(stops, moved) + steps, 0, static_cast<int>(stops.size()) - 1))];
     }
 
-    const render::Theme& theme = style.theme;
-    const float y = corner.y + size.y / 2;
-    const float half = 0.17F * style.em;
-    render::Scene scene{.shapes = {render::Box{{corner.x, y - half, size.x, 2 * half}, half, theme.ring_track, {}},
-                                   render::Box{{first, y - half, second - first, 2 * half}, 0, theme.text, {}}}};
-    for (const float x : {first, second}) {
-        scene.shapes.emplace_back(render::Circle{
-            {x, y}, radius - 1, ImGui::IsItemHovered() ? theme.sunken : theme.surface, {theme.text, 0.11F * style.em}});
-    }
-    render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {0, 0});
+    draw_setting_slider(style, layout);
     return {start, std::min(start + width, info.limits.max)};
 }
 
@@ -188,9 +224,11 @@ void number_rows(const Style& style, Setting setting, LabView& view, std::option
         ImGui::InputText(id.c_str(), &typed, ImGuiInputTextFlags_AutoSelectAll);
         describe_field(typed);
         if (ImGui::IsItemDeactivatedAfterEdit() && typed != current) {
-            const auto value = lab::parse_value(setting, typed);
-            if (value) view.set(setting, *value);
-            if (!value) mistyped = setting;
+            if (const auto value = lab::parse_value(setting, typed)) {
+                view.set(setting, *value);
+            } else {
+                mistyped = setting;
+            }
         }
     }
     ImGui::PopStyleVar(2);
@@ -201,7 +239,10 @@ void number_rows(const Style& style, Setting setting, LabView& view, std::option
 void setting_control(const Style& style, Setting setting, LabView& view, std::optional<Setting>& mistyped) {
     const lab::SettingInfo& info = lab::info(setting);
     const std::string name = setting_name(setting, style.catalog);
-    if (!info.has_names()) return number_rows(style, setting, view, mistyped);
+    if (!info.has_names()) {
+        number_rows(style, setting, view, mistyped);
+        return;
+    }
     const std::vector<lab::Value> values = lab::parse_values(setting, info.values);
     if (info.kind == lab::SettingInfo::Kind::Switch) {
         bool is_on = view.settings[setting] != 0;
@@ -212,9 +253,8 @@ void setting_control(const Style& style, Setting setting, LabView& view, std::op
     std::vector<std::string> texts;
     std::ranges::transform(values, std::back_inserter(texts),
                            [&](lab::Value value) { return setting_value_text(setting, value, style.catalog); });
-    if (const auto chosen =
-            choice_row(style, name, info.name, texts, texts[static_cast<std::size_t>(view.settings[setting])]))
-        view.set(setting, values[*chosen]);
+    const std::string& current = texts[static_cast<std::size_t>(view.settings[setting])];
+    if (const auto chosen = choice_row(style, name, info.name, texts, current)) view.set(setting, values[*chosen]);
 }
 
 // A setup stays selected while only its main slider has moved.
@@ -254,7 +294,8 @@ void keep_buttons(const Style& style, LabView& view) {
     if (ImGui::Button(label.c_str())) view.kept.clear();
 }
 
-// The experiment's own choice comes first. All others follow, because a preset or a link may have changed them.
+// The settings that the experiment names come first. All others follow, because a preset or a link may have changed
+// them.
 void more_settings(const Style& style, const lab::Experiment& experiment, LabView& view,
                    std::optional<Setting>& mistyped) {
     constexpr std::array<std::size_t, 3> kCounts{100, 1000, kMaxWindowTrials};
