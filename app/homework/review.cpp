@@ -8,6 +8,7 @@
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
+#include "raft/core/join.h"
 #include "raft/practice/student_names.h"
 
 namespace app {
@@ -26,19 +27,52 @@ std::string status_key(MarkFlag flag) {
     return "marks." + std::string(practice::kHandInFlagNames[static_cast<std::size_t>(flag)]);
 }
 
+std::string_view wrong_answer_key(WrongAnswer::Kind kind) {
+    using enum WrongAnswer::Kind;
+    switch (kind) {
+        case Yes: return "review.said_yes";
+        case No: return "review.said_no";
+        case TooHigh: return "review.too_high";
+        case TooLow: return "review.too_low";
+        case ExtraNode: return "review.extra_node";
+        case MissingNode: return "review.missing_node";
+        case Unsolved: return "review.goal_missed";
+        case Line: return "review.line";
+        case Suspect: break; // its text is the name of the mistake
+    }
+    return {};
+}
+
 void review_questions(std::span<const practice::Quiz> quizzes, const practice::Answer& answer, const Catalog& catalog,
                       TaskReview& review) {
-    std::string lost;
+    std::vector<std::string> lost; // the numbers of the questions that cost points
     for (std::size_t i = 0; i < quizzes.size(); ++i) {
         review.questions.push_back(
             {review_answer(quizzes[i], i < answer.size() ? answer[i] : "", catalog), quizzes[i]});
-        if (review.questions.back().outcome != TaskOutcome::Right)
-            lost += (lost.empty() ? "" : ", ") + std::to_string(i + 1);
+        if (review.questions.back().outcome != TaskOutcome::Right) lost.push_back(std::to_string(i + 1));
     }
     if (quizzes.size() > 1 && !lost.empty())
-        review.findings.push_back(catalog.fill("review.lost_in", {{"numbers", lost}}));
+        review.findings.push_back(catalog.fill("review.lost_in", {{"numbers", raft::join(lost, ", ")}}));
 }
 
+std::string goal_finding(const lesson::Challenge& challenge, const Language& language) {
+    const lesson::Texts& goal = challenge.goals.empty() ? challenge.violation : challenge.goals.back().text;
+    const std::string text = goal.empty() ? std::string(language.catalog.get("practice.break_property"))
+                                          : localized_text(goal, language.code);
+    return language.catalog.fill("practice.goal_is", {{"goal", text}});
+}
+
+// Says whether the student has found the wrong line of the challenge's code.
+std::string wrong_line_finding(const lesson::Challenge& challenge, std::optional<std::size_t> given,
+                               const Catalog& catalog) {
+    const auto line_text = [&](std::size_t number) {
+        return wrong_answer_text({WrongAnswer::Kind::Line, static_cast<int>(number)}, catalog);
+    };
+    const std::size_t expected = given && challenge.is_wrong_line(*given) ? *given : challenge.wrong_line;
+    return verdict_text(given ? line_text(*given) : "", line_text(expected), catalog);
+}
+
+// The answer consists of the moves. A line of the code may precede them, and a suspected mistake may follow them.
 void review_challenge(const practice::Exercise& exercise, std::span<const std::string> answer, const Language& language,
                       TaskReview& review) {
     const Catalog& catalog = language.catalog;
@@ -54,32 +88,28 @@ void review_challenge(const practice::Exercise& exercise, std::span<const std::s
         attempt.play(word);
     }
     std::vector<std::string>& findings = review.findings;
-    const lesson::Texts& goal = challenge.goals.empty() ? challenge.violation : challenge.goals.back().text;
-    findings.push_back(
-        catalog.fill("practice.goal_is", {{"goal", goal.empty() ? std::string(catalog.get("practice.break_property"))
-                                                                : localized_text(goal, language.code)}}));
-    findings.emplace_back(catalog.get(attempt.is_solved()    ? "review.solved"
-                                      : review.moves.empty() ? "review.no_moves"
-                                                             : "review.unsolved"));
-    const auto line_text = [&](std::size_t number) {
-        return wrong_answer_text({WrongAnswer::Kind::Line, static_cast<int>(number)}, catalog);
-    };
-    if (!challenge.code.empty()) {
-        const std::size_t right = line && challenge.is_wrong_line(*line) ? *line : challenge.wrong_line;
-        findings.push_back(verdict_text(line ? line_text(*line) : "", line_text(right), catalog));
+    findings.push_back(goal_finding(challenge, language));
+    if (attempt.is_solved()) {
+        findings.emplace_back(catalog.get("review.solved"));
+    } else {
+        findings.emplace_back(catalog.get(review.moves.empty() ? "review.no_moves" : "review.unsolved"));
     }
-    std::string named;
-    std::string made;
+    if (!challenge.code.empty()) findings.push_back(wrong_line_finding(challenge, line, catalog));
+
+    std::string named_mistake;
+    std::string actual_mistake;
     for (const raft::Mistake suspect : challenge.suspects) {
-        if (!answer.empty() && answer.back() == practice::write_suspect(suspect)) named = flaw_name(suspect, catalog);
-        if (exercise.setup.config.options.mistakes.contains(suspect)) made = flaw_name(suspect, catalog);
+        const bool is_named = !answer.empty() && answer.back() == practice::write_suspect(suspect);
+        const bool is_actual = exercise.setup.config.options.mistakes.contains(suspect);
+        if (is_named) named_mistake = flaw_name(suspect, catalog);
+        if (is_actual) actual_mistake = flaw_name(suspect, catalog);
     }
-    if (!made.empty()) findings.push_back(verdict_text(named, made, catalog));
+    if (!actual_mistake.empty()) findings.push_back(verdict_text(named_mistake, actual_mistake, catalog));
     // The text for a solved challenge describes the winning run.
-    const std::string lesson =
+    const std::string explanation =
         localized_text(attempt.is_solved() ? exercise.task.why : exercise.task.hint, language.code);
-    if (!lesson.empty())
-        findings.push_back(attempt.is_solved() ? lesson : catalog.fill("review.idea", {{"hint", lesson}}));
+    if (!explanation.empty())
+        findings.push_back(attempt.is_solved() ? explanation : catalog.fill("review.idea", {{"hint", explanation}}));
 }
 
 } // namespace
@@ -104,12 +134,8 @@ std::string task_result_text(const practice::Exercise& exercise, const practice:
 }
 
 std::string wrong_answer_text(const WrongAnswer& wrong, const Catalog& catalog) {
-    // In the order of WrongAnswer::Kind.
-    constexpr std::array kKeys{"review.said_yes",   "review.said_no",      "review.too_high",    "review.too_low",
-                               "review.extra_node", "review.missing_node", "review.goal_missed", "review.line"};
     if (wrong.kind == WrongAnswer::Kind::Suspect) return flaw_name(static_cast<raft::Mistake>(wrong.value), catalog);
-    std::string text =
-        catalog.fill(kKeys[static_cast<std::size_t>(wrong.kind)], {{"number", std::to_string(wrong.value)}});
+    std::string text = catalog.fill(wrong_answer_key(wrong.kind), {{"number", std::to_string(wrong.value)}});
     if (wrong.question == 0) return text;
     return catalog.fill("review.in_question", {{"answer", text}, {"number", std::to_string(wrong.question)}});
 }
@@ -127,30 +153,30 @@ std::string row_title(const MarkRow& row) {
 
 std::string status_text(const MarkRow& row, const Catalog& catalog) {
     if (row.status == MarkStatus::Marked) return {};
-    std::string changed;
+    std::vector<std::string> changed;
     for (std::size_t i = 0; i < row.tasks.size(); ++i) {
-        if (row.tasks[i].outcome == TaskOutcome::Changed)
-            changed += (changed.empty() ? "" : ", ") + std::to_string(i + 1);
+        if (row.tasks[i].outcome == TaskOutcome::Changed) changed.push_back(std::to_string(i + 1));
     }
-    return catalog.fill(status_key(row.status), {{"tasks", changed}});
+    return catalog.fill(status_key(row.status), {{"tasks", raft::join(changed, ", ")}});
 }
 
 std::string note_text(const MarkRow& row, const Catalog& catalog) {
-    std::string note = status_text(row, catalog);
-    if (row.status == MarkStatus::TaskChanged) note.append(" ").append(catalog.get("marks.restore_task"));
-    for (const MarkFlag flag : row.flags) {
-        note += note.empty() ? "" : " ";
-        note += catalog.fill(status_key(flag), {{"file", file::printable(row.other_file, kMaxShownBytes)},
-                                                {"typed", file::printable(row.hand_in.student, kMaxShownBytes)}});
-    }
-    return note;
+    std::vector<std::string> sentences;
+    if (row.status != MarkStatus::Marked) sentences.push_back(status_text(row, catalog));
+    if (row.status == MarkStatus::TaskChanged) sentences.emplace_back(catalog.get("marks.restore_task"));
+    const std::string other_file = file::printable(row.other_file, kMaxShownBytes);
+    const std::string typed_name = file::printable(row.hand_in.student, kMaxShownBytes);
+    for (const MarkFlag flag : row.flags)
+        sentences.push_back(catalog.fill(status_key(flag), {{"file", other_file}, {"typed", typed_name}}));
+    return raft::join(sentences, " ");
 }
 
 std::string short_note_text(const MarkRow& row, const Catalog& catalog) {
-    std::string note(row.status == MarkStatus::Marked ? "" : catalog.get(status_key(row.status) + ".short"));
+    std::vector<std::string> parts;
+    if (row.status != MarkStatus::Marked) parts.emplace_back(catalog.get(status_key(row.status) + ".short"));
     for (const MarkFlag flag : row.flags)
-        note.append(note.empty() ? "" : " · ").append(catalog.get(status_key(flag) + ".short"));
-    return note;
+        parts.emplace_back(catalog.get(status_key(flag) + ".short"));
+    return raft::join(parts, " · ");
 }
 
 TaskReview review_task(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,

@@ -35,6 +35,17 @@ std::string answer_ending(const practice::Quiz& quiz, const Catalog& catalog) {
     }
 }
 
+// Only the four kinds of questions about logs have a played run.
+std::string_view played_run_title_key(practice::Quiz::Kind kind) {
+    using enum practice::Quiz::Kind;
+    switch (kind) {
+        case Electable: return "quiz.kind_electable";
+        case Safe: return "exam.loss_title";
+        case Repair: return "exam.repair_title";
+        default: return "exam.origin_title";
+    }
+}
+
 } // namespace
 
 lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
@@ -54,26 +65,25 @@ lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::st
                    : catalog.fill("exam.with_letters", {{"text", start}, {"letters", letters_text(labels, catalog)}});
     };
     builder.add_step(builder.texts(introduction), story.begin, kMoveSpeed);
-    sim::Time begin = story.begin;
+    sim::Time now = story.begin;
     for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
-        const sim::Time duration = story.step_ends[i] - std::exchange(begin, story.step_ends[i]);
+        const sim::Time duration = story.step_ends[i] - now;
+        now = story.step_ends[i];
         const auto text = [&](const Catalog& catalog) { return played_run_texts(run, catalog)[i]; };
-        builder.add_step(builder.texts(text), story.step_ends[i],
-                         std::max(kMoveSpeed, duration / sim::kMillisecond / kSecondsPerStep));
+        const auto speed = std::max(kMoveSpeed, duration / sim::kMillisecond / kSecondsPerStep);
+        builder.add_step(builder.texts(text), now, speed);
     }
     if (has_stale_leader(story.run.history(0).newest_world()))
-        builder.add_step(builder.texts_of("exam.stale_leader"), begin, kMoveSpeed);
-    builder.add_step(ending, begin, kMoveSpeed);
+        builder.add_step(builder.texts_of("exam.stale_leader"), now, kMoveSpeed);
+    builder.add_step(ending, now, kMoveSpeed);
     return std::move(builder.lesson());
 }
 
 lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::optional<practice::PlayedRun>& run,
                                      const Languages& languages) {
-    // In the order of Quiz::Kind.
-    constexpr std::array kTitleKeys{"exam.origin_title", "quiz.kind_electable", "exam.loss_title", "exam.repair_title"};
     const lesson::Texts ending =
         in_all_languages(languages, [&](const Catalog& catalog) { return answer_ending(quiz, catalog); });
-    if (run) return played_run_lesson(*run, kTitleKeys[static_cast<std::size_t>(quiz.kind)], ending, languages);
+    if (run) return played_run_lesson(*run, played_run_title_key(quiz.kind), ending, languages);
     const file::Scenario& scenario = *quiz.scenario;
     LessonBuilder builder(languages);
     builder.lesson().lesson.title = builder.texts_of(quiz.is_about_reply() ? "quiz.kind_lead" : "quiz.kind_reply");

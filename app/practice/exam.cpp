@@ -11,13 +11,17 @@
 namespace app {
 namespace {
 
+// The first step of a situation describes it, and this one asks.
+constexpr std::size_t kAskingStep = 1;
+
+// Returns "persistence" for "persistence-2".
 std::string idea_in(const std::string& id) {
     return id.substr(0, id.rfind('-'));
 }
 
 bool is_situation(const lesson::Chapter& chapter) {
-    if (chapter.steps.size() < 2 || !chapter.steps[1].question) return false;
-    return std::ranges::all_of(chapter.steps[1].question->choices,
+    if (chapter.steps.size() <= kAskingStep || !chapter.steps[kAskingStep].question) return false;
+    return std::ranges::all_of(chapter.steps[kAskingStep].question->choices,
                                [](const lesson::Choice& choice) { return choice.kind == lesson::Choice::Kind::Text; });
 }
 
@@ -33,7 +37,7 @@ ExamSituation play_situation(const lesson::Lesson& situations, const lesson::Cha
     alone.chapters = {chapter};
     lesson::CompiledLesson compiled = lesson::compile(std::move(alone));
     sim::World world = compiled.episodes.front().run().at(compiled.steps.front().end);
-    std::vector<std::size_t> order(chapter.steps[1].question->choices.size());
+    std::vector<std::size_t> order(chapter.steps[kAskingStep].question->choices.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
     std::ranges::sort(order, {}, [&](std::size_t choice) {
         return shuffle_key(try_number, chapter.id + ' ' + std::to_string(choice));
@@ -43,7 +47,7 @@ ExamSituation play_situation(const lesson::Lesson& situations, const lesson::Cha
 
 AnswerReview review_situation(const ExamSituation& situation, const std::string& given, const Language& language) {
     const lesson::Question& question = situation.question();
-    const std::size_t correct = situation.lesson.steps[1].question->correct;
+    const std::size_t correct = situation.lesson.steps[kAskingStep].question->correct;
     AnswerReview review{.reason = localized_text(question.explanation, language.code)};
     std::string given_text;
     for (std::size_t choice = 0; choice < question.choices.size(); ++choice) {
@@ -89,7 +93,7 @@ std::variant<ExamSource, file::Problem> load_exam_source(const std::filesystem::
 
 std::string ExamQuestion::correct_answer() const {
     if (const auto* quiz = std::get_if<practice::Quiz>(&what)) return quiz->correct;
-    return ExamSituation::answer_of(std::get<ExamSituation>(what).lesson.steps[1].question->correct);
+    return ExamSituation::answer_of(std::get<ExamSituation>(what).lesson.steps[kAskingStep].question->correct);
 }
 
 std::vector<ExamQuestion> exam_questions(const ExamSource& source, std::uint32_t try_number) {
@@ -118,7 +122,9 @@ std::vector<ExamQuestion> exam_questions(const ExamSource& source, std::uint32_t
 ExamTry next_try(const ExamTry& earlier) {
     // The first number is random, so that the students of a class get different questions.
     constexpr std::uint32_t kFirstNumbers = 1'000'000;
-    return {.number = (earlier.number == 0 ? std::random_device()() % kFirstNumbers : earlier.number) + 1};
+    if (earlier.number != 0) return {.number = earlier.number + 1};
+    std::random_device random;
+    return {.number = random() % kFirstNumbers + 1};
 }
 
 ExamReview review_exam_answer(const ExamQuestion& question, const std::string& given, const Languages& languages) {
@@ -143,9 +149,9 @@ lesson::CompiledLesson answer_lesson(const ExamQuestion& question, const ExamRev
     if (const auto* quiz = std::get_if<practice::Quiz>(&question.what))
         return answer_lesson(*quiz, review.run, languages);
     // The student has seen the answer, so the lesson does not ask again.
-    lesson::Lesson shown = std::get<ExamSituation>(question.what).lesson.lesson;
-    shown.chapters.front().steps[1].question.reset();
-    return lesson::compile(std::move(shown));
+    lesson::Lesson without_question = std::get<ExamSituation>(question.what).lesson.lesson;
+    without_question.chapters.front().steps[kAskingStep].question.reset();
+    return lesson::compile(std::move(without_question));
 }
 
 std::string question_as_text(const ExamQuestion& question, const Language& language) {

@@ -28,7 +28,7 @@ std::variant<ExamSource, file::Problem> load_exam_source(const std::filesystem::
 struct ExamSituation {
     lesson::CompiledLesson lesson;  // has only this chapter
     sim::World world;               // at the end of the first step
-    std::vector<std::size_t> order; // in which the choices are offered
+    std::vector<std::size_t> order; // the indexes of the choices, as they are offered
 
     const lesson::Texts& text() const { return lesson.step(0).text; }
     const lesson::Question& question() const { return *lesson.step(1).question; }

@@ -1,11 +1,11 @@
 #include "app/practice/practice_text.h"
 
 #include <algorithm>
-#include <array>
 
 #include "app/framework/text/languages.h"
 #include "app/framework/text/short_text.h"
 #include "app/play/text/rule_reason_text.h"
+#include "raft/core/join.h"
 #include "render/format.h"
 
 namespace app {
@@ -18,16 +18,38 @@ using std::to_string;
 
 constexpr std::size_t kMaxQuoted = 120; // of the user's text
 
-void append(std::string& text, std::string_view sentence, const Catalog& catalog) {
-    if (!text.empty()) text += catalog.get("safety.then");
-    text += sentence;
+std::string_view log_obstacle_key(const practice::Obstacle& obstacle) {
+    using enum practice::Obstacle::Kind;
+    switch (obstacle.kind) {
+        case TermsDecrease: return "exam.terms_decrease";
+        case TermIsBehind: return "exam.term_is_behind";
+        case LogMatching: return "exam.log_matching";
+        case TwoLeaders: return "exam.two_leaders";
+        case NoElection: return obstacle.index == 0 ? "exam.no_election_when_empty" : "exam.no_election";
+        case NoEnding: break;
+    }
+    return "exam.no_ending";
+}
+
+std::string_view logs_problem_key(practice::LogsProblem::Kind kind) {
+    using enum practice::LogsProblem::Kind;
+    switch (kind) {
+        case NoLog: return "exam.no_log";
+        case TooManyLogs: return "exam.too_many_logs";
+        case TooManyEntries: return "exam.too_many_entries";
+        case NotATerm: return "exam.not_a_term";
+        case Hole: return "exam.hole";
+        case TwoReadings: return "exam.two_readings";
+        case OtherNotation: return "exam.other_notation";
+        case OtherColumns: return "exam.other_columns";
+        case LateStart: return "exam.late_start";
+        case TooLong: return "exam.too_long";
+        case SeveralLogs: break;
+    }
+    return "exam.several_logs";
 }
 
 std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& catalog, const Labels& labels) {
-    using enum practice::Obstacle::Kind;
-    // In the order of Obstacle::Kind.
-    constexpr std::array kKeys{"exam.terms_decrease", "exam.term_is_behind", "exam.log_matching",
-                               "exam.two_leaders",    "exam.no_election",    "exam.no_ending"};
     const auto fill = [&](std::string_view key) {
         return catalog.fill(key, {{"node", label_of(obstacle.node, labels)},
                                   {"other", label_of(obstacle.other, labels)},
@@ -35,11 +57,9 @@ std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& cat
                                   {"term", to_string(obstacle.term)},
                                   {"nodes", listed_names(obstacle.refusers, catalog, labels)}});
     };
-    const bool begins_log = obstacle.kind == NoElection && obstacle.index == 0;
-    std::string text =
-        fill(begins_log ? "exam.no_election_when_empty" : kKeys[static_cast<std::size_t>(obstacle.kind)]);
-    if (obstacle.kind == NoElection)
-        append(text, fill(obstacle.refusers.empty() ? "exam.no_voters" : "exam.refusers"), catalog);
+    std::string text = fill(log_obstacle_key(obstacle));
+    if (obstacle.kind == practice::Obstacle::Kind::NoElection)
+        append_sentence(text, fill(obstacle.refusers.empty() ? "exam.no_voters" : "exam.refusers"), catalog);
     return text;
 }
 
@@ -56,23 +76,21 @@ std::string election_text(const practice::Leadership& leadership, const Catalog&
 std::string leadership_sentence(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
     std::string text = election_text(leadership, catalog, labels);
     const auto appended = std::ranges::count(leadership.log, leadership.term);
-    append(text,
-           catalog.fill(appended == 0   ? "exam.appends_none"
-                        : appended == 1 ? "exam.appends_one"
-                                        : "exam.appends",
-                        {{"count", to_string(appended)}}),
-           catalog);
+    append_sentence(text,
+                    catalog.fill(appended == 0   ? "exam.appends_none"
+                                 : appended == 1 ? "exam.appends_one"
+                                                 : "exam.appends",
+                                 {{"count", to_string(appended)}}),
+                    catalog);
     for (raft::Index length = leadership.log.size(); length > 0; --length) {
         raft::NodeSet followers;
         for (raft::NodeId node = 0; node < leadership.receives.size(); ++node) {
             if (leadership.receives[node] == length) followers.insert(node);
         }
-        if (!followers.empty()) {
-            append(text,
-                   catalog.fill("exam.reaches",
-                                {{"nodes", listed_names(followers, catalog, labels)}, {"index", to_string(length)}}),
-                   catalog);
-        }
+        if (followers.empty()) continue;
+        const std::string reaches = catalog.fill(
+            "exam.reaches", {{"nodes", listed_names(followers, catalog, labels)}, {"index", to_string(length)}});
+        append_sentence(text, reaches, catalog);
     }
     return text;
 }
@@ -80,56 +98,52 @@ std::string leadership_sentence(const practice::Leadership& leadership, const Ca
 } // namespace
 
 std::string logs_problem_text(const practice::LogsProblem& problem, const Catalog& catalog) {
-    // In the order of LogsProblem::Kind.
-    constexpr std::array kKeys{"exam.no_log",     "exam.too_many_logs", "exam.too_many_entries", "exam.not_a_term",
-                               "exam.hole",       "exam.two_readings",  "exam.other_notation",   "exam.other_columns",
-                               "exam.late_start", "exam.too_long",      "exam.several_logs"};
-    return catalog.fill(kKeys[static_cast<std::size_t>(problem.kind)],
-                        {{"row", to_string(problem.row)},
-                         {"word", file::printable(problem.word, kMaxQuoted)},
-                         {"other", file::printable(problem.other, kMaxQuoted)}});
+    return catalog.fill(logs_problem_key(problem.kind), {{"row", to_string(problem.row)},
+                                                         {"word", file::printable(problem.word, kMaxQuoted)},
+                                                         {"other", file::printable(problem.other, kMaxQuoted)}});
 }
 
 std::string ignored_text(const practice::TypedLogs& typed, const Catalog& catalog) {
-    std::string parts;
-    for (const std::string& part : typed.ignored) {
-        parts +=
-            std::string(parts.empty() ? "" : catalog.get("exam.comma")) + "“" + file::printable(part, kMaxQuoted) + "”";
-    }
-    return parts.empty() ? "" : catalog.fill("exam.ignored", {{"parts", parts}});
+    if (typed.ignored.empty()) return {};
+    const auto in_quotes = [](const std::string& part) { return "“" + file::printable(part, kMaxQuoted) + "”"; };
+    return catalog.fill("exam.ignored", {{"parts", raft::join(typed.ignored, catalog.get("exam.comma"), in_quotes)}});
 }
 
 std::string_view possibility_verdict(const practice::Possibility& possibility, const Catalog& catalog) {
-    return catalog.get(possibility.run ? "quiz.yes" : possibility.obstacle ? "quiz.no" : "exam.undecided");
+    if (possibility.run) return catalog.get("quiz.yes");
+    if (possibility.obstacle) return catalog.get("quiz.no");
+    return catalog.get("exam.undecided");
 }
 
 std::string possibility_reason(const practice::Possibility& possibility, const practice::Caveats& caveats,
                                const practice::Logs& logs, const Catalog& catalog, const Labels& labels) {
     if (possibility.obstacle) {
         std::string text = obstacle_text(*possibility.obstacle, catalog, labels);
-        if (caveats.enough_nodes)
-            append(text, catalog.fill("exam.more_nodes", {{"count", to_string(*caveats.enough_nodes)}}), catalog);
+        if (caveats.enough_nodes) {
+            append_sentence(text, catalog.fill("exam.more_nodes", {{"count", to_string(*caveats.enough_nodes)}}),
+                            catalog);
+        }
         return text;
     }
     if (!possibility.run) return std::string(catalog.get("exam.gave_up"));
     const std::vector<practice::Leadership>& leaderships = possibility.run->leaderships;
     if (leaderships.empty()) return std::string(catalog.get("exam.needs_no_leader"));
-    std::string leaders;
+    std::vector<std::string> leaders;
     std::string without_entries;
     for (const practice::Leadership& leadership : leaderships) {
         const auto fill = [&](std::string_view key) {
             return catalog.fill(key,
                                 {{"node", label_of(leadership.leader, labels)}, {"term", to_string(leadership.term)}});
         };
-        leaders += std::string(leaders.empty() ? "" : catalog.get("exam.comma")) + fill("exam.leads");
+        leaders.push_back(fill("exam.leads"));
         const auto has_term = [&](const practice::LogRow& row) {
             return std::ranges::count(row.terms, leadership.term) > 0;
         };
-        if (std::ranges::none_of(logs, has_term)) append(without_entries, fill("exam.left_no_entry"), catalog);
+        if (std::ranges::none_of(logs, has_term)) append_sentence(without_entries, fill("exam.left_no_entry"), catalog);
     }
-    std::string text = catalog.fill("exam.for_example", {{"leaders", leaders}});
-    if (!without_entries.empty()) append(text, without_entries, catalog);
-    if (caveats.needs_hidden_term) append(text, catalog.get("exam.needs_hidden_term"), catalog);
+    std::string text = catalog.fill("exam.for_example", {{"leaders", raft::join(leaders, catalog.get("exam.comma"))}});
+    append_sentence(text, without_entries, catalog);
+    if (caveats.needs_hidden_term) append_sentence(text, catalog.get("exam.needs_hidden_term"), catalog);
     return text;
 }
 
@@ -145,7 +159,7 @@ std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const 
 std::string election_ending(const practice::Logs& logs, const Catalog& catalog) {
     std::string text =
         catalog.fill("exam.end_elections", {{"nodes", listed_names(practice::electable_nodes(logs), catalog, {})}});
-    append(text, catalog.get("exam.up_to_date"), catalog);
+    append_sentence(text, catalog.get("exam.up_to_date"), catalog);
     return text;
 }
 
@@ -163,14 +177,12 @@ std::string electable_text(const practice::Logs& logs, const Catalog& catalog, c
     std::string text;
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
         const raft::NodeSet voters = practice::voters_of(logs, node);
-        if (practice::is_majority(logs, voters)) {
-            append(text,
-                   catalog.fill("exam.can_win",
-                                {{"node", label_of(node, labels)}, {"voters", listed_names(voters, catalog, labels)}}),
-                   catalog);
-        }
+        if (!practice::is_majority(logs, voters)) continue;
+        const std::string can_win = catalog.fill(
+            "exam.can_win", {{"node", label_of(node, labels)}, {"voters", listed_names(voters, catalog, labels)}});
+        append_sentence(text, can_win, catalog);
     }
-    append(text, catalog.get("exam.up_to_date"), catalog);
+    append_sentence(text, catalog.get("exam.up_to_date"), catalog);
     return text;
 }
 
@@ -197,19 +209,20 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
                            ? std::string(catalog.get("exam.none_safe"))
                            : catalog.fill(safe.size() == 1 ? "exam.first_safe" : "exam.safe_up_to",
                                           {{"index", to_string(safe.size())}, {"term", to_string(safe.back())}});
-    if (caveats.old_leader) append(text, old_leader_text(logs, caveats, catalog, labels), catalog);
+    if (caveats.old_leader) append_sentence(text, old_leader_text(logs, caveats, catalog, labels), catalog);
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
         const raft::Index common = practice::common_prefix_length(logs[node].terms, safe);
         if (common < std::min(safe.size(), logs[node].terms.size()))
-            append(text, fill("exam.doomed", node, common + 1), catalog);
+            append_sentence(text, fill("exam.doomed", node, common + 1), catalog);
     }
     const std::optional<raft::NodeId> holder = practice::holder_of_next_entry(logs, safe);
     if (!holder) return text;
     const raft::NodeId node = *holder;
     const auto loss = practice::run_that_loses(logs, node, safe.size() + 1);
+    // Without a run that loses the first entry, the text must not claim that no entry is safe.
     if (!loss && safe.empty()) text.clear();
-    append(text, fill(loss ? "exam.can_lose" : "exam.loss_undecided", node, safe.size() + 1), catalog);
-    if (loss) append(text, loss_text(*loss, catalog, labels), catalog);
+    append_sentence(text, fill(loss ? "exam.can_lose" : "exam.loss_undecided", node, safe.size() + 1), catalog);
+    if (loss) append_sentence(text, loss_text(*loss, catalog, labels), catalog);
     return text;
 }
 
@@ -217,25 +230,25 @@ std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::In
     const auto copies = std::ranges::count_if(logs, [&](const practice::LogRow& row) {
         return practice::common_prefix_length(logs[node].terms, row.terms) >= index;
     });
-    return catalog.fill(copies >= raft::majority_of(static_cast<int>(logs.size())) ? "exam.yes_although" : "quiz.yes",
+    const bool is_on_majority = copies >= raft::majority_of(static_cast<int>(logs.size()));
+    return catalog.fill(is_on_majority ? "exam.yes_although" : "quiz.yes",
                         {{"copies", to_string(copies)}, {"count", to_string(logs.size())}});
 }
 
 std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog, const Labels& labels) {
     std::string text;
     for (const practice::Leadership& earlier : std::span(loss.leaderships).first(loss.leaderships.size() - 1))
-        append(text, leadership_sentence(earlier, catalog, labels), catalog);
-    append(text, election_text(loss.leaderships.back(), catalog, labels), catalog);
-    append(text, catalog.get("exam.overwrites"), catalog);
+        append_sentence(text, leadership_sentence(earlier, catalog, labels), catalog);
+    append_sentence(text, election_text(loss.leaderships.back(), catalog, labels), catalog);
+    append_sentence(text, catalog.get("exam.overwrites"), catalog);
     return text;
 }
 
 std::string repair_text(const practice::Repair& repair, raft::NodeId follower, const practice::Logs& logs,
                         const Catalog& catalog, const Labels& labels) {
     const raft::NodeId leader = repair.run.leaderships.front().leader;
-    std::string rejected;
-    for (const raft::Index index : repair.rejected)
-        rejected += std::string(rejected.empty() ? "" : catalog.get("exam.comma")) + to_string(index);
+    const std::string rejected =
+        raft::join(repair.rejected, catalog.get("exam.comma"), [](raft::Index index) { return to_string(index); });
     const auto fill = [&](std::string_view key) {
         return catalog.fill(key, {{"leader", label_of(leader, labels)},
                                   {"follower", label_of(follower, labels)},
@@ -244,9 +257,9 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
                                   {"next", to_string(repair.kept + 1)}});
     };
     std::string text = fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up");
-    if (logs[follower].terms.size() + 1 < logs[leader].terms.size()) append(text, fill("exam.skips"), catalog);
-    append(text, fill(repair.kept < logs[follower].terms.size() ? "exam.removes_from" : "exam.removes_nothing"),
-           catalog);
+    if (logs[follower].terms.size() + 1 < logs[leader].terms.size()) append_sentence(text, fill("exam.skips"), catalog);
+    const bool removes_entries = repair.kept < logs[follower].terms.size();
+    append_sentence(text, fill(removes_entries ? "exam.removes_from" : "exam.removes_nothing"), catalog);
     return text;
 }
 

@@ -18,13 +18,19 @@ using practice::Quiz;
 
 constexpr float kFactsWidth = 40; // em
 
+// Returns the distance between two rows of logs, in em.
+float quiz_row_pitch(const Style& style, bool is_crowded) {
+    if (is_stacked(style)) return is_crowded ? 1.8F : 2.5F;
+    return is_crowded ? 3.2F : 4.0F;
+}
+
 float table_height(const Style& style, std::size_t rows, const Quiz& quiz) {
     const bool is_crowded = quiz.is_about_message() && rows > 3;
-    const float pitch = is_stacked(style) ? (is_crowded ? 1.8F : 2.5F) : (is_crowded ? 3.2F : 4.0F);
+    const float pitch = quiz_row_pitch(style, is_crowded);
     return style.em * (1.3F + pitch * static_cast<float>(rows));
 }
 
-// It includes what the answer adds to the table, so that nothing else moves then.
+// Returns the height of the table with the rows that the answer will add, so that nothing else moves then.
 float reserved_height(const Style& style, const Quiz& quiz, const render::TermTable& table) {
     std::size_t rows = table.rows.size();
     if (quiz.is_about_rejection()) rows = 2;
@@ -49,6 +55,20 @@ bool is_chosen_by_digit(const Quiz& quiz, const std::string& choice, std::option
     return *digit >= 1 && *digit <= quiz.choices.size() && choice == quiz.choices[*digit - 1];
 }
 
+// Returns the spaces on each side of a choice's text. Few choices get wider buttons.
+const char* choice_padding(const Style& style, const Quiz& quiz) {
+    if (quiz.choices.size() <= 2) return "     ";
+    return style.touch_size > 0 ? "" : " ";
+}
+
+// Adds a node to an answer such as "ACD", or removes it.
+std::string with_letter_toggled(std::string letters, char letter) {
+    const bool was_chosen = std::erase(letters, letter) > 0;
+    if (!was_chosen) letters += letter;
+    std::ranges::sort(letters);
+    return letters;
+}
+
 } // namespace
 
 std::string question_number_text(std::size_t number, std::size_t count, const render::Catalog& catalog) {
@@ -68,7 +88,10 @@ void draw_quiz_facts(const Style& style, const Quiz& quiz) {
 }
 
 void draw_quiz_picture(const Style& style, const Quiz& quiz, const render::TermTable& table) {
-    if (is_stacked(style)) return draw_quiz_logs(style, quiz, table);
+    if (is_stacked(style)) {
+        draw_quiz_logs(style, quiz, table);
+        return;
+    }
     const ImVec2 space = ImGui::GetContentRegionAvail();
     const float height = reserved_height(style, quiz, table) + style.em * (quiz.is_about_message() ? 13.0F : 2.0F);
     ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), std::round((space.y - height) * 0.4F)));
@@ -91,7 +114,7 @@ std::optional<std::string> quiz_choices(const Style& style, const Quiz& quiz, co
     const auto includes = [&](const std::string& answer, const std::string& choice) {
         return is_set ? answer.find(choice) != std::string::npos : answer == choice;
     };
-    const char* const padding = quiz.choices.size() <= 2 ? "     " : style.touch_size > 0 ? "" : " ";
+    const char* const padding = choice_padding(style, quiz);
     std::optional<std::string> answer;
     for (const std::string& choice : quiz.choices) {
         const std::string label =
@@ -104,10 +127,9 @@ std::optional<std::string> quiz_choices(const Style& style, const Quiz& quiz, co
         ImGui::BeginDisabled(state.is_final && !is_marked);
         const bool is_pressed = segment_button(style, label, is_chosen, is_marked ? marked_color : theme.text);
         ImGui::EndDisabled();
-        if (state.is_final || !(is_pressed || is_chosen_by_digit(quiz, choice, state.digit))) continue;
-        answer = is_set ? state.chosen + choice : choice;
-        if (is_set && is_chosen) std::erase(*answer, choice.front());
-        if (is_set) std::ranges::sort(*answer);
+        if (state.is_final) continue;
+        if (is_pressed || is_chosen_by_digit(quiz, choice, state.digit))
+            answer = is_set ? with_letter_toggled(state.chosen, choice.front()) : choice;
     }
     return answer;
 }
@@ -129,9 +151,15 @@ void draw_answer_review(const Style& style, const AnswerReview& review) {
 }
 
 render::Color outcome_color(const render::Theme& theme, TaskOutcome outcome) {
-    // In the order of TaskOutcome.
-    return std::array{theme.leader_text,  theme.candidate_text, theme.trouble_text,
-                      theme.trouble_text, theme.muted_text,     theme.client_text}[static_cast<std::size_t>(outcome)];
+    switch (outcome) {
+        case TaskOutcome::Right: return theme.leader_text;
+        case TaskOutcome::Partial: return theme.candidate_text;
+        case TaskOutcome::Wrong:
+        case TaskOutcome::Illegal: return theme.trouble_text;
+        case TaskOutcome::Unanswered: return theme.muted_text;
+        case TaskOutcome::Changed: break;
+    }
+    return theme.client_text;
 }
 
 } // namespace app

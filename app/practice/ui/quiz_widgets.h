@@ -23,7 +23,7 @@ void draw_quiz_facts(const Style& style, const practice::Quiz& quiz);
 struct QuizChoices {
     std::string chosen;                    // empty if there is no answer
     bool is_final = false;                 // the buttons show which answer is right, and accept no other
-    std::optional<std::size_t> digit = {}; // that the user has just typed
+    std::optional<std::size_t> digit = {}; // the digit that the user has just typed
 };
 // Draws a button for each choice. Returns the new answer if the user has changed it.
 std::optional<std::string> quiz_choices(const Style& style, const practice::Quiz& quiz, const QuizChoices& state);
