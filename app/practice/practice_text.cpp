@@ -64,10 +64,9 @@ std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& cat
 }
 
 std::string election_text(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
-    const char* key = leadership.voters.empty()       ? "story.wins_alone"
-                      : leadership.voters.size() == 1 ? "story.wins_one"
-                                                      : "story.wins";
-    const std::string wins = catalog.fill(key, {{"node", label_of(leadership.leader, labels)},
+    const std::string_view key = leadership.voters.empty() ? "story.wins_alone" : "story.wins";
+    const std::string wins = catalog.fill(key, {{"count", to_string(leadership.voters.size())},
+                                                {"node", label_of(leadership.leader, labels)},
                                                 {"term", to_string(leadership.term)},
                                                 {"voters", listed_names(leadership.voters, catalog, labels)}});
     return catalog.fill("story.sentence", {{"what", wins}});
@@ -76,12 +75,8 @@ std::string election_text(const practice::Leadership& leadership, const Catalog&
 std::string leadership_sentence(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
     std::string text = election_text(leadership, catalog, labels);
     const auto appended = std::ranges::count(leadership.log, leadership.term);
-    append_sentence(text,
-                    catalog.fill(appended == 0   ? "exam.appends_none"
-                                 : appended == 1 ? "exam.appends_one"
-                                                 : "exam.appends",
-                                 {{"count", to_string(appended)}}),
-                    catalog);
+    const std::string_view appends_key = appended == 0 ? "exam.appends_none" : "exam.appends";
+    append_sentence(text, catalog.fill(appends_key, {{"count", to_string(appended)}}), catalog);
     for (raft::Index length = leadership.log.size(); length > 0; --length) {
         raft::NodeSet followers;
         for (raft::NodeId node = 0; node < leadership.receives.size(); ++node) {
@@ -205,10 +200,11 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
                                   {"index", to_string(index)},
                                   {"term", to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}});
     };
-    std::string text = safe.empty()
-                           ? std::string(catalog.get("exam.none_safe"))
-                           : catalog.fill(safe.size() == 1 ? "exam.first_safe" : "exam.safe_up_to",
-                                          {{"index", to_string(safe.size())}, {"term", to_string(safe.back())}});
+    std::string text(catalog.get("exam.none_safe"));
+    if (!safe.empty()) {
+        const std::string count = to_string(safe.size());
+        text = catalog.fill("exam.safe_up_to", {{"count", count}, {"index", count}, {"term", to_string(safe.back())}});
+    }
     if (caveats.old_leader) append_sentence(text, old_leader_text(logs, caveats, catalog, labels), catalog);
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
         const raft::Index common = practice::common_prefix_length(logs[node].terms, safe);
@@ -272,7 +268,7 @@ std::string exercise_title(const practice::Exercise& exercise, std::string_view 
 }
 
 std::string worth_text(int points, const Catalog& catalog) {
-    return catalog.fill(points == 1 ? "practice.one_point" : "practice.points", {{"count", std::to_string(points)}});
+    return catalog.fill("practice.points", {{"count", std::to_string(points)}});
 }
 
 } // namespace app

@@ -244,9 +244,9 @@ class StepNarrator {
     void add_win(const history::RecordedEvent& event) {
         const Record& record = event.record;
         const raft::NodeSet voters = voters_of(event);
-        std::string_view key = voters.empty() ? "story.wins_alone" : "story.wins";
-        if (voters.size() == 1) key = "story.wins_one";
-        const std::string wins = catalog_.fill(key, {{"node", node_name(record.node, catalog_)},
+        const std::string_view key = voters.empty() ? "story.wins_alone" : "story.wins";
+        const std::string wins = catalog_.fill(key, {{"count", std::to_string(voters.size())},
+                                                     {"node", node_name(record.node, catalog_)},
                                                      {"term", std::to_string(record.term)},
                                                      {"voters", listed_names(voters, catalog_)}});
         if (record.is(Record::kIgnored)) {

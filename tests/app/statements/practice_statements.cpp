@@ -216,13 +216,11 @@ void add_origins(Registry& registry) {
         return l.example.acts(NodeEventKind::BecomesLeader,
                               [&](const Step& step) { return is_hidden(l, step.after().current_term); });
     });
-    add_about_logs(registry, {"exam.appends", "exam.appends_one", "exam.appends_none"}, [](L l) {
+    add_about_logs(registry, {"exam.appends", "exam.appends_none"}, [](L l) {
         const auto count = std::ranges::count_if(l.example.run->events, [&](const Event& event) {
             return event.is(NodeEventKind::AppendsRequest) && event.as<Acted>()->event.term == l.antecedent().term();
         });
-        return std::cmp_equal(count, l.said.has("count")            ? l.said.number("count")
-                                     : l.said.key.ends_with("_one") ? 1
-                                                                    : 0);
+        return std::cmp_equal(count, l.said.has("count") ? l.said.number("count") : 0);
     });
     add_about_logs(registry, {"exam.reaches"}, [](L l) {
         NodeSet reached;
@@ -244,8 +242,10 @@ void add_futures(Registry& registry) {
     });
     add_about_logs(registry, {"exam.end_elections"},
                    [](L l) { return winners_that(l, [](const Terms&) { return true; }) == l.said.nodes("nodes"); });
-    add_about_logs(registry, {"exam.safe_up_to", "exam.first_safe"},
-                   [](L l) { return winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty(); });
+    add_about_logs(registry, {"exam.safe_up_to"}, [](L l) {
+        if (l.said.number("count") != l.index()) return false;
+        return winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty();
+    });
     add_about_logs(registry, {"exam.doomed"}, [](L l) {
         return l.has_entry(l.log()) &&
                winners_that(l, [&](const Terms& log) { return l.has_entry(log) || log.size() < l.index(); }).empty();

@@ -1,5 +1,6 @@
 // The stories of counterexamples say what happens in their runs, and the explorer's verdicts what it has searched.
 #include <algorithm>
+#include <utility>
 
 #include "app/play/files/open_document.h"
 #include "app/play/lesson/counterexample.h"
@@ -68,7 +69,8 @@ bool is_named(P said, const raft::Message& message) {
 }
 
 void add_steps(Registry& registry) {
-    add(registry, {"story.wins", "story.wins_one", "story.wins_alone"}, [](P said, S example) {
+    add(registry, {"story.wins", "story.wins_alone"}, [](P said, S example) {
+        if (said.has("voters") && !std::cmp_equal(said.number("count"), said.nodes("voters").size())) return false;
         return example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
             raft::NodeSet voters = step.timer_fired ? raft::NodeSet() : step.before.votes_granted.without({step.node});
             if (step.message && sim::summarize(step.message->body).positive) voters.insert(step.message->from);

@@ -97,10 +97,9 @@ bool delete_branch_item(const Style& style, const RunContext& context, history::
     const bool deletes_current = std::ranges::binary_search(deleted, context.session.position().branch);
     // In a lesson, the current branch cannot be deleted, because the lesson's own branch would then be shown.
     const bool cannot_delete = branch == 0 || (context.lesson != nullptr && deletes_current);
-    const std::string caption =
-        deleted.size() == 1
-            ? std::string(style.text("futures.delete"))
-            : style.catalog.fill("futures.delete_several", {{"count", std::to_string(deleted.size() - 1)}});
+    const std::string caption = style.catalog.fill(
+        "futures.delete",
+        {{"count", std::to_string(deleted.size())}, {"descendants", std::to_string(deleted.size() - 1)}});
     return ImGui::MenuItem((caption + "###future_delete").c_str(), nullptr, false, !cannot_delete);
 }
 

@@ -22,8 +22,8 @@ void add_labels(Registry& registry) {
                      "faults.followers_in_minority", "faults.heal", "faults.kill_*", "faults.latency",
                      "faults.leader_alone", "faults.leader_in_minority", "faults.loss", "faults.move_node*",
                      "faults.partition", "faults.restart_all", "faults.split_vote", "faults.two_*"});
-    registry.labels({"futures.compare_button", "futures.delete", "futures.delete_several", "futures.first",
-                     "futures.new_name", "futures.title*"});
+    registry.labels(
+        {"futures.compare_button", "futures.delete", "futures.first", "futures.new_name", "futures.title*"});
     registry.labels(
         {"hand.does*", "hand.drops*", "hand.ends*", "hand.next", "hand.others*", "hand.plays*", "hand.waits"});
     registry.labels({"logs.commit", "logs.match", "logs.next", "logs.term", "logs.value", "logs.vote"});
