@@ -171,7 +171,8 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
     const auto check = [&](const std::string& text) { moment.check(text, {.detail = asked}); };
     if (why::is_true(claim, world)) {
         const app::AnswerText text = app::true_claim_text(claim, world, Moment::catalog());
-        return check(text.title + text.details);
+        check(text.title + text.details);
+        return;
     }
     const why::Answer answer = why::answer_to(run, position, claim);
     asked.reached = answer.reached.value_or(0);
@@ -223,7 +224,9 @@ void check_answers(Moment& moment) {
     std::map<std::pair<std::size_t, bool>, int> seen;
     for (const why::Claim& claim : claims) {
         const std::pair kind(claim.index(), why::is_true(claim, moment.world()));
-        if (random.between(0, seen[kind]++) == 0) chosen.insert_or_assign(kind, claim);
+        // Reservoir sampling gives each claim of a kind the same chance.
+        if (random.between(0, seen[kind]) == 0) chosen.insert_or_assign(kind, claim);
+        ++seen[kind];
     }
     for (const auto& [kind, claim] : chosen)
         check_answer(moment, claim, (moment.seed() + kind.first) % std::variant_size_v<why::Claim> == 0);

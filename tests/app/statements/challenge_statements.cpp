@@ -10,6 +10,15 @@
 namespace app_tests::statements {
 namespace {
 
+practice::PlayerMove random_player_move(const std::vector<practice::PlayerMove>& moves, sim::Random& random) {
+    // A retry is seldom possible, so it is preferred.
+    const auto retry =
+        std::ranges::find(moves, explore::Move::Kind::Retry, [](const auto& one) { return one.move.kind; });
+    if (retry != moves.end() && random.chance(30)) return *retry;
+    if (random.chance(60)) return moves.front();
+    return moves[random.next() % moves.size()];
+}
+
 void check_moves(Moment& moment) {
     if (moment.seed() % 4 != 0) return;
     sim::Random random(moment.seed());
@@ -26,13 +35,7 @@ void check_moves(Moment& moment) {
     practice::Attempt attempt(challenge, setup);
     std::vector<std::pair<std::string, sim::Time>> texts;
     while (texts.size() < 40 && !attempt.is_solved()) {
-        const std::vector<practice::PlayerMove> moves = attempt.possible_moves();
-        // A retry is seldom possible, so it is preferred.
-        const auto retry =
-            std::ranges::find(moves, explore::Move::Kind::Retry, [](const auto& one) { return one.move.kind; });
-        const practice::PlayerMove move = retry != moves.end() && random.chance(30)
-                                              ? *retry
-                                              : moves[random.chance(60) ? 0 : random.next() % moves.size()];
+        const practice::PlayerMove move = random_player_move(attempt.possible_moves(), random);
         std::string text = app::move_text(move, attempt, Moment::catalog());
         if (move.move.kind == explore::Move::Kind::Deliver)
             text += app::message_fields_text(attempt.message_of(move)->message, Moment::catalog());
@@ -107,23 +110,22 @@ void add_move(Registry& registry, Keys keys, bool (*matches)(const Phrase&, cons
 }
 
 void add_moves(Registry& registry) {
-    using P = const Phrase&;
     add_delivery<raft::RequestVote>(registry, {"move.message"},
-                                    [](P said, const auto&) { return said.text("type") == "RequestVote"; });
-    add_delivery<raft::RequestVoteReply>(registry, {"move.vote", "move.refusal"}, [](P said, const auto& reply) {
-        return reply.vote_granted == (said.key == "move.vote");
-    });
+                                    [](const Phrase& said, const auto&) { return said.text("type") == "RequestVote"; });
+    add_delivery<raft::RequestVoteReply>(
+        registry, {"move.vote", "move.refusal"},
+        [](const Phrase& said, const auto& reply) { return reply.vote_granted == (said.key == "move.vote"); });
     add_delivery<raft::AppendEntries>(
-        registry, {"move.heartbeat", "move.entry", "move.entries"}, [](P said, const auto& request) {
+        registry, {"move.heartbeat", "move.entry", "move.entries"}, [](const Phrase& said, const auto& request) {
             if (!said.has("first")) return request.entries.empty();
             return said.number("first") == request.prev_log_index + 1 &&
                    (said.has("last") || said.number("entry_term") == request.entries.entries()[0].term) &&
                    said.number(said.has("last") ? "last" : "first") == request.prev_log_index + request.entries.size();
         });
-    add_delivery<raft::AppendEntriesReply>(registry, {"move.reply", "move.rejection"}, [](P said, const auto& reply) {
-        return reply.success == (said.key != "move.rejection");
-    });
-    registry.statement("move.retry", [](P said, const Context& context) {
+    add_delivery<raft::AppendEntriesReply>(
+        registry, {"move.reply", "move.rejection"},
+        [](const Phrase& said, const auto& reply) { return reply.success == (said.key != "move.rejection"); });
+    registry.statement("move.retry", [](const Phrase& said, const Context& context) {
         const auto events = context.detail<Example>().events();
         const auto retries = [](const Event& event) {
             return event.as<Applied>() != nullptr && std::holds_alternative<sim::Retry>(event.as<Applied>()->input);
@@ -138,17 +140,18 @@ void add_moves(Registry& registry) {
     add_move<sim::Restart>(registry, {"move.restart", "move.crash"});
     add_move<sim::EndWrite>(registry, {"move.written"});
     add_move<sim::FireTimer>(
-        registry, {"move.timeout", "move.heartbeats"}, [](P said, const auto&, const Event& event) {
+        registry, {"move.timeout", "move.heartbeats"}, [](const Phrase& said, const auto&, const Event& event) {
             return (event.as<Applied>()->node_before.role == raft::Role::Leader) == (said.key == "move.heartbeats");
         });
     add_move<sim::Request>(
-        registry, {"move.read", "move.write", "move.write_command"}, [](P said, const auto& request, const Event&) {
+        registry, {"move.read", "move.write", "move.write_command"},
+        [](const Phrase& said, const auto& request, const Event&) {
             return request.to == said.node("node") &&
                    (request.command.op == raft::Op::Get) == (said.key == "move.read") &&
                    (!said.has("command") || said.text("command") == app::command_text(request.command));
         });
     add_move<sim::ChangeMembers>(registry, {"move.add", "move.remove"},
-                                 [](P said, const auto& change, const Event& event) {
+                                 [](const Phrase& said, const auto& change, const Event& event) {
                                      const bool adds = said.key == "move.add";
                                      return change.members.contains(said.node("server")) == adds &&
                                             sim::current_leader(*event.world) == said.node("node");
@@ -156,32 +159,32 @@ void add_moves(Registry& registry) {
 }
 
 void add_fields(Registry& registry) {
-    using P = const Phrase&;
-    registry.statement("move.field_term", [](P said, const Context& context) {
+    registry.statement("move.field_term", [](const Phrase& said, const Context& context) {
         return said.number("term") == moved_message(context).term;
     });
-    add_delivery<raft::RequestVote>(registry, {"move.field_empty", "move.field_last"}, [](P said, const auto& request) {
-        return request == (said.has("index") ? raft::RequestVote{said.number("index"), said.number("entry_term")}
-                                             : raft::RequestVote{});
-    });
-    add_delivery<raft::AppendEntries>(registry, {"move.field_previous"}, [](P said, const auto& request) {
+    add_delivery<raft::RequestVote>(
+        registry, {"move.field_empty", "move.field_last"}, [](const Phrase& said, const auto& request) {
+            return request == (said.has("index") ? raft::RequestVote{said.number("index"), said.number("entry_term")}
+                                                 : raft::RequestVote{});
+        });
+    add_delivery<raft::AppendEntries>(registry, {"move.field_previous"}, [](const Phrase& said, const auto& request) {
         return said.number("index") == request.prev_log_index && said.number("entry_term") == request.prev_log_term;
     });
-    add_delivery<raft::AppendEntries>(registry, {"move.field_commit"}, [](P said, const auto& request) {
+    add_delivery<raft::AppendEntries>(registry, {"move.field_commit"}, [](const Phrase& said, const auto& request) {
         return said.number("index") == request.leader_commit;
     });
     add_delivery<raft::AppendEntriesReply>(
-        registry, {"move.field_match", "move.field_mismatch"}, [](P said, const auto& reply) {
+        registry, {"move.field_match", "move.field_mismatch"}, [](const Phrase& said, const auto& reply) {
             return reply.success == (said.key == "move.field_match") &&
                    said.number("index") == (reply.success ? reply.match_index : reply.prev_log_index);
         });
-    registry.statement("move.state", [](P said, const Context& context) {
+    registry.statement("move.state", [](const Phrase& said, const Context& context) {
         const raft::Node& node = context.detail<Example>().run->end.servers[0].node;
         return said.phrase("role").key == phrases_in(app::role_name(node.role, Moment::catalog())).front().key &&
                said.number("term") == node.current_term && said.number("commit") == node.commit_index &&
                node.voted_for == (said.text("vote") == "–" ? raft::kNobody : said.node("vote"));
     });
-    registry.statement("move.no_news", [](P said, const Context& context) {
+    registry.statement("move.no_news", [](const Phrase& said, const Context& context) {
         return said.node("node") == moved_message(context).to &&
                std::ranges::none_of(context.detail<Example>().events(),
                                     [](const Event& event) { return event.as<Acted>() != nullptr; });
@@ -189,18 +192,17 @@ void add_fields(Registry& registry) {
 }
 
 void add_dead_ends(Registry& registry) {
-    using P = const Phrase&;
-    registry.statement("move.dead_end", [](P, const Context& context) {
+    registry.statement("move.dead_end", [](const Phrase&, const Context& context) {
         return !std::any_cast<bool>(context.detail<Example>().detail);
     });
-    registry.statement("move.dead_term", [](P said, const Context& context) {
+    registry.statement("move.dead_term", [](const Phrase& said, const Context& context) {
         return std::ranges::all_of(context.detail<Example>().events(), [&](const Event& event) {
             return event.world == nullptr ||
                    event.world->servers[said.node("node")].node.current_term > said.number("term");
         });
     });
     // The goal needs a vote for C.
-    registry.statement("move.dead_vote", [](P said, const Context& context) {
+    registry.statement("move.dead_vote", [](const Phrase& said, const Context& context) {
         return std::ranges::all_of(context.detail<Example>().events(), [&](const Event& event) {
             if (event.world == nullptr) return true;
             const raft::Node& node = event.world->servers[said.node("node")].node;
@@ -208,7 +210,7 @@ void add_dead_ends(Registry& registry) {
                    (node.current_term == said.number("term") && node.voted_for != raft::kNobody && node.voted_for != 2);
         });
     });
-    registry.statement("move.dead_entry", [](P said, const Context& context) {
+    registry.statement("move.dead_entry", [](const Phrase& said, const Context& context) {
         return !context.detail<Example>().acts(raft::NodeEventKind::BecomesLeader, [&](const Step& step) {
             return !sim::contains_entry(step.after().log, {said.number("index"), said.number("term")});
         });

@@ -268,45 +268,48 @@ bool has_client_event(const Context& context,
 }
 
 void add_request_stories(Registry& registry) {
-    using P = const Phrase&;
-    using C = const Context&;
     using Append = const raft::NodeEvent&;
-    add_entry_statement(registry, "line.committed", [](P, Append append, raft::NodeId, C context) {
-        // With a flaw, the entry may have replaced one below its node's commit index.
-        const auto covers_it = [&](const sim::Server& server) {
-            return !server.node.options.is_correct_raft() && append.index <= server.node.commit_index &&
-                   server.node.log.at(append.index) == append.entry;
-        };
-        return commits(context.moment.past(), append.entry) || std::ranges::any_of(context.world.servers, covers_it);
-    });
-    add_entry_statement(registry, "line.lost", [](P, Append append, raft::NodeId, C context) {
+    add_entry_statement(
+        registry, "line.committed", [](const Phrase&, Append append, raft::NodeId, const Context& context) {
+            // With a flaw, the entry may have replaced one below its node's commit index.
+            const auto covers_it = [&](const sim::Server& server) {
+                return !server.node.options.is_correct_raft() && append.index <= server.node.commit_index &&
+                       server.node.log.at(append.index) == append.entry;
+            };
+            return commits(context.moment.past(), append.entry) ||
+                   std::ranges::any_of(context.world.servers, covers_it);
+        });
+    add_entry_statement(registry, "line.lost", [](const Phrase&, Append append, raft::NodeId, const Context& context) {
         return is_never_committed(context, append.entry);
     });
-    add_entry_statement(registry, "line.waits", [](P said, Append append, raft::NodeId node, C context) {
-        const sim::Server& leader = context.world.servers[node];
-        const raft::NodeSet members =
-            leader.node.configuration.members.union_with(leader.node.configuration.old_members);
-        return leader.up && leader.node.role == raft::Role::Leader && leader.node.commit_index < append.index &&
-               said.text("total") == std::to_string(members.size()) &&
-               said.text("count") == std::to_string(count_copies(context.world, append, members));
-    });
-    add_entry_statement(registry, "line.stranded", [](P said, Append append, raft::NodeId, C context) {
-        const int nodes = context.world.node_count();
-        return said.text("total") == std::to_string(nodes) &&
-               said.text("count") == std::to_string(count_copies(context.world, append, raft::NodeSet::first(nodes)));
-    });
-    registry.statement("line.returns", [](P said, C context) {
+    add_entry_statement(
+        registry, "line.waits", [](const Phrase& said, Append append, raft::NodeId node, const Context& context) {
+            const sim::Server& leader = context.world.servers[node];
+            const raft::NodeSet members =
+                leader.node.configuration.members.union_with(leader.node.configuration.old_members);
+            return leader.up && leader.node.role == raft::Role::Leader && leader.node.commit_index < append.index &&
+                   said.text("total") == std::to_string(members.size()) &&
+                   said.text("count") == std::to_string(count_copies(context.world, append, members));
+        });
+    add_entry_statement(registry, "line.stranded",
+                        [](const Phrase& said, Append append, raft::NodeId, const Context& context) {
+                            const int nodes = context.world.node_count();
+                            return said.text("total") == std::to_string(nodes) &&
+                                   said.text("count") ==
+                                       std::to_string(count_copies(context.world, append, raft::NodeSet::first(nodes)));
+                        });
+    registry.statement("line.returns", [](const Phrase& said, const Context& context) {
         return has_client_event(context, [&](const Event&, const sim::ClientEvent& event) {
             return event.kind == sim::ClientEvent::Kind::Done && said.text("op") == app::command_text(event.command) &&
                    said.text("result") == std::to_string(event.result);
         });
     });
-    registry.statement("line.no_retry", [](P said, C context) {
+    registry.statement("line.no_retry", [](const Phrase& said, const Context& context) {
         return has_client_event(context, [&](const Event& event, const sim::ClientEvent& client) {
             return said.number("client") == client.client && !sim::find_client(*event.world, client.client)->retries;
         });
     });
-    registry.statement("line.across_partition", [](P said, C context) {
+    registry.statement("line.across_partition", [](const Phrase& said, const Context& context) {
         return has_client_event(context, [&](const Event& event, const sim::ClientEvent& client) {
             if (client.kind != sim::ClientEvent::Kind::Redirected) return false;
             // In manual mode, a link may be cut after the event but at the same time.

@@ -5,6 +5,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_text.h"
+#include "raft/core/join.h"
 #include "tests/app/statements/statement.h"
 
 namespace app_tests::statements {
@@ -152,9 +153,7 @@ void check_quizzes(Moment& moment) {
 
 // --- Logs ---
 
-using L = const AboutLogs&;
-
-void add_about_logs(Registry& registry, Keys keys, bool (*is_true)(L)) {
+void add_about_logs(Registry& registry, Keys keys, bool (*is_true)(const AboutLogs&)) {
     registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
         const auto& example = context.detail<Example>();
         return is_true({said, std::any_cast<const Logs&>(example.detail), example});
@@ -164,23 +163,23 @@ void add_about_logs(Registry& registry, Keys keys, bool (*is_true)(L)) {
 // tests/practice compares "No" with the explorer. These check the facts that its reason names.
 void add_obstacles(Registry& registry) {
     add_about_logs(registry, {"exam.terms_decrease"},
-                   [](L l) { return l.log().at(l.index() - 1) < l.log().at(l.index() - 2); });
-    add_about_logs(registry, {"exam.term_is_behind"}, [](L l) {
+                   [](const AboutLogs& l) { return l.log().at(l.index() - 1) < l.log().at(l.index() - 2); });
+    add_about_logs(registry, {"exam.term_is_behind"}, [](const AboutLogs& l) {
         return std::ranges::count(l.log(), l.term()) > 0 && l.logs[l.said.node("node")].current_term.value() < l.term();
     });
-    add_about_logs(registry, {"exam.log_matching"}, [](L l) {
+    add_about_logs(registry, {"exam.log_matching"}, [](const AboutLogs& l) {
         return l.has_entry(l.log()) && l.has_entry(l.log("other")) &&
                practice::common_prefix_length(l.log(), l.log("other")) < l.index();
     });
-    add_about_logs(registry, {"exam.two_leaders"}, [](L l) {
+    add_about_logs(registry, {"exam.two_leaders"}, [](const AboutLogs& l) {
         const auto [a, b] = std::ranges::mismatch(l.log(), l.log("other"));
         return std::count(a, l.log().end(), l.term()) > 0 && std::count(b, l.log("other").end(), l.term()) > 0;
     });
-    add_about_logs(registry, {"exam.no_election", "exam.no_election_when_empty"}, [](L l) {
+    add_about_logs(registry, {"exam.no_election", "exam.no_election_when_empty"}, [](const AboutLogs& l) {
         const Index length = l.said.has("index") ? l.index() : 0;
         return entries_before(l.log(), l.term()).size() == length && l.log().at(length) == l.term();
     });
-    add_about_logs(registry, {"exam.refusers"}, [](L l) {
+    add_about_logs(registry, {"exam.refusers"}, [](const AboutLogs& l) {
         const raft::Term term = l.antecedent().term();
         const Terms candidate = entries_before(l.antecedent().log(), term);
         const NodeSet voters =
@@ -188,48 +187,53 @@ void add_obstacles(Registry& registry) {
         return !l.is_majority(voters) &&
                NodeSet::first(static_cast<int>(l.logs.size())).without(voters) == l.said.nodes("nodes");
     });
-    add_about_logs(registry, {"exam.more_nodes"}, [](L l) {
+    add_about_logs(registry, {"exam.more_nodes"}, [](const AboutLogs& l) {
         Logs more = l.logs;
         more.resize(l.said.number("count"));
         return ends_with(recording_of(practice::possibility_of(more).run), more);
     });
 }
 
-bool is_hidden(L l, raft::Term term) {
+bool is_hidden(const AboutLogs& l, raft::Term term) {
     return l.nodes_whose_log([&](const Terms& log) { return std::ranges::count(log, term) > 0; }).empty();
 }
 
 void add_origins(Registry& registry) {
-    add_about_logs(registry, {"exam.assumes"}, [](L l) { return l.said.number("count") == l.logs.size(); });
-    add_about_logs(registry, {"quiz.possible"}, [](L l) {
+    add_about_logs(registry, {"exam.assumes"},
+                   [](const AboutLogs& l) { return l.said.number("count") == l.logs.size(); });
+    add_about_logs(registry, {"quiz.possible"}, [](const AboutLogs& l) {
         return std::ranges::all_of(l.logs, [&](const practice::LogRow& row) { return row.current_term == l.term(); });
     });
     add_about_logs(registry, {"exam.for_example", "exam.needs_no_leader", "exam.end_origin"},
-                   [](L l) { return ends_with(*l.example.run, l.logs); });
-    add_about_logs(registry, {"exam.leads"}, [](L l) {
+                   [](const AboutLogs& l) { return ends_with(*l.example.run, l.logs); });
+    add_about_logs(registry, {"exam.leads"}, [](const AboutLogs& l) {
         return l.example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
             return step.node == l.said.node("node") && step.after().current_term == l.term();
         });
     });
-    add_about_logs(registry, {"exam.left_no_entry"}, [](L l) { return is_hidden(l, l.term()); });
-    add_about_logs(registry, {"exam.needs_hidden_term"}, [](L l) {
+    add_about_logs(registry, {"exam.left_no_entry"}, [](const AboutLogs& l) { return is_hidden(l, l.term()); });
+    add_about_logs(registry, {"exam.needs_hidden_term"}, [](const AboutLogs& l) {
         return l.example.acts(NodeEventKind::BecomesLeader,
                               [&](const Step& step) { return is_hidden(l, step.after().current_term); });
     });
-    add_about_logs(registry, {"exam.appends", "exam.appends_none"}, [](L l) {
+    add_about_logs(registry, {"exam.appends", "exam.appends_none"}, [](const AboutLogs& l) {
         const auto count = std::ranges::count_if(l.example.run->events, [&](const Event& event) {
             return event.is(NodeEventKind::AppendsRequest) && event.as<Acted>()->event.term == l.antecedent().term();
         });
         return std::cmp_equal(count, l.said.has("count") ? l.said.number("count") : 0);
     });
-    add_about_logs(registry, {"exam.reaches"}, [](L l) {
+    add_about_logs(registry, {"exam.reaches"}, [](const AboutLogs& l) {
         NodeSet reached;
         for (const auto& step : l.example.run->steps) {
             const raft::Node& node = step->after();
             if (node.current_term != l.antecedent().term() || node.role == raft::Role::Leader ||
                 node.log == step->before.log)
                 continue;
-            node.log.last_index() == l.index() ? reached.insert(node.id) : reached.remove(node.id);
+            if (node.log.last_index() == l.index()) {
+                reached.insert(node.id);
+            } else {
+                reached.remove(node.id);
+            }
         }
         return reached == l.said.nodes("nodes");
     });
@@ -237,20 +241,21 @@ void add_origins(Registry& registry) {
 
 // tests/practice compares "safe" with the explorer. These check it for the next election.
 void add_futures(Registry& registry) {
-    add_about_logs(registry, {"exam.can_win"}, [](L l) {
+    add_about_logs(registry, {"exam.can_win"}, [](const AboutLogs& l) {
         return voters_for(l, l.log()) == l.said.nodes("voters") && l.is_majority(l.said.nodes("voters"));
     });
-    add_about_logs(registry, {"exam.end_elections"},
-                   [](L l) { return winners_that(l, [](const Terms&) { return true; }) == l.said.nodes("nodes"); });
-    add_about_logs(registry, {"exam.safe_up_to"}, [](L l) {
+    add_about_logs(registry, {"exam.end_elections"}, [](const AboutLogs& l) {
+        return winners_that(l, [](const Terms&) { return true; }) == l.said.nodes("nodes");
+    });
+    add_about_logs(registry, {"exam.safe_up_to"}, [](const AboutLogs& l) {
         if (l.said.number("count") != l.index()) return false;
         return winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty();
     });
-    add_about_logs(registry, {"exam.doomed"}, [](L l) {
+    add_about_logs(registry, {"exam.doomed"}, [](const AboutLogs& l) {
         return l.has_entry(l.log()) &&
                winners_that(l, [&](const Terms& log) { return l.has_entry(log) || log.size() < l.index(); }).empty();
     });
-    add_about_logs(registry, {"exam.can_lose", "exam.end_loss"}, [](L l) {
+    add_about_logs(registry, {"exam.can_lose", "exam.end_loss"}, [](const AboutLogs& l) {
         const auto keeps_it = [&](const sim::Server& server) {
             return l.has_entry(practice::terms_of(server.node.log));
         };
@@ -258,15 +263,15 @@ void add_futures(Registry& registry) {
         return (l.said.has("node") ? holders.contains(l.said.node("node")) : !holders.empty()) &&
                !l.example.run->events.empty() && std::ranges::none_of(l.example.run->end.servers, keeps_it);
     });
-    add_about_logs(registry, {"exam.loss_undecided"}, [](L l) {
+    add_about_logs(registry, {"exam.loss_undecided"}, [](const AboutLogs& l) {
         return l.has_entry(l.log()) && winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty();
     });
-    add_about_logs(registry, {"exam.yes_although"}, [](L l) {
+    add_about_logs(registry, {"exam.yes_although"}, [](const AboutLogs& l) {
         const NodeSet holders = l.nodes_whose_log([&](const Terms& log) { return l.antecedent().has_entry(log); });
         return l.is_majority(holders) && std::cmp_equal(holders.size(), l.said.number("copies")) &&
                l.said.number("count") == l.logs.size();
     });
-    add_about_logs(registry, {"exam.old_leader"}, [](L l) {
+    add_about_logs(registry, {"exam.old_leader"}, [](const AboutLogs& l) {
         Logs appended = l.logs;
         appended[l.said.node("node")].terms.push_back(l.term());
         const AboutLogs safe = l.antecedent();
@@ -279,7 +284,7 @@ void add_futures(Registry& registry) {
 }
 
 // Returns the distinct prevLogIndexes that the follower tries, in order. It accepts the last.
-std::vector<Index> probes_of(L l) {
+std::vector<Index> probes_of(const AboutLogs& l) {
     std::vector<Index> probes;
     for (const auto& step : l.example.run->steps) {
         const auto* request = step->message ? std::get_if<raft::AppendEntries>(&step->message->body) : nullptr;
@@ -292,24 +297,24 @@ std::vector<Index> probes_of(L l) {
 
 void add_repairs(Registry& registry) {
     add_about_logs(registry, {"exam.matches_at_once"},
-                   [](L l) { return probes_of(l) == std::vector<Index>{l.log("leader").size()}; });
-    add_about_logs(registry, {"exam.backs_up"}, [](L l) {
+                   [](const AboutLogs& l) { return probes_of(l) == std::vector<Index>{l.log("leader").size()}; });
+    add_about_logs(registry, {"exam.backs_up"}, [](const AboutLogs& l) {
         std::string digits; // the commas between them are phrases
         for (const Index index : probes_of(l))
             digits += std::to_string(index);
         return digits == l.said.text("rejected") + l.said.text("kept");
     });
-    add_about_logs(registry, {"exam.skips"}, [](L l) {
+    add_about_logs(registry, {"exam.skips"}, [](const AboutLogs& l) {
         const std::vector<Index> probes = probes_of(l);
         return probes.at(1) == l.log("follower").size() && probes[0] > probes[1] + 1;
     });
-    add_about_logs(registry, {"exam.end_repair"}, [](L l) {
+    add_about_logs(registry, {"exam.end_repair"}, [](const AboutLogs& l) {
         const auto& servers = l.example.run->end.servers;
         const raft::Log& repaired = servers[l.said.node("follower")].node.log;
         return repaired == servers[l.said.node("leader")].node.log &&
                practice::common_prefix_length(l.log("follower"), practice::terms_of(repaired)) == l.said.number("kept");
     });
-    add_about_logs(registry, {"exam.removes_from", "exam.removes_nothing"}, [](L l) {
+    add_about_logs(registry, {"exam.removes_from", "exam.removes_nothing"}, [](const AboutLogs& l) {
         const raft::Log& repaired = l.example.run->end.servers[l.said.node("follower")].node.log;
         const bool removes = l.example.acts(NodeEventKind::RemovesConflict, [](const Step&) { return true; });
         return repaired == l.example.run->end.servers[l.said.node("leader")].node.log &&
@@ -322,32 +327,30 @@ void add_repairs(Registry& registry) {
 // --- Questions about a message ---
 
 void add_quizzes(Registry& registry) {
-    using Q = const practice::Quiz&;
-    const auto add = [&](Keys keys, bool (*is_true)(const Phrase&, Q)) {
+    const auto add = [&](Keys keys, bool (*is_true)(const Phrase&, const practice::Quiz&)) {
         registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
-            return is_true(said, std::any_cast<Q>(context.detail<Example>().detail));
+            return is_true(said, std::any_cast<const practice::Quiz&>(context.detail<Example>().detail));
         });
     };
-    add({"quiz.state", "quiz.state_with_vote"}, [](const Phrase& said, Q quiz) {
+    add({"quiz.state", "quiz.state_with_vote"}, [](const Phrase& said, const practice::Quiz& quiz) {
         return said.node("node") == quiz.message.to && said.number("term") == quiz.node.current_term &&
                said.number("commit") == quiz.node.commit_index &&
                quiz.node.voted_for == (said.has("vote") ? said.node("vote") : raft::kNobody);
     });
-    add({"quiz.request_vote"}, [](const Phrase& said, Q quiz) {
+    add({"quiz.request_vote"}, [](const Phrase& said, const practice::Quiz& quiz) {
         return quiz.message == raft::Message{said.node("from"), quiz.node.id, 0, said.number("term"),
                                              raft::RequestVote{said.number("index"), said.number("log_term")}};
     });
-    add({"quiz.append_entries", "quiz.heartbeat"}, [](const Phrase& said, Q quiz) {
+    add({"quiz.append_entries", "quiz.heartbeat"}, [](const Phrase& said, const practice::Quiz& quiz) {
         const auto& request = std::get<raft::AppendEntries>(quiz.message.body);
-        std::string terms;
-        for (const raft::Entry& entry : request.entries.entries())
-            terms += (terms.empty() ? "" : " ") + std::to_string(entry.term);
+        const std::string terms = raft::join(request.entries.entries(), " ",
+                                             [](const raft::Entry& entry) { return std::to_string(entry.term); });
         return said.node("from") == quiz.message.from && said.number("term") == quiz.message.term &&
                said.number("index") == request.prev_log_index && said.number("log_term") == request.prev_log_term &&
                said.number("commit") == request.leader_commit &&
                terms == (said.has("entries") ? said.text("entries") : "");
     });
-    add({"quiz.last_new_entry"}, [](const Phrase& said, Q quiz) {
+    add({"quiz.last_new_entry"}, [](const Phrase& said, const practice::Quiz& quiz) {
         raft::Node node = quiz.node;
         raft::Effects effects;
         raft::step(node, raft::Received{quiz.message}, effects);

@@ -6,9 +6,8 @@ namespace {
 
 using raft::NodeId;
 using raft::NodeSet;
-using R = const reasons::Reason&;
 
-NodeSet nodes_where(R r, auto matches) {
+NodeSet nodes_where(const reasons::Reason& r, auto matches) {
     NodeSet nodes;
     for (const sim::Server& server : r.world().servers) {
         if (matches(server)) nodes.insert(server.node.id);
@@ -17,7 +16,7 @@ NodeSet nodes_where(R r, auto matches) {
 }
 
 // Except in a tally, {nodes} is a single node.
-void add(Registry& registry, std::string_view name, bool (*check)(R)) {
+void add(Registry& registry, std::string_view name, bool (*check)(const reasons::Reason&)) {
     registry.statement("because." + std::string(name), [check](const Phrase& said, const Context& context) {
         return check({said, context, said.has("nodes") && !said.has("quorum") ? said.node("nodes") : raft::kNobody});
     });
@@ -26,10 +25,8 @@ void add(Registry& registry, std::string_view name, bool (*check)(R)) {
 enum class Lists : std::uint8_t { AllNodes, NodesOfGroup };
 
 // The sentence lists exactly these nodes, or those of them in the group that it names, and they are no majority of it.
-bool are_too_few(R r, NodeSet counted, Lists lists = Lists::AllNodes) {
-    const NodeSet listed = r.said.has("nodes")              ? r.said.nodes("nodes")
-                           : r.said.key.ends_with(".alone") ? NodeSet{r.node()}
-                                                            : NodeSet();
+bool are_too_few(const reasons::Reason& r, NodeSet counted, Lists lists = Lists::AllNodes) {
+    const NodeSet listed = r.listed_nodes();
     const Phrase& quorum = r.said.phrase("quorum");
     const auto lacks_majority = [&](const raft::Configuration& configuration) {
         return std::ranges::any_of(std::array{configuration.members, configuration.old_members}, [&](NodeSet group) {
@@ -45,16 +42,16 @@ bool are_too_few(R r, NodeSet counted, Lists lists = Lists::AllNodes) {
                                                                 }).empty();
 }
 
-bool leads(R r) {
+bool leads(const reasons::Reason& r) {
     return r.server(r.node()).up && r.state(r.node()).role == raft::Role::Leader;
 }
 
-const sim::Client& asking_client(R r) {
+const sim::Client& asking_client(const reasons::Reason& r) {
     return *sim::find_client(r.world(), std::get<why::IsAnswered>(r.asked().claim).client);
 }
 
 // The entry of the question, or the one that holds the client's request.
-sim::EntryId entry_of(R r) {
+sim::EntryId entry_of(const reasons::Reason& r) {
     if (!r.is_about_request()) return r.asked().entry(r.world());
     const sim::Client& client = asking_client(r);
     const raft::Log& log = r.state(client.target).log;
@@ -65,14 +62,14 @@ sim::EntryId entry_of(R r) {
     return {};
 }
 
-bool stores_it(R r, const raft::Node& node) {
+bool stores_it(const reasons::Reason& r, const raft::Node& node) {
     if (!r.is_about_request()) return r.has_entry(node);
     const sim::EntryId id = entry_of(r);
     return sim::contains_entry(node.log, id) &&
            node.log.at(id.index) == r.state(asking_client(r).target).log.at(id.index);
 }
 
-bool none_in_flight(R r, auto matches) {
+bool none_in_flight(const reasons::Reason& r, auto matches) {
     const auto& all = r.world().network.in_flight();
     return std::none_of(all.begin(), all.end(), [&](const sim::InFlight* flying) { return matches(flying->message); });
 }
@@ -118,8 +115,9 @@ void add_shared(Registry& kinds) {
 }
 
 void add_elections(Registry& registry) {
-    add(registry, "won_term", [](R r) { return leads(r) && r.state(r.node()).current_term == r.term(); });
-    add(registry, "timed_out_first", [](R r) {
+    add(registry, "won_term",
+        [](const reasons::Reason& r) { return leads(r) && r.state(r.node()).current_term == r.term(); });
+    add(registry, "timed_out_first", [](const reasons::Reason& r) {
         const auto& events = r.context.moment.past().events;
         const auto first = std::ranges::find_if(events, [&](const Event& event) {
             return event.is(raft::NodeEventKind::StartsElection) && event.as<Acted>()->event.term == r.term();
@@ -127,17 +125,20 @@ void add_elections(Registry& registry) {
         return leads(r) && r.state(r.node()).current_term == r.term() && first != events.end() &&
                first->node == r.node() && first->as<Acted>()->step->timer_fired;
     });
-    add(registry, "not_candidate", [](R r) { return r.state(r.node()).role == raft::Role::Follower; });
-    add(registry, "votes*", [](R r) { return are_too_few(r, r.state(r.node()).votes_granted); });
-    add(registry, "pre_votes*", [](R r) { return are_too_few(r, r.state(r.node()).pre_votes.granted); });
-    add(registry, "few_running*", [](R r) {
+    add(registry, "not_candidate",
+        [](const reasons::Reason& r) { return r.state(r.node()).role == raft::Role::Follower; });
+    add(registry, "votes*", [](const reasons::Reason& r) { return are_too_few(r, r.state(r.node()).votes_granted); });
+    add(registry, "pre_votes*",
+        [](const reasons::Reason& r) { return are_too_few(r, r.state(r.node()).pre_votes.granted); });
+    add(registry, "few_running*", [](const reasons::Reason& r) {
         return are_too_few(r, nodes_where(r, [](const sim::Server& server) { return server.up && !server.paused; }));
     });
-    add(registry, "voted_for_itself",
-        [](R r) { return r.state(r.one).voted_for == r.one && r.state(r.one).current_term == r.term(); });
-    add(registry, "holds_vote", [](R r) { return r.state(r.one).voted_for == r.peer(); });
-    add(registry, "refused_by_mistake", [](R r) { return r.is_refused_by_mistake(); });
-    add(registry, "refused*", [](R r) {
+    add(registry, "voted_for_itself", [](const reasons::Reason& r) {
+        return r.state(r.one).voted_for == r.one && r.state(r.one).current_term == r.term();
+    });
+    add(registry, "holds_vote", [](const reasons::Reason& r) { return r.state(r.one).voted_for == r.peer(); });
+    add(registry, "refused_by_mistake", [](const reasons::Reason& r) { return r.is_refused_by_mistake(); });
+    add(registry, "refused*", [](const reasons::Reason& r) {
         return std::ranges::any_of(r.context.moment.past().events, [&](const Event& event) {
             const auto* acted = event.as<Acted>();
             if (acted == nullptr || !acted->step->message || !r.is_request(*acted->step->message)) return false;
@@ -145,50 +146,54 @@ void add_elections(Registry& registry) {
             return !event.is(raft::NodeEventKind::GrantsVote) && rule.ends_with(info(acted->event.reason.rule).id);
         });
     });
-    add(registry, "not_asked", [](R r) {
+    add(registry, "not_asked", [](const reasons::Reason& r) {
         return none_in_flight(r, [&](const raft::Message& message) {
             return r.is_request(message) && name_of(message.body) == "RequestVote" &&
                    message.term == r.state(r.node()).current_term;
         });
     });
-    add(registry, "term_not_adopted", [](R r) {
+    add(registry, "term_not_adopted", [](const reasons::Reason& r) {
         return leads(r) && r.state(r.node()).current_term < r.term() &&
                !nodes_where(r, [&](const sim::Server& server) { return server.node.current_term == r.term(); }).empty();
     });
 }
 
 void add_entries(Registry& registry) {
-    add(registry, "few_copies*", [](R r) {
+    add(registry, "few_copies*", [](const reasons::Reason& r) {
         return are_too_few(r, nodes_where(r, [&](const sim::Server& server) { return stores_it(r, server.node); }));
     });
-    add(registry, "copies*", [](R r) {
+    add(registry, "copies*", [](const reasons::Reason& r) {
         const NodeSet counted = nodes_where(
             r, [&](const sim::Server& server) { return r.state(r.node()).match_index[server.node.id] >= r.index(); });
         return leads(r) && r.index() == entry_of(r).index && are_too_few(r, counted, Lists::NodesOfGroup);
     });
-    add(registry, "old_term", [](R r) {
+    add(registry, "old_term", [](const reasons::Reason& r) {
         const raft::Node& leader = r.state(r.node());
         return leads(r) && entry_of(r) == sim::EntryId{r.index(), r.term()} && r.term() < leader.current_term &&
                !leader.options.disabled_rules.contains(raft::Rule::CommitOnlyCurrentTerm);
     });
-    add(registry, "leader_lacks",
-        [](R r) { return leads(r) && r.state(r.node()).current_term == r.term() && !stores_it(r, r.state(r.node())); });
-    add(registry, "old_term_with", [](R r) {
+    add(registry, "leader_lacks", [](const reasons::Reason& r) {
+        return leads(r) && r.state(r.node()).current_term == r.term() && !stores_it(r, r.state(r.node()));
+    });
+    add(registry, "old_term_with", [](const reasons::Reason& r) {
         const raft::Node& leader = r.state(r.node());
         return leads(r) && entry_of(r).term == r.term() && r.term() < leader.current_term &&
                leader.commit_index < r.index() && sim::contains_entry(leader.log, {r.index(), leader.current_term});
     });
-    add(registry, "rule_disabled",
-        [](R r) { return r.state(0).options.disabled_rules.contains(rule_named(r.said.phrase("rule"))); });
-    add(registry, "makes_mistake", [](R r) {
+    add(registry, "rule_disabled", [](const reasons::Reason& r) {
+        return r.state(0).options.disabled_rules.contains(rule_named(r.said.phrase("rule")));
+    });
+    add(registry, "makes_mistake", [](const reasons::Reason& r) {
         return makes(r.state(0), r.mistake()) &&
                r.any_step([&](const Step& step) { return is_changed_by(step, r.mistake()); });
     });
-    add(registry, "commit_not_heard",
-        [](R r) { return r.state(r.node()).commit_index == r.index() && r.index() < entry_of(r).index; });
-    add(registry, "lacks_committed",
-        [](R r) { return r.index() == r.world().committed.index && !r.has_entry(r.state(r.node())); });
-    add(registry, "not_applied", [](R r) {
+    add(registry, "commit_not_heard", [](const reasons::Reason& r) {
+        return r.state(r.node()).commit_index == r.index() && r.index() < entry_of(r).index;
+    });
+    add(registry, "lacks_committed", [](const reasons::Reason& r) {
+        return r.index() == r.world().committed.index && !r.has_entry(r.state(r.node()));
+    });
+    add(registry, "not_applied", [](const reasons::Reason& r) {
         return r.index() == entry_of(r).index && r.index() <= r.world().committed.index &&
                stores_it(r, r.state(r.node())) && r.state(r.node()).last_applied < r.index();
     });
@@ -196,14 +201,15 @@ void add_entries(Registry& registry) {
 
 void add_clients_and_messages(Registry& registry) {
     using reasons::Reason;
-    add(registry, "request_held", [](R r) { return r.is_held(&Reason::is_request); });
-    add(registry, "reply_held", [](R r) { return r.is_held(&Reason::is_reply); });
-    add(registry, "request_cut", [](R r) { return r.is_doomed(&Reason::is_request, true); });
-    add(registry, "request_lost", [](R r) { return r.is_doomed(&Reason::is_request, false); });
-    add(registry, "reply_lost", [](R r) { return r.is_doomed(&Reason::is_reply, false); });
-    add(registry, "read_needs_own_term",
-        [](R r) { return leads(r) && committed_term(r.state(r.node())) != r.state(r.node()).current_term; });
-    add(registry, "confirmations", [](R r) {
+    add(registry, "request_held", [](const reasons::Reason& r) { return r.is_held(&Reason::is_request); });
+    add(registry, "reply_held", [](const reasons::Reason& r) { return r.is_held(&Reason::is_reply); });
+    add(registry, "request_cut", [](const reasons::Reason& r) { return r.is_doomed(&Reason::is_request, true); });
+    add(registry, "request_lost", [](const reasons::Reason& r) { return r.is_doomed(&Reason::is_request, false); });
+    add(registry, "reply_lost", [](const reasons::Reason& r) { return r.is_doomed(&Reason::is_reply, false); });
+    add(registry, "read_needs_own_term", [](const reasons::Reason& r) {
+        return leads(r) && committed_term(r.state(r.node())) != r.state(r.node()).current_term;
+    });
+    add(registry, "confirmations", [](const reasons::Reason& r) {
         const raft::Reads& reads = r.state(r.node()).reads;
         return std::ranges::any_of(reads.waiting, [&](const raft::WaitingRead& read) {
             const auto confirmed = [&](const sim::Server& server) {
@@ -212,7 +218,7 @@ void add_clients_and_messages(Registry& registry) {
             return read.client == asking_client(r).id && are_too_few(r, nodes_where(r, confirmed));
         });
     });
-    add(registry, "nothing_in_flight", [](R r) {
+    add(registry, "nothing_in_flight", [](const reasons::Reason& r) {
         const auto is_its = [&](const auto* body) {
             return body != nullptr && body->client == asking_client(r).id && body->request == asking_client(r).request;
         };

@@ -32,6 +32,11 @@ struct Reason {
     raft::Index index() const { return said.number("index"); }
     const sim::Server& server(NodeId id) const { return world().servers.at(id); }
     const raft::Node& state(NodeId id) const { return server(id).node; }
+    // Returns the nodes that a tally names.
+    NodeSet listed_nodes() const {
+        if (said.has("nodes")) return said.nodes("nodes");
+        return said.key.ends_with(".alone") ? NodeSet{node()} : NodeSet();
+    }
     bool is_at_time(sim::Time time) const { return said.text("time") == app::seconds_text(time); }
 
     bool in_future(auto matches) const { return std::ranges::any_of(future().events, matches); }
@@ -157,9 +162,7 @@ struct Reason {
         const Phrase& quorum = said.phrase("quorum");
         const raft::Configuration& configuration = counter.configuration;
         return std::ranges::any_of(std::array{configuration.members, configuration.old_members}, [&](NodeSet group) {
-            const NodeSet listed = said.has("nodes")              ? said.nodes("nodes")
-                                   : said.key.ends_with(".alone") ? NodeSet{node()}
-                                                                  : NodeSet();
+            const NodeSet listed = listed_nodes();
             return std::cmp_equal(quorum.number("size"), group.size()) &&
                    std::cmp_equal(quorum.number("needed"), needed_of(group)) &&
                    counted.intersection_with(group) == listed && (listed.size() < needed_of(group));

@@ -25,8 +25,7 @@ std::pair<raft::Term, raft::Index> end_of(const raft::Log& log) {
     return {log.last_term(), log.last_index()};
 }
 
-using R = const Reason&;
-using Check = bool (*)(R);
+using Check = bool (*)(const Reason&);
 
 // The check must hold for each node that the sentence lists.
 void add(Registry& registry, std::string_view name, Check check) {
@@ -40,14 +39,14 @@ void add(Registry& registry, std::string_view name, Check check) {
 }
 
 void add_facts(Registry& registry) {
-    add(registry, "time_stopped", [](R r) { return r.world().config.time_mode == sim::TimeMode::Manual; });
-    add(registry, "stopped", [](R r) { return !r.server(r.one).up; });
-    add(registry, "paused", [](R r) { return r.server(r.one).paused; });
-    add(registry, "disconnected", [](R r) {
+    add(registry, "time_stopped", [](const Reason& r) { return r.world().config.time_mode == sim::TimeMode::Manual; });
+    add(registry, "stopped", [](const Reason& r) { return !r.server(r.one).up; });
+    add(registry, "paused", [](const Reason& r) { return r.server(r.one).paused; });
+    add(registry, "disconnected", [](const Reason& r) {
         const auto fails = [](const sim::Link& link) { return link.cut || link.loss_percent == 100; };
         return fails(r.world().network.link(r.node(), r.one)) || fails(r.world().network.link(r.one, r.node()));
     });
-    add(registry, "too_slow", [](R r) {
+    add(registry, "too_slow", [](const Reason& r) {
         const sim::Timing& timing = r.world().config.timing;
         const auto latency = [&](NodeId from, NodeId to) {
             const sim::Range* own = r.world().network.latency(from, to);
@@ -56,60 +55,63 @@ void add_facts(Registry& registry) {
         const sim::Time fastest = r.one == r.node() ? timing.disk : latency(r.node(), r.one) + latency(r.one, r.node());
         return sim::to_node_time(r.server(r.node()), fastest) >= timing.election.max;
     });
-    add(registry, "not_member", [](R r) { return !r.state(r.node()).configuration.contains(r.one); });
-    add(registry, "no_timer",
-        [](R r) { return !r.state(r.one).configuration.contains(r.one) && r.server(r.one).timer_due == sim::kNever; });
-    add(registry, "later_term", [](R r) { return r.state(r.one).current_term == r.term(); });
-    add(registry, "voted_for_other",
-        [](R r) { return r.state(r.one).current_term == r.term() && r.state(r.one).voted_for == r.peer(); });
-    add(registry, "newer_log", [](R r) { return end_of(r.state(r.one).log) > end_of(r.state(r.node()).log); });
-    add(registry, "not_reported", [](R r) { return !sim::Capabilities(r.world()).knows_log(r.one); });
-    add(registry, "rule_disabled", [](R r) {
+    add(registry, "not_member", [](const Reason& r) { return !r.state(r.node()).configuration.contains(r.one); });
+    add(registry, "no_timer", [](const Reason& r) {
+        return !r.state(r.one).configuration.contains(r.one) && r.server(r.one).timer_due == sim::kNever;
+    });
+    add(registry, "later_term", [](const Reason& r) { return r.state(r.one).current_term == r.term(); });
+    add(registry, "voted_for_other", [](const Reason& r) {
+        return r.state(r.one).current_term == r.term() && r.state(r.one).voted_for == r.peer();
+    });
+    add(registry, "newer_log",
+        [](const Reason& r) { return end_of(r.state(r.one).log) > end_of(r.state(r.node()).log); });
+    add(registry, "not_reported", [](const Reason& r) { return !sim::Capabilities(r.world()).knows_log(r.one); });
+    add(registry, "rule_disabled", [](const Reason& r) {
         const raft::Rule rule = rule_named(r.said.phrase("rule"));
         return r.state(r.one).options.disabled_rules.contains(rule) && r.ever([&](const Event& event) {
             return event.node == r.one && event.as<Acted>() != nullptr &&
                    event.as<Acted>()->event.ignored.contains(rule);
         });
     });
-    add(registry, "makes_mistake", [](R r) {
+    add(registry, "makes_mistake", [](const Reason& r) {
         return r.any_step([&](const Step& step) { return step.node == r.one && is_changed_by(step, r.mistake()); });
     });
     add(registry, "by_mistake",
-        [](R r) { return r.mistake() == raft::Mistake::HalfIsMajority && makes(r.state(0), r.mistake()); });
-    add(registry, "rejects_leader", [](R r) {
+        [](const Reason& r) { return r.mistake() == raft::Mistake::HalfIsMajority && makes(r.state(0), r.mistake()); });
+    add(registry, "rejects_leader", [](const Reason& r) {
         const raft::Node& leader = r.state(r.peer());
         return r.state(r.node()).current_term == r.term() && leader.role == Role::Leader &&
                leader.current_term == r.said.number("peer_term") && leader.current_term < r.term() &&
                !leader.options.disabled_rules.contains(raft::Rule::AppendOnlyFromCurrentTerm);
     });
-    add(registry, "no_leader", [](R r) { return !sim::current_leader(r.world()); });
-    add(registry, "leader_stopped", [](R r) {
+    add(registry, "no_leader", [](const Reason& r) { return !sim::current_leader(r.world()); });
+    add(registry, "leader_stopped", [](const Reason& r) {
         return !r.server(r.node()).up && r.any_step([&](const Step& step) {
             return step.node == r.node() && step.after().role == Role::Leader && step.after().current_term == r.term();
         });
     });
-    add(registry, "leader_paused", [](R r) {
+    add(registry, "leader_paused", [](const Reason& r) {
         return r.server(r.node()).paused && r.state(r.node()).role == Role::Leader &&
                r.state(r.node()).current_term == r.term();
     });
-    add(registry, "no_candidate", [](R r) {
+    add(registry, "no_candidate", [](const Reason& r) {
         return std::ranges::none_of(r.world().servers, [](const sim::Server& server) {
             return !server.paused && server.node.role == Role::Candidate;
         });
     });
-    add(registry, "not_candidate", [](R r) { return r.state(r.node()).role != Role::Candidate; });
-    add(registry, "transferring", [](R r) { return r.state(r.node()).transfer.transferee == r.peer(); });
+    add(registry, "not_candidate", [](const Reason& r) { return r.state(r.node()).role != Role::Candidate; });
+    add(registry, "transferring", [](const Reason& r) { return r.state(r.node()).transfer.transferee == r.peer(); });
 }
 
 void add_tallies(Registry& registry) {
     static constexpr auto kVotes = [](const raft::Node& node) { return node.votes_granted; };
     static constexpr auto kPreVotes = [](const raft::Node& node) { return node.pre_votes.granted; };
-    static constexpr auto kCopies = [](R r) {
+    static constexpr auto kCopies = [](const Reason& r) {
         return [&r](const raft::Node& leader) {
             return nodes_where([&](NodeId id) { return leader.match_index[id] >= r.index(); });
         };
     };
-    static constexpr auto kConfirmations = [](R r) {
+    static constexpr auto kConfirmations = [](const Reason& r) {
         return [&r](const raft::Node& leader) {
             const auto read = std::ranges::find(leader.reads.waiting, std::get<why::IsAnswered>(r.asked().claim).client,
                                                 &raft::WaitingRead::client);
@@ -119,23 +121,26 @@ void add_tallies(Registry& registry) {
             });
         };
     };
-    add(registry, "votes", [](R r) { return r.is_present_tally(kVotes); });
-    add(registry, "votes.final", [](R r) { return r.is_final_tally(kVotes); });
-    add(registry, "pre_votes", [](R r) { return r.is_present_tally(kPreVotes); });
-    add(registry, "pre_votes.final", [](R r) { return r.is_final_tally(kPreVotes); });
-    add(registry, "copies", [](R r) { return r.is_present_tally(kCopies(r)); });
-    add(registry, "copies.final", [](R r) { return r.is_final_tally(kCopies(r)); });
-    add(registry, "votes.alone", [](R r) { return r.is_present_tally(kVotes) || r.is_final_tally(kVotes); });
-    add(registry, "pre_votes.alone", [](R r) { return r.is_present_tally(kPreVotes) || r.is_final_tally(kPreVotes); });
-    add(registry, "copies.alone", [](R r) { return r.is_present_tally(kCopies(r)) || r.is_final_tally(kCopies(r)); });
-    add(registry, "confirmations", [](R r) { return r.is_present_tally(kConfirmations(r)); });
-    add(registry, "confirmations.final", [](R r) { return r.is_final_tally(kConfirmations(r)); });
-    add(registry, "followers", [](R r) {
+    add(registry, "votes", [](const Reason& r) { return r.is_present_tally(kVotes); });
+    add(registry, "votes.final", [](const Reason& r) { return r.is_final_tally(kVotes); });
+    add(registry, "pre_votes", [](const Reason& r) { return r.is_present_tally(kPreVotes); });
+    add(registry, "pre_votes.final", [](const Reason& r) { return r.is_final_tally(kPreVotes); });
+    add(registry, "copies", [](const Reason& r) { return r.is_present_tally(kCopies(r)); });
+    add(registry, "copies.final", [](const Reason& r) { return r.is_final_tally(kCopies(r)); });
+    add(registry, "votes.alone",
+        [](const Reason& r) { return r.is_present_tally(kVotes) || r.is_final_tally(kVotes); });
+    add(registry, "pre_votes.alone",
+        [](const Reason& r) { return r.is_present_tally(kPreVotes) || r.is_final_tally(kPreVotes); });
+    add(registry, "copies.alone",
+        [](const Reason& r) { return r.is_present_tally(kCopies(r)) || r.is_final_tally(kCopies(r)); });
+    add(registry, "confirmations", [](const Reason& r) { return r.is_present_tally(kConfirmations(r)); });
+    add(registry, "confirmations.final", [](const Reason& r) { return r.is_final_tally(kConfirmations(r)); });
+    add(registry, "followers", [](const Reason& r) {
         return r.is_final_tally(
             [](const raft::Node& leader) { return leader.recently_active.union_with({leader.id}); });
     });
     // Only a node that does not count itself can count nobody.
-    static constexpr Check kCountsNobody = [](R r) {
+    static constexpr Check kCountsNobody = [](const Reason& r) {
         return r.now_or_later(r.node(), [&](const raft::Node& node) {
             const bool is_left_out =
                 !node.configuration.members.contains(node.id) ||
@@ -145,39 +150,40 @@ void add_tallies(Registry& registry) {
     };
     for (const std::string_view name : {"counts_nobody", "votes.none", "copies.none"})
         add(registry, name, kCountsNobody);
-    add(registry, "stores", [](R r) { return r.is_about_request() || r.has_entry(r.state(r.one)); });
-    add(registry, "own_disk", [](R r) { return r.state(r.node()).options.slow_disk; });
+    add(registry, "stores", [](const Reason& r) { return r.is_about_request() || r.has_entry(r.state(r.one)); });
+    add(registry, "own_disk", [](const Reason& r) { return r.state(r.node()).options.slow_disk; });
 }
 
 void add_fates(Registry& registry) {
-    add(registry, "request_later", [](R r) {
+    add(registry, "request_later", [](const Reason& r) {
         return r.in_future([&](const Event& event) {
             const auto* message = event.as<Transmitted>();
             return message != nullptr && message->kind == MessageKind::Sent &&
                    r.is_request(message->in_flight.message) && r.is_at_time(event.at);
         });
     });
-    add(registry, "request_held", [](R r) { return r.is_held(&Reason::is_request); });
-    add(registry, "request_in_flight", [](R r) { return r.is_in_flight(&Reason::is_request); });
-    add(registry, "request_cut", [](R r) { return r.is_cut(&Reason::is_request); });
-    add(registry, "request_lost", [](R r) { return r.is_lost_by_chance(&Reason::is_request); });
-    add(registry, "request_dropped", [](R r) { return r.is_dropped(&Reason::is_request); });
-    add(registry, "reply_held", [](R r) { return r.is_held(&Reason::is_reply); });
-    add(registry, "reply_in_flight", [](R r) { return r.is_in_flight(&Reason::is_reply); });
-    add(registry, "reply_cut", [](R r) { return r.is_cut(&Reason::is_reply); });
-    add(registry, "reply_lost", [](R r) { return r.is_lost_by_chance(&Reason::is_reply); });
-    add(registry, "reply_dropped", [](R r) { return r.is_dropped(&Reason::is_reply); });
-    static constexpr auto kCrashes = [](R r, auto in_state) {
+    add(registry, "request_held", [](const Reason& r) { return r.is_held(&Reason::is_request); });
+    add(registry, "request_in_flight", [](const Reason& r) { return r.is_in_flight(&Reason::is_request); });
+    add(registry, "request_cut", [](const Reason& r) { return r.is_cut(&Reason::is_request); });
+    add(registry, "request_lost", [](const Reason& r) { return r.is_lost_by_chance(&Reason::is_request); });
+    add(registry, "request_dropped", [](const Reason& r) { return r.is_dropped(&Reason::is_request); });
+    add(registry, "reply_held", [](const Reason& r) { return r.is_held(&Reason::is_reply); });
+    add(registry, "reply_in_flight", [](const Reason& r) { return r.is_in_flight(&Reason::is_reply); });
+    add(registry, "reply_cut", [](const Reason& r) { return r.is_cut(&Reason::is_reply); });
+    add(registry, "reply_lost", [](const Reason& r) { return r.is_lost_by_chance(&Reason::is_reply); });
+    add(registry, "reply_dropped", [](const Reason& r) { return r.is_dropped(&Reason::is_reply); });
+    static constexpr auto kCrashes = [](const Reason& r, auto in_state) {
         return r.ever([&](const Event& event) {
             return event.node == r.one && event.as<Applied>() != nullptr &&
                    std::holds_alternative<sim::Kill>(event.as<Applied>()->input) &&
                    in_state(event.as<Applied>()->node_before);
         });
     };
-    add(registry, "receiver_stopped", [](R r) { return kCrashes(r, [](const raft::Node&) { return true; }); });
+    add(registry, "receiver_stopped",
+        [](const Reason& r) { return kCrashes(r, [](const raft::Node&) { return true; }); });
     add(registry, "reply_undone",
-        [](R r) { return kCrashes(r, [](const raft::Node& node) { return node.options.slow_disk; }); });
-    add(registry, "reply_ignored", [](R r) {
+        [](const Reason& r) { return kCrashes(r, [](const raft::Node& node) { return node.options.slow_disk; }); });
+    add(registry, "reply_ignored", [](const Reason& r) {
         return r.any_step([&](const Step& step) {
             return step.node == r.node() && step.message && r.is_reply(*step.message) &&
                    step.before.votes_granted == step.after().votes_granted &&
@@ -185,14 +191,14 @@ void add_fates(Registry& registry) {
                    step.before.match_index == step.after().match_index;
         });
     });
-    add(registry, "nothing_sent", [](R r) {
+    add(registry, "nothing_sent", [](const Reason& r) {
         return !r.future_step([&](const Step& step) {
             return step.node == r.node() && std::ranges::any_of(step.sent, [&](const raft::Message& message) {
                        return message.to == r.one && raft::entries_sent_by(message.body);
                    });
         });
     });
-    add(registry, "entry_not_sent", [](R r) {
+    add(registry, "entry_not_sent", [](const Reason& r) {
         const auto& all = r.world().network.in_flight();
         return std::none_of(all.begin(), all.end(), [&](const sim::InFlight* message) {
             const auto sent = raft::entries_sent_by(message->message.body);
@@ -203,22 +209,22 @@ void add_fates(Registry& registry) {
 }
 
 void add_refusals(Registry& registry) {
-    using M = const raft::Message&;
-    static constexpr Check kIsAhead = [](R r) {
-        return r.refuses([&](const Step& step, M request) {
+    static constexpr Check kIsAhead = [](const Reason& r) {
+        return r.refuses([&](const Step& step, const raft::Message& request) {
             return step.before.current_term == r.term() && r.term() > request.term;
         });
     };
-    add(registry, "refused", [](R r) { return r.refuses([](const Step&, M) { return true; }); });
+    add(registry, "refused",
+        [](const Reason& r) { return r.refuses([](const Step&, const raft::Message&) { return true; }); });
     add(registry, "refused.vote_only_in_current_term", kIsAhead);
     add(registry, "refused.append_only_from_current_term", kIsAhead);
-    add(registry, "refused.vote_once_per_term", [](R r) {
-        return r.refuses([&](const Step& step, M request) {
+    add(registry, "refused.vote_once_per_term", [](const Reason& r) {
+        return r.refuses([&](const Step& step, const raft::Message& request) {
             return step.before.voted_for == r.peer() && r.peer() != request.from &&
                    step.before.current_term == r.term();
         });
     });
-    add(registry, "holds_vote", [](R r) {
+    add(registry, "holds_vote", [](const Reason& r) {
         const auto holds_it = [&](const raft::Node& node) { return node.id == r.one && node.voted_for == r.peer(); };
         const auto held_it = [&](const auto& step) { return holds_it(step->before); };
         const Recording& future = r.asked().branch != nullptr ? *r.asked().branch : r.context.moment.future();
@@ -226,17 +232,17 @@ void add_refusals(Registry& registry) {
                (holds_it(r.state(r.one)) || std::ranges::any_of(r.context.moment.past().steps, held_it) ||
                 std::ranges::any_of(future.steps, held_it));
     });
-    add(registry, "refused_by_mistake", [](R r) {
-        return r.refuses([&](const Step& step, M) { return is_changed_by(step, r.mistake()); }) ||
+    add(registry, "refused_by_mistake", [](const Reason& r) {
+        return r.refuses([&](const Step& step, const raft::Message&) { return is_changed_by(step, r.mistake()); }) ||
                r.is_refused_by_mistake();
     });
-    add(registry, "voted_for_itself", [](R r) {
-        return r.refuses([&](const Step& step, M) {
+    add(registry, "voted_for_itself", [](const Reason& r) {
+        return r.refuses([&](const Step& step, const raft::Message&) {
             return step.before.voted_for == r.one && step.before.current_term == r.term();
         });
     });
-    add(registry, "refused.vote_only_if_up_to_date", [](R r) {
-        return r.refuses([](const Step& step, M request) {
+    add(registry, "refused.vote_only_if_up_to_date", [](const Reason& r) {
+        return r.refuses([](const Step& step, const raft::Message& request) {
             const auto is_older = [&](const auto& body) {
                 if constexpr (requires { body.last_log_term; })
                     return std::pair(body.last_log_term, body.last_log_index) < end_of(step.before.log);
@@ -245,35 +251,36 @@ void add_refusals(Registry& registry) {
             return std::visit(is_older, request.body);
         });
     });
-    add(registry, "refused.disregard_candidates", [](R r) {
-        return r.refuses([](const Step& step, M) {
+    add(registry, "refused.disregard_candidates", [](const Reason& r) {
+        return r.refuses([](const Step& step, const raft::Message&) {
             return step.before.leader != raft::kNobody ||
                    step.before.options.extensions.contains(raft::Rule::ReadByLease);
         });
     });
-    add(registry, "refused.append_only_if_previous_matches", [](R r) {
-        return r.refuses([&](const Step& step, M request) {
+    add(registry, "refused.append_only_if_previous_matches", [](const Reason& r) {
+        return r.refuses([&](const Step& step, const raft::Message& request) {
             const auto sent = raft::entries_sent_by(request.body);
             return sent && sent->prev_index == r.index() && sent->prev_term == r.term() &&
                    !sim::contains_entry(step.before.log, {r.index(), r.term()});
         });
     });
-    add(registry, "refused.follow_leader_of_this_term",
-        [](R r) { return r.refuses([](const Step& step, M) { return step.after().role == Role::Leader; }); });
-    add(registry, "refused.append_only_as_leader", [](R r) {
-        return r.refuses([](const Step& step, M request) {
+    add(registry, "refused.follow_leader_of_this_term", [](const Reason& r) {
+        return r.refuses([](const Step& step, const raft::Message&) { return step.after().role == Role::Leader; });
+    });
+    add(registry, "refused.append_only_as_leader", [](const Reason& r) {
+        return r.refuses([](const Step& step, const raft::Message& request) {
             return request.from == raft::kClientSide && step.before.role != Role::Leader;
         });
     });
-    add(registry, "refused.refuse_while_handing_over", [](R r) {
-        return r.refuses([&](const Step& step, M request) {
+    add(registry, "refused.refuse_while_handing_over", [](const Reason& r) {
+        return r.refuses([&](const Step& step, const raft::Message& request) {
             return request.from == raft::kClientSide && step.before.transfer.transferee == r.peer();
         });
     });
 }
 
 // Returns the nodes that hear from a majority between two of their timeouts, in an election that begins in the future.
-NodeSet heard_by_majority(R r) {
+NodeSet heard_by_majority(const Reason& r) {
     NodeSet found;
     std::array<std::optional<NodeSet>, raft::kMaxNodes> heard;
     std::array<raft::Term, raft::kMaxNodes> terms{};
@@ -291,11 +298,11 @@ NodeSet heard_by_majority(R r) {
 }
 
 void add_elections(Registry& registry) {
-    add(registry, "election_starts", [](R r) { return r.acts_at_time(NodeEventKind::StartsElection); });
-    add(registry, "pre_vote_starts", [](R r) { return r.acts_at_time(NodeEventKind::RequestsPreVotes); });
-    add(registry, "elected", [](R r) { return r.acts_at_time(NodeEventKind::BecomesLeader); });
-    add(registry, "steps_down", [](R r) { return r.acts_at_time(NodeEventKind::StepsDown); });
-    add(registry, "split_vote", [](R r) {
+    add(registry, "election_starts", [](const Reason& r) { return r.acts_at_time(NodeEventKind::StartsElection); });
+    add(registry, "pre_vote_starts", [](const Reason& r) { return r.acts_at_time(NodeEventKind::RequestsPreVotes); });
+    add(registry, "elected", [](const Reason& r) { return r.acts_at_time(NodeEventKind::BecomesLeader); });
+    add(registry, "steps_down", [](const Reason& r) { return r.acts_at_time(NodeEventKind::StepsDown); });
+    add(registry, "split_vote", [](const Reason& r) {
         NodeSet candidates;
         const bool is_won = r.any_step([&](const Step& step) {
             const raft::Node& node = step.after();
@@ -304,30 +311,30 @@ void add_elections(Registry& registry) {
         });
         return !is_won && candidates.size() > 1;
     });
-    add(registry, "only_one_heard", [](R r) { return heard_by_majority(r).without({r.node()}).empty(); });
-    add(registry, "nobody_heard", [](R r) { return heard_by_majority(r).empty(); });
-    add(registry, "timer_reset", [](R r) {
+    add(registry, "only_one_heard", [](const Reason& r) { return heard_by_majority(r).without({r.node()}).empty(); });
+    add(registry, "nobody_heard", [](const Reason& r) { return heard_by_majority(r).empty(); });
+    add(registry, "timer_reset", [](const Reason& r) {
         return std::ranges::count_if(r.future().steps, [&](const auto& step) {
                    return step->node == r.node() && step->message && step->message->from == r.peer() &&
                           step->world.servers[step->node].timer_armed == step->world.now;
                }) > 1;
     });
-    add(registry, "learns_term", [](R r) {
+    add(registry, "learns_term", [](const Reason& r) {
         return r.future_step([&](const Step& step) {
             return step.node == r.node() && step.message && step.message->from == r.peer() &&
                    step.before.current_term < r.term() && step.after().current_term == r.term();
         });
     });
     add(registry, "no_quorum_check",
-        [](R r) { return !r.world().config.options.extensions.contains(raft::Rule::CheckQuorum); });
+        [](const Reason& r) { return !r.world().config.options.extensions.contains(raft::Rule::CheckQuorum); });
 }
 
 void add_entries(Registry& registry) {
-    static constexpr auto kCommitsOther = [](R r, const Step& step) {
+    static constexpr auto kCommitsOther = [](const Reason& r, const Step& step) {
         return step.after().commit_index >= r.index() && sim::contains_entry(step.after().log, {r.index(), r.term()}) &&
                !r.has_entry(step.after());
     };
-    add(registry, "never_committed", [](R r) {
+    add(registry, "never_committed", [](const Reason& r) {
         const raft::Index index = r.asked().entry(r.world()).index;
         return r.index() <= index && r.any_step([&](const Step& step) {
             return step.world.now <= r.world().now && kCommitsOther(r, step);
@@ -335,7 +342,7 @@ void add_entries(Registry& registry) {
             return step.after().commit_index >= index && r.has_entry(step.after());
         });
     });
-    add(registry, "other_committed", [](R r) {
+    add(registry, "other_committed", [](const Reason& r) {
         // If followers may append, two different entries can have the same index and term.
         const auto holder = [](const auto& claim) {
             if constexpr (requires { claim.node; }) return claim.node;
@@ -348,10 +355,10 @@ void add_entries(Registry& registry) {
                    node.log.at(r.index()) != own;
         });
     });
-    add(registry, "stale_match_index", [](R r) {
+    add(registry, "stale_match_index", [](const Reason& r) {
         return r.state(r.node()).match_index[r.peer()] == r.index() && r.state(r.peer()).log.last_index() < r.index();
     });
-    add(registry, "request_committed", [](R r) {
+    add(registry, "request_committed", [](const Reason& r) {
         const sim::EntryId id = r.asked().entry(r.world());
         const raft::Entry& entry = std::ranges::find_if(r.world().servers, [&](const sim::Server& server) {
                                        return r.has_entry(server.node);
@@ -363,7 +370,7 @@ void add_entries(Registry& registry) {
         });
     });
     // In correct Raft, a commit also outlasts the nodes that knew of it.
-    add(registry, "not_committed", [](R r) {
+    add(registry, "not_committed", [](const Reason& r) {
         const auto has_committed = [&](const raft::Node& node) {
             return node.commit_index >= r.asked().entry(r.world()).index && r.has_entry(node);
         };
@@ -376,84 +383,85 @@ void add_entries(Registry& registry) {
                !(r.world().config.options.is_correct_raft() && r.any_step(did_commit));
     });
     add(registry, "known_committed",
-        [](R r) { return r.state(r.one).commit_index >= r.asked().entry(r.world()).index; });
-    add(registry, "leader_unaware", [](R r) { return r.state(r.node()).commit_index < r.index(); });
-    add(registry, "leader_lacks", [](R r) {
+        [](const Reason& r) { return r.state(r.one).commit_index >= r.asked().entry(r.world()).index; });
+    add(registry, "leader_unaware", [](const Reason& r) { return r.state(r.node()).commit_index < r.index(); });
+    add(registry, "leader_lacks", [](const Reason& r) {
         return r.now_or_later(r.node(), [&](const raft::Node& node) {
             return node.role == Role::Leader && node.current_term == r.term() &&
                    (r.is_about_request() || !r.has_entry(node));
         });
     });
-    add(registry, "leader_lacks_committed", [](R r) {
+    add(registry, "leader_lacks_committed", [](const Reason& r) {
         return r.index() == r.asked().entry(r.world()).index && r.index() <= r.world().committed.index &&
                r.now_or_later(r.node(), [&](const raft::Node& node) {
                    return node.role == Role::Leader && node.current_term == r.term() && !r.has_entry(node);
                });
     });
-    add(registry, "old_term_alone", [](R r) {
+    add(registry, "old_term_alone", [](const Reason& r) {
         return r.now_or_later(r.node(), [&](const raft::Node& node) {
             return node.role == Role::Leader && node.current_term > r.term() &&
                    node.log.last_term() < node.current_term;
         });
     });
-    add(registry, "old_term_with", [](R r) {
+    add(registry, "old_term_with", [](const Reason& r) {
         return r.now_or_later(r.node(), [&](const raft::Node& node) {
             return node.role == Role::Leader && node.current_term > r.term() &&
                    sim::contains_entry(node.log, {r.index(), node.current_term});
         });
     });
-    add(registry, "lacks_entries", [](R r) {
+    add(registry, "lacks_entries", [](const Reason& r) {
         return r.common_and_last(r.node()) == std::pair(r.index() - 1, r.index() - 1) &&
                r.state(r.peer()).log.last_index() >= r.index();
     });
-    add(registry, "extra_entries", [](R r) {
+    add(registry, "extra_entries", [](const Reason& r) {
         return r.common_and_last(r.peer()) == std::pair(r.index() - 1, r.index() - 1) &&
                r.state(r.node()).log.last_index() >= r.index();
     });
     add(registry, "conflicting_entries",
-        [](R r) { return r.state(r.node()).log.at(r.index()) != r.state(r.peer()).log.at(r.index()); });
+        [](const Reason& r) { return r.state(r.node()).log.at(r.index()) != r.state(r.peer()).log.at(r.index()); });
 }
 
 void add_changes_and_clients(Registry& registry) {
-    using N = const raft::Node&;
-    static constexpr Check kAwaitsCommit = [](R r) {
-        return r.now_or_later(
-            r.node(), [&](N node) { return node.configuration_index == r.index() && node.commit_index < r.index(); });
+    static constexpr Check kAwaitsCommit = [](const Reason& r) {
+        return r.now_or_later(r.node(), [&](const raft::Node& node) {
+            return node.configuration_index == r.index() && node.commit_index < r.index();
+        });
     };
-    add(registry, "change_waits", [](R r) { return !r.state(r.node()).target_members.empty(); });
+    add(registry, "change_waits", [](const Reason& r) { return !r.state(r.node()).target_members.empty(); });
     add(registry, "change_waits.change_one_at_a_time", kAwaitsCommit);
     add(registry, "change_waits.end_joint_consensus", kAwaitsCommit);
     add(registry, "change_waits.commit_before_change",
-        [](R r) { return raft::committed_term(r.state(r.node())) != r.state(r.node()).current_term; });
-    add(registry, "change_waits.catch_up_before_voting", [](R r) {
-        return r.now_or_later(r.node(), [&](N node) {
+        [](const Reason& r) { return raft::committed_term(r.state(r.node())) != r.state(r.node()).current_term; });
+    add(registry, "change_waits.catch_up_before_voting", [](const Reason& r) {
+        return r.now_or_later(r.node(), [&](const raft::Node& node) {
             return node.target_members.contains(r.peer()) && node.match_index[r.peer()] < node.commit_index;
         });
     });
     add(registry, "change_waits.refuse_while_handing_over",
-        [](R r) { return r.state(r.node()).transfer.transferee == r.peer(); });
+        [](const Reason& r) { return r.state(r.node()).transfer.transferee == r.peer(); });
 
-    static constexpr auto kClient = [](R r) -> const sim::Client& {
+    static constexpr auto kClient = [](const Reason& r) -> const sim::Client& {
         return *sim::find_client(r.world(), std::get<why::IsAnswered>(r.asked().claim).client);
     };
-    static constexpr auto kQueuesRead = [](R r, auto in_state) {
+    static constexpr auto kQueuesRead = [](const Reason& r, auto in_state) {
         return r.any_step([&](const Step& step) {
             const auto& waiting = step.after().reads.waiting;
             return step.node == r.node() &&
                    std::ranges::count(waiting, kClient(r).id, &raft::WaitingRead::client) > 0 && in_state(step.after());
         });
     };
-    add(registry, "gave_up",
-        [](R r) { return kClient(r).state != sim::Client::State::Waiting && r.is_at_time(kClient(r).ended); });
-    add(registry, "appends", [](R r) {
+    add(registry, "gave_up", [](const Reason& r) {
+        return kClient(r).state != sim::Client::State::Waiting && r.is_at_time(kClient(r).ended);
+    });
+    add(registry, "appends", [](const Reason& r) {
         return r.any_step([&](const Step& step) {
-            N node = step.after();
+            const raft::Node& node = step.after();
             return step.node == r.node() && node.log.last_index() >= r.index() &&
                    node.log.at(r.index()).client == kClient(r).id &&
                    node.log.at(r.index()).request == kClient(r).request;
         });
     });
-    add(registry, "entry_removed", [](R r) {
+    add(registry, "entry_removed", [](const Reason& r) {
         return r.any_step([&](const Step& step) {
             return step.node == r.node() && std::ranges::any_of(step.sent, [&](const raft::Message& message) {
                        const auto* reply = std::get_if<raft::ClientReply>(&message.body);
@@ -462,55 +470,58 @@ void add_changes_and_clients(Registry& registry) {
                    });
         });
     });
-    add(registry, "no_lease", [](R r) {
-        return kQueuesRead(r, [](N node) { return node.options.extensions.contains(raft::Rule::ReadByLease); });
+    add(registry, "no_lease", [](const Reason& r) {
+        return kQueuesRead(
+            r, [](const raft::Node& node) { return node.options.extensions.contains(raft::Rule::ReadByLease); });
     });
-    add(registry, "read_needs_own_term",
-        [](R r) { return kQueuesRead(r, [](N node) { return raft::committed_term(node) != node.current_term; }); });
+    add(registry, "read_needs_own_term", [](const Reason& r) {
+        return kQueuesRead(r, [](const raft::Node& node) { return raft::committed_term(node) != node.current_term; });
+    });
 }
 
 // tests/check and tests/practice check that no threat is missed. These check that each named one has what the sentence
 // says.
 void add_all_futures(Registry& registry) {
-    static constexpr auto kIsMajority = [](R r) {
+    static constexpr auto kIsMajority = [](const Reason& r) {
         return r.any_step([&](const Step& step) {
             return step.after().configuration.quorum(r.said.nodes("nodes")).is_reached();
         }) || r.state(r.node()).configuration.is_joint();
     };
-    add(registry, "leads_without", [](R r) {
+    add(registry, "leads_without", [](const Reason& r) {
         return r.state(r.node()).role == Role::Leader && r.state(r.node()).current_term == r.term() &&
                !r.has_entry(r.state(r.node()));
     });
-    add(registry, "can_lead", [](R r) {
+    add(registry, "can_lead", [](const Reason& r) {
         const raft::Node& node = r.state(r.node());
         const bool would_vote = end_of(r.state(r.one).log) <= end_of(node.log);
         return !r.has_entry(node) && would_vote && node.configuration.quorum(r.said.nodes("nodes")).is_reached();
     });
-    add(registry, "can_lead_after_append", [](R r) {
+    add(registry, "can_lead_after_append", [](const Reason& r) {
         const raft::Node& node = r.state(r.node());
         return node.role != Role::Follower && node.current_term == r.term() && !r.has_entry(node) &&
                r.state(r.one).log.last_term() <= r.term() && kIsMajority(r);
     });
-    add(registry, "can_lead_after_overwrite",
-        [](R r) { return r.has_entry(r.state(r.peer())) && sim::first_conflict(r.world()) != 0 && kIsMajority(r); });
+    add(registry, "can_lead_after_overwrite", [](const Reason& r) {
+        return r.has_entry(r.state(r.peer())) && sim::first_conflict(r.world()) != 0 && kIsMajority(r);
+    });
     add(registry, "loss_undecided",
-        [](R r) { return r.state(r.node()).commit_index < r.asked().entry(r.world()).index; });
-    add(registry, "can_lead_after_crash", [](R r) { return !r.world().writes.empty() && kIsMajority(r); });
-    add(registry, "can_lead_after_update", [](R r) { return kIsMajority(r); });
-    add(registry, "others_can_lead", [](R r) {
+        [](const Reason& r) { return r.state(r.node()).commit_index < r.asked().entry(r.world()).index; });
+    add(registry, "can_lead_after_crash", [](const Reason& r) { return !r.world().writes.empty() && kIsMajority(r); });
+    add(registry, "can_lead_after_update", [](const Reason& r) { return kIsMajority(r); });
+    add(registry, "others_can_lead", [](const Reason& r) {
         return !sim::contains_entry(r.server(r.one).disk.log, r.asked().entry(r.world())) ||
                !r.world().writes.empty() || r.world().committed.term > r.asked().entry(r.world()).term ||
                r.state(r.one).commit_index < r.asked().entry(r.world()).index;
     });
-    static constexpr auto kIsSlow = [](R r) {
+    static constexpr auto kIsSlow = [](const Reason& r) {
         return r.any_step([](const Step& step) { return step.world.config.timing != sim::Timing{}; }) ||
                app::has_link_latencies(r.world());
     };
-    add(registry, "no_spare_node", [](R r) {
+    add(registry, "no_spare_node", [](const Reason& r) {
         return elects_after_failures(r.world(), 0) && (!elects_after_failures(r.world(), 1) || kIsSlow(r));
     });
-    add(registry, "no_majority", [](R r) { return !elects_after_failures(r.world(), 0) || kIsSlow(r); });
-    add(registry, "logs_limit_votes", [](R r) {
+    add(registry, "no_majority", [](const Reason& r) { return !elects_after_failures(r.world(), 0) || kIsSlow(r); });
+    add(registry, "logs_limit_votes", [](const Reason& r) {
         return std::ranges::any_of(r.world().servers, [&](const sim::Server& server) {
             return end_of(server.node.log) != end_of(r.state(0).log);
         });

@@ -13,8 +13,6 @@ namespace app_tests::statements {
 namespace {
 
 using raft::NodeEventKind;
-using P = const Phrase&;
-using S = const Example&;
 
 void check_story(Moment& moment, const file::Scenario& scenario) {
     const explore::Story story = explore::story_of(scenario);
@@ -54,22 +52,23 @@ void check_explorer(Moment& moment) {
     if (explorer.finding()) check_story(moment, explorer.finding()->scenario);
 }
 
-void add(Registry& registry, Keys keys, bool (*is_true)(P, S)) {
-    registry.statements(keys,
-                        [is_true](P said, const Context& context) { return is_true(said, context.detail<Example>()); });
+void add(Registry& registry, Keys keys, bool (*is_true)(const Phrase&, const Example&)) {
+    registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
+        return is_true(said, context.detail<Example>());
+    });
 }
 
-bool is_in_term(P said, const raft::Node& node) {
+bool is_in_term(const Phrase& said, const raft::Node& node) {
     return said.node("node") == node.id && said.number("term") == node.current_term;
 }
 
-bool is_named(P said, const raft::Message& message) {
+bool is_named(const Phrase& said, const raft::Message& message) {
     return said.node("from") == message.from && said.node("to") == message.to &&
            said.text("type") == name_of(message.body);
 }
 
 void add_steps(Registry& registry) {
-    add(registry, {"story.wins", "story.wins_alone"}, [](P said, S example) {
+    add(registry, {"story.wins", "story.wins_alone"}, [](const Phrase& said, const Example& example) {
         if (said.has("voters") && !std::cmp_equal(said.number("count"), said.nodes("voters").size())) return false;
         return example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
             raft::NodeSet voters = step.timer_fired ? raft::NodeSet() : step.before.votes_granted.without({step.node});
@@ -78,11 +77,11 @@ void add_steps(Registry& registry) {
                    voters == (said.has("voters") ? said.nodes("voters") : raft::NodeSet());
         });
     });
-    add(registry, {"story.campaigns"}, [](P said, S example) {
+    add(registry, {"story.campaigns"}, [](const Phrase& said, const Example& example) {
         return example.acts(NodeEventKind::StartsElection,
                             [&](const Step& step) { return is_in_term(said, step.after()); });
     });
-    add(registry, {"story.still_leads"}, [](P said, S example) {
+    add(registry, {"story.still_leads"}, [](const Phrase& said, const Example& example) {
         return std::ranges::any_of(example.events(), [&](const Event& event) {
             const auto is_newer = [&](const sim::Server& server) {
                 return server.node.current_term >= said.number("newer");
@@ -92,13 +91,13 @@ void add_steps(Registry& registry) {
                    node->current_term < said.number("newer") && std::ranges::any_of(event.world->servers, is_newer);
         });
     });
-    add(registry, {"story.duplicated"}, [](P said, S example) {
+    add(registry, {"story.duplicated"}, [](const Phrase& said, const Example& example) {
         return std::ranges::any_of(example.events(), [&](const Event& event) {
             const auto* sent = event.as<Transmitted>();
             return sent != nullptr && sent->in_flight.duplicate && is_named(said, sent->in_flight.message);
         });
     });
-    add(registry, {"story.arrives_late"}, [](P said, S example) {
+    add(registry, {"story.arrives_late"}, [](const Phrase& said, const Example& example) {
         return std::ranges::any_of(example.events(), [&](const Event& event) {
             const auto* message = event.as<Transmitted>();
             if (message == nullptr || message->kind != sim::MessageEvent::Kind::Delivered) return false;
@@ -109,7 +108,7 @@ void add_steps(Registry& registry) {
             return is_named(said, message->in_flight.message) && std::ranges::any_of(example.run->steps, overtakes);
         });
     });
-    add(registry, {"story.old_entry"}, [](P said, S example) {
+    add(registry, {"story.old_entry"}, [](const Phrase& said, const Example& example) {
         return example.acts(NodeEventKind::Commits, [&](const Step& step) {
             const raft::Node& leader = step.after();
             return leader.commit_index == said.number("index") &&
@@ -117,12 +116,12 @@ void add_steps(Registry& registry) {
                    said.number("entry_term") < leader.current_term;
         });
     });
-    add(registry, {"story.broken_rule"}, [](P said, S example) {
+    add(registry, {"story.broken_rule"}, [](const Phrase& said, const Example& example) {
         const std::string& key = said.phrase("name").key;
         return example.run->end.config.options.broken_rules().contains(
             raft::find_rule(key.substr(key.find('.') + 1)).value());
     });
-    add(registry, {"story.errs", "story.ignores"}, [](P said, S example) {
+    add(registry, {"story.errs", "story.ignores"}, [](const Phrase& said, const Example& example) {
         const std::string& key = said.phrase("name").key;
         return explore::contains(explore::flaws_of(example.run->end.config),
                                  explore::find_flaw(key.substr(key.find('.') + 1)).value());
@@ -130,7 +129,7 @@ void add_steps(Registry& registry) {
 }
 
 void add_endings(Registry& registry) {
-    add(registry, {"story.violated"}, [](P said, S example) {
+    add(registry, {"story.violated"}, [](const Phrase& said, const Example& example) {
         const auto& scenario = std::any_cast<const file::Scenario&>(example.detail);
         const check::Trial trial =
             check::play({.config = scenario.config, .inputs = scenario.inputs, .until = *scenario.until});
@@ -139,20 +138,20 @@ void add_endings(Registry& registry) {
         return std::ranges::any_of(trial.violations,
                                    [&](const check::Violation& found) { return key.ends_with(id_of(found)); });
     });
-    add(registry, {"story.no_answer"}, [](P, S example) {
+    add(registry, {"story.no_answer"}, [](const Phrase&, const Example& example) {
         const file::Scenario correct = explore::repaired(std::any_cast<file::Scenario>(example.detail));
         const auto is_answered = [](const Recording& run) {
             return run.end.clients.back().state == sim::Client::State::Done;
         };
         return !is_answered(*example.run) && is_answered(record(correct.config, correct.inputs, *correct.until));
     });
-    add(registry, {"story.lags_behind"}, [](P, S example) {
+    add(registry, {"story.lags_behind"}, [](const Phrase&, const Example& example) {
         const sim::World& end = example.run->end;
         return std::ranges::any_of(end.servers, [&](const sim::Server& server) {
             return server.up && server.node.last_applied < end.committed.index;
         });
     });
-    add(registry, {"story.endless_elections"}, [](P, S example) {
+    add(registry, {"story.endless_elections"}, [](const Phrase&, const Example& example) {
         return example.acts(NodeEventKind::StartsElection,
                             [&](const Step& step) { return step.world.now > example.run->end.now - sim::kSecond; });
     });
@@ -160,31 +159,37 @@ void add_endings(Registry& registry) {
 
 // tests/explore checks the searches. These check that a verdict claims no more than its search.
 void add_verdicts(Registry& registry) {
-    using E = const explore::Explorer&;
     using enum explore::Explorer::Status;
-    const auto add_verdict = [&](Keys keys, bool (*is_true)(P, E)) {
-        registry.statements(keys, [is_true](P said, const Context& context) {
+    const auto add_verdict = [&](Keys keys, bool (*is_true)(const Phrase&, const explore::Explorer&)) {
+        registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
             return is_true(said, *std::any_cast<const explore::Explorer*>(context.detail<Example>().detail));
         });
     };
-    add_verdict({"verdict.bounds"}, [](P said, E explorer) {
+    add_verdict({"verdict.bounds"}, [](const Phrase& said, const explore::Explorer& explorer) {
         const explore::Request& request = explorer.request();
         return std::cmp_equal(said.number("count"), *request.nodes) && said.number("terms") == request.terms &&
                said.number("log") == request.log;
     });
     add_verdict({"verdict.with_crashes", "verdict.without_crashes"},
-                [](P said, E explorer) { return explorer.request().crashes == (said.key == "verdict.with_crashes"); });
-    add_verdict({"verdict.short", "verdict.shortest"}, [](P said, E explorer) {
+                [](const Phrase& said, const explore::Explorer& explorer) {
+                    return explorer.request().crashes == (said.key == "verdict.with_crashes");
+                });
+    add_verdict({"verdict.short", "verdict.shortest"}, [](const Phrase& said, const explore::Explorer& explorer) {
         return said.number("moves") == explorer.finding().value().moves.size() &&
                (said.key == "verdict.short" || !explorer.proof_gap());
     });
-    add_verdict({"verdict.not_found", "verdict.not_in_time", "verdict.out_of_memory"}, [](P said, E explorer) {
-        const auto status = said.key.ends_with("found") ? NotFound : said.key.ends_with("time") ? Running : OutOfMemory;
-        return explorer.status() == status && said.text("states") == app::grouped_number(explorer.state_count());
-    });
+    add_verdict({"verdict.not_found", "verdict.not_in_time", "verdict.out_of_memory"},
+                [](const Phrase& said, const explore::Explorer& explorer) {
+                    auto status = OutOfMemory;
+                    if (said.key == "verdict.not_found") status = NotFound;
+                    if (said.key == "verdict.not_in_time") status = Running;
+                    return explorer.status() == status &&
+                           said.text("states") == app::grouped_number(explorer.state_count());
+                });
     // A longer search finds no run that contradicts them.
     add_verdict(
-        {"verdict.proved", "verdict.proved_goal", "verdict.up_to", "verdict.up_to_goal"}, [](P said, E explorer) {
+        {"verdict.proved", "verdict.proved_goal", "verdict.up_to", "verdict.up_to_goal"},
+        [](const Phrase& said, const explore::Explorer& explorer) {
             explore::Request request = explorer.request();
             request.max_bytes = explore::Request().max_bytes;
             explore::Explorer longer(request);

@@ -8,6 +8,7 @@
 
 #include "app/play/files/open_document.h"
 #include "app/play/text/trace_text.h"
+#include "raft/core/join.h"
 #include "raft/file/import/trace_files.h"
 #include "tests/app/interface.h"
 #include "tests/app/statements/statement.h"
@@ -128,12 +129,12 @@ std::string state_trace_line(std::string_view name, std::int64_t node, std::int6
 ComposedLog large_state_trace(sim::Random& random) {
     const auto nodes = random.between(10, 12);
     ComposedLog log;
-    std::string omitted;
+    std::vector<std::string> omitted;
     for (int node = 1; node <= nodes; ++node) {
         log.text += state_trace_line("InitState", node, 1, "Follower");
-        if (node > 9) omitted += (omitted.empty() ? "" : ", ") + std::to_string(node);
+        if (node > 9) omitted.push_back(std::to_string(node));
     }
-    log.notes["omitted"] = {omitted};
+    log.notes["omitted"] = {raft::join(omitted, ", ")};
     return log;
 }
 

@@ -153,33 +153,34 @@ bool has_majority(const Step& step, raft::NodeSet earlier_votes) {
 }
 
 void add_events(Registry& registry) {
-    using P = const Phrase&;
-    using S = const Step&;
-    add_step(registry, "trace.becomes_leader", [](P, S step) { return becomes(Role::Leader, step); });
-    add_step(registry, "trace.adds_learner", [](P said, S step) {
+    add_step(registry, "trace.becomes_leader",
+             [](const Phrase&, const Step& step) { return becomes(Role::Leader, step); });
+    add_step(registry, "trace.adds_learner", [](const Phrase& said, const Step& step) {
         return learners_of(step.after()).contains(said.node("peer")) &&
                said.text("op") == app::command_text(raft::command_of(step.after().configuration));
     });
-    add_step(registry, "trace.why.disregard_candidates.held", [](P, S step) {
+    add_step(registry, "trace.why.disregard_candidates.held", [](const Phrase&, const Step& step) {
         // With lease reads, a node also remembers a leader that it no longer follows.
         return step.before.role == Role::Leader || step.before.leader != raft::kNobody ||
                step.before.options.extensions.contains(raft::Rule::ReadByLease);
     });
-    add_step(registry, "trace.why.lead_with_majority.held",
-             [](P, S step) { return becomes(Role::Leader, step) && has_majority(step, step.before.votes_granted); });
-    add_step(registry, "trace.why.stand_only_with_pre_votes.failed", [](P, S step) {
+    add_step(registry, "trace.why.lead_with_majority.held", [](const Phrase&, const Step& step) {
+        return becomes(Role::Leader, step) && has_majority(step, step.before.votes_granted);
+    });
+    add_step(registry, "trace.why.stand_only_with_pre_votes.failed", [](const Phrase&, const Step& step) {
         return step.timer_fired && step.after().current_term == step.before.current_term &&
                step.after().pre_votes.granted.contains(step.node);
     });
-    add_step(registry, "trace.why.stand_only_with_pre_votes.held", [](P, S step) {
+    add_step(registry, "trace.why.stand_only_with_pre_votes.held", [](const Phrase&, const Step& step) {
         return step.after().current_term > step.before.current_term &&
                has_majority(step, step.before.pre_votes.granted);
     });
-    add_step(registry, "trace.why.step_down_unheard.held", [](P, S step) {
+    add_step(registry, "trace.why.step_down_unheard.held", [](const Phrase&, const Step& step) {
         return step.before.role == Role::Leader && !has_majority(step, step.before.recently_active);
     });
-    add_step(registry, "trace.why.vote_only_in_current_term.failed",
-             [](P, S step) { return step.message && step.message->term < step.before.current_term; });
+    add_step(registry, "trace.why.vote_only_in_current_term.failed", [](const Phrase&, const Step& step) {
+        return step.message && step.message->term < step.before.current_term;
+    });
 }
 
 // To the rest of the cluster, a node that is known to be stopped is silent too.
@@ -207,23 +208,25 @@ bool has_refused(NodeId voter, const Phrase& said, const Example& example) {
 }
 
 void add_answers(Registry& registry) {
-    using P = const Phrase&;
-    registry.statements({"trace.answer.stopped", "trace.because.stopped"},
-                        [](P said, const Context& context) { return are_silent(said.nodes("nodes"), context.world); });
     registry.statements(
-        {"trace.answer.leader_stopped", "trace.because.leader_stopped"}, [](P said, const Context& context) {
-            return are_silent({said.node("node")}, context.world) &&
-                   context.detail<Example>().acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
-                       return step.node == said.node("node") && step.after().current_term == said.number("term");
-                   });
-        });
-    registry.statements({"trace.answer.refused", "trace.because.refused"}, [](P said, const Context& context) {
-        const raft::NodeSet voters = said.nodes("nodes");
-        for (NodeId voter = 0; voter < raft::kMaxNodes; ++voter) {
-            if (voters.contains(voter) && !has_refused(voter, said, context.detail<Example>())) return false;
-        }
-        return !voters.empty();
+        {"trace.answer.stopped", "trace.because.stopped"},
+        [](const Phrase& said, const Context& context) { return are_silent(said.nodes("nodes"), context.world); });
+    registry.statements({"trace.answer.leader_stopped", "trace.because.leader_stopped"}, [](const Phrase& said,
+                                                                                            const Context& context) {
+        return are_silent({said.node("node")}, context.world) &&
+               context.detail<Example>().acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
+                   return step.node == said.node("node") && step.after().current_term == said.number("term");
+               });
     });
+    registry.statements({"trace.answer.refused", "trace.because.refused"},
+                        [](const Phrase& said, const Context& context) {
+                            const raft::NodeSet voters = said.nodes("nodes");
+                            for (NodeId voter = 0; voter < raft::kMaxNodes; ++voter) {
+                                if (voters.contains(voter) && !has_refused(voter, said, context.detail<Example>()))
+                                    return false;
+                            }
+                            return !voters.empty();
+                        });
 }
 
 const Registration kTraces([](Registry& registry) {

@@ -6,6 +6,7 @@
 #include "app/play/text/cluster_text.h"
 #include "app/play/text/event_list_text.h"
 #include "app/play/text/unusual_settings_text.h"
+#include "raft/core/join.h"
 #include "tests/app/statements/panels/seen.h"
 
 namespace app_tests::statements::panels {
@@ -43,19 +44,22 @@ auto link_latencies(const Seen& s) {
     });
 }
 
-// Returns whether {links} names or counts the links with an unusual value. That is `said`, or if it is empty, varies.
+// Returns whether {links} names or counts the links with an unusual value. All of them must have the value `said`. If
+// `said` is empty, their values must differ.
 bool names_links(const Seen& s, const std::vector<std::pair<std::string, std::string>>& links, const std::string& usual,
                  const std::string& said) {
-    std::string names;
+    std::vector<std::string> names;
     std::multiset<std::string> values;
     for (const auto& [name, value] : links) {
         if (value == usual) continue;
-        names += (names.empty() ? "" : ", ") + name;
+        names.push_back(name);
         values.insert(value);
     }
-    if (values.empty() || (said.empty() ? *values.begin() == *values.rbegin() : values.count(said) != values.size()))
-        return false;
-    return s.said.text("links") == names || s.said.phrase("links").number("count") == values.size();
+    if (values.empty()) return false;
+    const bool values_differ = *values.begin() != *values.rbegin();
+    const bool values_fit = said.empty() ? values_differ : values.count(said) == values.size();
+    if (!values_fit) return false;
+    return s.said.text("links") == raft::join(names, ", ") || s.said.phrase("links").number("count") == values.size();
 }
 
 sim::Time vote_round_trip(const Seen& s, sim::Time latency) {

@@ -73,7 +73,11 @@ bool is_same_without_rule(Said, In context) {
     const auto outcome = [&context](bool disabled) {
         const auto& [rule, until] = context.detail<std::pair<raft::Rule, sim::Time>>();
         sim::Config config = context.moment.run().config;
-        disabled ? config.options.disabled_rules.insert(rule) : config.options.disabled_rules.erase(rule);
+        if (disabled) {
+            config.options.disabled_rules.insert(rule);
+        } else {
+            config.options.disabled_rules.erase(rule);
+        }
         sim::Cursor cursor(config);
         if (until >= 0) cursor.play(sim::InputSequence(context.moment.run().inputs), until);
         std::vector<std::tuple<raft::Disk, raft::Role, raft::Index, sim::Time>> nodes;

@@ -367,7 +367,10 @@ void check_changed_past(Moment& moment) {
     const Recording changed = record(moment.run().config, session.run().inputs(branch).to_vector(), moment.now());
     app::ComparisonCache cache;
     const app::Comparison& comparison = app::compare(cache, session, 0, catalog, "");
-    if (!comparison.divergence) return check(moment, catalog.get("compared.same_so_far"), {.recording = &changed});
+    if (!comparison.divergence) {
+        check(moment, catalog.get("compared.same_so_far"), {.recording = &changed});
+        return;
+    }
     check(moment, comparison.divergence_text, {.recording = &changed});
     check_rows(moment, session.world());
     if (comparison.other_event != catalog.get("compared.nothing_then")) return;
