@@ -42,7 +42,6 @@ template std::optional<ViewAction> Action::as() const;
 template std::optional<LessonAction> Action::as() const;
 template std::optional<SettingsAction> Action::as() const;
 template std::optional<FileAction> Action::as() const;
-template std::optional<PracticeAction> Action::as() const;
 template std::optional<NavigationAction> Action::as() const;
 template std::optional<WindowAction> Action::as() const;
 

@@ -16,7 +16,6 @@
 #include <variant>
 #include <vector>
 
-#include "app/practice/practice_action.h"
 #include "raft/check/property.h"
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
@@ -563,9 +562,8 @@ template <class T, class... Groups>
 inline constexpr bool kIsInAnyGroup = (kIsInGroup<T, Groups> || ...);
 
 template <class T>
-concept AnyAction =
-    kIsInAnyGroup<std::remove_cvref_t<T>, ScreenAction, SessionAction, ViewAction, LessonAction, SettingsAction,
-                  FileAction, PracticeAction, NavigationAction, WindowAction, CreateSituation>;
+concept AnyAction = kIsInAnyGroup<std::remove_cvref_t<T>, ScreenAction, SessionAction, ViewAction, LessonAction,
+                                  SettingsAction, FileAction, NavigationAction, WindowAction, CreateSituation>;
 
 // Holds any single action. The action is type-erased because copying a large variant is slow to compile; this way,
 // panels and tests can create actions without instantiating the group variants.

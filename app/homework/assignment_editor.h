@@ -5,6 +5,25 @@
 
 namespace app {
 
+struct DraftTask {
+    std::string id;
+    int points = 1;
+    // These are JSON, so that the editor keeps whatever a teacher has written by hand.
+    std::string step;
+    std::string world = "{}";
+    std::string chapter = {}; // without its world and steps; empty for an added task
+    friend bool operator==(const DraftTask&, const DraftTask&) = default;
+};
+
+struct AssignmentDraft {
+    lesson::Texts title;
+    lesson::Texts instructions;
+    lesson::SignIn sign_in = lesson::SignIn::Name;
+    std::vector<DraftTask> tasks;
+    int worksheets = 4; // the number of variants
+    friend bool operator==(const AssignmentDraft&, const AssignmentDraft&) = default;
+};
+
 class AssignmentEditor {
   public:
     // Begins an empty assignment with a new id. `shipped` must outlive the object.

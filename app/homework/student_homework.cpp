@@ -1,114 +1,144 @@
-// The part of Practice that keeps a student's homework: signing in, handing in, and resuming.
+#include "app/homework/student_homework.h"
+
 #include <algorithm>
 
-#include "app/practice/practice.h"
+#include "app/practice/assignment_files.h"
+#include "raft/practice/class_marks.h"
 
 namespace app {
-
-void Practice::load_begun_homework() {
-    for (const std::string& text : progress_.homework()) {
-        LoadedAssignment loaded = read_assignment(text, shipped_);
-        if (auto* assignment = std::get_if<practice::Assignment>(&loaded))
-            begun_homework_.push_back(std::move(*assignment));
-    }
-}
-
-std::vector<const practice::Assignment*> Practice::unfinished_homework() const {
-    std::vector<const practice::Assignment*> unfinished;
-    for (const practice::Assignment& assignment : begun_homework_) {
-        if (!progress_.is_handed_in(assignment.fingerprint + ' ')) unfinished.push_back(&assignment);
-    }
-    return unfinished;
-}
-
-const practice::Assignment* Practice::find_homework(const std::string& fingerprint) const {
-    if (assignment_ && assignment_->is_homework && assignment_->fingerprint == fingerprint) return &*assignment_;
-    const auto found = std::ranges::find(begun_homework_, fingerprint, &practice::Assignment::fingerprint);
-    return found == begun_homework_.end() ? nullptr : &*found;
-}
-
-void Practice::sign_in(const std::string& name) {
-    student_ = name;
-    conflicting_answers_.clear();
-    if (name.empty()) return;
-    drop_outdated_answers();
-    replace_begun_homework(assignment_->fingerprint, &*assignment_);
-}
-
-// `latest` may be null.
-void Practice::replace_begun_homework(const std::string& fingerprint, const practice::Assignment* latest) {
-    constexpr std::size_t kMaxRemembered = 4;
-    std::erase_if(begun_homework_, [&](const auto& begun) { return begun.fingerprint == fingerprint; });
-    if (latest != nullptr) begun_homework_.insert(begun_homework_.begin(), *latest);
-    if (begun_homework_.size() > kMaxRemembered) begun_homework_.pop_back();
-    std::vector<std::string> files(begun_homework_.size());
-    std::ranges::transform(begun_homework_, files.begin(), &practice::Assignment::source);
-    progress_.set_homework(std::move(files));
-}
+namespace {
 
 // A corrected copy of the assignment may have another task under the same id. A task that this copy lacks keeps its
 // answer and its digest, since the student may have opened an older copy by mistake.
-void Practice::drop_outdated_answers() {
-    Work& work = progress_.edit(key_of(*assignment_));
-    for (const practice::Exercise& exercise : assignment_->exercises) {
-        const std::string earlier = std::exchange(work.digests[exercise.id], exercise.digest);
+void drop_outdated_answers(AssignmentWork& work) {
+    Work& stored = work.edit();
+    for (const practice::Exercise& exercise : work.assignment().exercises) {
+        const std::string earlier = std::exchange(stored.digests[exercise.id], exercise.digest);
         if (earlier.empty() || earlier == exercise.digest) continue;
-        work.answers.erase(exercise.id);
-        work.finished.erase(exercise.id);
+        stored.answers.erase(exercise.id);
+        stored.finished.erase(exercise.id);
     }
-    work.is_unfinished |= !work.answers.empty() && open_task_count() > 0;
+    if (!stored.answers.empty() && work.open_task_count() > 0) stored.is_unfinished = true;
 }
 
-std::size_t Practice::open_task_count() const {
-    const Work& work = work_on(*assignment_);
-    return static_cast<std::size_t>(std::ranges::count_if(
-        assignment_->exercises,
-        [&](const practice::Exercise& exercise) { return !work.finished.contains(exercise.id); }));
+} // namespace
+
+StudentHomework::StudentHomework(const Workspace& workspace)
+    : progress_(practice_state(workspace).progress), languages_(workspace.languages) {
+    for (const std::string& text : progress_.homework()) {
+        LoadedAssignment loaded = read_assignment(text, shipped_challenges(workspace));
+        if (auto* assignment = std::get_if<practice::Assignment>(&loaded)) begun_.push_back(std::move(*assignment));
+    }
 }
 
-std::string Practice::hand_in_text() const {
-    const Work& work = work_on(*assignment_);
-    practice::HandIn hand_in{student_, assignment_->fingerprint, work.answers};
-    for (const auto& [id, digest] : work.digests)
+std::shared_ptr<AssignmentWork> StudentHomework::open(practice::Assignment assignment) {
+    sign_out_of(assignment.fingerprint);
+    last_opened_ =
+        std::make_shared<AssignmentWork>(std::move(assignment), AssignmentWork::Source::File, progress_, languages_);
+    std::erase_if(opened_, [](const auto& work) { return work.expired(); });
+    opened_.insert(opened_.begin(), last_opened_);
+    return last_opened_;
+}
+
+std::vector<AssignmentWork*> StudentHomework::open_work() const {
+    std::vector<AssignmentWork*> all;
+    for (const std::weak_ptr<AssignmentWork>& work : opened_) {
+        if (!work.expired()) all.push_back(work.lock().get());
+    }
+    return all;
+}
+
+void StudentHomework::sign_in(AssignmentWork& work, const std::string& name) {
+    constexpr std::size_t kMaxRemembered = 4;
+    const practice::Assignment& assignment = work.assignment();
+    sign_out_of(assignment.fingerprint);
+    work.set_student(name);
+    drop_outdated_answers(work);
+
+    std::erase_if(begun_, [&](const auto& begun) { return begun.fingerprint == assignment.fingerprint; });
+    begun_.insert(begun_.begin(), assignment);
+    if (begun_.size() > kMaxRemembered) begun_.pop_back();
+    store_begun();
+}
+
+void StudentHomework::sign_out() {
+    for (AssignmentWork* work : open_work())
+        work->set_student("");
+}
+
+// Two copies of an assignment share their answers but may differ in their tasks, so only one is in use at a time.
+void StudentHomework::sign_out_of(const std::string& fingerprint) {
+    for (AssignmentWork* work : open_work()) {
+        if (work->assignment().fingerprint == fingerprint) work->set_student("");
+    }
+}
+
+const practice::Assignment* StudentHomework::find(const std::string& fingerprint) const {
+    for (const AssignmentWork* work : open_work()) {
+        if (work->assignment().is_homework && work->assignment().fingerprint == fingerprint) return &work->assignment();
+    }
+    const auto found = std::ranges::find(begun_, fingerprint, &practice::Assignment::fingerprint);
+    return found == begun_.end() ? nullptr : &*found;
+}
+
+std::vector<const practice::Assignment*> StudentHomework::unfinished() const {
+    std::vector<const practice::Assignment*> result;
+    for (const practice::Assignment& assignment : begun_) {
+        // The key of a student's work is the fingerprint, a space, and the name.
+        if (!progress_.is_handed_in(assignment.fingerprint + ' ')) result.push_back(&assignment);
+    }
+    return result;
+}
+
+void StudentHomework::dismiss(const std::string& fingerprint) {
+    std::erase_if(begun_, [&](const auto& begun) { return begun.fingerprint == fingerprint; });
+    store_begun();
+}
+
+void StudentHomework::store_begun() {
+    std::vector<std::string> files(begun_.size());
+    std::ranges::transform(begun_, files.begin(), &practice::Assignment::source);
+    progress_.set_homework(std::move(files));
+}
+
+std::string hand_in_text(const AssignmentWork& work) {
+    practice::HandIn hand_in{work.student(), work.assignment().fingerprint, work.stored().answers};
+    for (const auto& [id, digest] : work.stored().digests)
         hand_in.digests.push_back(digest);
     return practice::write_hand_in(hand_in) + '\n';
 }
 
-std::optional<FileProblem> Practice::note_exported(std::string_view text) {
-    teaching_.note_saved(text);
-    if (student_.empty() || text != hand_in_text() || open_task_count() > 0) return std::nullopt;
-    progress_.edit(key_of(*assignment_)).is_unfinished = false;
-    return progress_.save();
-}
-
-std::optional<FileProblem> Practice::resume(const practice::HandIn& hand_in) {
-    open(*find_homework(hand_in.fingerprint));
-    sign_in(hand_in.student);
-    const practice::Answers& own = work_on(*assignment_).answers;
+practice::Answers merge_hand_in(AssignmentWork& work, const practice::HandIn& hand_in) {
+    const practice::Assignment& assignment = work.assignment();
     practice::Answers added;
-    for (const practice::Exercise& exercise : assignment_->exercises) {
+    practice::Answers conflicting;
+    for (std::size_t task = 0; task < assignment.exercises.size(); ++task) {
+        const practice::Exercise& exercise = assignment.exercises[task];
         const auto answer = hand_in.answers.find(exercise.id);
-        if (answer == hand_in.answers.end() || !practice::had_exercise(*assignment_, hand_in, exercise)) continue;
-        if (!own.contains(exercise.id) || own.at(exercise.id).empty()) {
+        if (answer == hand_in.answers.end() || !practice::had_exercise(assignment, hand_in, exercise)) continue;
+        const practice::Answer own = work.stored_answer(task);
+        if (own.empty()) {
             added.insert(*answer);
-        } else if (own.at(exercise.id) != answer->second) {
-            conflicting_answers_.insert(*answer);
+        } else if (own != answer->second) {
+            conflicting.insert(*answer);
         }
     }
-    adopt_answers(added);
-    return progress_.save();
+    adopt_answers(work, added);
+    return conflicting;
 }
 
-void Practice::adopt_answers(const practice::Answers& answers) {
-    for (std::size_t index = 0; index < assignment_->exercises.size(); ++index) {
-        const std::string& id = assignment_->exercises[index].id;
+void adopt_answers(AssignmentWork& work, const practice::Answers& answers) {
+    for (std::size_t task = 0; task < work.assignment().exercises.size(); ++task) {
+        const std::string& id = work.assignment().exercises[task].id;
         if (!answers.contains(id)) continue;
-        progress_.edit(key_of(*assignment_)).answers[id] = answers.at(id);
+        work.edit().answers[id] = answers.at(id);
         // Only playing the answer shows whether it finishes the task.
-        open_task(*assignment_, index);
-        record_answer();
+        if (work.is_challenge(task)) {
+            work.record(task, work.resume_challenge(task));
+        } else {
+            work.record(task, work.resume_questions(task));
+        }
     }
-    page_ = PracticePage::Assignment;
 }
 
 } // namespace app

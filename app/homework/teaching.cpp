@@ -1,155 +1,84 @@
 #include "app/homework/teaching.h"
 
 #include <algorithm>
-#include <chrono>
-
-#include "app/homework/feedback.h"
-#include "app/homework/marks_files.h"
-#include "app/homework/worksheet.h"
 
 namespace app {
+namespace {
 
-// --- Editing ---
-
-bool Teaching::edits_marked_assignment() const {
-    return marking_.assignment() != nullptr && marking_.assignment()->fingerprint == editor_.assignment().fingerprint;
+template <class T>
+void move_to_front(std::list<T>& list, const T& element) {
+    const auto position = std::ranges::find_if(list, [&](const T& other) { return &other == &element; });
+    list.splice(list.begin(), list, position);
 }
 
-// As long as no hand-ins are open, the assignment that was saved or opened last is the one to mark.
-void Teaching::update_marks() {
-    const bool is_wanted = marking_.assignment() == nullptr || marking_.received().empty();
-    if (edits_marked_assignment() || (is_wanted && editor_.is_saved()))
-        change_marking().set_assignment(editor_.assignment());
-}
+} // namespace
 
-void Teaching::keep_for_undo() {
-    constexpr std::size_t kMaxUndoSteps = 100;
-    has_replaced_changes_ = false;
-    earlier_editors_.push_back(editor_);
-    if (earlier_editors_.size() > kMaxUndoSteps) earlier_editors_.pop_front();
-}
-
-void Teaching::undo() {
-    has_replaced_changes_ = false;
-    editor_ = std::move(earlier_editors_.back());
-    earlier_editors_.pop_back();
-    update_marks();
-}
-
-void Teaching::open_in_editor(const practice::Assignment& assignment) {
-    if (editor_.has_unsaved_tasks()) keep_for_undo();
-    has_replaced_changes_ = editor_.has_unsaved_tasks();
-    editor_.open(assignment);
-    update_marks();
-}
-
-void Teaching::edit(EditAssignment::Which which) {
-    using enum EditAssignment::Which;
-    if (which == New && !editor_.has_unsaved_tasks()) editor_ = AssignmentEditor(*shipped_);
-    if (which == Marked && !edits_marked_assignment()) open_in_editor(*marking_.assignment());
-    if (which != Copy) return;
-    keep_for_undo();
-    editor_.renew_id();
-}
-
-void Teaching::edit(const AssignmentDraft& draft) {
-    if (draft.tasks != editor_.draft().tasks) keep_for_undo();
-    editor_.edit(draft);
-    update_marks();
-}
-
-void Teaching::add_tasks_of(const practice::Assignment& other) {
-    keep_for_undo();
-    editor_.add_tasks_of(other);
-    update_marks();
-}
-
-void Teaching::note_saved(std::string_view text) {
-    if (text != editor_.text()) return;
-    editor_.note_saved();
-    // An earlier state would claim to be the saved one.
-    earlier_editors_.clear();
-    has_replaced_changes_ = false;
-    update_marks();
-}
-
-// --- Marking ---
-
-Marking& Teaching::change_marking() {
-    feedback_.reset();
-    return marking_;
-}
-
-void Teaching::mark_with(const practice::Assignment& assignment) {
-    change_marking().set_assignment(assignment);
-    if (edits_marked_assignment()) open_in_editor(assignment);
-}
-
-bool Teaching::open_review(ReviewWork position) {
-    if (position.row >= marking_.rows().size() || position.task >= marking_.assignment()->exercises.size())
-        return false;
-    const auto& students = marking_.results().students;
-    const auto student =
-        std::ranges::find_if(students, [&](const auto& rows) { return std::ranges::count(rows, position.row) > 0; });
-    review_ = {position, static_cast<std::size_t>(student - students.begin()), {}};
-    if (reviewed_row().tasks.empty()) return true;
-    for (const Language& language : languages_->all()) {
-        review_.by_language[language.code] =
-            review_task(*marking_.assignment(), reviewed_row(), position.task, language);
+UndoableEditor* Teaching::find_editor(const std::string& fingerprint) {
+    for (UndoableEditor& editor : editors_) {
+        if (editor.current().assignment().fingerprint == fingerprint) return &editor;
     }
-    return true;
+    return nullptr;
 }
 
-// --- Files ---
-
-std::string Teaching::marked_stem(const Language& language) const {
-    return file_stem(marking_.assignment()->title.in(language.code));
-}
-
-std::optional<ExportedText> Teaching::export_text(ExportPractice::What what, const Language& language) {
-    using What = ExportPractice::What;
-    const std::string stem = file_stem(editor_.draft().title.in(language.code));
-    switch (what) {
-        case What::TeacherCopy: return {{stem + "-teacher.json", editor_.text()}};
-        case What::StudentCopy: return {{stem + "-students.json", student_copy(editor_.assignment())}};
-        case What::Worksheets:
-        case What::Key:
-            return {{stem + (what == What::Key ? "-key.html" : "-worksheets.html"),
-                     worksheets_html(editor_.assignment(), editor_.draft().worksheets, what == What::Key, language)}};
-        case What::Marks:
-        case What::MarksWithDecimalComma:
-            return {{marked_stem(language) + "-marks.csv", marks_csv(marking_, language.catalog, what != What::Marks)}};
-        case What::Gradebook:
-            return {{marked_stem(language) + "-grades.csv", marking_.filled_gradebook(language.code)}};
-        case What::ReviewedFeedback: return feedback_page(marking_, review_.student, language);
-        case What::Feedback: feedback_.emplace(language); break;
-        case What::Challenge:
-        case What::HandIn: break; // Practice exports these
+MarkingJob* Teaching::find_job(const std::string& fingerprint) {
+    for (MarkingJob& job : jobs_) {
+        if (job.is_for(fingerprint)) return &job;
     }
-    return std::nullopt;
+    return nullptr;
 }
 
-void Teaching::write_next_feedback() {
-    if (feedback_->next_student < marking_.results().students.size()) {
-        const ExportedText page = feedback_page(marking_, feedback_->next_student++, *feedback_->language);
-        return feedback_->archive.add(page.file_name, page.text);
+UndoableEditor& Teaching::current_editor() {
+    return editors_.empty() ? editors_.emplace_front(*shipped_) : editors_.front();
+}
+
+void Teaching::make_current(const UndoableEditor& editor) {
+    move_to_front(editors_, editor);
+}
+
+void Teaching::make_current(const MarkingJob& job) {
+    move_to_front(jobs_, job);
+}
+
+UndoableEditor& Teaching::unsaved_or_new_editor() {
+    for (UndoableEditor& editor : editors_) {
+        if (editor.current().has_unsaved_tasks()) return editor;
     }
-    finished_feedback_ = {marked_stem(*feedback_->language) + "-feedback.zip", feedback_->archive.finish()};
-    feedback_.reset();
+    return editors_.emplace_front(*shipped_);
 }
 
-float Teaching::progress() const {
-    const std::size_t done = feedback_ ? feedback_->next_student : marking_.marked_count();
-    const std::size_t total = feedback_ ? marking_.results().students.size() : marking_.received().size();
-    return static_cast<float>(done) / static_cast<float>(total + 1);
+UndoableEditor& Teaching::open_in_editor(const practice::Assignment& assignment) {
+    UndoableEditor* editor = find_editor(assignment.fingerprint);
+    if (editor == nullptr) editor = &editors_.emplace_front(*shipped_);
+    editor->open(assignment);
+    update_marks(*editor);
+    return *editor;
 }
 
-void Teaching::tick() {
-    const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(10);
-    while (is_busy()) {
-        marking_.is_busy() ? marking_.step() : write_next_feedback();
-        if (std::chrono::steady_clock::now() >= end) return;
+void Teaching::update_marks(const UndoableEditor& editor) {
+    const practice::Assignment& assignment = editor.current().assignment();
+    for (MarkingJob& job : jobs_) {
+        if (job.is_for(assignment.fingerprint)) job.change_marking().set_assignment(assignment);
     }
+    // Unless the teacher is in the middle of marking, the assignment that was saved last is the one to mark next.
+    const Marking& marking = current_job().marking();
+    const bool is_marking = marking.assignment() != nullptr && !marking.received().empty();
+    if (editor.current().is_saved() && !is_marking) choose_job(assignment);
+}
+
+MarkingJob& Teaching::choose_job(const practice::Assignment& assignment) {
+    if (const MarkingJob* job = find_job(assignment.fingerprint)) {
+        make_current(*job);
+    } else {
+        // A job without an assignment may have hand-ins that wait for this one.
+        if (current_job().marking().assignment() != nullptr) jobs_.emplace_front();
+        current_job().change_marking().set_assignment(assignment);
+    }
+    return current_job();
+}
+
+void Teaching::mark_with(MarkingJob& job, const practice::Assignment& assignment) {
+    job.change_marking().set_assignment(assignment);
+    if (find_editor(assignment.fingerprint) != nullptr) open_in_editor(assignment);
 }
 
 } // namespace app

@@ -1,7 +1,6 @@
 // Teach: lecture plans, homework, and material for slides.
 #pragma once
 
-#include "app/framework/ui/cards.h"
 #include "app/framework/ui/screen.h"
 
 namespace app {
@@ -12,8 +11,5 @@ class TeachScreen final : public Screen {
     std::string place() const override { return "teach"; }
     ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
 };
-
-// The palette finds these too.
-std::vector<Card> homework_cards(const Style& style, const sim::World& world);
 
 } // namespace app

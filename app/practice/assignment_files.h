@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "app/framework/text/languages.h"
-#include "app/practice/practice_action.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/practice/hand_in.h"
@@ -46,6 +45,14 @@ struct OfferedGoal {
 
 // Returns the goals that a challenge may have at this moment.
 std::vector<OfferedGoal> offered_goals(const sim::World& world, const Languages& languages);
+
+// What a teacher chooses for a new challenge.
+struct ChallengeDraft {
+    std::string title;
+    std::size_t goal = 0; // index into offered_goals()
+    lesson::Challenge::Moves moves{.timeouts = true, .writes = true, .restarts = true};
+    friend bool operator==(const ChallengeDraft&, const ChallengeDraft&) = default;
+};
 
 // Returns the lesson file of a challenge that begins at the scenario's `until`.
 std::string write_challenge(const ChallengeDraft& draft, const OfferedGoal& goal, file::Scenario start,

@@ -91,6 +91,10 @@ bool ChallengePlayer::is_finished() const {
     return attempt().is_solved() && (attempt().challenge().suspects.empty() || is_named);
 }
 
+bool ChallengePlayer::may_show_solution() const {
+    return is_finished() && !keeps_mistake_secret();
+}
+
 Rating ChallengePlayer::rating() const {
     if (!is_finished()) return Rating::None;
     if (was_helped_) return Rating::Solved;
@@ -213,7 +217,7 @@ void ChallengePlayer::explain_new_turns() {
         for (const Language& language : languages_->all()) {
             MoveReason reason = move_reason(history(), at, steps, language.catalog);
             // The student is to find a hidden mistake, so the screen does not name it.
-            if (hides_mistake() && is_homework_) {
+            if (keeps_mistake_secret()) {
                 reason = {reason.what, reason.what};
             } else if (hides_mistake() && reason.is_flawed) {
                 reason.rule = language.catalog.get("practice.mistake_acts");

@@ -68,6 +68,8 @@ class ChallengePlayer {
     bool hides_mistake() const;
     // In homework, any suspect finishes the task.
     bool is_finished() const;
+    // Returns whether the screen may explain the solution. Homework that asks for a hidden mistake never does.
+    bool may_show_solution() const;
     // A wrong line or suspect counts as a hint, because it rules that one out.
     bool was_helped() const { return was_helped_; }
     Rating rating() const;
@@ -98,6 +100,7 @@ class ChallengePlayer {
     std::optional<practice::PlayerMove> find_move(const std::string& word) const;
     std::optional<std::size_t> crux_of(const practice::PlayerMove& move) const;
     bool guess(const std::string& word);
+    bool keeps_mistake_secret() const { return is_homework_ && hides_mistake(); }
     void play(const practice::PlayerMove& move);
     void ask_or_play(Prediction click, std::optional<bool> predicted);
     void explain_new_turns();

@@ -70,13 +70,13 @@ void LogsEditor::select_defaults() {
     });
 }
 
-void LogsEditor::select(const SelectLogEntry& entry) {
+void LogsEditor::select(const TypedEntry& entry) {
     if (entry.node >= logs().size()) return;
     entry_ = {entry.node, std::min<raft::Index>(entry.index, logs()[entry.node].terms.size())};
     answer_about_selection();
 }
 
-void LogsEditor::select(const SelectRepair& nodes) {
+void LogsEditor::select(const RepairNodes& nodes) {
     if (std::max(nodes.leader, nodes.follower) >= logs().size()) return;
     repair_nodes_ = {nodes.leader, nodes.leader == nodes.follower ? repair_nodes_.leader : nodes.follower};
     answer_about_selection();
@@ -101,10 +101,10 @@ void LogsEditor::tick(double seconds) {
 std::string ending_of_run(const LogsEditor& editor, LogsRun which, const render::Catalog& catalog) {
     if (which == LogsRun::Origin) return std::string(catalog.get("exam.end_origin"));
     if (which == LogsRun::Repair) {
-        const SelectRepair& nodes = editor.repair_nodes();
+        const RepairNodes& nodes = editor.repair_nodes();
         return repair_ending(nodes.leader, nodes.follower, editor.repair()->kept, catalog);
     }
-    const SelectLogEntry& entry = editor.entry();
+    const TypedEntry& entry = editor.entry();
     return loss_ending(entry.index, editor.logs()[entry.node].terms[static_cast<std::size_t>(entry.index - 1)],
                        catalog);
 }

@@ -4,12 +4,24 @@
 #include <optional>
 #include <string>
 
-#include "app/practice/practice_action.h"
 #include "raft/practice/possibility.h"
 #include "render/catalog.h"
 #include "render/term_table.h"
 
 namespace app {
+
+struct TypedEntry {
+    raft::NodeId node = 0;
+    raft::Index index = 0;
+};
+
+struct RepairNodes {
+    raft::NodeId leader = 0;
+    raft::NodeId follower = 0;
+};
+
+// The runs that answer the questions: how the logs came about, how an entry is lost, and how a log is repaired.
+enum class LogsRun : std::uint8_t { Origin, Loss, Repair };
 
 class LogsEditor {
   public:
@@ -31,16 +43,16 @@ class LogsEditor {
     bool can_start() const { return can_start_; }
 
     // The selected entry. Its index is 0 if all logs are empty.
-    const SelectLogEntry& entry() const { return entry_; }
+    const TypedEntry& entry() const { return entry_; }
     const std::optional<practice::PlayedRun>& loss() const { return loss_; } // of that entry
-    const SelectRepair& repair_nodes() const { return repair_nodes_; }
+    const RepairNodes& repair_nodes() const { return repair_nodes_; }
     const std::optional<practice::Repair>& repair() const { return repair_; }
     // Returns nullptr if there is no such run.
     const practice::PlayedRun* run(LogsRun which) const;
 
     void edit(std::string text);
-    void select(const SelectLogEntry& entry);
-    void select(const SelectRepair& nodes);
+    void select(const TypedEntry& entry);
+    void select(const RepairNodes& nodes);
     void tick(double seconds);
 
   private:
@@ -56,9 +68,9 @@ class LogsEditor {
     practice::Caveats caveats_;
     std::optional<double> seconds_until_search_;
     bool can_start_ = false;
-    SelectLogEntry entry_;
+    TypedEntry entry_;
     std::optional<practice::PlayedRun> loss_;
-    SelectRepair repair_nodes_;
+    RepairNodes repair_nodes_;
     std::optional<practice::Repair> repair_;
 };
 

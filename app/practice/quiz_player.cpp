@@ -27,6 +27,11 @@ std::size_t QuizPlayer::right_count() const {
     return count;
 }
 
+bool QuizPlayer::is_finished() const {
+    if (!is_homework_) return right_count() == count();
+    return answer_.size() == count() && std::ranges::count(answer_, "") == 0;
+}
+
 void QuizPlayer::give(const std::string& choice) {
     if (given() == nullptr) {
         answer_.push_back(choice);
@@ -45,6 +50,9 @@ bool QuizPlayer::show_next() {
 
 void QuizPlayer::return_to(const QuizPlayer& earlier) {
     if (earlier.answer_ != answer_ || earlier.count() != count()) return;
+    // In homework, a question about an earlier message is final, as in the constructor.
+    const bool is_closed = is_homework_ && quiz().case_id.empty() && earlier.current_ < current_;
+    if (is_closed) return;
     current_ = earlier.current_;
     update();
 }
@@ -53,7 +61,7 @@ void QuizPlayer::update() {
     table_ = table_of(quiz());
     reason_ = details_ = {};
     run_.reset();
-    if (given() == nullptr || is_homework_) return;
+    if (!is_final()) return;
     reason_ = in_all_languages(*languages_,
                                [&](const render::Catalog& catalog) { return quiz_reason(quiz(), catalog, *given()); });
     details_ =

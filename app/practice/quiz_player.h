@@ -22,6 +22,11 @@ class QuizPlayer {
     // Returns the answer to the current question, or nullptr.
     const std::string* given() const { return current_ < answer_.size() ? &answer_[current_] : nullptr; }
     std::size_t right_count() const;
+    bool is_homework() const { return is_homework_; }
+    // Homework is finished when all questions have an answer. Otherwise the answers must also be right.
+    bool is_finished() const;
+    // Returns whether the answer to the current question can no longer be changed.
+    bool is_final() const { return given() != nullptr && !is_homework_; }
     // Empty until the question is answered.
     const lesson::Texts& reason() const { return reason_; }
     const lesson::Texts& details() const { return details_; }

@@ -14,6 +14,7 @@ const std::vector<Feature>& features() {
         RAFTARIUM_ADD_FEATURE(all, learn_feature);
         RAFTARIUM_ADD_FEATURE(all, play_feature);
         RAFTARIUM_ADD_FEATURE(all, practice_feature);
+        RAFTARIUM_ADD_FEATURE(all, homework_feature);
         RAFTARIUM_ADD_FEATURE(all, lab_feature);
         RAFTARIUM_ADD_FEATURE(all, teach_feature);
         RAFTARIUM_ADD_FEATURE(all, your_raft_feature);

@@ -5,9 +5,9 @@
 #include <iterator>
 #include <sstream>
 
+#include "app/framework/ui/cards.h"
 #include "app/framework/ui/dialog_window.h"
 #include "app/framework/ui/widgets.h"
-#include "app/pages/teach_screen.h"
 #include "app/play/text/flaw_text.h"
 #include "app/play/text/input_group_text.h"
 #include "app/play/ui/run_menu.h"
@@ -62,8 +62,6 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuCont
     };
     for (const Place& place : places())
         add(tool_card(style, "place." + place.id, {ShowPlace{place.id}}));
-    std::ranges::for_each(homework_cards(style, context.commands.world), add);
-    add(tool_card(style, "exam.title", {ShowPractice{PracticePage::Logs}}));
     for (const FeatureCommand& command : offered_commands(context.workspace)) {
         const std::string about = command.label + ".about";
         entries.push_back({.id = command.label,

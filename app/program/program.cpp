@@ -17,15 +17,6 @@ namespace {
 constexpr double kMaxFrameSeconds = 0.1;
 constexpr float kMinTouchSize = 44; // smallest size of a touch target, in pixels of an ordinary screen: WCAG 2.2, 2.5.5
 
-// If the challenges cannot be read, the program runs without them and says why.
-practice::Assignment shipped_challenges(const std::filesystem::path& assets, std::optional<Notice>& notice) {
-    LoadedAssignment loaded = load_challenges(assets);
-    const auto* problem = std::get_if<file::Problem>(&loaded);
-    if (problem == nullptr) return std::get<practice::Assignment>(std::move(loaded));
-    notice = {true, "error.open", {{"what", problem->location + ": " + problem->message}}};
-    return {};
-}
-
 // Dear ImGui shows a tooltip after the mouse has rested on a control for a while.
 double seconds_until_tooltip() {
     const ImGuiContext& imgui = *ImGui::GetCurrentContext();
@@ -52,9 +43,7 @@ Program::Program(Startup startup)
       lessons_(startup.assets, startup.folders.progress_file()),
       recent_files_(startup.folders.recent_file()),
       workspace_{startup.assets, startup.folders, languages_, settings(), lessons_, course_, features(), shared_},
-      play_(shared_.emplace<PlayState>(workspace_, startup.offers_last_run)),
-      practice_(shared_.emplace<Practice>(shipped_challenges(workspace_.assets, startup.notice),
-                                          startup.folders.practice_file(), languages_)) {
+      play_(shared_.emplace<PlayState>(workspace_, startup.offers_last_run)) {
     play_.run = std::make_shared<RunScreen>(workspace_);
     view_state_.tab = settings().tab;
     play_.autosave.refresh_earlier(session());
@@ -88,7 +77,7 @@ void Program::open_first_screen(Startup& startup) {
     }
     add_recent_file(startup.file);
     if (!startup.screen_parameters.empty()) apply(ApplyLinkParameters{{}, startup.screen_parameters});
-    if (startup.step) go_to_step(*startup.step);
+    if (startup.step) apply(GoToStep{*startup.step});
     if (startup.at) {
         apply(PlayOrPause{});
         apply(GoTo{*startup.at});
@@ -206,8 +195,6 @@ void Program::frame(double seconds) {
     Screen& top = *stack_.back().screen;
     advance(elapsed);
     top.tick(style(), elapsed);
-    if (auto feedback = practice_.teaching().take_feedback())
-        apply(OfferTextFile{feedback->file_name, std::move(feedback->text)});
     course_.prepare_picture();
     if (const CourseItem* item = top.item(); item != nullptr && course_.kind_of(*item).counts_as_progress()) {
         if (const auto problem = lessons_.save_item(item->key(), top.is_finished()))
@@ -298,7 +285,6 @@ void Program::dispatch(const Action& action) {
     if (const auto on_view = action.as<ViewAction>()) return handle(*on_view);
     if (const auto on_settings = action.as<SettingsAction>()) return handle(*on_settings);
     if (const auto on_file = action.as<FileAction>()) return handle(*on_file);
-    if (const auto on_practice = action.as<PracticeAction>()) return handle(*on_practice);
     if (const auto on_navigation = action.as<NavigationAction>()) return handle(*on_navigation);
     if (const auto on_window = action.as<WindowAction>()) window_actions_.push_back(*on_window);
 }

@@ -20,7 +20,6 @@
 #include "app/play/session/live_search.h"
 #include "app/play/session/view_state.h"
 #include "app/play/ui/run_screen.h"
-#include "app/practice/practice.h"
 #include "app/program/features.h"
 #include "app/program/input_queue.h"
 #include "app/program/main_window.h"
@@ -77,8 +76,6 @@ class Program {
     const PanelData& data() const { return play_.run->data(); }
     const Autosave& autosave() const { return play_.autosave; }
     const LessonPlayer* lesson() const { return play_.run->lesson(); }
-    // Returns nullptr unless the practice screen is shown.
-    const Practice* practice() const;
     const render::Theme& theme() const;
     const render::Catalog& catalog() const;
     std::string window_title() const;
@@ -100,10 +97,10 @@ class Program {
     void handle(const ViewAction& action);
     void handle(const SettingsAction& action);
     void handle(const FileAction& action);
-    void handle(const PracticeAction& action);
 
     void push(std::shared_ptr<Screen> screen);
     void go_back();
+    std::shared_ptr<Screen> drop_obsolete_screens();
     // Keeps the first `count` entries of the stack, and then adds `added` unless it is null.
     void change_stack(std::size_t count, std::shared_ptr<Screen> added);
     std::shared_ptr<Screen> screen_of_place(const std::string& id);
@@ -124,26 +121,13 @@ class Program {
     bool open_desktop_dialog(Dialog dialog);
     void on_dialog_answer(const FileDialogAnswer& answer);
     void open_dropped(const std::vector<std::string>& paths);
+    bool is_shipped_file(const std::string& path) const;
     void add_recent_file(const std::string& path);
     void begin_run(const CreateCluster& cluster);
     void begin_run(const ReplayWithRuleToggled& change);
     void begin_run(const ReplayWithFlaws& change);
     void show_what_breaks(const ShowWhatBreaks& action);
     void continue_search();
-    void open_assignment(const lesson::Lesson& lesson, const std::string& file);
-    void show_assignment();
-    void go_to_step(std::size_t step); // of the lesson or assignment that was just opened
-    bool is_on(PracticePage page) const;
-    void show_page(PracticePage page); // unless it is shown
-    void report_progress_problem(const std::optional<FileProblem>& problem);
-    void resume_homework(const practice::HandIn& hand_in);
-    bool resume_lone_hand_in();
-    void paste_hand_ins(std::string_view text);
-    // Returns false, and does nothing, if the files are neither to be marked nor to be resumed.
-    bool open_hand_ins(std::span<const std::string> paths);
-    void make_challenge();
-    void watch_logs_run(LogsRun which);
-    void export_practice(const ExportPractice& request);
     void save_offered_file(const std::string& path);
     void continue_run(const file::Scenario& saved);
     void open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
@@ -187,9 +171,6 @@ class Program {
     Workspace workspace_;
     PlayState& play_; // is a part of shared_
     ViewState& view_state_ = play_.view_state;
-    Practice& practice_;
-    std::optional<practice::HandIn>
-        lone_hand_in_; // that was opened last; the students' copy of its assignment resumes it
 
     struct Visit {
         std::shared_ptr<Screen> screen;

@@ -18,9 +18,7 @@
 namespace app {
 void Program::handle(const FileAction& action) {
     std::visit(raft::Overloaded{
-                   [&](const OpenScenario& file) {
-                       if (!open_hand_ins({&file.path, 1})) open(file.path, {});
-                   },
+                   [&](const OpenScenario& file) { open_dropped({file.path}); },
                    [&](const OpenLesson& file) { open(file.path, file.chapter); },
                    [&](const OpenDropped& files) { open_dropped(files.paths); },
                    [&](const Save&) { save(); },
@@ -155,8 +153,11 @@ void Program::watch(const WatchRun& run) {
 }
 
 void Program::open_dropped(const std::vector<std::string>& paths) {
-    if (paths.empty() || open_hand_ins(paths) || !open(paths.front(), {}) || paths.size() == 1 || view_state_.notice)
-        return;
+    if (paths.empty()) return;
+    if (const auto opening = find_opening(features(), &FileTypes::from_paths, paths)) return apply(*opening);
+    const bool is_open = open(paths.front(), {});
+    // Say that the other files were left out, unless there is a more important notice.
+    if (!is_open || paths.size() == 1 || view_state_.notice) return;
     const std::string name = std::filesystem::path(paths.front()).filename().string();
     show_notice(view_state_,
                 {.key = "app.first_of", .values = {{"name", name}, {"count", std::to_string(paths.size())}}});
@@ -183,7 +184,8 @@ void Program::continue_run(const file::Scenario& saved) {
 }
 
 void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter) {
-    if (practice::has_tasks(lesson.lesson)) return open_assignment(lesson.lesson, file);
+    if (const auto opening = find_opening(features(), &FileTypes::from_lesson, workspace_, lesson.lesson, file))
+        return apply(*opening);
     // A counterexample has no name, so it leaves no progress.
     const std::string name = counterexample_id(workspace_.assets, file).empty() ? lessons_.name_of(file) : "";
     const std::size_t steps = lesson.steps.size();
@@ -207,13 +209,21 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
                                          {"what", defects.front().location + ": " + defects.front().message}}});
 }
 
-// Adds the file to the recent files, unless it is bundled: bundled files are in the course.
-void Program::add_recent_file(const std::string& path) {
+bool Program::is_shipped_file(const std::string& path) const {
+    for (const Feature& feature : features()) {
+        for (const LinkKey& key : feature.link_keys) {
+            if (key.task_file != nullptr && key.task_file(workspace_.assets).string() == path) return true;
+        }
+    }
+    // The course also has the user's own lessons. Their names in the library are their paths.
     const CourseItem* item = course_.item_at(path);
-    const bool bundled = !play_.scenarios.id_of(path).empty() || lessons_.name_of(path) != path ||
-                         path == challenges_path(workspace_.assets).string() ||
-                         (item != nullptr && item->kind != kLessonKind);
-    if (path.empty() || path == "-" || bundled) return;
+    if (item != nullptr && item->kind != kLessonKind) return true;
+    return lessons_.name_of(path) != path || !play_.scenarios.id_of(path).empty();
+}
+
+// Shipped files are left out, because the course offers them.
+void Program::add_recent_file(const std::string& path) {
+    if (path.empty() || path == "-" || is_shipped_file(path)) return;
     if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
 }
 
@@ -242,7 +252,7 @@ void Program::save_offered_file(const std::string& path) {
         return show_error(view_state_, "error.save", path + ": " + problem->message);
     view_state_.dialog = Dialog::None;
     show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
-    report_progress_problem(practice_.note_exported(offered_file_.text));
+    apply(TextFileSaved{{}, offered_file_.text});
 }
 
 // A browser translates only pages that have an address, so a page that is served is preferred to a generated one.
@@ -268,9 +278,7 @@ void Program::paste_run() {
     const char* const pasted = ImGui::GetClipboardText();
     const std::string_view text = pasted == nullptr ? "" : pasted;
     if (is_link(text, features())) return open_link(text);
-    if (practice::contains_hand_in(text)) return paste_hand_ins(text);
-    if (practice() != nullptr && practice()->page() == PracticePage::Logs)
-        return handle(PracticeAction(EditLogs{std::string(text)}));
+    if (const auto opening = find_opening(features(), &FileTypes::from_pasted_text, text)) return apply(*opening);
     apply(OpenPastedText{std::string(text)});
 }
 
@@ -302,7 +310,7 @@ void Program::open_link(std::string_view text) {
     } else if (link.tab) {
         view_state_.tab = *link.tab;
     }
-    if (link.step) go_to_step(static_cast<std::size_t>(*link.step - 1));
+    if (link.step) apply(GoToStep{static_cast<std::size_t>(*link.step - 1)});
     if (link.at && !is_on_page() && lesson() == nullptr) {
         document().session().set_playing(false);
         apply(GoTo{*link.at});

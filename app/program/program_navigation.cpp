@@ -11,14 +11,26 @@ void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     open_desktop_dialog(Dialog::None); // an open file dialog was about the previous screen
     reset_for_new_screen(view_state_);
     stack_.resize(count);
+    if (!added) added = drop_obsolete_screens();
     if (added) stack_.push_back({std::move(added), ++visit_count_});
     if (stack_.size() > kMaxDepth) stack_.erase(stack_.begin());
 
+    // Play leads to the latest run of the engine, even after a lesson or a trace has been shown.
     if (play_.run->place() == "play") places_["play"] = play_.run;
     if (auto run = std::dynamic_pointer_cast<RunScreen>(stack_.back().screen)) play_.run = std::move(run);
     if (is_on_page()) view_state_.keyboard_focus = false;
     stack_.back().screen->enter();
     if (problem) show_error(view_state_, "error.recording", problem->message);
+}
+
+// Pops the obsolete screens from the top. If that empties the stack, returns the screen of their place.
+std::shared_ptr<Screen> Program::drop_obsolete_screens() {
+    while (screen().is_obsolete()) {
+        const std::string place = screen().place();
+        stack_.pop_back();
+        if (stack_.empty()) return screen_of_place(place);
+    }
+    return nullptr;
 }
 
 void Program::push(std::shared_ptr<Screen> screen) {
@@ -33,9 +45,11 @@ void Program::go_back() {
 }
 
 bool Program::return_to(int visit) {
-    const auto count = static_cast<std::size_t>(std::ranges::find(stack_, visit, &Visit::number) - stack_.begin()) + 1;
+    const auto entry = std::ranges::find(stack_, visit, &Visit::number);
+    if (entry == stack_.end()) return false;
+    const auto count = static_cast<std::size_t>(entry - stack_.begin()) + 1;
     if (count < stack_.size()) change_stack(count, nullptr);
-    return count == stack_.size();
+    return true;
 }
 
 // A place keeps its screen, and with it its state. Returns nullptr for an unknown id.

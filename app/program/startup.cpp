@@ -5,7 +5,6 @@
 #include "app/framework/lesson_library.h"
 #include "app/framework/share_link.h"
 #include "app/framework/user_json.h"
-#include "app/homework/download_reader.h"
 #include "app/play/files/open_link.h"
 #include "app/program/features.h"
 #include "app/system/assets.h"
@@ -63,8 +62,8 @@ StartupError start_with_link(Startup& startup, StartupRequest& request) {
 StartupError start_with_file(Startup& startup, const std::string& path) {
     OpenedFile opened = open_file(path, features());
     if (const auto* problem = std::get_if<file::Problem>(&opened)) {
-        if (peek({&path, 1}).rows.empty()) return problem_line(path, *problem);
-        startup.opening = OpenScenario{path};
+        startup.opening = find_opening(features(), &FileTypes::from_paths, std::span(&path, 1));
+        if (!startup.opening) return problem_line(path, *problem);
     }
     start_with(startup, path, std::move(opened));
     return std::nullopt;

@@ -53,19 +53,6 @@ UI = [*SCREENS, "app/program", "app/platform"]
 SYSTEM = ["app/system/os", "app/platform/desktop/os"]
 # A scenario may embed a trace, and a trace is opened as a scenario.
 UPWARD_INCLUDES = {("raft/file/scenario/scenario.cpp", "raft/file/import/trace_json.h")}
-# These hubs still know the features above them.
-UPWARD_INCLUDES |= {
-    ("app/framework/ui/cards.h", "app/practice/practice.h"),
-    ("app/framework/action.h", "app/practice/practice_action.h"),
-    ("app/practice/practice.h", "app/homework/challenge_maker.h"),
-    ("app/practice/practice.h", "app/homework/teaching.h"),
-    ("app/program/palette.cpp", "app/pages/teach_screen.h"),
-    ("app/program/program.h", "app/practice/practice.h"),
-    ("app/program/program_practice.cpp", "app/practice/practice_text.h"),
-    ("app/program/program_practice.cpp", "app/practice/answer_lessons.h"),
-    ("app/program/program_practice.cpp", "app/practice/ui/practice_screen.h"),
-    ("app/program/startup.cpp", "app/homework/download_reader.h"),
-}
 
 # Standard headers that only app/ may include.
 ONLY_IN_APP = {"chrono", "thread", "random", "fstream", "iostream", "filesystem", "unordered_map", "unordered_set",

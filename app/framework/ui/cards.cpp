@@ -87,22 +87,26 @@ void draw_grid_card(const Style& style, const Course& course, const Card& card, 
 
 } // namespace
 
-void unfinished_homework_rows(const Style& style, const Practice& practice, std::size_t max_count, Actions& actions) {
-    const std::vector<const practice::Assignment*> all = practice.unfinished_homework();
+bool reminder_rows(const Style& style, const Workspace& workspace, std::size_t max_count, Actions& actions) {
+    std::vector<Reminder> all;
+    for (const Feature& feature : workspace.features) {
+        if (feature.reminders != nullptr) std::ranges::move(feature.reminders(workspace), std::back_inserter(all));
+    }
     const float size = ImGui::GetFrameHeight();
-    for (std::size_t i = 0; i < std::min(all.size(), max_count); ++i) {
-        const std::string title = lesson::strip_markup(localized_text(all[i]->title, style.language));
-        if (list_row(style, {.id = "continue_homework" + std::to_string(i),
+    for (const Reminder& reminder : std::span(all).first(std::min(all.size(), max_count))) {
+        const std::string title = lesson::strip_markup(localized_text(reminder.title, style.language));
+        if (list_row(style, {.id = "continue_" + reminder.id,
                              .text = style.catalog.fill("practice.continue", {{"title", title}}),
                              .remark = "▸",
                              .is_highlighted = true,
                              .reserved_width = size + ImGui::GetStyle().ItemSpacing.x}))
-            actions.emplace_back(ContinueHomework{all[i]->fingerprint});
+            actions.push_back(reminder.open);
         ImGui::SameLine();
-        if (icon_button(style, ("###dismiss_homework" + std::to_string(i)).c_str(), Icon::Close, {size, size}))
-            actions.emplace_back(DismissHomework{all[i]->fingerprint});
+        if (icon_button(style, ("###dismiss_" + reminder.id).c_str(), Icon::Close, {size, size}))
+            actions.push_back(reminder.dismiss);
         item_tooltip(style, style.text("practice.dismiss"));
     }
+    return !all.empty();
 }
 
 render::Box card_frame(const Style& style, ImVec2 size, bool is_hovered, bool is_highlighted) {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/framework/course.h"
+#include "app/framework/feature.h"
 #include "app/framework/ui/page_widgets.h"
-#include "app/practice/practice.h"
 
 namespace app {
 
@@ -36,7 +36,7 @@ void card_grid(const Style& style, const Course& course, std::string_view headin
 // Draws a grid for each section. The topic may be null.
 void topic_sections(const Style& style, const Course& course, const Topic* topic, Actions& actions);
 
-// A row that continues each of the latest unfinished assignments.
-void unfinished_homework_rows(const Style& style, const Practice& practice, std::size_t max_count, Actions& actions);
+// Draws a row for each reminder of the features, up to `max_count`. Returns whether there are any.
+bool reminder_rows(const Style& style, const Workspace& workspace, std::size_t max_count, Actions& actions);
 
 } // namespace app

@@ -2,29 +2,45 @@
 
 #include <imgui.h>
 
-#include "app/framework/ui/page_widgets.h"
+#include "app/framework/ui/cards.h"
 #include "app/framework/ui/widgets.h"
 
 namespace app {
 namespace {
 
-constexpr std::string_view kNextKey = "practice.next";
+bool is_key_of_button(const PageKeys& keys, const ActionButton& button) {
+    if (button.choice) return keys.choice == button.choice;
+    return (keys.enter && button.is_primary) || (keys.next && button.key == "practice.next");
+}
 
 } // namespace
 
-void note_key(PageKeys& keys, const Action& action) {
-    if (const auto* next = action.get_if<ContinueLesson>()) keys = {.next = true, .enter = next->is_enter};
-    if (const auto* answer = action.get_if<ChooseAnswer>()) keys = {.choice = answer->choice};
+ScreenLayout PageScreen::draw(const Style& style, const WindowContext& window, Actions& actions) {
+    // Dear ImGui keeps the scroll position and the text that is being typed by id, so each screen needs its own ids.
+    ImGui::PushID(this);
+    push_task_spacing(style);
+    draw_page({style, window, keys_, actions});
+    ImGui::PopStyleVar();
+    ImGui::PopID();
+    keys_ = {};
+    return {};
 }
 
-std::optional<std::size_t> typed_digit(const PageKeys& keys, Dialog dialog) {
-    if (keys.choice) return *keys.choice + 1;
+bool PageScreen::apply(const Action& action, Actions& consequences) {
+    if (const auto* next = action.get_if<ContinueLesson>()) keys_ = {.next = true, .enter = next->is_enter};
+    if (const auto* answer = action.get_if<ChooseAnswer>()) keys_ = {.choice = answer->choice};
+    return handle(action, consequences);
+}
+
+std::optional<std::size_t> typed_digit(const PageContext& context) {
+    if (context.keys.choice) return *context.keys.choice + 1;
     // The table of commands has no key 0, because no node has that number.
-    if (dialog == Dialog::None && ImGui::GetIO().InputQueueCharacters.contains('0')) return 0;
+    if (context.window.dialog == Dialog::None && ImGui::GetIO().InputQueueCharacters.contains('0')) return 0;
     return std::nullopt;
 }
 
-bool page_button(const Style& style, PageKeys& keys, const ActionButton& button) {
+bool page_button(const PageContext& context, const ActionButton& button) {
+    const Style& style = context.style;
     const std::string label = style.imgui_label(button.key, button.key);
     if (!button.begins_row) continue_row(style, label);
     ImGui::BeginDisabled(!button.is_enabled);
@@ -32,11 +48,20 @@ bool page_button(const Style& style, PageKeys& keys, const ActionButton& button)
                                 ? primary_button(style, label.c_str())
                                 : ImGui::Button(label.c_str(), {button_width(style, label), 0});
     ImGui::EndDisabled();
-    const bool has_key = button.choice ? keys.choice == button.choice
-                                       : (keys.enter && button.is_primary) || (keys.next && button.key == kNextKey);
-    const bool is_pressed_by_key = has_key && button.is_enabled;
-    if (is_pressed_by_key) keys = {};
+    const bool is_pressed_by_key = button.is_enabled && is_key_of_button(context.keys, button);
+    if (is_pressed_by_key) context.keys = {}; // a key presses only one button
     return is_pressed || is_pressed_by_key;
+}
+
+void action_button(const PageContext& context, const ActionButton& button, const Action& action) {
+    if (page_button(context, button)) context.actions.push_back(action);
+}
+
+void next_item_row(const PageContext& context) {
+    const WindowContext& window = context.window;
+    if (window.next_item == nullptr) return;
+    if (list_row(context.style, {"next_item", next_item_text(context.style, window.course, *window.next_item), "▸"}))
+        context.actions.emplace_back(OpenNextItem{});
 }
 
 } // namespace app

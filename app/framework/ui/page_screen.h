@@ -1,8 +1,8 @@
-// The buttons of a page that keys can press.
+// The base of the screens whose buttons can be pressed with keys: tasks, forms and the like.
 #pragma once
 
-#include "app/framework/action.h"
-#include "app/framework/ui/style.h"
+#include "app/framework/ui/page_widgets.h"
+#include "app/framework/ui/screen.h"
 
 namespace app {
 
@@ -14,10 +14,34 @@ struct PageKeys {
     std::optional<std::size_t> choice = {}; // 0 for the key 1
 };
 
-// Notes the key if the action is that of one.
-void note_key(PageKeys& keys, const Action& action);
+// What the parts of a page need for drawing one frame.
+struct PageContext {
+    const Style& style;
+    const WindowContext& window;
+    PageKeys& keys;
+    Actions& actions;
+
+    const Language& language() const { return style.languages.get(style.language); }
+    std::string text(const lesson::Texts& texts) const { return localized_text(texts, style.language); }
+};
+
+class PageScreen : public Screen {
+  public:
+    using Screen::Screen;
+
+    ScreenLayout draw(const Style& style, const WindowContext& window, Actions& actions) final;
+    bool apply(const Action& action, Actions& consequences) final;
+
+  private:
+    // These two are like draw() and apply(), which take care of the keys and then call them.
+    virtual void draw_page(const PageContext& context) = 0;
+    virtual bool handle(const Action& action, Actions& consequences) = 0;
+
+    PageKeys keys_;
+};
+
 // Returns the digit that the user has just typed, from 0 to 9.
-std::optional<std::size_t> typed_digit(const PageKeys& keys, Dialog dialog);
+std::optional<std::size_t> typed_digit(const PageContext& context);
 
 // A button continues the row of the last item, unless `begins_row`.
 struct ActionButton {
@@ -29,6 +53,11 @@ struct ActionButton {
 };
 // Draws the button, and returns whether the user has clicked it or pressed its key. The key is a digit for a choice,
 // Enter for the primary button, and → for Next.
-bool page_button(const Style& style, PageKeys& keys, const ActionButton& button);
+bool page_button(const PageContext& context, const ActionButton& button);
+// Adds the action if the button is pressed.
+void action_button(const PageContext& context, const ActionButton& button, const Action& action);
+
+// Offers the next item of the course, if there is one.
+void next_item_row(const PageContext& context);
 
 } // namespace app

@@ -27,10 +27,12 @@ class Screen {
     virtual std::string place() const = 0;
     // For the top bar. It is empty for a page that has a heading of its own.
     virtual std::string title() const { return {}; }
-    virtual std::string spoken_text() const {
-        return std::string(workspace().language().catalog.get("place." + place() + ".about"));
+    // For screen readers.
+    virtual std::string spoken_text() const { return catalog_text("place." + place() + ".about"); }
+    virtual ShareLink link() const {
+        return {.page = item() != nullptr ? item()->key() : "place=" + place(),
+                .language = workspace().settings.language};
     }
-    virtual ShareLink link() const { return {.page = "place=" + place(), .language = workspace().settings.language}; }
     // The parameters for a browser's address. If they are empty, the address stays as it is.
     virtual std::string address() const { return link_parameters(link()); }
 
@@ -49,6 +51,11 @@ class Screen {
     virtual void enter() {}
     virtual std::optional<FileProblem> leave() { return std::nullopt; }
 
+    // Returns whether what the screen shows has ceased to exist while it was lower in the stack. Back then skips it.
+    virtual bool is_obsolete() const { return false; }
+    // Returns whether the screen stores work that is so valuable that a browser should be asked never to delete it.
+    virtual bool needs_persistent_storage() const { return false; }
+
     // Lets real time pass before a frame, or without one.
     virtual void tick(const Style& /*style*/, double /*seconds*/) {}
     virtual void idle(double /*seconds*/) {}
@@ -58,12 +65,13 @@ class Screen {
     virtual ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) = 0;
     // Adds rows to the menu under the title.
     virtual void menu_items(const Style& /*style*/, const WindowContext& /*context*/, Actions& /*actions*/) const {}
-    // The top screen sees each action first. It returns false to leave the action to the program, which afterwards
-    // applies the `consequences`.
+    // The top screen sees each action first, also those that open a file. It returns false to leave the action to the
+    // features and the program. Either way, the program afterwards applies the `consequences`.
     virtual bool apply(const Action& /*action*/, Actions& /*consequences*/) { return false; }
 
   protected:
     const Workspace& workspace() const { return workspace_; }
+    std::string catalog_text(std::string_view key) const { return std::string(workspace_.language().catalog.get(key)); }
 
   private:
     const Workspace& workspace_;

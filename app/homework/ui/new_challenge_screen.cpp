@@ -1,44 +1,64 @@
-// The page on which a teacher turns a moment of a run into a challenge.
+#include "app/homework/ui/new_challenge_screen.h"
+
 #include <imgui.h>
 
 #include <cmath>
 
 #include "app/framework/ui/widgets.h"
-#include "app/practice/ui/practice_screen.h"
+#include "app/homework/ui/assignment_screen.h"
+#include "app/homework/ui/editor_screen.h"
+#include "app/practice/ui/task_screen.h"
 
 namespace app {
 namespace {
 
-void draft_buttons(const PracticeContext& context, bool is_ready) {
-    constexpr auto kWhat = ExportPractice::What::Challenge;
+struct ChangeChallenge : ScreenAction {
+    ChallengeDraft draft;
+};
+struct SaveChallenge : ScreenAction {};
+struct ShareChallenge : ScreenAction {};
+struct TryChallenge : ScreenAction {};
+struct AddChallengeToAssignment : ScreenAction {};
+
+file::Scenario scenario_until_now(const Session& session) {
+    const history::Run& run = session.run();
+    return {.config = run.config(),
+            .inputs = run.inputs(session.position().branch).until(session.now()).to_vector(),
+            .until = session.now()};
+}
+
+void draft_buttons(const PageContext& context, bool is_ready) {
     action_button(context, {.key = "teacher.save", .is_enabled = is_ready, .is_primary = true, .begins_row = true},
-                  ExportPractice{kWhat});
-    if (context.window.can_share)
-        action_button(context, {"teacher.share", is_ready}, ExportPractice{kWhat, ExportPractice::To::Link});
-    action_button(context, {"teacher.try", is_ready}, TryDraft{});
+                  SaveChallenge{});
+    if (context.window.can_share) action_button(context, {"teacher.share", is_ready}, ShareChallenge{});
+    action_button(context, {"teacher.try", is_ready}, TryChallenge{});
 }
 
-void draw_status(const PracticeContext& context, const ChallengeMaker& maker) {
+std::string_view maker_status_key(ChallengeMaker::Status status) {
     using enum ChallengeMaker::Status;
-    const Style& style = context.style;
-    // In the order of ChallengeMaker::Status.
-    constexpr std::array kKeys{"teacher.unsuitable", "teacher.already_reached", "practice.searching", "teacher.no_way",
-                               "teacher.ready"};
-    const ChallengeMaker::Status status = maker.status();
-    tinted_box(
-        style,
-        status == Ready       ? style.theme.leader
-        : status == Searching ? style.theme.accent
-                              : style.theme.trouble,
-        [&] {
-            prose(style,
-                  style.catalog.fill(kKeys[static_cast<std::size_t>(status)], {{"par", std::to_string(maker.par())}}),
-                  style.theme.text);
-            if (status == Searching) ImGui::ProgressBar(maker.progress(), {-1, std::round(style.em * 0.4F)}, "");
-        });
+    switch (status) {
+        case Unsuitable: return "teacher.unsuitable";
+        case AlreadyReached: return "teacher.already_reached";
+        case Searching: return "practice.searching";
+        case NoWay: return "teacher.no_way";
+        case Ready: return "teacher.ready";
+    }
+    return {};
 }
 
-void challenge_form(const PracticeContext& context, const ChallengeMaker& maker) {
+void draw_maker_status(const Style& style, const ChallengeMaker& maker) {
+    using enum ChallengeMaker::Status;
+    render::Color color = style.theme.trouble;
+    if (maker.status() == Ready) color = style.theme.leader;
+    if (maker.status() == Searching) color = style.theme.accent;
+    tinted_box(style, color, [&] {
+        prose(style, style.catalog.fill(maker_status_key(maker.status()), {{"par", std::to_string(maker.par())}}),
+              style.theme.text);
+        if (maker.status() == Searching) ImGui::ProgressBar(maker.progress(), {-1, std::round(style.em * 0.4F)}, "");
+    });
+}
+
+void challenge_form(const PageContext& context, const ChallengeMaker& maker) {
     const Style& style = context.style;
     ChallengeDraft draft = maker.draft();
     prose(style, style.text("teacher.challenge_about"), style.theme.muted_text, kSmall);
@@ -52,34 +72,66 @@ void challenge_form(const PracticeContext& context, const ChallengeMaker& maker)
         }
         end_combo();
     }
-    draw_status(context, maker);
+    draw_maker_status(style, maker);
     action_button(context,
                   {.key = "teacher.add_to_assignment",
                    .is_enabled = maker.status() == ChallengeMaker::Status::Ready,
                    .begins_row = true},
-                  EditAssignment{EditAssignment::Which::WithChallenge});
+                  AddChallengeToAssignment{});
     section_heading(style, style.text("teacher.allowed"));
     for (const auto& [name, is_allowed] : lesson::kMoveKeys) {
         const std::string key = "teacher.allow_" + std::string(name);
         checkbox(style, style.imgui_label(key, key).c_str(), &(draft.moves.*is_allowed));
     }
-    if (draft != maker.draft()) context.actions.emplace_back(draft);
+    if (draft != maker.draft()) context.actions.emplace_back(ChangeChallenge{{}, draft});
 }
 
 } // namespace
 
-void new_challenge_page(const PracticeContext& context) {
-    const ChallengeMaker& maker = context.practice.challenge_maker();
+NewChallengeScreen::NewChallengeScreen(const Workspace& workspace, const Session& session)
+    : PageScreen(workspace), maker_(scenario_until_now(session), session.world(), workspace.languages) {}
+
+void NewChallengeScreen::tick(const Style& /*style*/, double /*seconds*/) {
+    if (is_searching()) maker_.continue_search();
+}
+
+practice::Assignment NewChallengeScreen::as_assignment() const {
+    return std::get<practice::Assignment>(read_assignment(maker_.lesson_text(), shipped_challenges(workspace())));
+}
+
+bool NewChallengeScreen::handle(const Action& action, Actions& consequences) {
+    if (const auto* change = action.get_if<ChangeChallenge>()) {
+        maker_.edit(change->draft);
+    } else if (action.is<SaveChallenge>()) {
+        const std::string stem = file_stem(as_assignment().title.in(workspace().settings.language));
+        consequences.emplace_back(OfferTextFile{stem + ".json", maker_.lesson_text()});
+    } else if (action.is<ShareChallenge>()) {
+        consequences.emplace_back(ShareText{maker_.lesson_text()});
+    } else if (action.is<TryChallenge>()) {
+        // The progress file may have the moves of an earlier try.
+        consequences = {open_as_student(workspace(), as_assignment()), RestartTask{}};
+    } else if (action.is<AddChallengeToAssignment>()) {
+        auto& teaching = workspace().shared.get<Teaching>();
+        UndoableEditor& editor = teaching.current_editor();
+        editor.add_tasks_of(as_assignment());
+        teaching.update_marks(editor);
+        consequences.emplace_back(PushScreen{std::make_shared<EditorScreen>(workspace(), editor)});
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void NewChallengeScreen::draw_page(const PageContext& context) {
     const auto picture = [&] {
         render::View view = plain_view(context.style);
         view.visible = {.values = false, .rings = false, .clients = false, .client_column = false};
         const ImVec2 space = ImGui::GetContentRegionAvail();
-        scene_item(context.style,
-                   render::stage_scene(maker.world(), view, {0, 0, space.x, space.y}, context.memory.node_positions));
+        scene_item(context.style, render::stage_scene(maker_.world(), view, {0, 0, space.x, space.y}, node_positions_));
     };
     draw_panes(context.style, "new_challenge",
-               {picture, [&] { challenge_form(context, maker); },
-                [&] { draft_buttons(context, maker.status() == ChallengeMaker::Status::Ready); },
+               {picture, [&] { challenge_form(context, maker_); },
+                [&] { draft_buttons(context, maker_.status() == ChallengeMaker::Status::Ready); },
                 ImGui::GetIO().DisplaySize.y * 0.35F});
 }
 

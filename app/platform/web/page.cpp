@@ -94,8 +94,10 @@ void Page::update_page() {
     if (text != screen_reader_text_) script::announce(text.status, text.notice);
     screen_reader_text_ = std::move(text);
     announce_focus();
-    const bool has_homework = program_.practice() != nullptr && !program_.practice()->student().empty();
-    if (has_homework && !std::exchange(has_requested_storage_, true)) script::request_persistent_storage();
+    if (program_.screen().needs_persistent_storage() && !has_requested_storage_) {
+        has_requested_storage_ = true;
+        script::request_persistent_storage();
+    }
     // A link that has opened a run stays in the address until the user changes that run.
     Location location{program_.screen().address(), program_.visit(),
                       program_.lesson() == nullptr ? program_.session().version() : 0};

@@ -69,7 +69,7 @@ Outcome heal(State s) {
     return only_if(sim::has_effect(s.world, sim::Heal{}), ApplyInputs{sim::Heal{}}, "keys.why_heal");
 }
 Outcome undo(State s) {
-    if (s.is_on_page) return {{UndoAnswer{}}};
+    if (s.is_on_page) return {{Undo{}}};
     return only_if(s.session.undo_history().can_undo() || !s.view_state.held_requests.empty(), Undo{}, "keys.why_undo");
 }
 Outcome redo(State s) {

@@ -9,7 +9,6 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_focus.h"
-#include "app/play/ui/play_state.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
@@ -76,12 +75,6 @@ std::string ExamScreen::spoken_text() const {
     return answered_text(language.catalog);
 }
 
-ShareLink ExamScreen::link() const {
-    ShareLink link = Screen::link();
-    link.page = item()->key();
-    return link;
-}
-
 // Makes the questions and reviews match the stored try. That try may also have been begun or finished on another exam
 // screen, while this one was lower in the stack.
 void ExamScreen::follow_try() {
@@ -101,15 +94,12 @@ void ExamScreen::follow_try() {
 }
 
 void ExamScreen::save(ExamTry changed, Actions& consequences) {
-    if (const auto problem = workspace().shared.get<Practice>().save_exam_try(std::move(changed))) {
-        consequences.emplace_back(
-            ShowNotice{{.is_error = true, .key = "error.settings", .values = {{"what", problem->message}}}});
-    }
+    practice_state(workspace()).progress.set_exam(std::move(changed));
+    save_practice_progress(workspace(), consequences);
     follow_try();
 }
 
-bool ExamScreen::apply(const Action& action, Actions& consequences) {
-    note_key(keys_, action);
+bool ExamScreen::handle(const Action& action, Actions& consequences) {
     if (action.is<BeginTry>()) {
         save(next_try(current_try()), consequences);
     } else if (const auto* given = action.get_if<AnswerExamQuestion>()) {
@@ -135,22 +125,23 @@ bool ExamScreen::apply(const Action& action, Actions& consequences) {
 
 // --- During a try ---
 
-void ExamScreen::draw_introduction(const Style& style, Actions& actions) {
+void ExamScreen::draw_introduction(const PageContext& context) {
+    const Style& style = context.style;
     page_heading(style, "practice_exam.title");
     prose(style, style.text("practice_exam.rules"), style.theme.text);
     if (is_finished()) prose(style, style.text("practice_exam.replaces_result"), style.theme.text);
-    if (page_button(style, keys_, {.key = "practice_exam.begin", .is_primary = true, .begins_row = true}))
-        actions.emplace_back(BeginTry{});
-    if (is_finished() && page_button(style, keys_, {"practice_exam.to_result"})) offers_new_try_ = false;
+    if (page_button(context, {.key = "practice_exam.begin", .is_primary = true, .begins_row = true}))
+        context.actions.emplace_back(BeginTry{});
+    if (is_finished() && page_button(context, {"practice_exam.to_result"})) offers_new_try_ = false;
 }
 
-void ExamScreen::draw_quiz_panel(const Style& style, const practice::Quiz& quiz, Actions& actions) {
+void ExamScreen::draw_quiz_panel(const PageContext& context, const practice::Quiz& quiz) {
+    const Style& style = context.style;
     if (is_stacked(style)) draw_quiz_facts(style, quiz);
     prose(style, quiz_question(quiz, style.catalog), style.theme.text, question_size(style));
-    const QuizChoices choices{.chosen = current_try().answer_to(shown_question()->id),
-                              .digit = typed_digit(keys_, play_state(workspace()).view_state.dialog)};
+    const QuizChoices choices{.chosen = current_try().answer_to(shown_question()->id), .digit = typed_digit(context)};
     if (auto answer = quiz_choices(style, quiz, choices))
-        actions.emplace_back(AnswerExamQuestion{{}, std::move(*answer)});
+        context.actions.emplace_back(AnswerExamQuestion{{}, std::move(*answer)});
     if (is_stacked(style)) prose(style, quiz_legend(quiz, style.catalog), style.theme.muted_text, kSmall);
 }
 
@@ -162,7 +153,8 @@ void ExamScreen::draw_situation_picture(const Style& style, const ExamSituation&
     scene_item(style, render::stage_scene(situation.world, view, {0, 0, space.x, space.y}, node_positions_));
 }
 
-void ExamScreen::draw_situation_panel(const Style& style, const ExamSituation& situation, Actions& actions) {
+void ExamScreen::draw_situation_panel(const PageContext& context, const ExamSituation& situation) {
+    const Style& style = context.style;
     prose(style, localized_text(situation.text(), style.language), style.theme.text, question_size(style));
     prose(style, "**" + lesson::strip_markup(localized_text(situation.question().text, style.language)) + "**",
           style.theme.text, question_size(style));
@@ -178,11 +170,12 @@ void ExamScreen::draw_situation_panel(const Style& style, const ExamSituation& s
             node->is_on = answer == given;
             node->is_current = false;
         }
-        if (is_pressed || keys_.choice == position) actions.emplace_back(AnswerExamQuestion{{}, answer});
+        if (is_pressed || context.keys.choice == position) context.actions.emplace_back(AnswerExamQuestion{{}, answer});
     }
 }
 
-void ExamScreen::draw_question(const Style& style, const ExamQuestion& question, Actions& actions) {
+void ExamScreen::draw_question(const PageContext& context, const ExamQuestion& question) {
+    const Style& style = context.style;
     claim_remote_keys();
     const SymbolScope symbols(style, raft::kMaxNodes);
     const auto* quiz = std::get_if<practice::Quiz>(&question.what);
@@ -194,43 +187,45 @@ void ExamScreen::draw_question(const Style& style, const ExamQuestion& question,
     };
     const auto panel = [&] {
         section_heading(style, question_number_text(page_ + 1, questions_.size(), style.catalog));
-        if (quiz != nullptr) return draw_quiz_panel(style, *quiz, actions);
-        draw_situation_panel(style, *situation, actions);
+        if (quiz != nullptr) return draw_quiz_panel(context, *quiz);
+        draw_situation_panel(context, *situation);
     };
     const auto buttons = [&] {
-        if (page_button(style, keys_, {.key = "practice_exam.previous", .is_enabled = page_ > 0, .begins_row = true}))
-            actions.emplace_back(LessonBack{});
-        if (page_button(style, keys_, {"practice_exam.overview"}))
-            actions.emplace_back(TurnToPage{{}, questions_.size()});
+        if (page_button(context, {.key = "practice_exam.previous", .is_enabled = page_ > 0, .begins_row = true}))
+            context.actions.emplace_back(LessonBack{});
+        if (page_button(context, {"practice_exam.overview"}))
+            context.actions.emplace_back(TurnToPage{{}, questions_.size()});
         // An unanswered question can be left for later, but Next is highlighted only after an answer.
-        if (page_button(style, keys_, {.key = "practice.next", .is_primary = is_answered(question)}))
-            actions.emplace_back(TurnToPage{{}, page_ + 1});
+        if (page_button(context, {.key = "practice.next", .is_primary = is_answered(question)}))
+            context.actions.emplace_back(TurnToPage{{}, page_ + 1});
     };
     const float picture_height =
         quiz != nullptr ? quiz_picture_height(style, *quiz, table) : ImGui::GetIO().DisplaySize.y * 0.33F;
     draw_panes(style, question.id, {picture, panel, buttons, picture_height});
 }
 
-void ExamScreen::draw_overview(const Style& style, Actions& actions) {
+void ExamScreen::draw_overview(const PageContext& context) {
+    const Style& style = context.style;
     title_text(style, answered_text(style.catalog));
     prose(style, style.text("practice_exam.overview.about"), style.theme.muted_text);
     // Enter presses a highlighted button, and must not finish the exam by accident while questions are open.
     const bool is_complete = answered_count() == questions_.size();
-    if (page_button(style, keys_, {.key = "practice_exam.finish", .is_primary = is_complete, .begins_row = true}))
-        actions.emplace_back(FinishTry{});
+    if (page_button(context, {.key = "practice_exam.finish", .is_primary = is_complete, .begins_row = true}))
+        context.actions.emplace_back(FinishTry{});
     ImGui::Spacing();
     for (std::size_t index = 0; index < questions_.size(); ++index) {
         const std::string remark(is_answered(questions_[index]) ? "" : style.text("practice_exam.unanswered"));
         if (list_row(style, {.id = "question_" + std::to_string(index + 1),
                              .text = question_number_text(index + 1, questions_.size(), style.catalog),
                              .remark = remark}))
-            actions.emplace_back(TurnToPage{{}, index});
+            context.actions.emplace_back(TurnToPage{{}, index});
     }
 }
 
 // --- The result ---
 
-void ExamScreen::draw_scores(const Style& style, Actions& actions) const {
+void ExamScreen::draw_scores(const PageContext& context) const {
+    const Style& style = context.style;
     const Course& course = workspace().course;
     std::vector<std::string> ideas = item()->needs; // in the order in which the course lists them
     std::map<std::string, IdeaScore> scores;
@@ -250,11 +245,12 @@ void ExamScreen::draw_scores(const Style& style, Actions& actions) const {
                              .remark = right_answers_text(score.right, score.count, style.catalog),
                              .mark = score.right == score.count ? CheckMark::Done : CheckMark::Open});
         if (const CourseItem* lesson = is_pressed ? course.lesson_about(idea) : nullptr)
-            actions.push_back(course.action_to_review(*lesson, idea));
+            context.actions.push_back(course.action_to_review(*lesson, idea));
     }
 }
 
-void ExamScreen::draw_review(const Style& style, std::size_t index, Actions& actions) {
+void ExamScreen::draw_review(const PageContext& context, std::size_t index) {
+    const Style& style = context.style;
     const ExamQuestion& question = questions_[index];
     const Course& course = workspace().course;
     ImGui::PushID(question.id.c_str());
@@ -275,45 +271,43 @@ void ExamScreen::draw_review(const Style& style, std::size_t index, Actions& act
     const std::string number = std::to_string(index + 1);
     const bool has_run = has_answer_lesson(question, reviews_[index]);
     if (has_run && list_row(style, {"show_" + number, std::string(style.text("quiz.show")), "▸"}))
-        actions.emplace_back(WatchExamAnswer{{}, index});
+        context.actions.emplace_back(WatchExamAnswer{{}, index});
     if (const CourseItem* lesson = course.lesson_about(question.idea)) {
         const std::string text =
             style.catalog.fill("practice_exam.lesson", {{"title", course.title(*lesson, workspace().language())}});
         if (list_row(style, {"lesson_" + number, text, "▸"}))
-            actions.push_back(course.action_to_review(*lesson, question.idea));
+            context.actions.push_back(course.action_to_review(*lesson, question.idea));
     }
     ImGui::PopID();
 }
 
-void ExamScreen::draw_result(const Style& style, Actions& actions) {
+void ExamScreen::draw_result(const PageContext& context) {
+    const Style& style = context.style;
     title_text(style, total_text(style.catalog));
     const bool is_perfect = std::ranges::all_of(reviews_, &ExamReview::is_right);
     prose(style, style.text(is_perfect ? "practice_exam.all_right" : "practice_exam.wrong_below"),
           style.theme.muted_text);
-    if (page_button(style, keys_, {.key = "practice_exam.again", .begins_row = true})) offers_new_try_ = true;
-    draw_scores(style, actions);
+    if (page_button(context, {.key = "practice_exam.again", .begins_row = true})) offers_new_try_ = true;
+    draw_scores(context);
     ImGui::Spacing();
     checkbox(style, style.imgui_label("practice_exam.show_right", "show_right").c_str(), &shows_right_answers_);
     for (std::size_t index = 0; index < questions_.size(); ++index) {
-        if (shows_right_answers_ || !reviews_[index].is_right) draw_review(style, index, actions);
+        if (shows_right_answers_ || !reviews_[index].is_right) draw_review(context, index);
     }
 }
 
-ScreenLayout ExamScreen::draw(const Style& style, const WindowContext& /*context*/, Actions& actions) {
-    push_task_spacing(style);
+void ExamScreen::draw_page(const PageContext& context) {
+    const Style& style = context.style;
     if (const ExamQuestion* question = shown_question()) {
-        draw_question(style, *question, actions);
+        draw_question(context, *question);
     } else if (questions_.empty() || offers_new_try_) {
-        draw_column(style, "###exam_introduction", kExamWidth, [&] { draw_introduction(style, actions); });
+        draw_column(style, "###exam_introduction", kExamWidth, [&] { draw_introduction(context); });
     } else if (is_finished()) {
         const std::string id = "###exam_result" + std::to_string(try_number_);
-        draw_column(style, id.c_str(), kExamWidth, [&] { draw_result(style, actions); });
+        draw_column(style, id.c_str(), kExamWidth, [&] { draw_result(context); });
     } else {
-        draw_column(style, "###exam_overview", kExamWidth, [&] { draw_overview(style, actions); });
+        draw_column(style, "###exam_overview", kExamWidth, [&] { draw_overview(context); });
     }
-    ImGui::PopStyleVar();
-    keys_ = {};
-    return {};
 }
 
 } // namespace app

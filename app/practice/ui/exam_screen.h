@@ -2,28 +2,22 @@
 #pragma once
 
 #include "app/framework/ui/page_screen.h"
-#include "app/framework/ui/screen.h"
 #include "app/practice/exam.h"
-#include "app/practice/practice.h"
+#include "app/practice/practice_state.h"
 #include "render/stage_scene.h"
 
 namespace app {
 
-class ExamScreen final : public Screen {
+class ExamScreen final : public PageScreen {
   public:
-    ExamScreen(const Workspace& workspace, ExamSource source) : Screen(workspace), source_(std::move(source)) {}
+    ExamScreen(const Workspace& workspace, ExamSource source) : PageScreen(workspace), source_(std::move(source)) {}
 
     std::string place() const override { return "practice"; }
-    std::string title() const override {
-        return std::string(workspace().language().catalog.get("practice_exam.title"));
-    }
+    std::string title() const override { return catalog_text("practice_exam.title"); }
     std::string spoken_text() const override;
-    ShareLink link() const override;
     const CourseItem* item() const override { return workspace().course.exam(); }
     bool is_finished() const override { return !questions_.empty() && current_try().is_finished; }
     void enter() override { follow_try(); }
-    ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
-    bool apply(const Action& action, Actions& consequences) override;
 
     // Empty before the first try.
     const std::vector<ExamQuestion>& questions() const { return questions_; }
@@ -31,7 +25,10 @@ class ExamScreen final : public Screen {
     const ExamQuestion* shown_question() const;
 
   private:
-    const ExamTry& current_try() const { return workspace().shared.get<Practice>().exam_try(); }
+    void draw_page(const PageContext& context) override;
+    bool handle(const Action& action, Actions& consequences) override;
+
+    const ExamTry& current_try() const { return practice_state(workspace()).progress.exam(); }
     bool is_answered(const ExamQuestion& question) const;
     std::size_t answered_count() const;
     std::string answered_text(const render::Catalog& catalog) const;
@@ -39,15 +36,15 @@ class ExamScreen final : public Screen {
     void save(ExamTry changed, Actions& consequences);
     void follow_try();
 
-    void draw_introduction(const Style& style, Actions& actions);
-    void draw_question(const Style& style, const ExamQuestion& question, Actions& actions);
-    void draw_quiz_panel(const Style& style, const practice::Quiz& quiz, Actions& actions);
+    void draw_introduction(const PageContext& context);
+    void draw_question(const PageContext& context, const ExamQuestion& question);
+    void draw_quiz_panel(const PageContext& context, const practice::Quiz& quiz);
     void draw_situation_picture(const Style& style, const ExamSituation& situation);
-    void draw_situation_panel(const Style& style, const ExamSituation& situation, Actions& actions);
-    void draw_overview(const Style& style, Actions& actions);
-    void draw_result(const Style& style, Actions& actions);
-    void draw_scores(const Style& style, Actions& actions) const;
-    void draw_review(const Style& style, std::size_t index, Actions& actions);
+    void draw_situation_panel(const PageContext& context, const ExamSituation& situation);
+    void draw_overview(const PageContext& context);
+    void draw_result(const PageContext& context);
+    void draw_scores(const PageContext& context) const;
+    void draw_review(const PageContext& context, std::size_t index);
 
     ExamSource source_;
     std::uint32_t try_number_ = 0; // that the questions belong to
@@ -56,7 +53,6 @@ class ExamScreen final : public Screen {
     std::size_t page_ = 0;            // the index of a question; the overview follows the last one
     bool shows_right_answers_ = false;
     bool offers_new_try_ = false; // the introduction is shown in place of the result
-    PageKeys keys_;
     render::LayoutCache node_positions_;
 };
 

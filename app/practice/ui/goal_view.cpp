@@ -56,7 +56,7 @@ float draw_goal_picture(const Style& style, const lesson::Challenge& challenge, 
 }
 
 // The milestones, and then the goal.
-std::vector<std::string> goal_texts(const PracticeContext& context, const lesson::Challenge& challenge) {
+std::vector<std::string> goal_texts(const PageContext& context, const lesson::Challenge& challenge) {
     std::vector<std::string> texts;
     for (const lesson::Challenge::Goal& goal : challenge.conditions())
         texts.push_back(context.text(goal.text));
@@ -72,7 +72,7 @@ bool is_reached(const practice::Attempt& attempt, std::size_t goal) {
 
 } // namespace
 
-void goal_list(const PracticeContext& context, const practice::Attempt& attempt) {
+void goal_list(const PageContext& context, const practice::Attempt& attempt) {
     const Style& style = context.style;
     const float height = std::round(style.em * 2);
     draw_goal_picture(style, attempt.challenge(), height, ImGui::GetContentRegionAvail().x - 3 * style.em);
@@ -84,7 +84,7 @@ void goal_list(const PracticeContext& context, const practice::Attempt& attempt)
     }
 }
 
-void goal_strip(const PracticeContext& context, const practice::Attempt& attempt) {
+void goal_strip(const PageContext& context, const practice::Attempt& attempt) {
     const Style& style = context.style;
     const std::vector<std::string> texts = goal_texts(context, attempt.challenge());
     const float indent = std::round(style.em * 0.4F);

@@ -1,4 +1,5 @@
-// The page of typed logs: their table and text, and beside them the answers.
+#include "app/practice/ui/logs_screen.h"
+
 #include <imgui.h>
 #include <imgui_stdlib.h>
 
@@ -6,9 +7,10 @@
 #include <cmath>
 
 #include "app/framework/ui/widgets.h"
+#include "app/practice/answer_lessons.h"
+#include "app/practice/practice_state.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_table.h"
-#include "app/practice/ui/practice_screen.h"
 #include "render/format.h"
 
 namespace app {
@@ -16,16 +18,32 @@ namespace {
 
 using practice::Logs;
 
-// --- Editing ---
+struct SelectLogEntry : ScreenAction {
+    TypedEntry entry;
+};
+struct SelectRepair : ScreenAction {
+    RepairNodes nodes;
+};
+struct StartClusterFromLogs : ScreenAction {};
 
-void change_logs(const PracticeContext& context, const Logs& logs, const SelectLogEntry& selected) {
-    context.actions.emplace_back(EditLogs{practice::write_labelled_logs(logs, context.practice.logs().labels())});
-    context.actions.emplace_back(selected);
+std::string_view logs_run_title_key(LogsRun run) {
+    switch (run) {
+        case LogsRun::Origin: return "exam.origin_title";
+        case LogsRun::Loss: return "exam.loss_title";
+        case LogsRun::Repair: return "exam.repair_title";
+    }
+    return {};
 }
 
-void text_box(const PracticeContext& context) {
+// --- Editing ---
+
+void change_logs(const PageContext& context, const LogsEditor& editor, const Logs& logs, const TypedEntry& selected) {
+    context.actions.emplace_back(EditLogs{{}, practice::write_labelled_logs(logs, editor.labels())});
+    context.actions.emplace_back(SelectLogEntry{{}, selected});
+}
+
+void text_box(const PageContext& context, const LogsEditor& editor) {
     const Style& style = context.style;
-    const LogsEditor& editor = context.practice.logs();
     std::string text = editor.text();
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {style.em * 0.6F, std::round(style.em * 0.3F)});
@@ -33,45 +51,44 @@ void text_box(const PracticeContext& context) {
     const float height = is_stacked(style) ? min_height : std::max(min_height, ImGui::GetContentRegionAvail().y);
     const bool is_edited = ImGui::InputTextMultiline("###logs_text", &text, {-FLT_MIN, height});
     describe_text_area(text, style.text("exam.title"));
-    if (is_edited) context.actions.emplace_back(EditLogs{std::move(text)});
+    if (is_edited) context.actions.emplace_back(EditLogs{{}, std::move(text)});
     ImGui::PopStyleVar(2);
 }
 
-void edit_buttons(const PracticeContext& context) {
+void edit_buttons(const PageContext& context, const LogsEditor& editor) {
     const Style& style = context.style;
-    const Logs& logs = context.practice.logs().logs();
-    const SelectLogEntry& entry = context.practice.logs().entry();
-    const auto at = static_cast<std::size_t>(entry.index - 1);
-    const raft::Term term = entry.index == 0 ? 0 : logs[entry.node].terms[at];
-    bool is_first = true;
-    const auto button = [&](std::string_view key, bool is_enabled, const auto& change) {
-        const std::string label = style.imgui_label(key, key);
-        if (!std::exchange(is_first, false)) continue_row(style, label);
+    const auto button = [&](std::string_view key, bool is_enabled) {
         ImGui::BeginDisabled(!is_enabled);
-        if (segment_button(style, label, false)) {
-            Logs changed = logs;
-            change(changed);
-            change_logs(context, changed, entry);
-        }
+        const bool is_pressed = segment_button(style, style.imgui_label(key, key), false);
         ImGui::EndDisabled();
+        return is_pressed;
     };
-    button("exam.lower_term", term > 1, [&](Logs& changed) { --changed[entry.node].terms[at]; });
-    button("exam.raise_term", term > 0 && term < practice::kMaxTerm,
-           [&](Logs& changed) { ++changed[entry.node].terms[at]; });
-    button("exam.truncate", term > 0, [&](Logs& changed) { changed[entry.node].terms.resize(at); });
-    button("exam.add_node", logs.size() < raft::kMaxNodes, [](Logs& changed) { changed.emplace_back(); });
-    button("exam.remove_node", logs.size() > 1, [](Logs& changed) { changed.pop_back(); });
-    continue_row(style, style.text("exam.clear"));
-    if (segment_button(style, style.imgui_label("exam.clear", "exam.clear"), false)) {
-        context.actions.emplace_back(EditLogs{"-"});
-        context.actions.emplace_back(EditLogs{""});
+    const auto next_button = [&](std::string_view key, bool is_enabled) {
+        continue_row(style, style.text(key));
+        return button(key, is_enabled);
+    };
+
+    Logs logs = editor.logs();
+    const TypedEntry& entry = editor.entry();
+    practice::Terms& terms = logs[entry.node].terms;
+    const bool has_entry = entry.index > 0;
+    const auto position = static_cast<std::size_t>(entry.index - 1);
+    if (button("exam.lower_term", has_entry && terms[position] > 1)) --terms[position];
+    if (next_button("exam.raise_term", has_entry && terms[position] < practice::kMaxTerm)) ++terms[position];
+    if (next_button("exam.truncate", has_entry)) terms.resize(position);
+    if (next_button("exam.add_node", logs.size() < raft::kMaxNodes)) logs.emplace_back();
+    if (next_button("exam.remove_node", logs.size() > 1)) logs.pop_back();
+    if (logs != editor.logs()) change_logs(context, editor, logs, entry);
+    if (next_button("exam.clear", true)) {
+        // The table keeps the last valid text. An empty text is not valid, so one empty log ("-") goes first.
+        context.actions.emplace_back(EditLogs{{}, "-"});
+        context.actions.emplace_back(EditLogs{{}, ""});
     }
 }
 
-void draw_table(const PracticeContext& context, float height) {
-    const LogsEditor& editor = context.practice.logs();
+void draw_table(const PageContext& context, const LogsEditor& editor, bool hides_answers, float height) {
     render::TermTable table =
-        context.memory.hides_answers || editor.problem() ? table_of(editor.logs(), editor.labels()) : editor.table();
+        hides_answers || editor.problem() ? table_of(editor.logs(), editor.labels()) : editor.table();
     table.growable_to = practice::kMaxEntries;
     render::View view = plain_view(context.style);
     view.selected = render::EntryTarget{editor.entry().node, editor.entry().index};
@@ -81,50 +98,52 @@ void draw_table(const PracticeContext& context, float height) {
     const auto& cell = std::get<render::EntryTarget>(*clicked);
     Logs logs = editor.logs();
     practice::Terms& terms = logs[cell.node].terms;
-    if (cell.index <= terms.size()) return context.actions.push_back(SelectLogEntry{cell.node, cell.index});
+    if (cell.index <= terms.size()) {
+        context.actions.emplace_back(SelectLogEntry{{}, {cell.node, cell.index}});
+        return;
+    }
+    // A click behind the end of a log appends an entry.
     terms.push_back(terms.empty() ? 1 : terms.back());
-    change_logs(context, logs, {cell.node, cell.index});
+    change_logs(context, editor, logs, {cell.node, cell.index});
 }
 
-void draw_editor(const PracticeContext& context) {
+void draw_editor(const PageContext& context, const LogsEditor& editor) {
     const Style& style = context.style;
-    if (!is_stacked(style)) edit_buttons(context);
+    if (!is_stacked(style)) edit_buttons(context, editor);
     prose(style, style.text("exam.about"), style.theme.muted_text, kSmall);
-    text_box(context);
-    if (is_stacked(style)) edit_buttons(context); // the keyboard of a phone would cover a lower text box
+    text_box(context, editor);
+    if (is_stacked(style)) edit_buttons(context, editor); // the keyboard of a phone would cover a lower text box
 }
 
 // --- Answers ---
 
-void draw_logs_verdict(const PracticeContext& context, std::string_view verdict, render::Color color,
+void draw_logs_verdict(const PageContext& context, std::string_view verdict, render::Color color,
                        std::string_view reason) {
     prose(context.style, "**" + std::string(verdict) + "**", color, kTitle);
     prose(context.style, reason, context.style.theme.text, kSmall);
 }
 
-void watch_button(const PracticeContext& context, LogsRun run, std::string_view key) {
-    const practice::PlayedRun* played = context.practice.logs().run(run);
+void watch_button(const PageContext& context, const LogsEditor& editor, LogsRun run, std::string_view key) {
+    const practice::PlayedRun* played = editor.run(run);
     if (played != nullptr && !played->scenario.inputs.empty())
-        action_button(context, {.key = key, .begins_row = true}, WatchLogsRun{run});
+        action_button(context, {.key = key, .begins_row = true}, WatchLogsRun{{}, run});
 }
 
-void draw_possibility(const PracticeContext& context) {
+void draw_possibility(const PageContext& context, const LogsEditor& editor) {
     const Style& style = context.style;
-    const LogsEditor& editor = context.practice.logs();
     const practice::Possibility& possibility = editor.possibility();
     section_heading(style, style.text("quiz.kind_possible"));
     if (editor.is_pending()) return prose(style, style.text("practice.searching"), style.theme.muted_text);
-    draw_logs_verdict(context, possibility_verdict(possibility, style.catalog),
-                      possibility.run        ? style.theme.leader_text
-                      : possibility.obstacle ? style.theme.trouble_text
-                                             : style.theme.text,
+    render::Color color = style.theme.text;
+    if (possibility.obstacle) color = style.theme.trouble_text;
+    if (possibility.run) color = style.theme.leader_text;
+    draw_logs_verdict(context, possibility_verdict(possibility, style.catalog), color,
                       possibility_reason(possibility, editor.caveats(), editor.logs(), style.catalog, editor.labels()));
-    watch_button(context, LogsRun::Origin, "exam.play_origin");
+    watch_button(context, editor, LogsRun::Origin, "exam.play_origin");
 }
 
-void draw_loss(const PracticeContext& context) {
+void draw_loss(const PageContext& context, const LogsEditor& editor) {
     const Style& style = context.style;
-    const LogsEditor& editor = context.practice.logs();
     const raft::NodeId node = editor.entry().node;
     const raft::Index index = editor.entry().index;
     if (index == 0) return;
@@ -146,55 +165,68 @@ void draw_loss(const PracticeContext& context) {
         return draw_logs_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
     draw_logs_verdict(context, loss_verdict(logs, node, index, style.catalog), style.theme.trouble_text,
                       loss_text(*editor.loss(), style.catalog, editor.labels()));
-    watch_button(context, LogsRun::Loss, "exam.play_loss");
+    watch_button(context, editor, LogsRun::Loss, "exam.play_loss");
 }
 
-void node_buttons(const PracticeContext& context, std::string_view key, raft::NodeId SelectRepair::*role) {
+// Draws the label and a button for each offered node. Returns the node that the user has chosen, or else the current
+// one.
+raft::NodeId node_buttons(const PageContext& context, const LogsEditor& editor, std::string_view key,
+                          raft::NodeSet offered, raft::NodeId current) {
     const Style& style = context.style;
-    const LogsEditor& editor = context.practice.logs();
     ImGui::AlignTextToFramePadding();
     text_colored(style.text(key), style.theme.muted_text);
-    for (const render::TermTable::Row& row : editor.table().rows) {
-        if (role == &SelectRepair::leader ? row.voters->empty() : row.node == editor.repair_nodes().leader) continue;
+    raft::NodeId chosen = current;
+    for (raft::NodeId node = 0; node < editor.logs().size(); ++node) {
+        if (!offered.contains(node)) continue;
         const std::string label =
-            practice::label_of(row.node, editor.labels()) + "###" + std::string(key) + render::node_name(row.node);
+            practice::label_of(node, editor.labels()) + "###" + std::string(key) + render::node_name(node);
         continue_row(style, label);
-        SelectRepair nodes = editor.repair_nodes();
-        if (segment_button(style, label, std::exchange(nodes.*role, row.node) == row.node))
-            context.actions.emplace_back(nodes);
+        if (segment_button(style, label, node == current)) chosen = node;
     }
+    return chosen;
 }
 
-void draw_repair(const PracticeContext& context) {
+void choose_repair_nodes(const PageContext& context, const LogsEditor& editor) {
+    const RepairNodes& current = editor.repair_nodes();
+    raft::NodeSet electable;
+    raft::NodeSet followers;
+    for (const render::TermTable::Row& row : editor.table().rows) {
+        if (!row.voters->empty()) electable.insert(row.node);
+        if (row.node != current.leader) followers.insert(row.node);
+    }
+    const raft::NodeId leader = node_buttons(context, editor, "exam.leader", electable, current.leader);
+    const raft::NodeId follower = node_buttons(context, editor, "exam.follower", followers, current.follower);
+    if (leader != current.leader || follower != current.follower)
+        context.actions.emplace_back(SelectRepair{{}, {leader, follower}});
+}
+
+void draw_repair(const PageContext& context, const LogsEditor& editor) {
     const Style& style = context.style;
-    const LogsEditor& editor = context.practice.logs();
     if (editor.logs().size() < 2) return;
     section_heading(style, style.text("quiz.kind_repair"));
-    node_buttons(context, "exam.leader", &SelectRepair::leader);
-    node_buttons(context, "exam.follower", &SelectRepair::follower);
+    choose_repair_nodes(context, editor);
     if (editor.repair()) {
         prose(style,
               repair_text(*editor.repair(), editor.repair_nodes().follower, editor.logs(), style.catalog,
                           editor.labels()),
               style.theme.text, kSmall);
     }
-    watch_button(context, LogsRun::Repair, "exam.play_repair");
+    watch_button(context, editor, LogsRun::Repair, "exam.play_repair");
 }
 
-void draw_answers(const PracticeContext& context) {
+void draw_answers(const PageContext& context, const LogsEditor& editor, bool hides_answers) {
     const Style& style = context.style;
-    const LogsEditor& editor = context.practice.logs();
     if (editor.problem()) {
         prose(style, logs_problem_text(*editor.problem(), style.catalog), style.theme.trouble_text);
         return prose(style, style.text("exam.table_is_older"), style.theme.muted_text, kSmall);
     }
     prose(style, ignored_text(editor.typed(), style.catalog), style.theme.text, kSmall);
-    if (context.memory.hides_answers) return prose(style, style.text("exam.hidden"), style.theme.muted_text);
+    if (hides_answers) return prose(style, style.text("exam.hidden"), style.theme.muted_text);
     prose(style, assumptions_text(editor.logs(), style.catalog), style.theme.muted_text, kSmall);
-    draw_possibility(context);
+    draw_possibility(context, editor);
     if (editor.can_start()) {
-        draw_loss(context);
-        draw_repair(context);
+        draw_loss(context, editor);
+        draw_repair(context, editor);
     }
     if (editor.labels().empty()) return; // the table names the voters
     section_heading(style, style.text("quiz.kind_electable"));
@@ -203,30 +235,71 @@ void draw_answers(const PracticeContext& context) {
 
 } // namespace
 
-void logs_page(const PracticeContext& context) {
+LogsScreen::LogsScreen(const Workspace& workspace) : PageScreen(workspace) {
+    if (const auto& text = practice_state(workspace).last_typed_logs) editor_.edit(*text);
+}
+
+std::string LogsScreen::spoken_text() const {
+    const render::Catalog& catalog = workspace().language().catalog;
+    if (editor_.problem()) return logs_problem_text(*editor_.problem(), catalog);
+    return lesson::strip_markup(
+        possibility_reason(editor_.possibility(), editor_.caveats(), editor_.logs(), catalog, editor_.labels()));
+}
+
+lesson::CompiledLesson LogsScreen::lesson_of_run(LogsRun run) const {
+    const Languages& languages = workspace().languages;
+    const lesson::Texts ending = in_all_languages(
+        languages, [&](const render::Catalog& catalog) { return ending_of_run(editor_, run, catalog); });
+    return played_run_lesson(*editor_.run(run), logs_run_title_key(run), ending, languages, editor_.labels());
+}
+
+file::Scenario LogsScreen::cluster_with_logs() const {
+    const std::string letters = letters_text(editor_.labels(), workspace().language().catalog);
+    return {.name = letters.empty() ? title() : letters, .config = practice::cluster_with(editor_.logs())};
+}
+
+bool LogsScreen::handle(const Action& action, Actions& consequences) {
+    if (const auto* edit = action.get_if<EditLogs>()) {
+        editor_.edit(edit->text);
+        practice_state(workspace()).last_typed_logs = edit->text;
+    } else if (const auto* pasted = action.get_if<OpenPastedText>()) {
+        consequences.emplace_back(EditLogs{{}, pasted->text});
+    } else if (const auto* select = action.get_if<SelectLogEntry>()) {
+        editor_.select(select->entry);
+    } else if (const auto* repair = action.get_if<SelectRepair>()) {
+        editor_.select(repair->nodes);
+    } else if (const auto* watch = action.get_if<WatchLogsRun>()) {
+        if (editor_.run(watch->run) != nullptr) consequences.emplace_back(WatchLesson{lesson_of_run(watch->run)});
+    } else if (action.is<StartClusterFromLogs>()) {
+        consequences.emplace_back(OpenPausedRun{cluster_with_logs()});
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void LogsScreen::draw_page(const PageContext& context) {
     const Style& style = context.style;
-    const LogsEditor& editor = context.practice.logs();
     const bool stacks = is_stacked(style);
     const auto picture = [&] {
-        if (stacks) return draw_table(context, ImGui::GetContentRegionAvail().y);
+        if (stacks) return draw_table(context, editor_, hides_answers_, ImGui::GetContentRegionAvail().y);
         // The text box keeps its place while the table grows.
         const float table_height = std::round(0.68F * ImGui::GetContentRegionAvail().y);
         const float editor_top = ImGui::GetCursorPosY() + table_height;
-        draw_table(context, table_height - ImGui::GetStyle().ItemSpacing.y);
+        draw_table(context, editor_, hides_answers_, table_height - ImGui::GetStyle().ItemSpacing.y);
         ImGui::SetCursorPosY(std::max(editor_top, ImGui::GetCursorPosY()));
-        draw_editor(context);
+        draw_editor(context, editor_);
     };
     const auto panel = [&] {
-        if (stacks) draw_editor(context);
-        draw_answers(context);
+        if (stacks) draw_editor(context, editor_);
+        draw_answers(context, editor_, hides_answers_);
     };
     const auto buttons = [&] {
-        bool& hides = context.memory.hides_answers;
-        if (ImGui::Button(style.imgui_label(hides ? "exam.show_answers" : "exam.hide_answers", "hide_answers").c_str()))
-            hides = !hides;
-        action_button(context,
-                      {.key = "exam.start", .is_enabled = editor.can_start() && !editor.problem(), .is_primary = true},
-                      StartClusterFromLogs{});
+        const char* key = hides_answers_ ? "exam.show_answers" : "exam.hide_answers";
+        if (ImGui::Button(style.imgui_label(key, "hide_answers").c_str())) hides_answers_ = !hides_answers_;
+        action_button(
+            context, {.key = "exam.start", .is_enabled = editor_.can_start() && !editor_.problem(), .is_primary = true},
+            StartClusterFromLogs{});
     };
     draw_panes(style, "logs", {picture, panel, buttons, ImGui::GetIO().DisplaySize.y * 0.34F});
 }

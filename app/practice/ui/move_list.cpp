@@ -32,21 +32,21 @@ bool has_local_moves(const practice::Attempt& attempt) {
 
 class MoveList {
   public:
-    MoveList(const PracticeContext& context, const ChallengePlayer& player)
+    MoveList(const PageContext& context, const ChallengePlayer& player, MoveListState& state)
         : context_(context),
           style_(context.style),
           theme_(context.style.theme),
-          memory_(context.memory.challenge),
+          state_(state),
           player_(player),
           attempt_(player.attempt()),
           height_(row_height(style_)),
           gap_(row_gap(style_)),
-          shows_new_hint_(std::exchange(memory_.hinted_move, player.hinted_move()) != player.hinted_move()) {}
+          shows_new_hint_(std::exchange(state_.hinted_move, player.hinted_move()) != player.hinted_move()) {}
 
     void draw() {
-        if (shows_new_hint_ && player_.hinted_move()) memory_.node = owner_of(*player_.hinted_move(), attempt_);
+        if (shows_new_hint_ && player_.hinted_move()) state_.node = owner_of(*player_.hinted_move(), attempt_);
         const std::vector<NodeMoves>& nodes = player_.turns().back().menu.nodes;
-        const raft::NodeId node = memory_.node < nodes.size() ? memory_.node : 0;
+        const raft::NodeId node = state_.node < nodes.size() ? state_.node : 0;
         const NodeMoves& moves = nodes[node];
         ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {gap_, gap_});
         for (raft::NodeId other = 0; other < nodes.size(); ++other) {
@@ -124,20 +124,20 @@ class MoveList {
 
     // Call after the item that stands for the move.
     void handle(const PlayerMove& move, bool is_pressed, bool with_reply = false) {
-        if (ImGui::IsItemHovered() && style_.touch_size <= 0) memory_.hovered = target_of(move, attempt_);
-        if (is_pressed) context_.actions.emplace_back(GiveAnswer{practice::write_move(move), with_reply});
+        if (ImGui::IsItemHovered() && style_.touch_size <= 0) state_.hovered = target_of(move, attempt_);
+        if (is_pressed) context_.actions.emplace_back(GiveAnswer{{}, practice::write_move(move), with_reply});
     }
 
     void node_button(raft::NodeId node, std::size_t messages) {
         const std::string name = render::node_name(node);
         if (ImGui::InvisibleButton((name + "###node " + name).c_str(), {height_, height_}, ImGuiButtonFlags_EnableNav))
-            memory_.node = node;
-        mark_item_on(node == memory_.node);
+            state_.node = node;
+        mark_item_on(node == state_.node);
         if (messages > 0)
             accessible_tooltip(std::string(style_.text("spoken.messages")) + " " + std::to_string(messages));
         render::Scene scene;
-        if (node == memory_.node) scene.shapes.emplace_back(item_box(theme_.sunken, {theme_.text, 2}));
-        if (node != memory_.node) {
+        if (node == state_.node) scene.shapes.emplace_back(item_box(theme_.sunken, {theme_.text, 2}));
+        if (node != state_.node) {
             scene.shapes.emplace_back(
                 item_box(ImGui::IsItemHovered() ? theme_.sunken : theme_.surface, {theme_.border, 1}));
         }
@@ -236,10 +236,10 @@ class MoveList {
              {{.kind = explore::Move::Kind::Drop, .node = delivery.move.node, .message = delivery.move.message}});
     }
 
-    const PracticeContext& context_;
+    const PageContext& context_;
     const Style& style_;
     const render::Theme& theme_;
-    ChallengeMemory& memory_;
+    MoveListState& state_;
     const ChallengePlayer& player_;
     const practice::Attempt& attempt_;
     float height_; // of a row
@@ -254,8 +254,8 @@ float move_list_height(const Style& style, const practice::Attempt& attempt) {
     return rows * (row_height(style) + row_gap(style)) + ImGui::GetTextLineHeight();
 }
 
-void move_list(const PracticeContext& context, const ChallengePlayer& player) {
-    MoveList(context, player).draw();
+void move_list(const PageContext& context, const ChallengePlayer& player, MoveListState& state) {
+    MoveList(context, player, state).draw();
 }
 
 render::Target target_of(const PlayerMove& move, const practice::Attempt& attempt) {

@@ -3,13 +3,21 @@
 
 #include "app/framework/feature.h"
 #include "app/play/files/card_picture.h"
+#include "app/practice/assignment_files.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/ui/exam_screen.h"
+#include "app/practice/ui/logs_screen.h"
 #include "app/practice/ui/practice_screen.h"
+#include "app/practice/ui/random_question_screen.h"
+#include "app/practice/ui/task_screen.h"
+#include "app/system/os/atomic_file.h"
 
 namespace app {
 namespace {
 
+struct OpenRandomQuestion : ScreenAction {
+    lesson::QuestionKind kind{};
+};
 struct OpenExam : ScreenAction {};
 
 class ChallengeItemKind final : public ItemKind {
@@ -40,7 +48,7 @@ class ChallengeItemKind final : public ItemKind {
     }
 
     Action action_to_open(const CourseItem& item, std::optional<std::size_t> /*chapter*/) const override {
-        return OpenTask{index_of(item)};
+        return OpenChallenge{{}, index_of(item)};
     }
 
     std::string rating_text(const CourseItem& item) const override {
@@ -49,12 +57,8 @@ class ChallengeItemKind final : public ItemKind {
     }
 
   private:
-    const std::vector<practice::Exercise>& exercises() const {
-        return workspace().shared.get<Practice>().shipped().exercises;
-    }
-    const Work& work() const {
-        return workspace().shared.get<Practice>().work_on(workspace().shared.get<Practice>().shipped());
-    }
+    const std::vector<practice::Exercise>& exercises() const { return shipped_challenges(workspace()).exercises; }
+    const Work& work() const { return practice_state(workspace()).challenges->stored(); }
     const practice::Exercise& exercise_of(const CourseItem& item) const { return exercises()[index_of(item)]; }
 
     std::size_t index_of(const CourseItem& item) const {
@@ -78,7 +82,7 @@ class QuestionItemKind final : public ItemKind {
 
     Action action_to_open(const CourseItem& item, std::optional<std::size_t> /*chapter*/) const override {
         const auto index = std::ranges::find(lesson::kQuestionKinds, item.id) - lesson::kQuestionKinds.begin();
-        return OpenRandomQuestion{static_cast<lesson::QuestionKind>(index)};
+        return OpenRandomQuestion{{}, static_cast<lesson::QuestionKind>(index)};
     }
 };
 
@@ -98,6 +102,23 @@ class ExamItemKind final : public ItemKind {
     }
 };
 
+// If the challenges cannot be read, the program runs without them and says why.
+std::optional<Notice> set_up_practice(const Workspace& workspace) {
+    LoadedAssignment loaded = load_challenges(workspace.assets);
+    if (const auto* problem = std::get_if<file::Problem>(&loaded)) {
+        workspace.shared.emplace<PracticeState>(workspace, practice::Assignment{});
+        return error_notice("error.open", problem_line("", *problem));
+    }
+    workspace.shared.emplace<PracticeState>(workspace, std::get<practice::Assignment>(std::move(loaded)));
+    return std::nullopt;
+}
+
+std::optional<Action> open_shipped_challenges(const Workspace& workspace, const lesson::Lesson& /*lesson*/,
+                                              const std::string& path) {
+    if (!os::same_file(path, challenges_path(workspace.assets).string())) return std::nullopt;
+    return ShowPlace{"practice"};
+}
+
 Action open_exam(const Workspace& workspace) {
     auto source = load_exam_source(workspace.assets);
     if (const auto* problem = std::get_if<file::Problem>(&source))
@@ -107,8 +128,18 @@ Action open_exam(const Workspace& workspace) {
 
 bool apply_practice_action(const Workspace& workspace, const Screen* /*top*/, const Action& action,
                            Actions& consequences) {
-    if (!action.is<OpenExam>()) return false;
-    consequences.push_back(open_exam(workspace));
+    if (const auto* challenge = action.get_if<OpenChallenge>()) {
+        consequences.emplace_back(
+            PushScreen{make_task_screen(workspace, practice_state(workspace).challenges, challenge->index)});
+    } else if (const auto* question = action.get_if<OpenRandomQuestion>()) {
+        consequences.emplace_back(PushScreen{std::make_shared<RandomQuestionScreen>(workspace, question->kind)});
+    } else if (action.is<OpenTypedLogs>()) {
+        consequences.emplace_back(PushScreen{std::make_shared<LogsScreen>(workspace)});
+    } else if (action.is<OpenExam>()) {
+        consequences.push_back(open_exam(workspace));
+    } else {
+        return false;
+    }
     return true;
 }
 
@@ -116,10 +147,13 @@ bool apply_practice_action(const Workspace& workspace, const Screen* /*top*/, co
 
 Feature practice_feature() {
     return {
+        .set_up = set_up_practice,
         .places = {{"practice", make_screen<PracticeScreen>}},
         .item_kinds = {make_item_kind<ChallengeItemKind>, make_item_kind<QuestionItemKind>,
                        make_item_kind<ExamItemKind>},
+        .commands = {{"exam.title", OpenTypedLogs{}}},
         .link_keys = {{kChallengeKind, challenges_path}, {kQuestionKind}, {kExamKind}},
+        .file_types = {.from_lesson = open_shipped_challenges},
         .apply = apply_practice_action,
     };
 }

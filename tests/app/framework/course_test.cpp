@@ -6,6 +6,7 @@
 
 #include "raft/practice/question_cases.h"
 #include "tests/app/interface.h"
+#include "tests/app/practice/practice_helpers.h"
 
 namespace app_tests {
 namespace {
@@ -124,7 +125,7 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
              {"#challenge=figure-8", "#breaks=commit_scan_stops", "#question=possible", "#question=safe"})
             ui.apply(app::OpenLink{link});
         for (std::size_t i = 0; i < practice::cases_of(lesson::QuestionKind::Safe).size(); ++i) {
-            ui.apply(app::GiveAnswer{std::get<app::QuizPlayer>(ui.program().practice()->task().player).quiz().correct});
+            ui.apply(app::GiveAnswer{{}, practice_helpers::quiz_of(ui).quiz().correct});
             ui.click("practice.next");
         }
         EXPECT_EQ(open_item(ui), "lesson=what-must-be-on-disk");

@@ -13,7 +13,6 @@
 namespace app_tests::practice_helpers {
 namespace {
 
-using app::PracticePage;
 using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
@@ -42,12 +41,12 @@ void sign_in(Interface& ui, std::string_view name) {
 }
 
 const practice::Answers& open_answers(Interface& ui) {
-    return practice_of(ui).work_on(*practice_of(ui).assignment()).answers;
+    return screen_as<app::AssignmentScreen>(ui).work().stored().answers;
 }
 
 std::vector<std::optional<int>> totals_of(Interface& ui) {
     wait_until_idle(ui);
-    const app::Marking& marking = practice_of(ui).teaching().marking();
+    const app::Marking& marking = screen_as<app::MarksScreen>(ui).marking();
     std::vector<std::optional<int>> totals;
     for (const app::MarkRow& row : marking.rows())
         totals.push_back(total_points(*marking.assignment(), row));
@@ -144,7 +143,7 @@ TEST(Homework, a_task_added_after_older_hand_ins_is_reported_and_undo_brings_bac
     Interface ui;
     ui.apply(app::OpenDropped{{stored_file("code-challenge/assignment.json"), stored_file("code-challenge/hand-ins")}});
     ui.choose({"marks.edit", "add_safe"});
-    ui.apply(app::OpenScenario{teacher_copy()});
+    ui.apply(app::OpenScenario{stored_file("code-challenge/assignment.json")});
     ui.choose({"menu.undo", "teacher.to_marks"});
     EXPECT_THAT(totals_of(ui), testing::ElementsAre(std::nullopt));
     ui.choose({"marks.edit", "menu.undo", "teacher.to_marks"});
@@ -160,7 +159,8 @@ TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
                      practice::write_hand_in(perfect_hand_in(assignment, "Student 1")));
     const auto grade = [&] {
         wait_until_idle(ui);
-        return std::string(app::read_csv(practice_of(ui).teaching().marking().filled_gradebook("en")).records[1][4]);
+        return std::string(
+            app::read_csv(screen_as<app::MarksScreen>(ui).marking().filled_gradebook("en")).records[1][4]);
     };
     EXPECT_EQ(grade(), "");
     ui.choose({"row0_student", "review.choose"});
@@ -226,9 +226,9 @@ TEST(Homework, a_mark_leads_to_the_answer_and_its_reason_or_to_the_run) {
     ui.click("review4");
     EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("Not answered"));
     ui.click("review0");
-    ui.apply(app::GiveAnswer{"deliver 1"});
-    ASSERT_NE(practice_of(ui).reviewed_run(), nullptr);
-    EXPECT_EQ(practice_of(ui).reviewed_run()->answer(), hand_in.answers["own"]) << "the teacher cannot move";
+    ui.apply(app::GiveAnswer{{}, "deliver 1"});
+    ASSERT_TRUE(screen_as<app::ReviewScreen>(ui).run());
+    EXPECT_EQ(screen_as<app::ReviewScreen>(ui).run()->answer(), hand_in.answers["own"]) << "the teacher cannot move";
     ui.choose({"back", "marks.save", "marks.save_feedback"});
     wait_until_idle(ui);
     ui.apply(app::SaveTextFile{(ui.folder() / "feedback.zip").string()});
@@ -257,7 +257,8 @@ TEST(Homework, is_offered_at_the_next_start_but_opens_only_with_the_name) {
 
     open_as_file(
         ui, "a.txt",
-        practice::write_hand_in({"Élève И", practice_of(ui).assignment()->fingerprint, {{"possible", {"no"}}}}));
+        practice::write_hand_in(
+            {"Élève И", screen_as<app::AssignmentScreen>(ui).work().assignment().fingerprint, {{"possible", {"no"}}}}));
     EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"yes"}) << "the file may be the older one";
     ui.click("practice.take_opened");
     EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"no"});
@@ -278,13 +279,14 @@ TEST(Homework, resumes_from_a_hand_in_on_another_computer_and_shows_no_points) {
         Interface ui;
         open_as_file(ui, "first", files[0]);
         open_as_file(ui, "second", files[1]);
-        ASSERT_EQ(practice_of(ui).page(), PracticePage::Assignment);
+        ASSERT_TRUE(is_on<app::AssignmentScreen>(ui));
         EXPECT_EQ(open_answers(ui), hand_in.answers);
         save_as(ui, "practice.save_answers", ui.folder() / "again.txt");
-        EXPECT_TRUE(practice_of(ui).unfinished_homework().empty());
+        ui.click("place_learn");
+        EXPECT_FALSE(ui.exists("continue_homework0"));
         ui.choose({"place_teach", "teacher.mark"});
         open_as_file(ui, "week.json", app::student_copy(assignment));
-        EXPECT_EQ(practice_of(ui).teaching().marking().assignment(), nullptr);
+        EXPECT_EQ(screen_as<app::MarksScreen>(ui).marking().assignment(), nullptr);
     }
 }
 
@@ -295,7 +297,7 @@ TEST(Homework, can_be_edited_and_marked_with_a_finger) {
     ui.apply(app::OpenScenario{stored_file("assignment-id/hand-ins")});
     wait_until_idle(ui);
     EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
-    ui.apply(app::ReviewWork{0, 3});
+    ui.apply(app::ReviewWork{{}, 0, 3});
     EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
 }
 

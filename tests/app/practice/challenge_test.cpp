@@ -11,6 +11,7 @@
 #include "app/practice/challenge_text.h"
 #include "raft/sim/random.h"
 #include "tests/app/interface.h"
+#include "tests/app/practice/practice_helpers.h"
 #include "tests/source_folder.h"
 
 namespace app_tests {
@@ -83,7 +84,7 @@ app::Caption caption_after(std::string_view id, const std::string& script, bool 
 }
 
 const ChallengePlayer& player_of(Interface& ui) {
-    return std::get<ChallengePlayer>(ui.program().practice()->task().player);
+    return practice_helpers::challenge_of(ui);
 }
 
 void click_move(Interface& ui, const std::string& word) {

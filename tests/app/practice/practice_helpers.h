@@ -5,21 +5,38 @@
 
 #include <fstream>
 
+#include "app/homework/ui/assignment_screen.h"
+#include "app/homework/ui/editor_screen.h"
+#include "app/homework/ui/marks_screen.h"
+#include "app/homework/ui/new_challenge_screen.h"
+#include "app/homework/ui/review_screen.h"
+#include "app/practice/ui/challenge_screen.h"
 #include "app/practice/ui/exam_screen.h"
+#include "app/practice/ui/logs_screen.h"
+#include "app/practice/ui/question_screen.h"
+#include "app/practice/ui/random_question_screen.h"
 #include "tests/app/interface.h"
 
 namespace app_tests::practice_helpers {
 
-inline const app::Practice& practice_of(Interface& ui) {
-    return *ui.program().practice();
+template <class T>
+bool is_on(Interface& ui) {
+    return dynamic_cast<const T*>(&ui.program().screen()) != nullptr;
+}
+
+// Throws if the top screen is of another kind.
+template <class T>
+const T& screen_as(Interface& ui) {
+    return dynamic_cast<const T&>(ui.program().screen());
 }
 
 inline const app::ChallengePlayer& challenge_of(Interface& ui) {
-    return std::get<app::ChallengePlayer>(practice_of(ui).task().player);
+    return screen_as<app::ChallengeScreen>(ui).player();
 }
 
 inline const app::QuizPlayer& quiz_of(Interface& ui) {
-    return std::get<app::QuizPlayer>(practice_of(ui).task().player);
+    if (is_on<app::RandomQuestionScreen>(ui)) return screen_as<app::RandomQuestionScreen>(ui).player();
+    return screen_as<app::QuestionScreen>(ui).player();
 }
 
 inline const app::ExamScreen& exam_of(Interface& ui) {
@@ -47,7 +64,7 @@ inline std::vector<std::string> right_buttons(const app::ExamQuestion& question)
 }
 
 inline void wait_until_idle(Interface& ui) {
-    while (practice_of(ui).is_busy())
+    while (ui.program().screen().seconds_until_change() == 0)
         ui.run_frames(1);
     ui.run_frames();
 }

@@ -38,7 +38,7 @@ TEST(Practice, the_walkthrough_ends_by_offering_the_first_challenge) {
         ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
         ui.apply(app::ContinueLesson{});
         ui.click("lesson_next");
-        EXPECT_EQ(practice_of(ui).task().exercise.id, "elect-a-leader");
+        EXPECT_EQ(screen_as<app::TaskScreen>(ui).exercise().id, "elect-a-leader");
     }
 }
 
@@ -46,7 +46,7 @@ TEST(Practice, a_finger_solves_the_first_challenge_and_the_progress_is_kept) {
     const TempFolder folder;
     {
         Interface ui(phone(folder.path()));
-        ui.apply(app::ShowPractice{});
+        ui.apply(app::ShowPlace{"practice"});
         ui.click("practice.first");
         for (const char* control : {"timeout A", "node B", "timeout B", "menu.undo", "node A", "deliver 1"}) {
             EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
@@ -57,9 +57,9 @@ TEST(Practice, a_finger_solves_the_first_challenge_and_the_progress_is_kept) {
         EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("majority"));
     }
     Interface ui(phone(folder.path()));
-    ui.apply(app::ShowPractice{});
+    ui.apply(app::ShowPlace{"practice"});
     ui.click("practice.next_open");
-    EXPECT_EQ(practice_of(ui).task().exercise.id, "commit-a-write");
+    EXPECT_EQ(screen_as<app::TaskScreen>(ui).exercise().id, "commit-a-write");
 }
 
 TEST(Practice, a_wrong_decision_names_the_line_of_figure_2) {
@@ -81,7 +81,7 @@ TEST(Practice, keeps_the_run_and_its_keys_out_of_the_way) {
     ui.run_frames(10);
     EXPECT_TRUE(ui.world() == before);
     ui.press("Esc");
-    EXPECT_EQ(ui.program().practice(), nullptr);
+    EXPECT_FALSE(ui.program().is_on_page());
 }
 
 TEST(Practice, every_random_question_has_a_reason_in_every_language) {
@@ -107,7 +107,7 @@ TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
     ui.click("exam.clear");
     ui.click("logs_text");
     ui.type("1 2 / 1 2 / 1 3");
-    const practice::Logs logs = practice_of(ui).logs().logs();
+    const practice::Logs logs = screen_as<app::LogsScreen>(ui).editor().logs();
     EXPECT_EQ(practice::write_logs(logs), "1 2\n1 2\n1 3");
     ui.click("exam.play_origin");
     ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
@@ -115,7 +115,7 @@ TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
         EXPECT_EQ(practice::terms_of(ui.world().servers[node].node.log), logs[node].terms);
     ui.click("back");
     ui.click("exam.start");
-    EXPECT_EQ(ui.program().practice(), nullptr);
+    EXPECT_FALSE(ui.program().is_on_page());
     EXPECT_EQ(practice::terms_of(ui.world().servers[2].node.log), logs[2].terms);
 }
 
@@ -123,11 +123,11 @@ TEST(TypedLogs, keep_their_labels_when_edited_and_get_no_answers_while_unreadabl
     Interface ui;
     ui.press("E");
     ui.click("exam.title");
-    ui.apply(app::EditLogs{"Server 1  1 2\nServer 2  1"});
+    ui.apply(app::EditLogs{{}, "Server 1  1 2\nServer 2  1"});
     ui.click("exam.raise_term");
-    EXPECT_EQ(practice_of(ui).logs().text(), "Server 1: 1 3\nServer 2: 1");
+    EXPECT_EQ(screen_as<app::LogsScreen>(ui).editor().text(), "Server 1: 1 3\nServer 2: 1");
     EXPECT_TRUE(ui.exists("exam.play_origin"));
-    ui.apply(app::EditLogs{"1 - 2"});
+    ui.apply(app::EditLogs{{}, "1 - 2"});
     EXPECT_FALSE(ui.exists("exam.play_origin"));
     EXPECT_FALSE(ui.enabled("exam.start"));
 }
@@ -135,7 +135,7 @@ TEST(TypedLogs, keep_their_labels_when_edited_and_get_no_answers_while_unreadabl
 TEST(TypedLogs, an_entry_that_conflicts_with_a_safe_one_can_be_lost) {
     app::LogsEditor editor;
     editor.edit("1 3 / 1 3 / 1 2");
-    editor.select(app::SelectLogEntry{2, 2});
+    editor.select(app::TypedEntry{2, 2});
     EXPECT_EQ(editor.table().safe, (practice::Terms{1, 3}));
     EXPECT_TRUE(editor.loss());
 }
@@ -170,8 +170,8 @@ TEST(NewChallenge, begins_at_the_present_moment_and_has_a_par) {
     ui.click("place_teach");
     ui.click("teacher.challenge");
     wait_until_idle(ui);
-    ASSERT_EQ(practice_of(ui).challenge_maker().status(), app::ChallengeMaker::Status::Ready)
-        << practice_of(ui).challenge_maker().lesson_text();
+    ASSERT_EQ(screen_as<app::NewChallengeScreen>(ui).maker().status(), app::ChallengeMaker::Status::Ready)
+        << screen_as<app::NewChallengeScreen>(ui).maker().lesson_text();
     save_as(ui, "teacher.save", ui.folder() / "mine.json");
     ui.apply(app::OpenScenario{(ui.folder() / "mine.json").string()});
     const practice::Attempt& attempt = challenge_of(ui).attempt();

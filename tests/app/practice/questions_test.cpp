@@ -10,6 +10,7 @@
 #include "app/practice/quiz_text.h"
 #include "raft/practice/question_cases.h"
 #include "tests/app/interface.h"
+#include "tests/app/practice/practice_helpers.h"
 
 namespace app_tests {
 namespace {
@@ -17,13 +18,13 @@ namespace {
 using practice::Quiz;
 
 const app::QuizPlayer& question_in(Interface& ui) {
-    return std::get<app::QuizPlayer>(ui.program().practice()->task().player);
+    return practice_helpers::quiz_of(ui);
 }
 
 // Returns the case of the question.
 std::string_view answer_question(Interface& ui, bool rightly) {
     const Quiz quiz = question_in(ui).quiz();
-    ui.apply(app::GiveAnswer{rightly ? quiz.correct : quiz.choices[quiz.choices[0] == quiz.correct ? 1 : 0]});
+    ui.apply(app::GiveAnswer{{}, rightly ? quiz.correct : quiz.choices[quiz.choices[0] == quiz.correct ? 1 : 0]});
     return quiz.case_id;
 }
 
@@ -83,7 +84,7 @@ TEST(Questions, practice_goes_over_easy_and_hard_cases_keeps_its_score_and_retur
         cases.push_back(answer_question(ui, true));
     }
     EXPECT_THAT(cases, testing::ElementsAre("short-log", "long-log", "short-log", "several-terms"));
-    const app::KindScore score = ui.program().practice()->random_score(lesson::QuestionKind::Repair);
+    const app::KindScore score = practice_helpers::screen_as<app::RandomQuestionScreen>(ui).score();
     EXPECT_EQ(score.asked, 4U);
     EXPECT_EQ(score.right, 3U);
 }
@@ -169,8 +170,8 @@ TEST(Questions, a_run_of_typed_logs_ends_with_its_answer) {
                                       {app::LogsRun::Loss, "Entry 3 of term 2 is no longer in any log"},
                                       {app::LogsRun::Repair, "D now has the log of A. **It has kept 2 of"}}) {
         Interface ui;
-        ui.apply(app::ShowPractice{app::PracticePage::Logs});
-        ui.apply(app::WatchLogsRun{run});
+        ui.apply(app::OpenTypedLogs{});
+        ui.apply(app::WatchLogsRun{{}, run});
         ASSERT_NE(ui.program().lesson(), nullptr);
         const lesson::CompiledLesson& shown = ui.program().lesson()->lesson();
         EXPECT_THAT(shown.step(shown.steps.size() - 1).text.in("en"), testing::HasSubstr(answer));
@@ -223,13 +224,14 @@ TEST(Questions, the_answer_shows_the_copies_even_if_the_leader_has_removed_itsel
 
 TEST(Questions, the_editor_spreads_them_from_easy_to_hard) {
     Interface ui;
-    ui.apply(app::ShowPractice{app::PracticePage::NewAssignment});
+    ui.choose({"place_teach", "teacher.assignment"});
     ui.type("Week 1");
     ui.choose({"add_possible", "add_possible", "add_safe", "add_safe", "add_safe"});
     ui.click("teacher.try");
-    ASSERT_NE(ui.program().practice()->assignment(), nullptr);
+    ASSERT_TRUE(practice_helpers::is_on<app::AssignmentScreen>(ui));
     std::vector<std::string> cases;
-    for (const practice::Exercise& exercise : ui.program().practice()->assignment()->exercises)
+    for (const practice::Exercise& exercise :
+         practice_helpers::screen_as<app::AssignmentScreen>(ui).work().assignment().exercises)
         cases.push_back(exercise.task.cases.at(0));
     EXPECT_THAT(cases, testing::ElementsAre("one-leader", "term-order", "with-conflicts", "on-majority", "figure-8"));
 }

@@ -121,10 +121,12 @@ TEST_P(AccessibilityIn, every_control_of_the_dialogs_panels_and_tools_has_a_name
         expect_named_controls(ui, "dialog " + std::to_string(dialog));
         ui.apply(app::ShowDialog{app::Dialog::None});
     }
-    using enum app::PracticePage;
-    for (const app::PracticePage page : {Logs, NewAssignment, NewChallenge, Marks}) {
-        ui.apply(app::ShowPractice{page});
-        expect_named_controls(ui, "practice page " + std::to_string(static_cast<int>(page)));
+    for (const app::Feature& feature : app::features()) {
+        for (const app::FeatureCommand& command : feature.commands) {
+            if (command.is_offered != nullptr) continue; // it needs an open assignment
+            ui.apply(command.action);
+            expect_named_controls(ui, command.label);
+        }
     }
     ui.apply(app::OpenLink{"#lab=failover&trials=5"});
     expect_named_controls(ui, "the result of an experiment");
@@ -216,10 +218,10 @@ TEST(Accessibility, a_menu_button_opens_and_closes_its_menu) {
 
 TEST(Accessibility, a_field_can_be_filled_and_emptied) {
     Interface ui({.page = "place=practice"});
-    ui.apply(app::ShowPractice{app::PracticePage::Logs});
+    ui.apply(app::OpenTypedLogs{});
     for (const std::string text : {"1 1 2\n1 1\n1 3", ""}) {
         request(ui, Kind::Fill, Role::TextArea, "Logs", text);
-        EXPECT_EQ(practice_of(ui).logs().text(), text);
+        EXPECT_EQ(screen_as<app::LogsScreen>(ui).editor().text(), text);
         EXPECT_EQ(find_node(ui, Role::TextArea, "Logs").value().value, text);
     }
 }

@@ -102,7 +102,7 @@ void play_hinted_move(Interface& ui) {
 // Does the next thing that the open lesson, challenge or question asks for. At its end, that is to press Next.
 void go_on(Interface& ui) {
     if (!ui.program().is_on_page()) return ui.key(ImGuiKey_PageDown);
-    if (std::holds_alternative<app::QuizPlayer>(practice_of(ui).task().player))
+    if (!is_on<app::ChallengeScreen>(ui))
         return quiz_of(ui).given() == nullptr ? answer_correctly(ui) : enter(ui, "practice.next");
     if (!challenge_of(ui).is_finished()) return play_hinted_move(ui);
     enter(ui, "practice.next");

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/app/interface.h"
+#include "tests/app/practice/practice_helpers.h"
 
 namespace {
 
@@ -66,9 +67,9 @@ TEST(NextAndBack, at_the_end_of_a_lesson_they_and_enter_do_what_its_highlighted_
 TEST(NextAndBack, digits_answer_an_exam_question_and_next_goes_on) {
     for (const char* next : {"→", "PgDn", "Enter"}) {
         Interface ui;
-        ui.apply(app::OpenRandomQuestion{lesson::QuestionKind::Possible});
+        ui.apply(app::OpenLink{"#question=possible"});
         const auto player = [&]() -> auto& {
-            return std::get<app::QuizPlayer>(ui.program().practice()->task().player);
+            return app_tests::practice_helpers::quiz_of(ui);
         };
         ui.press(next);
         EXPECT_EQ(player().given(), nullptr);
@@ -83,7 +84,7 @@ TEST(NextAndBack, digits_answer_an_exam_question_and_next_goes_on) {
 TEST(NextAndBack, back_takes_back_a_move_of_a_challenge) {
     Interface ui({.page = "challenge=elect-a-leader"});
     ui.choose({"timeout A"});
-    const auto& player = std::get<app::ChallengePlayer>(ui.program().practice()->task().player);
+    const auto& player = app_tests::practice_helpers::challenge_of(ui);
     ASSERT_EQ(player.turns().size(), 2U);
     ui.press("←");
     EXPECT_EQ(player.turns().size(), 1U);

@@ -7,9 +7,9 @@
 #include <map>
 
 #include "app/play/files/open_document.h"
-#include "app/practice/ui/practice_screen.h"
 #include "render/draw.h"
 #include "tests/app/interface.h"
+#include "tests/app/practice/practice_helpers.h"
 #include "tests/sim/varied_run.h"
 
 namespace {
@@ -233,17 +233,18 @@ TEST(StepMotion, counterexample_shows_each_cause_first_and_never_jumps) {
 TEST(StepMotion, move_of_a_challenge_lands_before_the_node_changes) {
     Interface ui;
     ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
-    const auto& player = std::get<app::ChallengePlayer>(ui.program().practice()->task().player);
-    const auto& picture = dynamic_cast<const app::PracticeScreen&>(ui.program().screen()).memory().challenge.picture;
-    ui.apply(app::GiveAnswer{practice::write_move(player.attempt().possible_moves().front())});
+    const auto& player = app_tests::practice_helpers::challenge_of(ui);
+    const auto& playback = app_tests::practice_helpers::screen_as<app::ChallengeScreen>(ui).playback();
+    ui.apply(app::GiveAnswer{{}, practice::write_move(player.attempt().possible_moves().front())});
     const auto moves = player.attempt().possible_moves();
     const auto delivery =
         std::ranges::find(moves, explore::Move::Kind::Deliver, [](const auto& move) { return move.move.kind; });
     const sim::InFlight request = *player.attempt().message_of(*delivery);
-    ui.apply(app::GiveAnswer{practice::write_move(*delivery)});
+    ui.apply(app::GiveAnswer{{}, practice::write_move(*delivery)});
     float approach = 0;
-    while (picture->world().servers[request.message.to].node.voted_for == raft::kNobody) {
-        const float next = picture->motion().approach_progress(render::MessageTarget{request.id}, picture->now());
+    while (playback.session().world().servers[request.message.to].node.voted_for == raft::kNobody) {
+        const float next =
+            playback.session().motion().approach_progress(render::MessageTarget{request.id}, playback.session().now());
         ASSERT_LE(next - std::exchange(approach, next), kMaxMove);
         ASSERT_EQ(ui.program().seconds_until_change(), 0);
         ui.run_frames(1);

@@ -1,0 +1,38 @@
+// Recognizes assignments and hand-ins among what the user opens. What happens with them depends on the top screen.
+#pragma once
+
+#include "app/framework/feature.h"
+#include "app/homework/download_reader.h"
+
+namespace app {
+
+struct OpenAssignment : ScreenAction {
+    practice::Assignment assignment;
+};
+
+struct OpenHandIns : ScreenAction {
+    std::vector<std::string> paths; // may include a gradebook and the assignment
+    std::string pasted_text;        // takes the place of the paths
+    // Is set if there is only one hand-in. It may be that of a student who wants to continue.
+    std::optional<practice::HandIn> lone_hand_in;
+};
+
+// These three are the FileTypes of homework.
+std::optional<Action> hand_ins_in_files(std::span<const std::string> paths);
+std::optional<Action> hand_ins_in_text(std::string_view text);
+std::optional<Action> assignment_in_lesson(const Workspace& workspace, const lesson::Lesson& lesson,
+                                           const std::string& path);
+
+struct SortedPaths {
+    std::optional<std::string> assignment; // the first file that is a lesson
+    std::vector<std::string> others;
+};
+SortedPaths find_assignment_among(std::span<const std::string> paths);
+
+// `file_name` is what the table of marks shows as their file.
+Download read_pasted_hand_ins(std::string_view text, const std::string& file_name);
+
+// Returns the hand-in if it is the only thing that was found, and may be the user's own.
+std::optional<practice::HandIn> lone_hand_in(const Download& found);
+
+} // namespace app

@@ -1,0 +1,46 @@
+#include "app/homework/marking_job.h"
+
+#include <chrono>
+
+#include "app/homework/feedback.h"
+
+namespace app {
+
+Marking& MarkingJob::change_marking() {
+    feedback_.reset();
+    return marking_;
+}
+
+bool MarkingJob::is_for(const std::string& fingerprint) const {
+    return marking_.assignment() != nullptr && marking_.assignment()->fingerprint == fingerprint;
+}
+
+void MarkingJob::write_next_feedback() {
+    if (feedback_->next_student < marking_.results().students.size()) {
+        const ExportedText page = feedback_page(marking_, feedback_->next_student++, *feedback_->language);
+        feedback_->archive.add(page.file_name, page.text);
+    } else {
+        finished_feedback_ = feedback_->archive.finish();
+        feedback_.reset();
+    }
+}
+
+float MarkingJob::progress() const {
+    const std::size_t done = feedback_ ? feedback_->next_student : marking_.marked_count();
+    const std::size_t total = feedback_ ? marking_.results().students.size() : marking_.received().size();
+    return static_cast<float>(done) / static_cast<float>(total + 1);
+}
+
+void MarkingJob::tick() {
+    const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(10);
+    while (is_busy()) {
+        if (marking_.is_busy()) {
+            marking_.step();
+        } else {
+            write_next_feedback();
+        }
+        if (std::chrono::steady_clock::now() >= end) return;
+    }
+}
+
+} // namespace app

@@ -1,0 +1,50 @@
+// The homework that students do on this device: opening it, signing in, handing in, and resuming from a hand-in. Where
+// a function changes the progress, the caller saves it.
+#pragma once
+
+#include "app/practice/practice_state.h"
+#include "raft/practice/hand_in.h"
+
+namespace app {
+
+class StudentHomework {
+  public:
+    explicit StudentHomework(const Workspace& workspace);
+
+    // Nobody is signed in to the result. If the same assignment is open already, its student is signed out.
+    std::shared_ptr<AssignmentWork> open(practice::Assignment assignment);
+    // Returns null if no assignment has been opened since the start.
+    const std::shared_ptr<AssignmentWork>& last_opened() const { return last_opened_; }
+
+    void sign_in(AssignmentWork& work, const std::string& name);
+    // Signs out of every open assignment, because the student is leaving the computer.
+    void sign_out();
+
+    // Looks among the homework that is open or was begun on this device. Returns nullptr if there is none.
+    const practice::Assignment* find(const std::string& fingerprint) const;
+    // Returns the homework that was begun and not handed in, the latest first.
+    std::vector<const practice::Assignment*> unfinished() const;
+    // Stops offering it as unfinished. The answers stay.
+    void dismiss(const std::string& fingerprint);
+
+  private:
+    std::vector<AssignmentWork*> open_work() const;
+    void sign_out_of(const std::string& fingerprint);
+    void store_begun();
+
+    PracticeProgress& progress_;
+    const Languages& languages_;
+    std::vector<practice::Assignment> begun_;           // see PracticeProgress::homework()
+    std::vector<std::weak_ptr<AssignmentWork>> opened_; // the latest first; their screens own them
+    std::shared_ptr<AssignmentWork> last_opened_;
+};
+
+// The following functions require that a student is signed in.
+
+std::string hand_in_text(const AssignmentWork& work);
+// Takes the hand-in's answers to the tasks that have none yet. Returns those that differ from the stored ones.
+practice::Answers merge_hand_in(AssignmentWork& work, const practice::HandIn& hand_in);
+// Replaces the stored answers to these tasks.
+void adopt_answers(AssignmentWork& work, const practice::Answers& answers);
+
+} // namespace app

@@ -1,0 +1,36 @@
+// The screen on which a teacher makes or changes an assignment.
+#pragma once
+
+#include "app/framework/ui/page_screen.h"
+#include "app/homework/teaching.h"
+#include "app/homework/ui/assignment_form.h"
+
+namespace app {
+
+class EditorScreen final : public PageScreen {
+  public:
+    // `editor` belongs to the workspace's Teaching.
+    EditorScreen(const Workspace& workspace, UndoableEditor& editor)
+        : PageScreen(workspace), teaching_(workspace.shared.get<Teaching>()), editor_(editor) {}
+
+    std::string place() const override { return "teach"; }
+    std::string title() const override { return catalog_text("teacher.editor"); }
+    std::string spoken_text() const override { return title(); }
+    void enter() override { teaching_.make_current(editor_); }
+
+    const AssignmentEditor& editor() const { return editor_.current(); }
+
+  private:
+    void draw_page(const PageContext& context) override;
+    bool handle(const Action& action, Actions& consequences) override;
+    bool change_assignment(const Action& action);
+    void open_file(const practice::Assignment& opened, Actions& consequences);
+    OfferTextFile file_to_save(AssignmentFile which) const;
+    void draw_buttons(const PageContext& context) const;
+    void draw_status(const Style& style) const;
+
+    Teaching& teaching_;
+    UndoableEditor& editor_;
+};
+
+} // namespace app

@@ -1,0 +1,135 @@
+// What homework offers to the program, and where an assignment or a hand-in goes if the top screen has not taken it.
+#include "app/framework/feature.h"
+#include "app/homework/ui/assignment_screen.h"
+#include "app/homework/ui/editor_screen.h"
+#include "app/homework/ui/marks_screen.h"
+#include "app/homework/ui/new_challenge_screen.h"
+#include "app/play/ui/play_state.h"
+#include "app/practice/ui/task_screen.h"
+#include "raft/sim/capabilities.h"
+
+namespace app {
+namespace {
+
+struct MakeAssignment : ScreenAction {};
+struct MakeChallenge : ScreenAction {};
+struct MarkHandIns : ScreenAction {};
+struct ReturnToAssignment : ScreenAction {};
+struct ContinueHomework : ScreenAction {
+    std::string fingerprint;
+};
+struct DismissHomework : ScreenAction {
+    std::string fingerprint;
+};
+
+std::optional<Notice> set_up_homework(const Workspace& workspace) {
+    workspace.shared.emplace<StudentHomework>(workspace);
+    workspace.shared.emplace<Teaching>(shipped_challenges(workspace));
+    return std::nullopt;
+}
+
+bool has_opened_assignment(const Workspace& workspace) {
+    return workspace.shared.get<StudentHomework>().last_opened() != nullptr;
+}
+
+std::vector<Reminder> unfinished_homework(const Workspace& workspace) {
+    std::vector<Reminder> reminders;
+    for (const practice::Assignment* assignment : workspace.shared.get<StudentHomework>().unfinished()) {
+        reminders.push_back({.id = "homework" + std::to_string(reminders.size()),
+                             .title = assignment->title,
+                             .open = ContinueHomework{{}, assignment->fingerprint},
+                             .dismiss = DismissHomework{{}, assignment->fingerprint}});
+    }
+    return reminders;
+}
+
+Action route_assignment(const Workspace& workspace, const practice::Assignment& assignment) {
+    const bool is_teacher_copy = assignment.is_homework && !assignment.settings.is_for_students;
+    if (!is_teacher_copy) return open_as_student(workspace, assignment);
+    auto& teaching = workspace.shared.get<Teaching>();
+    MarkingJob& job = teaching.choose_job(assignment);
+    if (assignment.has_stored_identity())
+        return PushScreen{std::make_shared<EditorScreen>(workspace, teaching.open_in_editor(assignment))};
+    // An older file has no identity of its own, and is the copy of the teacher and the students alike.
+    teaching.mark_with(job, assignment);
+    return open_as_student(workspace, assignment);
+}
+
+// Returns no actions unless the hand-in is the user's own. It is if its homework is known on this device, unless the
+// user has the teacher's copy open and is not doing homework.
+Actions resume_own_hand_in(const Workspace& workspace, const Screen* top, const practice::HandIn& hand_in) {
+    const practice::Assignment* assignment = workspace.shared.get<StudentHomework>().find(hand_in.fingerprint);
+    const auto* assignment_screen = dynamic_cast<const AssignmentScreen*>(top);
+    const bool is_doing_homework = assignment_screen != nullptr || dynamic_cast<const TaskScreen*>(top) != nullptr;
+    const bool has_teacher_copy = workspace.shared.get<Teaching>().find_job(hand_in.fingerprint) != nullptr;
+    if (assignment == nullptr || (has_teacher_copy && !is_doing_homework)) return {};
+
+    const ResumeFromHandIn resume{{}, hand_in};
+    if (assignment_screen != nullptr && assignment_screen->work().assignment().fingerprint == hand_in.fingerprint)
+        return {resume};
+    return {open_as_student(workspace, *assignment), resume};
+}
+
+Actions route_hand_ins(const Workspace& workspace, const Screen* top, const OpenHandIns& hand_ins) {
+    if (hand_ins.lone_hand_in && !find_assignment_among(hand_ins.paths).assignment) {
+        Actions resuming = resume_own_hand_in(workspace, top, *hand_ins.lone_hand_in);
+        if (!resuming.empty()) return resuming;
+    }
+    return {MarkHandIns{}, hand_ins}; // the screen of the marks takes them
+}
+
+Actions make_challenge(const Workspace& workspace) {
+    // A challenge cannot begin in an imported trace. Play always shows a run of the engine.
+    const Session& session = last_session(workspace);
+    if (!sim::Capabilities(session.world()).can_simulate()) return {ShowPlace{"play"}, MakeChallenge{}};
+    return {PushScreen{std::make_shared<NewChallengeScreen>(workspace, session)}};
+}
+
+bool apply_homework_action(const Workspace& workspace, const Screen* top, const Action& action, Actions& consequences) {
+    auto& teaching = workspace.shared.get<Teaching>();
+    auto& homework = workspace.shared.get<StudentHomework>();
+    if (action.is<MakeAssignment>()) {
+        consequences = {PushScreen{std::make_shared<EditorScreen>(workspace, teaching.unsaved_or_new_editor())}};
+    } else if (action.is<MakeChallenge>()) {
+        consequences = make_challenge(workspace);
+    } else if (action.is<MarkHandIns>()) {
+        consequences = {PushScreen{std::make_shared<MarksScreen>(workspace, teaching.current_job())}};
+    } else if (const auto* open = action.get_if<OpenAssignment>()) {
+        consequences = {route_assignment(workspace, open->assignment)};
+    } else if (const auto* hand_ins = action.get_if<OpenHandIns>()) {
+        consequences = route_hand_ins(workspace, top, *hand_ins);
+    } else if (action.is<ReturnToAssignment>()) {
+        consequences = {PushScreen{std::make_shared<AssignmentScreen>(workspace, homework.last_opened())}};
+    } else if (const auto* unfinished = action.get_if<ContinueHomework>()) {
+        consequences = {open_as_student(workspace, *homework.find(unfinished->fingerprint))};
+    } else if (const auto* dismissed = action.get_if<DismissHomework>()) {
+        homework.dismiss(dismissed->fingerprint);
+        save_practice_progress(workspace, consequences);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+} // namespace
+
+// It builds on Practice, which must come before it in the list of features.
+Feature homework_feature() {
+    return {
+        .set_up = set_up_homework,
+        .commands = {{.label = "teacher.assignment", .action = MakeAssignment{}, .place = "teach"},
+                     {.label = "teacher.challenge", .action = MakeChallenge{}, .place = "teach"},
+                     {.label = "teacher.mark", .action = MarkHandIns{}, .place = "teach"},
+                     {.label = "practice.open_assignment",
+                      .action = ReturnToAssignment{},
+                      .place = "practice",
+                      .is_offered = has_opened_assignment}},
+        .file_types = {.from_paths = hand_ins_in_files,
+                       .from_pasted_text = hand_ins_in_text,
+                       .from_lesson = assignment_in_lesson},
+        .reminders = unfinished_homework,
+        .apply = apply_homework_action,
+    };
+}
+
+} // namespace app

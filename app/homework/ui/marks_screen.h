@@ -1,0 +1,43 @@
+// The screen on which a teacher marks a class: what is needed for that, the results, and the files to save.
+#pragma once
+
+#include "app/homework/homework_files.h"
+#include "app/homework/teaching.h"
+#include "app/homework/ui/marks_tables.h"
+
+namespace app {
+
+class MarksScreen final : public PageScreen {
+  public:
+    // `job` belongs to the workspace's Teaching.
+    MarksScreen(const Workspace& workspace, MarkingJob& job)
+        : PageScreen(workspace), teaching_(workspace.shared.get<Teaching>()), job_(job) {}
+
+    std::string place() const override { return "teach"; }
+    std::string title() const override { return catalog_text("teacher.mark"); }
+    std::string spoken_text() const override;
+    void enter() override { teaching_.make_current(job_); }
+    void tick(const Style& /*style*/, double /*seconds*/) override { job_.tick(); }
+    double seconds_until_change() const override { return job_.is_busy() ? 0 : Screen::seconds_until_change(); }
+
+    const Marking& marking() const { return job_.marking(); }
+
+  private:
+    void draw_page(const PageContext& context) override;
+    bool handle(const Action& action, Actions& consequences) override;
+    bool take_files(const Action& action, Actions& consequences);
+    bool take_paths(const std::vector<std::string>& paths, Actions& consequences);
+    void take_assignment(const practice::Assignment& opened, Actions& consequences);
+    std::string file_name(std::string_view ending) const;
+
+    void draw_assignment_input(const PageContext& context) const;
+    void draw_buttons(const PageContext& context) const;
+
+    Teaching& teaching_;
+    MarkingJob& job_;
+    MarksTablesState tables_;
+    // A student who opens a hand-in before its assignment arrives on this screen. The students' copy then resumes it.
+    std::optional<practice::HandIn> lone_hand_in_;
+};
+
+} // namespace app

@@ -1,0 +1,33 @@
+// The screen on which a teacher turns a moment of a run into a challenge.
+#pragma once
+
+#include "app/framework/ui/page_screen.h"
+#include "app/homework/challenge_maker.h"
+#include "app/play/session/session.h"
+
+namespace app {
+
+class NewChallengeScreen final : public PageScreen {
+  public:
+    // The challenge begins at the session's current moment.
+    NewChallengeScreen(const Workspace& workspace, const Session& session);
+
+    std::string place() const override { return "teach"; }
+    std::string title() const override { return catalog_text("teacher.challenge"); }
+    std::string spoken_text() const override { return title(); }
+    void tick(const Style& style, double seconds) override;
+    double seconds_until_change() const override { return is_searching() ? 0 : Screen::seconds_until_change(); }
+
+    const ChallengeMaker& maker() const { return maker_; }
+
+  private:
+    void draw_page(const PageContext& context) override;
+    bool handle(const Action& action, Actions& consequences) override;
+    bool is_searching() const { return maker_.status() == ChallengeMaker::Status::Searching; }
+    practice::Assignment as_assignment() const;
+
+    ChallengeMaker maker_;
+    render::LayoutCache node_positions_;
+};
+
+} // namespace app

@@ -1,0 +1,36 @@
+// An assignment in the editor, with its earlier states back to the last save.
+#pragma once
+
+#include <deque>
+
+#include "app/homework/assignment_editor.h"
+
+namespace app {
+
+class UndoableEditor {
+  public:
+    // Begins an empty assignment. `shipped` must outlive the object.
+    explicit UndoableEditor(const practice::Assignment& shipped) : current_(shipped) {}
+
+    const AssignmentEditor& current() const { return current_; }
+    // Returns whether open() has just replaced changes that were not saved.
+    bool has_replaced_changes() const { return has_replaced_changes_; }
+    bool can_undo() const { return !earlier_.empty(); }
+    void undo();
+
+    // These are the functions of AssignmentEditor. A change that only concerns texts gets no undo step of its own.
+    void open(const practice::Assignment& assignment);
+    void renew_id();
+    void edit(const AssignmentDraft& draft);
+    void add_tasks_of(const practice::Assignment& other);
+    void note_saved();
+
+  private:
+    void keep_for_undo();
+
+    AssignmentEditor current_;
+    std::deque<AssignmentEditor> earlier_;
+    bool has_replaced_changes_ = false;
+};
+
+} // namespace app

@@ -1,0 +1,61 @@
+// One student's work on an assignment, or on the shipped challenges. The answers themselves are in the progress file,
+// so all screens of a task see the same ones.
+#pragma once
+
+#include "app/practice/challenge_player.h"
+#include "app/practice/practice_progress.h"
+#include "app/practice/quiz_player.h"
+
+namespace app {
+
+class AssignmentWork {
+  public:
+    enum class Source : std::uint8_t { Shipped, File };
+
+    // The progress and the languages must outlive the object.
+    AssignmentWork(practice::Assignment assignment, Source source, PracticeProgress& progress,
+                   const Languages& languages)
+        : assignment_(std::move(assignment)), source_(source), progress_(&progress), languages_(&languages) {}
+
+    const practice::Assignment& assignment() const { return assignment_; }
+    bool is_shipped() const { return source_ == Source::Shipped; }
+    const Work& stored() const { return progress_->find(key()); }
+    // The caller saves the progress afterwards, as it does after all functions below that change it.
+    Work& edit() { return progress_->edit(key()); }
+    std::size_t open_task_count() const;
+
+    // The name is empty until the student signs in. Homework needs it first, because it chooses the questions.
+    const std::string& student() const { return student_; }
+    bool needs_student() const;
+    void set_student(std::string name) { student_ = std::move(name); }
+
+    // --- Tasks, by their index in the assignment. A task is either a challenge or a series of questions. ---
+
+    bool is_challenge(std::size_t task) const;
+    practice::Answer stored_answer(std::size_t task) const;
+
+    // These two continue where the student has left the task.
+    ChallengePlayer resume_challenge(std::size_t task) const;
+    QuizPlayer resume_questions(std::size_t task) const;
+    // These two begin a new try.
+    ChallengePlayer restart_challenge(std::size_t task, const ChallengePlayer& last_try) const;
+    QuizPlayer restart_questions(std::size_t task);
+
+    // These store the answer, and whether it finishes the task.
+    void record(std::size_t task, const ChallengePlayer& player);
+    void record(std::size_t task, const QuizPlayer& player);
+
+  private:
+    std::string key() const;
+    std::uint32_t restart_count(std::size_t task) const;
+    std::vector<practice::Quiz> quizzes_of_try(std::size_t task, std::uint32_t restarts) const;
+    void store_answer(std::size_t task, const practice::Answer& answer);
+
+    practice::Assignment assignment_;
+    Source source_;
+    PracticeProgress* progress_;
+    const Languages* languages_;
+    std::string student_; // never stored, because the next user of the computer may be somebody else
+};
+
+} // namespace app

@@ -1,0 +1,31 @@
+// What the screens of Practice and of homework share.
+#pragma once
+
+#include <memory>
+
+#include "app/framework/action.h"
+#include "app/framework/workspace.h"
+#include "app/practice/assignment_work.h"
+
+namespace app {
+
+// See ItemKind::name().
+inline constexpr std::string_view kChallengeKind = "challenge";
+inline constexpr std::string_view kQuestionKind = "question";
+
+struct PracticeState {
+    PracticeState(const Workspace& workspace, practice::Assignment shipped);
+
+    PracticeProgress progress;
+    std::shared_ptr<AssignmentWork> challenges; // the shipped ones
+    // A new screen of typed logs begins with this text, so that Back does not lose it.
+    std::optional<std::string> last_typed_logs;
+};
+
+PracticeState& practice_state(const Workspace& workspace);
+const practice::Assignment& shipped_challenges(const Workspace& workspace);
+
+// Writes the progress file. If that fails, it adds the action that tells the user.
+void save_practice_progress(const Workspace& workspace, Actions& consequences);
+
+} // namespace app

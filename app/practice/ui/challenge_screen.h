@@ -1,0 +1,44 @@
+// The screen of a challenge: the cluster with what decided the last move, and beside it the goal and the possible
+// moves.
+#pragma once
+
+#include "app/practice/ui/challenge_view.h"
+#include "app/practice/ui/move_list.h"
+#include "app/practice/ui/task_screen.h"
+
+namespace app {
+
+class ChallengeScreen final : public TaskScreen {
+  public:
+    ChallengeScreen(const Workspace& workspace, const std::shared_ptr<AssignmentWork>& work, std::size_t task)
+        : TaskScreen(workspace, work, task), player_(work->resume_challenge(task)) {}
+
+    std::string spoken_text() const override;
+    bool is_finished() const override { return player_.is_finished(); }
+    void enter() override;
+    void tick(const Style& style, double seconds) override;
+    double seconds_until_change() const override;
+
+    const ChallengePlayer& player() const { return player_; }
+    const ChallengePlayback& playback() const { return playback_; }
+
+  private:
+    void draw_page(const PageContext& context) override;
+    bool handle(const Action& action, Actions& consequences) override;
+    bool change_answer(const Action& action);
+    void handle_click(const render::Target& clicked, Actions& actions);
+
+    Caption current_caption(const PageContext& context, const ChallengeView& view) const;
+    std::optional<render::Target> selected_target() const;
+    void draw_code_question(const PageContext& context, bool is_compact) const;
+    void draw_panel(const PageContext& context, bool is_compact);
+    void draw_result(const PageContext& context, bool is_compact) const;
+    void draw_buttons(const PageContext& context, const ChallengeView& view) const;
+
+    ChallengePlayer player_;
+    ChallengePlayback playback_;
+    MoveListState move_list_;
+    render::LayoutCache node_positions_;
+};
+
+} // namespace app

@@ -1,0 +1,36 @@
+#include "app/practice/ui/task_screen.h"
+
+#include "app/practice/practice_text.h"
+#include "app/practice/ui/challenge_screen.h"
+#include "app/practice/ui/question_screen.h"
+
+namespace app {
+
+std::string TaskScreen::title() const {
+    const Language& language = workspace().language();
+    return exercise_title(exercise(), language.code, language.catalog);
+}
+
+const CourseItem* TaskScreen::item() const {
+    return work_->is_shipped() ? workspace().course.find(item_key(kChallengeKind, exercise().id)) : nullptr;
+}
+
+Action TaskScreen::action_after_task() const {
+    if (work_->is_shipped()) return OpenNextItem{};
+    if (task_ + 1 == work_->assignment().exercises.size()) return GoBack{};
+    return ReplaceScreen{make_task_screen(workspace(), work_, task_ + 1)};
+}
+
+void TaskScreen::draw_paper_section(const Style& style) const {
+    const std::string& section = exercise().task.section;
+    if (section.empty()) return;
+    prose(style, style.catalog.fill("practice.section", {{"section", section}}), style.theme.muted_text, kSmall);
+}
+
+std::shared_ptr<Screen> make_task_screen(const Workspace& workspace, const std::shared_ptr<AssignmentWork>& work,
+                                         std::size_t task) {
+    if (work->is_challenge(task)) return std::make_shared<ChallengeScreen>(workspace, work, task);
+    return std::make_shared<QuestionScreen>(workspace, work, task);
+}
+
+} // namespace app
