@@ -204,7 +204,7 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
     const std::vector<lesson::Defect>& defects = this->lesson()->lesson().defects;
     if (defects.empty()) return;
     show_notice(view_state_, {.is_error = true,
-                              .key = defects.size() == 1 ? "error.unsound_one" : "error.unsound",
+                              .key = "error.unsound",
                               .values = {{"count", std::to_string(defects.size())},
                                          {"what", defects.front().location + ": " + defects.front().message}}});
 }

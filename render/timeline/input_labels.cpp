@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "raft/core/join.h"
 #include "raft/sim/input_group.h"
 #include "render/format.h"
 #include "render/stage/partition_picture.h"
@@ -133,11 +134,11 @@ std::string input_group_label(std::span<const sim::Input> inputs, int nodes, con
                               const Catalog& catalog) {
     using Kind = sim::InputGroup::Kind;
     const sim::InputGroup input_group = sim::input_group_of(inputs, nodes, after);
-    std::string names;
+    std::vector<std::string> names;
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
-        if (input_group.nodes.contains(node)) names += (names.empty() ? "" : " ") + node_name(node);
+        if (input_group.nodes.contains(node)) names.push_back(node_name(node));
     }
-    const auto with_nodes = [&](std::string_view key) { return catalog.fill(key, {{"node", names}}); };
+    const auto with_nodes = [&](std::string_view key) { return catalog.fill(key, {{"node", raft::join(names, " ")}}); };
     const auto with_count = [&](std::string_view key) {
         return catalog.fill(key, {{"count", std::to_string(inputs.size())}});
     };
@@ -145,8 +146,7 @@ std::string input_group_label(std::span<const sim::Input> inputs, int nodes, con
         case Kind::Single: return input_label(inputs.front(), nodes, catalog);
         case Kind::Split: return catalog.fill("timeline.partition", {{"groups", group_names(after, nodes)}});
         case Kind::CutLinks: return with_count("timeline.cuts");
-        case Kind::Rejoin:
-            return with_nodes(input_group.nodes.size() == 1 ? "timeline.rejoin" : "timeline.rejoin_several");
+        case Kind::Rejoin: return with_nodes("timeline.rejoin");
         case Kind::RestoreLinks: return with_count("timeline.mends");
         case Kind::Kill: return with_nodes("timeline.kill_several");
         case Kind::Restart: return with_nodes("timeline.restart_several");
@@ -163,8 +163,8 @@ std::string input_group_label(std::span<const sim::Input> inputs, int nodes, con
         case Kind::StopLoads: return with_count("timeline.end_loads");
         case Kind::SplitVote:
             if (input_group.killed == raft::kNobody) return with_nodes("timeline.timeout_several");
-            return catalog.fill("timeline.split_vote",
-                                {{"killed", std::string(1, raft::name_of(input_group.killed))}, {"node", names}});
+            return catalog.fill("timeline.split_vote", {{"killed", std::string(1, raft::name_of(input_group.killed))},
+                                                        {"node", raft::join(names, " ")}});
         case Kind::KillAfterFirstCopy: return with_nodes("timeline.kill_after_copy");
         case Kind::TwoChanges: return with_nodes("timeline.two_changes");
     }

@@ -19,7 +19,7 @@ void for_each_node(raft::NodeSet nodes, Visit visit) {
     }
 }
 
-// Each function adds statements. A statement about several nodes is added once for each; app/text joins them.
+// Each function adds statements. A statement about several nodes is added once for each; app/play/text joins them.
 class Reasons {
   public:
     using Kind = Statement::Kind;

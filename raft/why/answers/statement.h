@@ -1,6 +1,6 @@
 // The sentences of an answer to "why not?", as data. Each either quotes something that happened when the run was played
-// on, or states a fact about the world at the time of the question. app/text turns them into text, and a test checks
-// each kind against the run.
+// on, or states a fact about the world at the time of the question. app/play/text turns them into text, and a test
+// checks each kind against the run.
 #pragma once
 
 #include <array>

@@ -342,16 +342,20 @@ TEST(Sentence, of_the_catalog_has_a_symbol_for_each_node_and_none_for_an_article
                                       &render::Mention::kind);
         };
         for (const auto& [key, text] : catalog.all()) {
-            const auto with = [&, &name = key](std::string_view node) {
+            const bool has_plural_forms = text.find('|') != std::string::npos;
+            const auto with = [&, &name = key](const std::string& node, bool is_plural) {
                 return catalog.fill(name, {{"node", node},
-                                           {"nodes", node},
+                                           {"nodes", is_plural && has_plural_forms ? node + " and C" : node},
+                                           {"count", is_plural ? "2" : "1"},
                                            {"peer", node},
                                            {"from", node},
                                            {"to", node},
                                            {"leader", node},
                                            {"candidate", node}});
             };
-            EXPECT_EQ(count_nodes(with("A")), count_nodes(with("B"))) << with("A");
+            for (const bool is_plural : {false, true}) {
+                EXPECT_EQ(count_nodes(with("A", is_plural)), count_nodes(with("B", is_plural))) << with("A", is_plural);
+            }
             if (text.starts_with("a ")) {
                 EXPECT_EQ(count_nodes("A" + text.substr(1)), count_nodes(text)) << text;
             }

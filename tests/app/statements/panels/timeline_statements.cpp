@@ -138,7 +138,7 @@ void add_timeline_predicates(Registry& registry) {
             {"timeline.written", names_nodes_of<sim::EndWrite>},
             {"timeline.clock", [](const Seen& s) { return s.says("percent", s.named().clock_percent); }},
             {"timeline.isolate", [](const Seen& s) { return links_of_nodes_are(s, true); }},
-            {"timeline.rejoin timeline.rejoin_several", [](const Seen& s) { return links_of_nodes_are(s, false); }},
+            {"timeline.rejoin", [](const Seen& s) { return links_of_nodes_are(s, false); }},
             {"timeline.cut", [](const Seen& s) { return link_is(s, true, true); }},
             {"timeline.cut_one_way", [](const Seen& s) { return link_is(s, true, false); }},
             {"timeline.mend", [](const Seen& s) { return link_is(s, false, true); }},

@@ -43,7 +43,8 @@ TEST(LessonWindow, invalid_lesson_opens_and_reports_its_error) {
     ASSERT_NE(ui.program().lesson(), nullptr);
     EXPECT_EQ(lesson_of(ui).content().id, "b");
     ASSERT_TRUE(ui.program().view_state().notice);
-    EXPECT_EQ(ui.program().view_state().notice->key, "error.unsound_one");
+    EXPECT_TRUE(
+        app::text_of(*ui.view_state().notice, ui.program().catalog()).starts_with("This lesson has an error: "));
     EXPECT_EQ(ui.program().view_state().notice->values.at(1).second.find("step 1 'b': expect[0]: is not true"), 0U);
 }
 
