@@ -66,10 +66,10 @@ void Program::open_first_screen(Startup& startup) {
     } else if (startup.opening) {
         apply(*startup.opening);
     } else if (startup.lesson) {
-        open(std::move(*startup.lesson), startup.file, {});
+        open_lesson(std::move(*startup.lesson), startup.file, {});
     } else {
         if (startup.at) startup.scenario.now.reset();
-        open(startup.scenario, startup.file);
+        open_run(startup.scenario, startup.file);
     }
     if (stack_.empty()) {
         startup.notice = view_state_.notice; // says why nothing has opened

@@ -89,15 +89,28 @@ class Program {
     ShareLink link() const { return screen().link(); }
 
   private:
+    Document& document() const { return play_.run->document(); }
+
+    // --- Frames and actions (program.cpp) ---
+
     void open_first_screen(Startup& startup);
     bool offer_to_screen_and_features(const Action& action, Actions& consequences);
     // Passes the action to the handler of its group. Actions of a screen mean nothing while another one is shown.
     void dispatch(const Action& action);
-    void handle(const NavigationAction& action);
     void handle(const ViewAction& action);
     void handle(const SettingsAction& action);
-    void handle(const FileAction& action);
+    WindowContext window_context(double seconds) const;
+    DialogContext dialog_context(const WindowContext& window) const;
+    CommandState command_state() const;
+    void draw_window(double seconds, Actions& actions);
+    void advance(double seconds);
+    void delay_input_on_focus_change();
+    std::string suggested_path(Dialog dialog) const;
+    Style style() const;
 
+    // --- The stack of screens (program_navigation.cpp) ---
+
+    void handle(const NavigationAction& action);
     void push(std::shared_ptr<Screen> screen);
     void go_back();
     std::shared_ptr<Screen> drop_obsolete_screens();
@@ -106,48 +119,49 @@ class Program {
     std::shared_ptr<Screen> screen_of_place(const std::string& id);
     void open_page(const std::string& parameter);
     const CourseItem* next_item() const;
-    Document& document() const { return play_.run->document(); }
-    WindowContext window_context(double seconds) const;
-    DialogContext dialog_context(const WindowContext& window) const;
-    CommandState command_state() const;
 
-    // Opens a file, and returns false on failure. The second overload takes a document that has already been read; its
-    // `path` is empty for a text, and `error_key` is the catalog key of the error message.
-    bool open(const std::string& path, std::optional<std::size_t> chapter);
-    bool open(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
-              std::string_view error_key);
-    void open(const file::Scenario& scenario, const std::string& file, const CourseItem* item = nullptr);
-    void watch(const WatchRun& run);
+    // --- Opening (program_files.cpp) ---
+
+    void handle(const FileAction& action);
     bool open_desktop_dialog(Dialog dialog);
     void on_dialog_answer(const FileDialogAnswer& answer);
     void open_dropped(const std::vector<std::string>& paths);
+    // These two return false on failure. `path` is empty for a text, and `error_key` is the catalog key of the error
+    // message.
+    bool open_path(const std::string& path, std::optional<std::size_t> chapter);
+    bool show_opened(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
+                     std::string_view error_key);
+    void open_run(const file::Scenario& scenario, const std::string& file, const CourseItem* item = nullptr);
+    void open_lesson(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
+    void watch(const WatchRun& run);
+    void begin_run(const CreateCluster& cluster);
+    void continue_last_run();
+    void continue_earlier_run(const std::string& path);
+    void continue_run(const file::Scenario& saved);
+    void paste_run();
+    void open_pasted_text(std::string_view text);
+    void open_link(std::string_view text);
     bool is_shipped_file(const std::string& path) const;
     void add_recent_file(const std::string& path);
-    void begin_run(const CreateCluster& cluster);
-    void begin_run(const ReplayWithRuleToggled& change);
-    void begin_run(const ReplayWithFlaws& change);
-    void show_what_breaks(const ShowWhatBreaks& action);
-    void continue_search();
+
+    // --- Saving (program_saving.cpp) ---
+
     void save_offered_file(const std::string& path);
-    void continue_run(const file::Scenario& saved);
-    void open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
     void save();
     void save(const std::string& path);
     void read_lesson();
     void copy_run();
-    void paste_run();
-    void open_pasted_text(std::string_view text);
-    void open_link(std::string_view text);
     void export_picture(const ExportPicture& picture);
     void record(const RecordFilm& film);
     void continue_recording();
     PictureContents picture_contents() const;
-    void draw_window(double seconds, Actions& actions);
-    void advance(double seconds);
-    void delay_input_on_focus_change();
 
-    std::string suggested_path(Dialog dialog) const;
-    Style style() const;
+    // --- Breaking a cluster (program_breaking.cpp) ---
+
+    void begin_run(const ReplayWithRuleToggled& change);
+    void begin_run(const ReplayWithFlaws& change);
+    void show_what_breaks(const ShowWhatBreaks& action);
+    void continue_search();
 
     Languages languages_;
     PngPainter paint_png_;

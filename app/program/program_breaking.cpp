@@ -36,14 +36,14 @@ void Program::continue_search() {
     search_->advance();
     const explore::Explorer& explorer = search_->explorer();
     if (search_->is_running() || !explorer.finding()) return;
-    open(counterexample_lesson(explorer.finding()->scenario, languages_, &explorer), "", 0);
+    open_lesson(counterexample_lesson(explorer.finding()->scenario, languages_, &explorer), "", 0);
     search_.reset();
 }
 
 void Program::begin_run(const ReplayWithFlaws& change) {
     file::Scenario replay = current_branch_of(document().session());
     replay.config = explore::with_flaws(std::move(replay.config), change.flaws);
-    open(replay, "");
+    open_run(replay, "");
 }
 
 void Program::begin_run(const ReplayWithRuleToggled& change) {
@@ -56,7 +56,7 @@ void Program::begin_run(const ReplayWithRuleToggled& change) {
     const why::RuleEffect effect =
         why::effect_of_rule(change.rule, replay.config, sim::InputSequence(replay.inputs), until);
     if (was_disabled) disabled.erase(change.rule);
-    open(replay, "");
+    open_run(replay, "");
     if (view_state_.notice) return;
     show_notice(view_state_, {.key = effect.matters ? "rules.matters_at" : "rules.matters_not",
                               .values = {{"time", seconds_text(effect.at)}}});

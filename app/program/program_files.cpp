@@ -1,13 +1,11 @@
-// The file actions of Program: opening, saving, exporting, and sharing runs.
+// The file actions of Program, and how it opens files, links and pasted texts.
 #include <algorithm>
 #include <filesystem>
 
 #include "app/framework/text/short_text.h"
 #include "app/play/files/open_link.h"
 #include "app/play/lesson/counterexample.h"
-#include "app/play/lesson/lesson_page.h"
 #include "app/program/file_dialog.h"
-#include "app/program/media_export.h"
 #include "app/program/program.h"
 #include "app/system/file_system.h"
 #include "raft/core/reflection.h"
@@ -19,7 +17,7 @@ namespace app {
 void Program::handle(const FileAction& action) {
     std::visit(raft::Overloaded{
                    [&](const OpenScenario& file) { open_dropped({file.path}); },
-                   [&](const OpenLesson& file) { open(file.path, file.chapter); },
+                   [&](const OpenLesson& file) { open_path(file.path, file.chapter); },
                    [&](const OpenDropped& files) { open_dropped(files.paths); },
                    [&](const Save&) { save(); },
                    [&](const SaveScenario& file) { save(file.path); },
@@ -30,7 +28,7 @@ void Program::handle(const FileAction& action) {
                    [&](const SaveTextFile& file) { save_offered_file(file.path); },
                    [&](ReadLesson) { read_lesson(); },
                    [&](const WatchRun& run) { watch(run); },
-                   [&](const WatchLesson& shown) { open(shown.lesson, "", 0); },
+                   [&](const WatchLesson& shown) { open_lesson(shown.lesson, "", 0); },
                    [&](const OpenLink& link) { open_link(link.text); },
                    [&](ShareRun) {
                        if (share_) share_(link());
@@ -38,7 +36,7 @@ void Program::handle(const FileAction& action) {
                    [&](const ShareText& file) { share_({.run = file.text}); },
                    [&](const OpenPastedText& pasted) { open_pasted_text(pasted.text); },
                    [&](const OpenPausedRun& run) {
-                       open(run.scenario, "");
+                       open_run(run.scenario, "");
                        session().set_playing(false);
                    },
                    [&](CopyRun) { copy_run(); },
@@ -47,20 +45,8 @@ void Program::handle(const FileAction& action) {
                    [&](const RecordFilm& film) { record(film); },
                    [&](StopFilm) { film_.reset(); },
                    [&](const FileDialogAnswer& answer) { on_dialog_answer(answer); },
-                   [&](ContinueLastRun) {
-                       const auto last = play_.autosave.release_offered();
-                       if (!last) return;
-                       continue_run(*last);
-                       const auto problem = play_.autosave.resume(document().session());
-                       if (problem) show_error(view_state_, "error.recording", problem->message);
-                   },
-                   [&](const ContinueEarlierRun& run) {
-                       const auto earlier = AutosaveFile(run.path).load_last();
-                       if (!earlier) return show_error(view_state_, "error.open", run.path);
-                       continue_run(*earlier);
-                       const auto problem = play_.autosave.resume_earlier({run.path, {}}, document().session());
-                       if (problem) show_error(view_state_, "error.recording", problem->message);
-                   },
+                   [&](ContinueLastRun) { continue_last_run(); },
+                   [&](const ContinueEarlierRun& run) { continue_earlier_run(run.path); },
                    [&](const CreateCluster& cluster) { begin_run(cluster); },
                    [&](const ReplayWithRuleToggled& change) { begin_run(change); },
                    [&](const ReplayWithFlaws& change) { begin_run(change); },
@@ -74,21 +60,23 @@ void Program::handle(const FileAction& action) {
                action);
 }
 
-// Asks the desktop to show its native file dialog, if it has one. Dialog::None closes an open one. Returns whether the
-// desktop shows the dialog.
+// Asks the desktop to show its native file dialog, if it has one. Any other dialog, or Dialog::None, closes an open
+// one. Returns whether the desktop shows the dialog.
 bool Program::open_desktop_dialog(Dialog dialog) {
-    const FileDialogLabels* const labels = file_dialog_labels(dialog);
-    const bool is_open = view_state_.desktop_dialog != Dialog::None;
-    if (!show_desktop_dialog_ || (labels == nullptr && !is_open)) return false;
+    if (!show_desktop_dialog_) return false;
+    const bool was_open = view_state_.desktop_dialog != Dialog::None;
     view_state_.desktop_dialog = Dialog::None;
-    FileDialogRequest request{.dialog = labels == nullptr ? Dialog::None : dialog};
-    if (labels != nullptr) {
-        request.title = catalog().get(labels->title);
-        request.button = catalog().get(labels->button);
-        request.file_type_name = catalog().get(labels->file_type_name);
-        request.path = suggested_path(dialog);
+    const FileDialogLabels* const labels = file_dialog_labels(dialog);
+    if (labels == nullptr) {
+        if (was_open) show_desktop_dialog_({.dialog = Dialog::None});
+        return false;
     }
-    if (!show_desktop_dialog_(request) || labels == nullptr) return false;
+    const FileDialogRequest request{.dialog = dialog,
+                                    .title = std::string(catalog().get(labels->title)),
+                                    .button = std::string(catalog().get(labels->button)),
+                                    .file_type_name = std::string(catalog().get(labels->file_type_name)),
+                                    .path = suggested_path(dialog)};
+    if (!show_desktop_dialog_(request)) return false;
     view_state_.dialog = Dialog::None;
     view_state_.desktop_dialog = dialog;
     return true;
@@ -103,25 +91,24 @@ void Program::on_dialog_answer(const FileDialogAnswer& answer) {
     handle(ViewAction(ShowDialog{dialog}));
 }
 
-bool Program::open(const std::string& path, std::optional<std::size_t> chapter) {
+bool Program::open_path(const std::string& path, std::optional<std::size_t> chapter) {
     OpenedFile opened = open_file(path, features());
     if (!counterexample_id(workspace_.assets, path).empty()) convert_to_lesson(opened, languages_);
-    if (!open(std::move(opened), path, chapter, "error.open")) return false;
+    if (!show_opened(std::move(opened), path, chapter, "error.open")) return false;
     add_recent_file(path);
     return true;
 }
 
-bool Program::open(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
-                   std::string_view error_key) {
+bool Program::show_opened(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
+                          std::string_view error_key) {
     if (const auto* problem = std::get_if<file::Problem>(&opened)) {
-        show_error(view_state_, error_key,
-                   (path.empty() ? "" : path + ": ") + problem->location + ": " + problem->message);
+        show_error(view_state_, error_key, problem_line(path, *problem));
         return false;
     }
     std::visit(raft::Overloaded{
-                   [&](const file::Scenario& scenario) { open(scenario, path); },
-                   [&](const EventFileRun& run) { open(run.scenario, "", course_.item_at(path)); },
-                   [&](lesson::CompiledLesson& lesson) { open(std::move(lesson), path, chapter); },
+                   [&](const file::Scenario& scenario) { open_run(scenario, path); },
+                   [&](const EventFileRun& run) { open_run(run.scenario, "", course_.item_at(path)); },
+                   [&](lesson::CompiledLesson& lesson) { open_lesson(std::move(lesson), path, chapter); },
                    [&](const Action& opening) { apply(opening); },
                    [&](const file::Problem&) {},
                },
@@ -129,7 +116,7 @@ bool Program::open(OpenedFile opened, const std::string& path, std::optional<std
     return true;
 }
 
-void Program::open(const file::Scenario& scenario, const std::string& file, const CourseItem* item) {
+void Program::open_run(const file::Scenario& scenario, const std::string& file, const CourseItem* item) {
     const std::string id = play_.scenarios.id_of(file);
     Document opened(scenario, {file, id}, document().speed_of_next_run());
     if (scenario.now) opened.session().show_as_saved(*scenario.now);
@@ -142,7 +129,7 @@ void Program::watch(const WatchRun& run) {
     constexpr double kMinSeconds = 12;
     constexpr double kMaxSeconds = 40;
     const auto [from, to] = run.part;
-    open(run.scenario, "");
+    open_run(run.scenario, "");
     const double length = static_cast<double>(to - from) / sim::kSecond;
     const double speed =
         std::clamp(kDefaultSpeed, next_faster(length / kMaxSeconds), next_faster(length / kMinSeconds));
@@ -155,7 +142,7 @@ void Program::watch(const WatchRun& run) {
 void Program::open_dropped(const std::vector<std::string>& paths) {
     if (paths.empty()) return;
     if (const auto opening = find_opening(features(), &FileTypes::from_paths, paths)) return apply(*opening);
-    const bool is_open = open(paths.front(), {});
+    const bool is_open = open_path(paths.front(), {});
     // Say that the other files were left out, unless there is a more important notice.
     if (!is_open || paths.size() == 1 || view_state_.notice) return;
     const std::string name = std::filesystem::path(paths.front()).filename().string();
@@ -167,15 +154,31 @@ void Program::begin_run(const CreateCluster& cluster) {
     const std::string nodes = std::to_string(cluster.config.options.nodes);
     file::Scenario scenario{.name = catalog().fill("setup.name", {{"nodes", nodes}}), .config = cluster.config};
     if (cluster.loss_percent > 0) scenario.inputs.push_back({0, sim::Loss{cluster.loss_percent, {}, {}}});
-    open(scenario, "");
+    open_run(scenario, "");
     // An election timeout takes as long on screen as in a cluster with the timing of the paper.
     const sim::Time timeout = cluster.config.timing.election.min;
     document().play_faster(static_cast<double>(timeout) / static_cast<double>(sim::Timing{}.election.min));
 }
 
+void Program::continue_last_run() {
+    const auto last = play_.autosave.release_offered();
+    if (!last) return;
+    continue_run(*last);
+    if (const auto problem = play_.autosave.resume(session()))
+        show_error(view_state_, "error.recording", problem->message);
+}
+
+void Program::continue_earlier_run(const std::string& path) {
+    const auto earlier = AutosaveFile(path).load_last();
+    if (!earlier) return show_error(view_state_, "error.open", path);
+    continue_run(*earlier);
+    if (const auto problem = play_.autosave.resume_earlier({path, {}}, session()))
+        show_error(view_state_, "error.recording", problem->message);
+}
+
 // Continues a saved run at its last moment, paused. All of its inputs can be undone.
 void Program::continue_run(const file::Scenario& saved) {
-    open(saved, "");
+    open_run(saved, "");
     Session& session = document().session();
     session.make_undoable();
     session.set_playing(false);
@@ -183,7 +186,7 @@ void Program::continue_run(const file::Scenario& saved) {
     sync_with_session(view_state_, session);
 }
 
-void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter) {
+void Program::open_lesson(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter) {
     if (const auto opening = find_opening(features(), &FileTypes::from_lesson, workspace_, lesson.lesson, file))
         return apply(*opening);
     // A counterexample has no name, so it leaves no progress.
@@ -191,7 +194,8 @@ void Program::open(lesson::CompiledLesson lesson, const std::string& file, std::
     const std::size_t steps = lesson.steps.size();
     const std::size_t saved_step = lessons_.resume_step(name, lesson);
     // A finished lesson restarts from the beginning.
-    const std::size_t step = chapter ? lesson.first_step(*chapter) : saved_step + 1 == steps ? 0 : saved_step;
+    const std::size_t resumed_step = saved_step + 1 == steps ? 0 : saved_step;
+    const std::size_t step = chapter ? lesson.first_step(*chapter) : resumed_step;
     course_.add_own_lesson(name);
     const CourseItem* item = name.empty() ? course_.item_at(file) : course_.find(item_key(kLessonKind, name));
     push(std::make_shared<RunScreen>(workspace_,
@@ -227,52 +231,6 @@ void Program::add_recent_file(const std::string& path) {
     if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
 }
 
-void Program::save() {
-    const std::string path = document().replaceable_file();
-    if (!path.empty() && !downloads_files_) return save(path);
-    handle(ViewAction(ShowDialog{Dialog::Save}));
-    if (path.empty() && !document().saved_file().empty()) {
-        show_notice(view_state_, {.key = "app.changed_meanwhile", .values = {{"path", document().saved_file()}}});
-    }
-}
-
-void Program::save(const std::string& path) {
-    file::Scenario scenario = document().session().scenario();
-    scenario.now = document().session().now();
-    const auto problem = write_whole_file(path, file::write_scenario(scenario));
-    if (problem) return show_error(view_state_, "error.save", path + ": " + problem->message);
-    document().saved_as(path);
-    view_state_.dialog = Dialog::None;
-    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
-    add_recent_file(path);
-}
-
-void Program::save_offered_file(const std::string& path) {
-    if (const auto problem = write_whole_file(path, offered_file_.text))
-        return show_error(view_state_, "error.save", path + ": " + problem->message);
-    view_state_.dialog = Dialog::None;
-    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
-    apply(TextFileSaved{{}, offered_file_.text});
-}
-
-// A browser translates only pages that have an address, so a page that is served is preferred to a generated one.
-void Program::read_lesson() {
-    if (is_on_page() || lesson() == nullptr) return;
-    const Language& language = languages_.get(settings().language);
-    const CourseItem* item = screen().item();
-    // The course also lists the user's own lessons, with their paths as ids.
-    const bool is_shipped = item != nullptr && item->kind == kLessonKind && lessons_.has(item->id);
-    const std::string stem = item != nullptr ? std::filesystem::path(item->id).stem().string() : "lesson";
-    const std::string name = stem + "." + language.code + ".html";
-    if (has_reading_pages_ && is_shipped) return apply(OpenUrl{"reading/" + name + "#" + lesson()->content().id});
-    apply(OfferTextFile{name, lesson_page(lesson()->lesson(), language)});
-}
-
-void Program::copy_run() {
-    ImGui::SetClipboardText(file::write_compactly(document().session().scenario()).c_str());
-    show_notice(view_state_, {.key = "app.copied", .values = {}});
-}
-
 void Program::paste_run() {
     if (open_clipboard_ && open_clipboard_()) return;
     const char* const pasted = ImGui::GetClipboardText();
@@ -288,13 +246,13 @@ void Program::open_pasted_text(std::string_view text) {
     const bool failed = std::holds_alternative<file::Problem>(opened);
     if (failed && !file::looks_like_run(text))
         return show_notice(view_state_, {.is_error = true, .key = "error.no_run", .values = {}});
-    open(std::move(opened), "", {}, "error.paste");
+    show_opened(std::move(opened), "", {}, "error.paste");
 }
 
 void Program::open_link(std::string_view text) {
     auto result = app::open_link(text, workspace_.assets, languages_, features());
     if (const auto* problem = std::get_if<file::Problem>(&result)) {
-        return show_error(view_state_, "error.link", problem->location + ": " + problem->message);
+        return show_error(view_state_, "error.link", problem_line("", *problem));
     }
     auto& [link, path, opened] = std::get<OpenedShareLink>(result);
     Settings requested = settings();
@@ -302,8 +260,11 @@ void Program::open_link(std::string_view text) {
     settings_.override_with(std::move(requested));
     // If the lesson is already open, go to the step without reopening it, which keeps its answers.
     const bool is_open = lesson() != nullptr && !is_on_page() && !path.empty() && document().origin().file == path;
-    if (!link.page.empty()) open_page(link.page);
-    if (!is_open && link.page.empty()) open(std::move(opened), path, {}, "error.link");
+    if (!link.page.empty()) {
+        open_page(link.page);
+    } else if (!is_open) {
+        show_opened(std::move(opened), path, {}, "error.link");
+    }
     if (!link.screen_parameters.empty()) apply(ApplyLinkParameters{{}, link.screen_parameters});
     if (link.tab == Tab::Logs) {
         view_state_.log_table = true;
@@ -317,60 +278,6 @@ void Program::open_link(std::string_view text) {
     }
     if (link.question) handle(ViewAction(AskWhyNot{link.question}));
     if (auto notice = notice_about(link)) show_notice(view_state_, std::move(*notice));
-}
-
-PictureContents Program::picture_contents() const {
-    return {.title = play_.run->name(),
-            .narration = document().lesson_in_control() ? play_.run->lesson_text() : std::string(),
-            .lesson = lesson()};
-}
-
-void Program::export_picture(const ExportPicture& picture) {
-    PictureContents contents = picture_contents();
-    contents.timeline = picture.timeline;
-    const Session& session = document().session();
-    const PictureMoment moment{.history = session.history(),
-                               .world = session.world(),
-                               .speed = session.speed(),
-                               .motion = render::Motion{render::Pause::settled_at(session.now())}};
-    const PictureExport picture_export =
-        screen().picture_name().empty()
-            ? export_of(style(), view_state_, moment, contents)
-            : PictureExport{{screen().picture(style(), {0, 0, kPictureWidth, kPictureHeight})}, theme().background};
-    if (const auto error = write_export(picture_export, picture.path, paint_png_, catalog())) {
-        return show_error(view_state_, "error.export", picture.path + ": " + *error);
-    }
-    view_state_.dialog = Dialog::None;
-    show_notice(view_state_, {.key = "app.exported", .values = {{"path", picture.path}}});
-}
-
-void Program::record(const RecordFilm& film) {
-    if (!film_writer_factory_)
-        return show_error(view_state_, "error.export", std::string(catalog().get("film.unavailable")));
-    auto writer = film_writer_factory_(
-        {.path = film.path, .width = kPictureWidth, .height = kPictureHeight, .background = theme().background});
-    if (const auto* error = std::get_if<std::string>(&writer)) return show_error(view_state_, "error.export", *error);
-    const Session& session = document().session();
-    history::Run run(session.run().config(), session.run().inputs(session.position().branch).to_vector());
-    const bool is_slowed = settings().slow_motion && !document().lesson_in_control();
-    film_.emplace(std::get<std::unique_ptr<FilmWriter>>(std::move(writer)), film, std::move(run),
-                  is_slowed ? SlowMotion::Everything : SlowMotion::Off);
-    const double seconds = static_cast<double>(film_->progress().frame_count) / kFilmFrameRate;
-    if (film_kind(film.path) != FilmKind::Gif || seconds <= kMaxGifSeconds + 1) return;
-    film_.reset(); // slow motion made it longer than the form could predict
-    show_error(view_state_, "film.too_long_gif", film.path);
-}
-
-void Program::continue_recording() {
-    if (view_state_.dialog != Dialog::Film) return film_.reset(); // the dialog was closed
-    auto error = film_->record_frames(style(), view_state_, picture_contents());
-    if (!error && !film_->complete()) return;
-    if (!error) error = film_->finish();
-    const std::string path = film_->path();
-    film_.reset();
-    if (error) return show_error(view_state_, "error.export", path + ": " + *error);
-    view_state_.dialog = Dialog::None;
-    show_notice(view_state_, {.key = "app.exported", .values = {{"path", path}}});
 }
 
 } // namespace app

@@ -1,0 +1,110 @@
+// The actions of Program that save or export something: runs, texts, pictures and films.
+#include <filesystem>
+
+#include "app/play/lesson/lesson_page.h"
+#include "app/program/program.h"
+#include "app/system/file_system.h"
+
+namespace app {
+
+void Program::save() {
+    const std::string path = document().replaceable_file();
+    if (!path.empty() && !downloads_files_) return save(path);
+    handle(ViewAction(ShowDialog{Dialog::Save}));
+    if (path.empty() && !document().saved_file().empty()) {
+        show_notice(view_state_, {.key = "app.changed_meanwhile", .values = {{"path", document().saved_file()}}});
+    }
+}
+
+void Program::save(const std::string& path) {
+    file::Scenario scenario = document().session().scenario();
+    scenario.now = document().session().now();
+    const auto problem = write_whole_file(path, file::write_scenario(scenario));
+    if (problem) return show_error(view_state_, "error.save", path + ": " + problem->message);
+    document().saved_as(path);
+    view_state_.dialog = Dialog::None;
+    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
+    add_recent_file(path);
+}
+
+void Program::save_offered_file(const std::string& path) {
+    if (const auto problem = write_whole_file(path, offered_file_.text))
+        return show_error(view_state_, "error.save", path + ": " + problem->message);
+    view_state_.dialog = Dialog::None;
+    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
+    apply(TextFileSaved{{}, offered_file_.text});
+}
+
+// A browser translates only pages that have an address, so a page that is served is preferred to a generated one.
+void Program::read_lesson() {
+    if (is_on_page() || lesson() == nullptr) return;
+    const Language& language = languages_.get(settings().language);
+    const CourseItem* item = screen().item();
+    // The course also lists the user's own lessons, with their paths as ids.
+    const bool is_shipped = item != nullptr && item->kind == kLessonKind && lessons_.has(item->id);
+    const std::string stem = item != nullptr ? std::filesystem::path(item->id).stem().string() : "lesson";
+    const std::string name = stem + "." + language.code + ".html";
+    if (has_reading_pages_ && is_shipped) return apply(OpenUrl{"reading/" + name + "#" + lesson()->content().id});
+    apply(OfferTextFile{name, lesson_page(lesson()->lesson(), language)});
+}
+
+void Program::copy_run() {
+    ImGui::SetClipboardText(file::write_compactly(document().session().scenario()).c_str());
+    show_notice(view_state_, {.key = "app.copied", .values = {}});
+}
+
+PictureContents Program::picture_contents() const {
+    return {.title = play_.run->name(),
+            .narration = document().lesson_in_control() ? play_.run->lesson_text() : std::string(),
+            .lesson = lesson()};
+}
+
+void Program::export_picture(const ExportPicture& picture) {
+    PictureContents contents = picture_contents();
+    contents.timeline = picture.timeline;
+    const Session& session = document().session();
+    const PictureMoment moment{.history = session.history(),
+                               .world = session.world(),
+                               .speed = session.speed(),
+                               .motion = render::Motion{render::Pause::settled_at(session.now())}};
+    const PictureExport picture_export =
+        screen().picture_name().empty()
+            ? export_of(style(), view_state_, moment, contents)
+            : PictureExport{{screen().picture(style(), {0, 0, kPictureWidth, kPictureHeight})}, theme().background};
+    if (const auto error = write_export(picture_export, picture.path, paint_png_, catalog())) {
+        return show_error(view_state_, "error.export", picture.path + ": " + *error);
+    }
+    view_state_.dialog = Dialog::None;
+    show_notice(view_state_, {.key = "app.exported", .values = {{"path", picture.path}}});
+}
+
+void Program::record(const RecordFilm& film) {
+    if (!film_writer_factory_)
+        return show_error(view_state_, "error.export", std::string(catalog().get("film.unavailable")));
+    auto writer = film_writer_factory_(
+        {.path = film.path, .width = kPictureWidth, .height = kPictureHeight, .background = theme().background});
+    if (const auto* error = std::get_if<std::string>(&writer)) return show_error(view_state_, "error.export", *error);
+    const Session& session = document().session();
+    history::Run run(session.run().config(), session.run().inputs(session.position().branch).to_vector());
+    const bool is_slowed = settings().slow_motion && !document().lesson_in_control();
+    film_.emplace(std::get<std::unique_ptr<FilmWriter>>(std::move(writer)), film, std::move(run),
+                  is_slowed ? SlowMotion::Everything : SlowMotion::Off);
+    const double seconds = static_cast<double>(film_->progress().frame_count) / kFilmFrameRate;
+    if (film_kind(film.path) != FilmKind::Gif || seconds <= kMaxGifSeconds + 1) return;
+    film_.reset(); // slow motion made it longer than the form could predict
+    show_error(view_state_, "film.too_long_gif", film.path);
+}
+
+void Program::continue_recording() {
+    if (view_state_.dialog != Dialog::Film) return film_.reset(); // the dialog was closed
+    auto error = film_->record_frames(style(), view_state_, picture_contents());
+    if (!error && !film_->complete()) return;
+    if (!error) error = film_->finish();
+    const std::string path = film_->path();
+    film_.reset();
+    if (error) return show_error(view_state_, "error.export", path + ": " + *error);
+    view_state_.dialog = Dialog::None;
+    show_notice(view_state_, {.key = "app.exported", .values = {{"path", path}}});
+}
+
+} // namespace app
