@@ -97,7 +97,11 @@ class RandomWalk {
         }
         if (random_.chance(55)) return sim::FireTimer{id};
         raft::NodeSet members = sim::configuration_of(world()).members;
-        members.contains(id) && members.size() > 1 ? members.remove(id) : members.insert(id);
+        if (members.contains(id) && members.size() > 1) {
+            members.remove(id);
+        } else {
+            members.insert(id);
+        }
         return pick(std::vector<sim::Input>{
             sim::Kill{id}, sim::Kill{id}, sim::Pause{id}, sim::Isolate{id}, sim::Heal{}, sim::Heal{}, sim::Retry{1},
             sim::TakeSnapshot{id}, sim::TransferLeadership{id}, sim::ChangeMembers{members, random_.chance(80)}});

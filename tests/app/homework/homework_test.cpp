@@ -83,7 +83,11 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
         sign_in(student, names[effort]);
         student.click("task_elect-a-leader");
         student.choose({"timeout A", "deliver 0"});
-        effort > 0 ? student.click("deliver 2") : student.choose({"more 2", "drop 2"});
+        if (effort > 0) {
+            student.click("deliver 2");
+        } else {
+            student.choose({"more 2", "drop 2"});
+        }
         student.click("back");
         student.click("task_safe-with-conflicts");
         const std::string right = quiz_of(student).quiz().correct;

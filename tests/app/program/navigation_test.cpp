@@ -83,7 +83,11 @@ TEST(Navigation, back_retraces_the_way_and_finds_each_screen_as_it_was) {
     }
     EXPECT_EQ(address_of(ui), "scenario=leader-pauses") << "Play shows the latest run of the engine";
     for (; !titles.empty(); titles.pop_back()) {
-        titles.size() % 2 == 0 ? ui.click("back") : ui.press("Alt ←");
+        if (titles.size() % 2 == 0) {
+            ui.click("back");
+        } else {
+            ui.press("Alt ←");
+        }
         EXPECT_EQ(ui.program().window_title() + address_of(ui), titles.back());
     }
     EXPECT_TRUE(ui.world() == before);

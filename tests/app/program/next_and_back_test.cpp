@@ -55,7 +55,11 @@ TEST(NextAndBack, at_the_end_of_a_lesson_they_and_enter_do_what_its_highlighted_
         while (!ui.program().lesson()->at_end())
             ui.apply(app::ContinueLesson{});
         const std::string lesson_title = ui.program().window_title();
-        key.empty() ? ui.click("lesson_next") : ui.press(key);
+        if (key.empty()) {
+            ui.click("lesson_next");
+        } else {
+            ui.press(key);
+        }
         EXPECT_NE(ui.program().window_title(), lesson_title);
         return ui.program().window_title();
     };

@@ -186,7 +186,11 @@ TEST(LongSeek, shows_progress_and_can_be_stopped) {
                 ui.run_frames(1);
             expect_unclipped("###notice", config.describe());
             ASSERT_TRUE(ui.session().progress());
-            by_key ? ui.key(ImGuiKey_Escape) : ui.click("stop_here");
+            if (by_key) {
+                ui.key(ImGuiKey_Escape);
+            } else {
+                ui.click("stop_here");
+            }
             EXPECT_FALSE(ui.session().progress());
             EXPECT_GT(ui.session().now(), 0);
             EXPECT_LT(ui.session().now(), 24 * 3600 * sim::kSecond);
