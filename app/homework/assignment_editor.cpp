@@ -38,19 +38,26 @@ std::vector<DraftTask> tasks_in(const practice::Assignment& assignment) {
 // A task that was added, or moved away from its chapter, joins that of the task before it.
 Json chapters_json(std::span<const DraftTask> tasks, const Json& title) {
     Json chapters = Json::array();
-    std::set<std::string> begun{""};
-    std::string world;
+    // Added tasks at the very beginning have no task before them, so they join the first chapter that follows.
+    const auto first_with_chapter =
+        std::ranges::find_if(tasks, [](const DraftTask& task) { return !task.chapter.empty(); });
+    const std::string first_chapter = first_with_chapter == tasks.end() ? "" : first_with_chapter->chapter;
+    std::set<std::string> begun_chapters;
+    std::string world; // a step inherits it unless it has its own
     for (const DraftTask& task : tasks) {
-        const auto first = std::ranges::find_if(tasks, [](const DraftTask& other) { return !other.chapter.empty(); });
-        const std::string& chapter = chapters.empty() && first != tasks.end() ? first->chapter : task.chapter;
-        if (begun.insert(chapter).second || chapters.empty()) {
+        const std::string& chapter = chapters.empty() ? first_chapter : task.chapter;
+        const bool is_new_chapter = !chapter.empty() && !begun_chapters.contains(chapter);
+        if (chapters.empty() || is_new_chapter) {
+            begun_chapters.insert(chapter);
+            world = task.world;
             chapters.push_back(chapter.empty() ? Json{{"id", "tasks"}, {"title", title}} : Json::parse(chapter));
-            chapters.back()["world"] = Json::parse(world = task.world);
+            chapters.back()["world"] = Json::parse(world);
         }
         Json step = Json::parse(task.step);
         step["id"] = task.id;
         if (task.points != 1) step["points"] = task.points;
-        if (std::exchange(world, task.world) != task.world) step["world"] = Json::parse(world);
+        if (task.world != world) step["world"] = Json::parse(task.world);
+        world = task.world;
         chapters.back()["beats"].push_back(std::move(step));
     }
     if (chapters.size() == 1) chapters.front()["title"] = title;
@@ -166,15 +173,15 @@ DraftTask another_question(const practice::Assignment& assignment, lesson::Quest
     const std::vector<std::string_view> cases = practice::cases_of(kind);
     const auto level_of = [&](std::string_view id) { return std::ranges::find(cases, id) - cases.begin(); };
     const auto count = std::ssize(cases);
-    // The fewest uses decide, then the distance to the nearest used case, then that to the middle.
+    // Prefers the case that is used least, then the one farthest from all used cases, then the one nearest the middle.
     const auto cost_of = [&](std::string_view candidate) {
         int uses = 0;
         auto distance = count;
         for (const practice::Exercise& exercise : assignment.exercises) {
             for (const std::string& used : exercise.task.cases) {
                 if (used == candidate) ++uses;
-                if (level_of(used) < count)
-                    distance = std::min(distance, std::abs(level_of(used) - level_of(candidate)));
+                const bool is_same_kind = level_of(used) < count;
+                if (is_same_kind) distance = std::min(distance, std::abs(level_of(used) - level_of(candidate)));
             }
         }
         return std::tuple(uses, -distance, std::abs(level_of(candidate) - count / 2));

@@ -37,7 +37,7 @@ class AssignmentEditor {
     const std::string& text() const { return text_; }
     bool is_saved() const { return text_ == saved_text_; }
     bool has_unsaved_tasks() const { return !is_saved() && !draft_.tasks.empty(); }
-    // If so, students may already have it.
+    // Once the assignment has been saved, students may already have it.
     bool was_ever_saved() const { return !saved_text_.empty(); }
 
     // The assignment keeps its identity, whatever is changed.

@@ -26,6 +26,18 @@ Json texts_json(const lesson::Texts& texts) {
     return object;
 }
 
+// Converts a scenario to the "world" of a lesson that begins at the end of the scenario.
+Json challenge_world_json(file::Scenario start) {
+    // A lesson does not group its inputs into actions.
+    for (sim::TimedInput& input : start.inputs)
+        input.same_action = false;
+    Json world = Json::parse(file::write_scenario(start));
+    world["begin"] = file::time_json(start.until.value_or(0));
+    for (const char* key : {"raftarium", "name", "until", "now", "fingerprint"})
+        world.erase(key);
+    return world;
+}
+
 } // namespace
 
 // --- Reading ---
@@ -59,8 +71,13 @@ LoadedAssignment read_assignment(std::string_view text, const practice::Assignme
 std::string file_stem(std::string_view text) {
     std::string stem;
     for (const char c : file::printable(file::normalize_text(text))) {
-        const bool is_kept = static_cast<unsigned char>(c) >= 0x80 || std::isalnum(static_cast<unsigned char>(c)) != 0;
-        if (is_kept || (!stem.empty() && stem.back() != '-')) stem += is_kept ? c : '-';
+        const auto byte = static_cast<unsigned char>(c);
+        const bool is_ascii = byte < 0x80;
+        if (!is_ascii || std::isalnum(byte) != 0) {
+            stem += c;
+        } else if (!stem.empty() && stem.back() != '-') {
+            stem += '-';
+        }
     }
     if (stem.ends_with('-')) stem.pop_back();
     return stem.empty() ? "raftarium" : stem;
@@ -103,13 +120,7 @@ std::vector<OfferedGoal> offered_goals(const sim::World& world, const Languages&
 
 std::string write_challenge(const ChallengeDraft& draft, const OfferedGoal& goal, file::Scenario start,
                             std::size_t par) {
-    // A lesson does not group its inputs into actions.
-    for (sim::TimedInput& input : start.inputs)
-        input.same_action = false;
-    Json world = Json::parse(file::write_scenario(start));
-    world["begin"] = file::time_json(start.until.value_or(0));
-    for (const char* key : {"raftarium", "name", "until", "now", "fingerprint"})
-        world.erase(key);
+    const Json world = challenge_world_json(std::move(start));
     lesson::Texts title;
     for (const auto& [language, text] : goal.text.all())
         title.add(language, file::normalize_text(draft.title).empty() ? text : draft.title);

@@ -23,7 +23,7 @@ const char* question_key(const raft::Message& message, const raft::Node& receive
     return may_elect ? "practice.will_lead" : nullptr;
 }
 
-// Answers that question with a real step of the receiver.
+// Returns the right answer to the question of question_key(), from what the receiver did with the message.
 bool has_asked_effect(const raft::Message& message, const practice::Attempt& after) {
     using enum raft::NodeEventKind;
     const file::Scenario scenario = after.scenario();
@@ -79,7 +79,9 @@ practice::Answer ChallengePlayer::answer() const {
 
 bool ChallengePlayer::is_reading_code() const {
     const lesson::Challenge& challenge = attempt().challenge();
-    return !challenge.code.empty() && !(line_ && (is_homework_ || challenge.is_wrong_line(*line_)));
+    if (challenge.code.empty()) return false;
+    const bool is_line_accepted = line_ && (is_homework_ || challenge.is_wrong_line(*line_));
+    return !is_line_accepted;
 }
 
 bool ChallengePlayer::hides_mistake() const {
@@ -115,10 +117,11 @@ std::optional<std::size_t> ChallengePlayer::crux_of(const PlayerMove& move) cons
     const raft::Message& message = attempt().message_of(move)->message;
     const std::vector<lesson::Challenge::Crux>& cruxes = attempt().challenge().cruxes;
     std::optional<std::size_t> found;
-    for (std::size_t i = 0; i < cruxes.size() && (!found || predicted_cruxes_.contains(*found)); ++i) {
-        if (matches(cruxes[i].message, message, attempt().world()) &&
-            (!cruxes[i].when || attempt().holds(*cruxes[i].when)))
-            found = i;
+    for (std::size_t i = 0; i < cruxes.size(); ++i) {
+        if (!matches(cruxes[i].message, message, attempt().world())) continue;
+        if (cruxes[i].when && !attempt().holds(*cruxes[i].when)) continue;
+        found = i;
+        if (!predicted_cruxes_.contains(i)) break;
     }
     return found;
 }
@@ -128,13 +131,13 @@ bool ChallengePlayer::guess(const std::string& word) {
     const lesson::Challenge& challenge = attempt().challenge();
     if (const auto line = practice::read_line(challenge, word); line && is_reading_code()) {
         line_ = line;
-        was_helped_ |= is_reading_code();
+        if (is_reading_code()) was_helped_ = true; // the guess was wrong
         return true;
     }
     const auto suspect = std::ranges::find(challenge.suspects, word, practice::write_suspect);
     if (!attempt().is_solved() || suspect == challenge.suspects.end()) return false;
     suspect_ = *suspect;
-    was_helped_ |= !is_finished();
+    if (!is_finished()) was_helped_ = true; // the guess was wrong
     return true;
 }
 
@@ -152,6 +155,7 @@ void ChallengePlayer::play(const PlayerMove& move) {
     turns_.push_back(std::move(turn));
 }
 
+// Plays the move, unless it is a crux whose effect the student must predict first. `predicted` is that prediction.
 void ChallengePlayer::ask_or_play(Prediction click, std::optional<bool> predicted) {
     if (click.move.move.kind != explore::Move::Kind::Deliver) return play(click.move);
     const raft::Message message = attempt().message_of(click.move)->message;
@@ -170,8 +174,11 @@ void ChallengePlayer::ask_or_play(Prediction click, std::optional<bool> predicte
         {.kind = explore::Move::Kind::Deliver, .node = message.from, .message = attempt().message_count()}};
     play(click.move);
     turns_.back().is_reply = click.is_reply;
-    if (predicted) turns_.back().was_predicted_right = *predicted == has_asked_effect(message, attempt());
-    if (turns_.back().was_predicted_right == true) predicted_cruxes_.insert(*crux);
+    if (predicted) {
+        const bool is_right = *predicted == has_asked_effect(message, attempt());
+        turns_.back().was_predicted_right = is_right;
+        if (is_right) predicted_cruxes_.insert(*crux);
+    }
     if (click.with_reply && expects_reply(message) && find_move(practice::write_move(reply)) == reply)
         ask_or_play({.move = reply, .question = {}, .is_reply = true}, std::nullopt);
 }
@@ -179,7 +186,9 @@ void ChallengePlayer::ask_or_play(Prediction click, std::optional<bool> predicte
 void ChallengePlayer::give(const std::string& word, bool with_reply) {
     if (prediction_) {
         if (word != "yes" && word != "no") return;
-        ask_or_play(*std::exchange(prediction_, std::nullopt), word == "yes");
+        Prediction answered = std::move(*prediction_);
+        prediction_.reset();
+        ask_or_play(std::move(answered), word == "yes");
     } else if (const std::optional<PlayerMove> move = find_move(word)) {
         ask_or_play({*move, {}, with_reply}, std::nullopt);
     } else if (!guess(word)) {
@@ -192,7 +201,8 @@ void ChallengePlayer::undo() {
     if (!can_undo()) return;
     suspect_.reset();
     if (prediction_) {
-        if (std::exchange(prediction_, std::nullopt)->is_reply) turns_.pop_back();
+        if (prediction_->is_reply) turns_.pop_back(); // the same click has delivered the request
+        prediction_.reset();
     } else if (turns_.size() > 1) {
         if (turns_.back().is_reply) turns_.pop_back();
         turns_.pop_back();
@@ -287,14 +297,16 @@ bool ChallengePlayer::has_more_hints() const {
 void ChallengePlayer::ask_for_hint() {
     if (!has_more_hints()) return;
     was_helped_ = true;
-    if (is_homework_ || (has_idea_ && !std::exchange(has_seen_idea_, true))) {
+    if (is_homework_ || (has_idea_ && !has_seen_idea_)) {
+        if (!is_homework_) has_seen_idea_ = true;
         hint_ = Hint::Idea;
         return;
     }
     // A new search might find another solution of the same length, and lead the student back and forth.
     const practice::Answer moves = answer();
     const auto [own, next] = std::ranges::mismatch(moves, solution_);
-    if (own == moves.end() && next != solution_.end()) {
+    const bool follows_solution = own == moves.end() && next != solution_.end();
+    if (follows_solution) {
         hinted_move_ = find_move(*next);
         hint_ = Hint::Move;
         return;
@@ -311,6 +323,7 @@ bool ChallengePlayer::is_search_slow() const {
 void ChallengePlayer::continue_search() {
     search_->advance();
     const std::optional<explore::Finding>& finding = search_->explorer().finding();
+    // Unless the student has asked for a hint, the search only tries to prove a dead end.
     if (hint_ != Hint::Searching) {
         if (search_->explorer().status() == explore::Explorer::Status::Proved) {
             turns_.back().dead_end = practice::DeadEnd{};

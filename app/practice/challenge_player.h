@@ -18,8 +18,8 @@ namespace app {
 class ChallengePlayer {
   public:
     struct Reason {
-        lesson::Texts what;     // without the reason
-        lesson::Texts sentence; // with it
+        lesson::Texts what;     // what happened
+        lesson::Texts sentence; // what happened, and why
         lesson::Texts rule;
         bool is_flawed = false; // a missing rule or a mistake has acted
         bool is_about_commit = false;
@@ -49,14 +49,14 @@ class ChallengePlayer {
     ChallengePlayer(const practice::Exercise& exercise, const practice::Answer& answer, bool is_homework,
                     const Languages& languages, bool was_helped = false);
 
-    // The first has no move.
+    // The first turn is the start of the challenge, and has no move.
     const std::vector<Turn>& turns() const { return turns_; }
     const practice::Attempt& attempt() const { return turns_.back().attempt; }
     const history::History& history() const { return run_->history(0); }
     practice::Answer answer() const;
     // What decided the last click, and whether the student has predicted it.
     const Reason& reason() const { return reason_; }
-    // What broke, if the goal was that anything does.
+    // Describes the violation, if the goal was to violate any property.
     const lesson::Texts& breakage() const { return breakage_; }
     const std::optional<Prediction>& prediction() const { return prediction_; }
 

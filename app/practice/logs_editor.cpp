@@ -35,7 +35,8 @@ void LogsEditor::edit(std::string text) {
     const practice::TypedLogs before = std::exchange(typed_, std::get<practice::TypedLogs>(std::move(parsed)));
     if (logs() == before.logs && labels() == before.labels) return;
     search(kEffortPerKeystroke);
-    seconds_until_search_ = possibility_.is_possible().has_value() ? std::nullopt : std::optional(kPauseSeconds);
+    const bool is_decided = possibility_.is_possible().has_value();
+    seconds_until_search_ = is_decided ? std::nullopt : std::optional(kPauseSeconds);
     can_start_ = !practice::plain_obstacle(logs()) && !sim::find_problem(practice::cluster_with(logs()));
     table_ = table_of(logs(), labels());
     table_.growable_to = practice::kMaxEntries;
@@ -55,18 +56,20 @@ void LogsEditor::select_defaults() {
     const auto best_node = [&](const auto& score) {
         return static_cast<raft::NodeId>(std::ranges::max_element(logs(), {}, score) - logs().begin());
     };
-    const raft::Index safe = table_.safe ? table_.safe->size() : 0;
+    const raft::Index safe_count = table_.safe ? table_.safe->size() : 0;
     entry_.node = best_node([&](const practice::LogRow& row) {
-        const auto has_next = [&](const practice::LogRow& other) {
-            return practice::common_prefix_length(row.terms, other.terms) > safe;
+        const auto shares_first_unsafe_entry = [&](const practice::LogRow& other) {
+            return practice::common_prefix_length(row.terms, other.terms) > safe_count;
         };
-        return std::pair(std::ranges::count_if(logs(), has_next), row.terms.size());
+        return std::pair(std::ranges::count_if(logs(), shares_first_unsafe_entry), row.terms.size());
     });
-    entry_.index = std::min<raft::Index>(safe + 1, logs()[entry_.node].terms.size());
+    entry_.index = std::min<raft::Index>(safe_count + 1, logs()[entry_.node].terms.size());
     repair_nodes_.leader = best_node([&](const practice::LogRow& row) { return practice::last_position(row.terms); });
     const practice::LogRow& leader = logs()[repair_nodes_.leader];
     repair_nodes_.follower = best_node([&](const practice::LogRow& row) {
-        return std::pair(&row != &leader, row.terms.size() - practice::common_prefix_length(leader.terms, row.terms));
+        const bool is_follower = &row != &leader;
+        const auto lost_entries = row.terms.size() - practice::common_prefix_length(leader.terms, row.terms);
+        return std::pair(is_follower, lost_entries);
     });
 }
 
@@ -78,6 +81,7 @@ void LogsEditor::select(const TypedEntry& entry) {
 
 void LogsEditor::select(const RepairNodes& nodes) {
     if (std::max(nodes.leader, nodes.follower) >= logs().size()) return;
+    // If the follower is chosen as the leader, the two swap their roles.
     repair_nodes_ = {nodes.leader, nodes.leader == nodes.follower ? repair_nodes_.leader : nodes.follower};
     answer_about_selection();
 }

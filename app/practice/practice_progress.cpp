@@ -52,6 +52,14 @@ Work read_work(const json& object) {
     return work;
 }
 
+json write_work(const Work& work) {
+    json object = {
+        {"answers", work.answers}, {"finished", work.finished}, {"ratings", work.ratings}, {"helped", work.helped}};
+    write_questions(work, object);
+    if (!work.digests.empty()) object.update({{"tasks", work.digests}, {"unfinished", work.is_unfinished}});
+    return object;
+}
+
 ExamTry read_exam(const json& object) {
     ExamTry exam{count_in(member_of(object, "number")), member_of(object, "finished") == json(true)};
     for (const auto& [id, answer] : member_of(object, "answers").items()) {
@@ -123,18 +131,18 @@ std::optional<FileProblem> PracticeProgress::save() {
     json all = member_of(stored, "work");
     if (!all.is_object()) all = json::object();
     for (const auto& [key, work] : work_) {
-        if (key != edited_key_ && all.contains(key)) continue;
-        all[key] = {
-            {"answers", work.answers}, {"finished", work.finished}, {"ratings", work.ratings}, {"helped", work.helped}};
-        write_questions(work, all[key]);
-        if (!work.digests.empty()) all[key].update({{"tasks", work.digests}, {"unfinished", work.is_unfinished}});
+        if (key == edited_key_ || !all.contains(key)) all[key] = write_work(work);
     }
     edited_key_.clear();
-    const json homework = std::exchange(is_homework_edited_, false) ? json(homework_) : member_of(stored, "homework");
-    const json exam = std::exchange(is_exam_edited_, false) ? write_exam(exam_) : member_of(stored, "exam");
+    const json homework = is_homework_edited_ ? json(homework_) : member_of(stored, "homework");
+    const json exam = is_exam_edited_ ? write_exam(exam_) : member_of(stored, "exam");
+    is_homework_edited_ = false;
+    is_exam_edited_ = false;
     const json root{{"homework", homework}, {"work", all}, {"exam", exam}};
     auto problem = write_user_file(file_, root.dump(-1, ' ', false, json::error_handler_t::replace) + '\n');
-    return problem && std::exchange(problem_reported_, true) ? std::nullopt : problem;
+    if (!problem || problem_reported_) return std::nullopt;
+    problem_reported_ = true;
+    return problem;
 }
 
 std::string stars_text(Rating rating) {

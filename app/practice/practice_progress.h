@@ -13,7 +13,7 @@
 
 namespace app {
 
-// The marks that a challenge earns. Each includes those before it, and its value is their number.
+// The value is the number of stars that a challenge earns. Each rating includes those before it.
 enum class Rating : std::uint8_t { None, Solved, WithoutHints, AtPar };
 
 // Returns "★★☆" for WithoutHints.
@@ -28,8 +28,9 @@ struct Work {
     std::map<std::string, std::size_t, std::less<>> finished;
     std::map<std::string, Rating, std::less<>> ratings; // the best of each challenge
     std::set<std::string> helped; // the challenges in whose current try the student has had a hint
-    std::map<std::string, std::string, std::less<>> digests; // of homework, by task: what its answer is for
-    bool is_unfinished = false; // of homework: it was changed, and not handed in complete since
+    // Maps the id of a homework task to the digest of the version that the student has answered.
+    std::map<std::string, std::string, std::less<>> digests;
+    bool is_unfinished = false; // the homework has changed since its last complete hand-in
 
     // None for anything but a solved challenge.
     Rating rating_of(const practice::Exercise& exercise) const;

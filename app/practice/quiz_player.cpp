@@ -22,8 +22,9 @@ QuizPlayer::QuizPlayer(std::vector<practice::Quiz> quizzes, practice::Answer ans
 
 std::size_t QuizPlayer::right_count() const {
     std::size_t count = 0;
-    for (std::size_t i = 0; i < answer_.size(); ++i)
-        count += answer_[i] == quizzes_[i].correct ? 1U : 0U;
+    for (std::size_t i = 0; i < answer_.size(); ++i) {
+        if (answer_[i] == quizzes_[i].correct) ++count;
+    }
     return count;
 }
 

@@ -94,7 +94,8 @@ void goal_strip(const PageContext& context, const practice::Attempt& attempt) {
     const float bottom = ImGui::GetCursorPosY() + height;
     if (texts.size() > 1) {
         std::size_t next = 0;
-        while (next + 2 < texts.size() && is_reached(attempt, next))
+        const std::size_t last_milestone = texts.size() - 2; // the last text is the goal
+        while (next < last_milestone && is_reached(attempt, next))
             ++next;
         check_mark(style, is_reached(attempt, next) ? CheckMark::Done : CheckMark::Open);
         const TextStyle text_style(style, kSmall);

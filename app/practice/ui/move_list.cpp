@@ -41,9 +41,10 @@ class MoveList {
           attempt_(player.attempt()),
           height_(row_height(style_)),
           gap_(row_gap(style_)),
-          shows_new_hint_(std::exchange(state_.hinted_move, player.hinted_move()) != player.hinted_move()) {}
+          shows_new_hint_(state.hinted_move != player.hinted_move()) {}
 
     void draw() {
+        state_.hinted_move = player_.hinted_move();
         if (shows_new_hint_ && player_.hinted_move()) state_.node = owner_of(*player_.hinted_move(), attempt_);
         const std::vector<NodeMoves>& nodes = player_.turns().back().menu.nodes;
         const raft::NodeId node = state_.node < nodes.size() ? state_.node : 0;
@@ -52,12 +53,17 @@ class MoveList {
         for (raft::NodeId other = 0; other < nodes.size(); ++other) {
             node_button(other, nodes[other].message_count());
             ImGui::SameLine();
-            if (ImGui::GetContentRegionAvail().x < (other + 1U < nodes.size() ? height_ : 7 * style_.em))
-                ImGui::NewLine();
+            // The timer's button follows that of the last node.
+            const float min_timer_width = 7 * style_.em;
+            const float next_width = other + 1U < nodes.size() ? height_ : min_timer_width;
+            if (ImGui::GetContentRegionAvail().x < next_width) ImGui::NewLine();
         }
         ImGui::BeginDisabled(player_.prediction().has_value());
-        moves.timer ? local_button(*moves.timer, {ImGui::GetContentRegionAvail().x, height_})
-                    : ImGui::Dummy({1, height_});
+        if (moves.timer) {
+            local_button(*moves.timer, {ImGui::GetContentRegionAvail().x, height_});
+        } else {
+            ImGui::Dummy({1, height_});
+        }
         {
             const TextStyle text_style(style_, kSmall);
             const std::string state =
@@ -65,7 +71,12 @@ class MoveList {
             text_colored(ellipsize(state, ImGui::GetContentRegionAvail().x), theme_.muted_text);
         }
         for (raft::NodeId peer = 0; peer < nodes.size(); ++peer) {
-            if (peer != node) moves.exchanges[peer] ? message_row(*moves.exchanges[peer]) : empty_row(node, peer);
+            if (peer == node) continue;
+            if (moves.exchanges[peer]) {
+                message_row(*moves.exchanges[peer]);
+            } else {
+                empty_row(node, peer);
+            }
         }
         draw_local_moves(moves.local_moves);
         if (!moves.other_messages.empty()) section_heading(style_, style_.text("practice.other_messages"));
@@ -123,7 +134,7 @@ class MoveList {
     }
 
     // Call after the item that stands for the move.
-    void handle(const PlayerMove& move, bool is_pressed, bool with_reply = false) {
+    void handle_move_item(const PlayerMove& move, bool is_pressed, bool with_reply = false) {
         if (ImGui::IsItemHovered() && style_.touch_size <= 0) state_.hovered = target_of(move, attempt_);
         if (is_pressed) context_.actions.emplace_back(GiveAnswer{{}, practice::write_move(move), with_reply});
     }
@@ -136,8 +147,9 @@ class MoveList {
         if (messages > 0)
             accessible_tooltip(std::string(style_.text("spoken.messages")) + " " + std::to_string(messages));
         render::Scene scene;
-        if (node == state_.node) scene.shapes.emplace_back(item_box(theme_.sunken, {theme_.text, 2}));
-        if (node != state_.node) {
+        if (node == state_.node) {
+            scene.shapes.emplace_back(item_box(theme_.sunken, {theme_.text, 2}));
+        } else {
             scene.shapes.emplace_back(
                 item_box(ImGui::IsItemHovered() ? theme_.sunken : theme_.surface, {theme_.border, 1}));
         }
@@ -155,8 +167,8 @@ class MoveList {
     }
 
     void local_button(const PlayerMove& move, ImVec2 size) {
-        handle(move, text_button(move_text(move, attempt_, style_.catalog), practice::write_move(move), size,
-                                 move == player_.hinted_move()));
+        handle_move_item(move, text_button(move_text(move, attempt_, style_.catalog), practice::write_move(move), size,
+                                           move == player_.hinted_move()));
     }
 
     void draw_local_moves(const std::vector<PlayerMove>& moves) {
@@ -181,6 +193,7 @@ class MoveList {
                    kSmall, 0.5F, render::Align::Left, theme_.muted_text);
     }
 
+    // The row has three buttons: deliver the message, deliver it and its reply, and open its menu.
     void message_row(const PlayerMove& move) {
         const sim::InFlight& in_flight = *attempt_.message_of(move);
         const std::string number = std::to_string(move.move.message);
@@ -190,14 +203,16 @@ class MoveList {
         const std::string text = move_text(move, attempt_, style_.catalog);
         const std::optional<PlayerMove> marked =
             player_.prediction() ? player_.prediction()->move : player_.hinted_move();
-        handle(move, framed_button(text + "###" + practice::write_move(move), {width, height_}, move == marked));
+        handle_move_item(move,
+                         framed_button(text + "###" + practice::write_move(move), {width, height_}, move == marked));
         write_line(text, kNormal, 0.32F, render::Align::Left, theme_.text);
         const std::string fields = message_fields_text(in_flight.message, style_.catalog);
         accessible_tooltip(fields);
         write_line(fields, kSmall, 0.69F, render::Align::Left, theme_.muted_text);
         ImGui::SameLine();
         if (expects_reply(in_flight.message)) {
-            handle(move, text_button(with_reply, "exchange " + number, {reply_width, height_}, false), true);
+            const bool is_pressed = text_button(with_reply, "exchange " + number, {reply_width, height_}, false);
+            handle_move_item(move, is_pressed, /*with_reply=*/true);
             name_item(text + " " + with_reply);
             // The tooltip covers other moves, so it appears only at the beginning.
             if (attempt_.move_count() <= 1 && !player_.prediction())
@@ -207,9 +222,9 @@ class MoveList {
         }
         ImGui::SameLine();
         const std::string popup = "###message " + number;
-        const bool hides_marked =
+        const bool is_marked_in_menu =
             marked && marked != move && is_about_message(*marked) && marked->move.message == move.move.message;
-        if (text_button("…", "more " + number, {height_, height_}, hides_marked)) ImGui::OpenPopup(popup.c_str());
+        if (text_button("…", "more " + number, {height_, height_}, is_marked_in_menu)) ImGui::OpenPopup(popup.c_str());
         name_item(text + ": " + std::string(style_.text("menu.more")));
         if (begin_menu_at_item(style_, popup.c_str())) {
             message_menu(move, in_flight);
@@ -228,8 +243,8 @@ class MoveList {
         }
         menu_separator();
         const auto item = [&](std::string_view key, const PlayerMove& move) {
-            handle(move, ImGui::Selectable(style_.imgui_label(key, practice::write_move(move)).c_str(),
-                                           move == player_.hinted_move()));
+            handle_move_item(move, ImGui::Selectable(style_.imgui_label(key, practice::write_move(move)).c_str(),
+                                                     move == player_.hinted_move()));
         };
         if (attempt_.challenge().moves.duplicates) item("practice.copy", {delivery.move, true});
         item("practice.lose",
