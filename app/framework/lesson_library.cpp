@@ -208,14 +208,17 @@ std::optional<FileProblem> LessonLibrary::save_progress(std::string_view name, c
 
 std::optional<FileProblem> LessonLibrary::save_item(const std::string& key, bool is_done) {
     const bool is_newly_done = is_done && progress_.done_items.insert(key).second;
-    return std::exchange(progress_.last_item, key) != key || is_newly_done ? write_progress() : std::nullopt;
+    if (progress_.last_item == key && !is_newly_done) return std::nullopt;
+    progress_.last_item = key;
+    return write_progress();
 }
 
 std::optional<FileProblem> LessonLibrary::write_progress() {
     if (file_.empty()) return std::nullopt;
     auto problem = write_user_file(file_, progress_.write());
     // Report the problem only once.
-    if (problem && std::exchange(problem_reported_, true)) return std::nullopt;
+    if (!problem || problem_reported_) return std::nullopt;
+    problem_reported_ = true;
     return problem;
 }
 

@@ -36,6 +36,7 @@ void draw_stop(const Style& style, const Course& course, const CourseItem& item,
 void draw_stops(const Style& style, const Course& course, render::Rect area, bool has_titles) {
     const TextStyle text_style(style, kSmall);
     const std::vector<Topic::Section>& sections = course.core_path().sections;
+    // The pitch is the distance from one stop to the next.
     const auto width_of = [&](const Topic::Section& section, float pitch) {
         const float title_width = has_titles ? text_width(localized_text(section.title, style.language)) + style.em : 0;
         return std::max(pitch * static_cast<float>(section.items.size()), title_width);

@@ -34,22 +34,22 @@ const CourseItem* item_of_main_button(const Course& course) {
 
 std::string main_button_text(const Style& style, const Workspace& workspace) {
     const CourseItem* item = item_of_main_button(workspace.course);
-    if (item == nullptr || (item->id == kFirstLesson && workspace.lessons.progress().find(kFirstLesson) == nullptr))
-        return std::string(style.text("course.start"));
+    const bool is_new_user = workspace.lessons.progress().find(kFirstLesson) == nullptr;
+    if (item == nullptr || (item->id == kFirstLesson && is_new_user)) return std::string(style.text("course.start"));
     if (!workspace.course.is_done(*item)) return continue_text(style, workspace, *item);
     return style.catalog.fill("course.again", {{"title", workspace.course.title(*item, workspace.language())}});
 }
 
 // Offers what the user has left unfinished beside the core path, and the run of the last session.
-std::vector<std::pair<std::string, Action>> ways_to_continue(const Style& style, const Workspace& workspace) {
-    std::vector<std::pair<std::string, Action>> ways;
+std::vector<std::pair<std::string, Action>> offers_to_continue(const Style& style, const Workspace& workspace) {
+    std::vector<std::pair<std::string, Action>> offers;
     if (const CourseItem* item = workspace.course.detour()) {
-        ways.emplace_back(continue_text(style, workspace, *item) + " ▸###continue_detour",
-                          workspace.course.action_to_open(*item));
+        offers.emplace_back(continue_text(style, workspace, *item) + " ▸###continue_detour",
+                            workspace.course.action_to_open(*item));
     }
     if (play_state(workspace).autosave.offered() != nullptr)
-        ways.emplace_back(style.imgui_label("course.last_run", "continue_last"), ContinueLastRun{});
-    return ways;
+        offers.emplace_back(style.imgui_label("course.last_run", "continue_last"), ContinueLastRun{});
+    return offers;
 }
 
 void topics_heading(const Style& style, const Workspace& workspace, Actions& actions) {
@@ -60,14 +60,31 @@ void topics_heading(const Style& style, const Workspace& workspace, Actions& act
     }
     float right = ImGui::GetCursorPosX() + ImGui::GetContentRegionAvail().x;
     const float left = ImGui::GetItemRectMax().x + style.em;
-    for (const auto& [label, action] : ways_to_continue(style, workspace)) {
+    for (const auto& [label, action] : offers_to_continue(style, workspace)) {
         right -= button_width(style, label);
-        if (right > left) ImGui::SameLine(right);
-        const std::size_t id = label.rfind("###");
-        if (right > left ? ImGui::Button(label.c_str()) : list_row(style, {label.substr(id + 3), label.substr(0, id)}))
-            actions.push_back(action);
+        const bool fits_beside_heading = right > left;
+        if (fits_beside_heading) {
+            ImGui::SameLine(right);
+            if (ImGui::Button(label.c_str())) actions.push_back(action);
+        } else {
+            const std::size_t separator = label.rfind("###");
+            if (list_row(style, {.id = label.substr(separator + 3), .text = label.substr(0, separator)}))
+                actions.push_back(action);
+        }
         right -= style.em / 2;
     }
+}
+
+void introduction_buttons(const Style& style, const Workspace& workspace, float width, Actions& actions) {
+    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
+                        {ImGui::GetFontSize(), std::max(style.em * 0.9F, ImGui::GetStyle().FramePadding.y)});
+    const std::string arrow = " ▸";
+    const std::string text = ellipsize(main_button_text(style, workspace), width - button_width(style, arrow));
+    if (primary_button(style, (text + arrow + "###continue_path").c_str())) actions.emplace_back(ContinueLesson{});
+    const std::string play = style.imgui_label("course.play", "play_with_cluster");
+    if (ImGui::GetItemRectSize().x + style.em + button_width(style, play) <= width) ImGui::SameLine();
+    if (ImGui::Button(play.c_str())) actions.emplace_back(PlayWithCluster{});
+    ImGui::PopStyleVar();
 }
 
 } // namespace
@@ -132,6 +149,7 @@ void LearnScreen::draw_cluster(const Style& style, ImVec2 size, Actions& actions
     render::paint(stage_, *ImGui::GetWindowDrawList(), style.fonts, {0, 0});
 }
 
+// The cluster is to the right of the text or, in a narrow window, between the text and the buttons.
 void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
     constexpr float kHeadlineWidth = 15.6F; // in multiples of its text size
     const bool stacks = is_stacked(style);
@@ -148,16 +166,12 @@ void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
     const bool waits = is_resting() || (style.reduced_motion && !cluster_.undo_history().can_undo());
     text_wrapped(style.text(waits ? "course.cluster_waits" : "course.cluster_runs"), style.theme.muted_text, width);
     text_wrapped(style.text("course.click_cluster"), style.theme.muted_text, width);
-    stacks ? draw_cluster(style, {width, std::min(width * 0.66F, height)}, actions) : ImGui::Dummy({0, style.em / 2});
-    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
-                        {ImGui::GetFontSize(), std::max(style.em * 0.9F, ImGui::GetStyle().FramePadding.y)});
-    const std::string arrow = " ▸";
-    const std::string text = ellipsize(main_button_text(style, workspace()), width - button_width(style, arrow));
-    if (primary_button(style, (text + arrow + "###continue_path").c_str())) actions.emplace_back(ContinueLesson{});
-    const std::string play = style.imgui_label("course.play", "play_with_cluster");
-    if (ImGui::GetItemRectSize().x + style.em + button_width(style, play) <= width) ImGui::SameLine();
-    if (ImGui::Button(play.c_str())) actions.emplace_back(PlayWithCluster{});
-    ImGui::PopStyleVar();
+    if (stacks) {
+        draw_cluster(style, {width, std::min(width * 0.66F, height)}, actions);
+    } else {
+        ImGui::Dummy({0, style.em / 2});
+    }
+    introduction_buttons(style, workspace(), width, actions);
     if (stacks) return;
     const float text_height = ImGui::GetCursorPosY() - corner.y;
     ImGui::SetCursorPos({corner.x + width, corner.y - style.em});

@@ -18,11 +18,11 @@ ScreenLayout YourRaftScreen::draw(const Style& style, const WindowContext& conte
     draw_column(style, "###your_raft", kPageWidth, [&] {
         page_heading(style, "place.your-raft");
         topic_sections(style, context.course, topic(), actions);
-        std::vector ways{tool_card(style, "trace.open", {ShowDialog{Dialog::Open}}),
-                         tool_card(style, "trace.paste", {PasteRun{}})};
+        std::vector tools{tool_card(style, "trace.open", {ShowDialog{Dialog::Open}}),
+                          tool_card(style, "trace.paste", {PasteRun{}})};
         if (!sim::Capabilities(last_session(workspace()).world()).can_simulate())
-            ways.push_back(tool_card(style, "trace.last", {ShowRun{}}));
-        card_grid(style, context.course, style.text("trace.yours"), ways, actions);
+            tools.push_back(tool_card(style, "trace.last", {ShowRun{}}));
+        card_grid(style, context.course, style.text("trace.yours"), tools, actions);
         card_grid(style, context.course, style.text("trace.recipe"), {}, actions);
         prose(style, style.text("trace.recipe.about"), style.theme.text);
         const float height = ImGui::CalcTextSize(example_.c_str()).y + ImGui::GetFrameHeight();

@@ -18,7 +18,8 @@
 namespace app {
 namespace {
 
-std::string folded(std::string text) {
+// Converts to lower case, and replaces hyphens and underscores by spaces.
+std::string search_form(std::string text) {
     std::ranges::transform(text, text.begin(),
                            [](unsigned char c) { return c == '-' || c == '_' ? ' ' : std::tolower(c); });
     return text;
@@ -26,16 +27,22 @@ std::string folded(std::string text) {
 
 void add_commands(const Style& style, const MenuContext& context, std::vector<PaletteEntry>& entries) {
     CommandState state = context.commands;
-    state.digit = 1;
+    state.digit = 1; // commands of the keys 1 … 9 act as if 1 was pressed
     for (const CommandInfo& command : all_commands()) {
         const std::string key(command.menu.empty() ? command.help : command.menu);
         const bool is_missing = command.command == Command::ShareRun && !context.window.can_share;
-        if (key.empty() || is_missing || command.command == Command::Palette || key == entries.back().id) continue;
-        entries.push_back({key, capitalized(std::string(style.text(key))),
-                           std::string(style.touch_size > 0 ? "" : command.keys.front()),
-                           outcome_of(command.command, state),
-                           std::string(command.help.empty() ? "" : style.text(command.help))});
+        const bool is_listed = key == entries.back().id;
+        if (key.empty() || is_missing || is_listed || command.command == Command::Palette) continue;
+        entries.push_back({.id = key,
+                           .title = capitalized(std::string(style.text(key))),
+                           .remark = std::string(style.touch_size > 0 ? "" : command.keys.front()),
+                           .outcome = outcome_of(command.command, state),
+                           .keywords = std::string(command.help.empty() ? "" : style.text(command.help))});
     }
+}
+
+// Adds the rows of the run's menus that are not in the table of commands.
+void add_run_menu_rows(const Style& style, const MenuContext& context, std::vector<PaletteEntry>& entries) {
     std::vector<RowGroup> groups = network_menus(style, context.commands.world);
     groups.insert(groups.end(), {{"", process_rows(style, context.commands.world)}, {"", situation_rows(style)}});
     if (read_only_reason(context.commands.world)) groups.clear();
@@ -44,11 +51,13 @@ void add_commands(const Style& style, const MenuContext& context, std::vector<Pa
     for (const RowGroup& group : groups) {
         const std::string prefix = group.label.empty() ? "" : group.label.substr(0, group.label.find("###")) + " ";
         for (const MenuRow& row : group.rows) {
-            const std::size_t id = row.label.find("###");
+            if (!row.enabled) continue;
+            const std::size_t separator = row.label.find("###");
             const bool is_setting = row.action.as<SettingsAction>().has_value();
             const Outcome outcome{is_setting ? Actions{row.action} : Actions{ShowRun{}, row.action}};
-            if (row.enabled)
-                entries.push_back({row.label.substr(id + 3), prefix + row.label.substr(0, id), "", outcome});
+            entries.push_back({.id = row.label.substr(separator + 3),
+                               .title = prefix + row.label.substr(0, separator),
+                               .outcome = outcome});
         }
     }
 }
@@ -70,6 +79,7 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuCont
                            .keywords = std::string(style.catalog.contains(about) ? style.text(about) : "")});
     }
     add_commands(style, context, entries);
+    add_run_menu_rows(style, context, entries);
     for (const Topic& topic : course.topics()) {
         if (!topic.sections.empty()) add(card_of(style, course, topic));
         for (const CourseItem* item : topic.items()) {
@@ -78,8 +88,8 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuCont
             std::string keywords = localized_text(topic.section_of(item)->title, style.language);
             if (const std::string key = "classic." + item->id; style.catalog.contains(key))
                 keywords.append(" ").append(style.text(key));
-            entries.push_back(
-                {card.id, card.title, card.caption.substr(0, card.caption.find(" · ")), {card.actions}, keywords});
+            const std::string kind = card.caption.substr(0, card.caption.find(" · "));
+            entries.push_back({card.id, card.title, kind, {card.actions}, keywords});
         }
     }
     for (const explore::Flaw& flaw : explore::all_flaws()) {
@@ -93,12 +103,13 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuCont
 std::vector<PaletteEntry> palette_entries(const Style& style, const MenuContext& context) {
     std::vector<PaletteEntry> entries = entries_in_language(style, context);
     for (PaletteEntry& entry : entries)
-        entry.keywords = folded(entry.id);
+        entry.keywords = search_form(entry.id);
     for (const Language& language : style.languages.all()) {
         const auto others =
             entries_in_language({style.theme, style.languages, language.code, language.catalog, style.fonts}, context);
         for (std::size_t i = 0; i < entries.size(); ++i)
-            entries[i].keywords += folded(' ' + others[i].title + ' ' + others[i].remark + ' ' + others[i].keywords);
+            entries[i].keywords +=
+                search_form(' ' + others[i].title + ' ' + others[i].remark + ' ' + others[i].keywords);
     }
     return entries;
 }
@@ -107,7 +118,7 @@ std::vector<PaletteEntry> palette_entries(const Style& style, const MenuContext&
 
 // An entry matches if it has every word. Those whose titles have the whole query come first, the earlier the better.
 std::vector<const PaletteEntry*> Palette::matches() const {
-    const std::string query = folded(query_);
+    const std::string query = search_form(query_);
     std::istringstream stream(query);
     const std::vector<std::string> words{std::istream_iterator<std::string>(stream), {}};
     std::vector<const PaletteEntry*> found;
@@ -116,7 +127,9 @@ std::vector<const PaletteEntry*> Palette::matches() const {
         if (std::ranges::all_of(words, has)) found.push_back(&entry);
     }
     std::ranges::stable_sort(found, {}, [&](const PaletteEntry* entry) {
-        return std::pair(folded(entry->title).find(query), entry->keywords.find(query) == std::string::npos);
+        const std::size_t position_in_title = search_form(entry->title).find(query); // npos sorts last
+        const bool lacks_whole_query = entry->keywords.find(query) == std::string::npos;
+        return std::pair(position_in_title, lacks_whole_query);
     });
     return found;
 }
@@ -129,7 +142,7 @@ void Palette::show(const Style& style, const MenuContext& context, Actions& acti
         ImGui::SetKeyboardFocusHere();
     }
     ImGui::SetNextItemWidth(-FLT_MIN);
-    // With a history, the field keeps the focus when the up and down keys are pressed.
+    // The empty history callback makes the field keep the focus when the up and down keys are pressed.
     const bool is_edited =
         ImGui::InputTextWithHint("###query", std::string(style.text("palette.hint")).c_str(), &query_,
                                  ImGuiInputTextFlags_CallbackHistory, [](ImGuiInputTextCallbackData*) { return 0; });
@@ -138,8 +151,9 @@ void Palette::show(const Style& style, const MenuContext& context, Actions& acti
     const std::vector<const PaletteEntry*> found = matches();
     if (is_entered && found.empty()) ImGui::SetKeyboardFocusHere(-1);
     const int count = static_cast<int>(found.size());
-    const int move =
-        (ImGui::IsKeyPressed(ImGuiKey_DownArrow) ? 1 : 0) - (ImGui::IsKeyPressed(ImGuiKey_UpArrow) ? 1 : 0);
+    int move = 0;
+    if (ImGui::IsKeyPressed(ImGuiKey_DownArrow)) ++move;
+    if (ImGui::IsKeyPressed(ImGuiKey_UpArrow)) --move;
     selected_ = is_edited || count == 0 ? 0 : (selected_ + move + count) % count;
     {
         const DialogBody body(style);
@@ -151,7 +165,8 @@ void Palette::show(const Style& style, const MenuContext& context, Actions& acti
                                                      .remark = entry.remark,
                                                      .is_highlighted = row == selected_});
             if (row == selected_ && (move != 0 || is_edited)) ImGui::SetScrollHereY();
-            if (!is_pressed && !(is_entered && row == selected_)) continue;
+            const bool is_chosen = is_pressed || (is_entered && row == selected_);
+            if (!is_chosen) continue;
             actions.emplace_back(ShowDialog{Dialog::None});
             append(actions, entry.outcome);
         }

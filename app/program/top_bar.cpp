@@ -65,9 +65,8 @@ void main_menu_items(const Style& style, const MenuContext& context, const TopBa
     }
     command_item(style, context.commands, Command::Palette, actions);
     if (const Submenu menu(style, style.imgui_label("menu.file", "file")); menu) file_items(style, context, actions);
-    if (const Submenu menu(style,
-                           style.imgui_label(context.window.can_share ? "menu.sharing" : "menu.exports", "sharing"));
-        menu)
+    const char* const sharing_key = context.window.can_share ? "menu.sharing" : "menu.exports";
+    if (const Submenu menu(style, style.imgui_label(sharing_key, "sharing")); menu)
         share_items(style, context, actions);
     if (const Submenu menu(style, style.imgui_label("menu.view", "view")); menu) view_items(style, context, actions);
     const std::string language = std::string(style.languages.next_after(style.language).name()) + "###menu.language";
@@ -88,7 +87,8 @@ void course_items(const Style& style, const MenuContext& context, const Screen& 
     std::vector<MenuRow> related;
     for (const CourseItem* item : topic->section_of(screen.item())->items) {
         const Card card = card_of(style, context.window.course, *item);
-        const std::string text = card.caption.substr(0, card.caption.find(" · ")) + " · " + card.title;
+        const std::string kind = card.caption.substr(0, card.caption.find(" · "));
+        const std::string text = kind + " · " + card.title;
         related.push_back({ellipsize(text, ImGui::GetIO().DisplaySize.x - 6 * style.em) + "###" + card.id,
                            card.actions.front(), item == screen.item()});
     }
@@ -135,8 +135,11 @@ void logo_or_back(const Style& style, bool can_go_back, Actions& actions) {
                                  to_u32(node == 0 ? style.theme.leader : style.theme.follower));
         }
     };
-    if (can_go_back ? bar_button(style, "back", arrow) : bar_button(style, "home", logo))
-        actions.push_back(can_go_back ? Action(GoBack{}) : ShowPlace{"learn"});
+    if (can_go_back) {
+        if (bar_button(style, "back", arrow)) actions.emplace_back(GoBack{});
+    } else if (bar_button(style, "home", logo)) {
+        actions.emplace_back(ShowPlace{"learn"});
+    }
 }
 
 float name_width(const Style& style) {
@@ -199,28 +202,66 @@ void title_button(const Style& style, const std::string& title, const render::Re
     draw_down_arrow(style, {x + width - style.em * 0.9F, space.height / 2}, to_u32(style.theme.text));
 }
 
+float first_row_width(const Style& style, const TopBarPlan& plan, const std::string& title) {
+    float optional_parts = 0;
+    if (plan.has_name) optional_parts += name_width(style);
+    if (plan.has_buttons) optional_parts += bar_buttons_width(style);
+    if (plan.has_places && !plan.has_second_row()) optional_parts += places_width(style);
+    const float gaps_in_em = title.empty() ? 1 : 5;
+    return optional_parts + 2 * icon_width(style) + text_width(title) + style.em * gaps_in_em;
+}
+
+// The tabs begin at `left`, or fill the second row if there is one. Returns the right edge of the last tab.
+float draw_place_tabs(const Style& style, const Screen& screen, const TopBarPlan& plan, float left, Actions& actions) {
+    ImVec2 corner = plan.has_second_row() ? ImVec2{0, plan.row_height} : ImVec2{left, 0};
+    const float stretch = plan.has_second_row() ? ImGui::GetWindowWidth() / places_width(style) : 1;
+    for (const Place& place : places()) {
+        const std::string label = place_label(style, place);
+        const ImVec2 size{tab_width(style, label) * stretch, plan.height - corner.y};
+        ImGui::SetCursorPos(corner);
+        if (tab_button(style, label, size, place.id == screen.place())) actions.emplace_back(ShowPlace{place.id});
+        corner.x += size.x;
+    }
+    return corner.x;
+}
+
+void main_menu_button(const Style& style, const MenuContext& context, const TopBarPlan& plan, Actions& actions) {
+    const auto three_lines = [&](ImDrawList& draw, ImVec2 at) {
+        for (const float line : {-1.0F, 0.0F, 1.0F}) {
+            const float line_y = at.y + line * std::round(style.em * 0.36F);
+            draw.AddLine({at.x - style.em * 0.55F, line_y}, {at.x + style.em * 0.55F, line_y}, to_u32(style.theme.text),
+                         style.em * 0.11F);
+        }
+    };
+    if (bar_button(style, "main_menu", three_lines)) ImGui::OpenPopup("###main_popup");
+    if (!begin_menu_at_item(style, "###main_popup")) return;
+    main_menu_items(style, context, plan, actions);
+    ImGui::EndPopup();
+    pop_popup_style();
+}
+
 } // namespace
 
 TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_back, bool is_embedded) {
     const std::string title = screen.title();
     const bool is_plain = is_embedded || (style.presenting && !title.empty());
-    const float height =
-        std::round(ImGui::GetFrameHeight() + style.em * (is_plain || style.touch_size > 0 ? 0.25F : 1.3F));
-    TopBarPlan plan{height, height, !is_plain, !is_plain, !is_plain, can_go_back};
-    const auto fits = [&] {
-        const float parts = (plan.has_name ? name_width(style) : 0) +
-                            (plan.has_buttons ? bar_buttons_width(style) : 0) +
-                            (plan.has_places && plan.height == height ? places_width(style) : 0);
-        return parts + 2 * icon_width(style) + text_width(title) + style.em * (title.empty() ? 1 : 5) <=
-               ImGui::GetIO().DisplaySize.x;
-    };
+    const float padding_in_em = is_plain || style.touch_size > 0 ? 0.25F : 1.3F;
+    const float height = std::round(ImGui::GetFrameHeight() + style.em * padding_in_em);
+    TopBarPlan plan{.row_height = height,
+                    .height = height,
+                    .has_name = !is_plain,
+                    .has_buttons = !is_plain,
+                    .has_places = !is_plain,
+                    .can_go_back = can_go_back};
+    const auto fits = [&] { return first_row_width(style, plan, title) <= ImGui::GetIO().DisplaySize.x; };
     if (fits()) return plan;
     if (title.empty()) {
-        plan.height += ImGui::GetFrameHeight();
+        plan.height += ImGui::GetFrameHeight(); // the places move to a second row
         plan.has_buttons = fits();
     }
-    for (bool* part : {&plan.has_name, &plan.has_buttons, &plan.has_places})
-        *part = *part && fits();
+    if (plan.has_name && !fits()) plan.has_name = false;
+    if (plan.has_buttons && !fits()) plan.has_buttons = false;
+    if (plan.has_places && !fits()) plan.has_places = false;
     return plan;
 }
 
@@ -239,16 +280,7 @@ void top_bar(const Style& style, const MenuContext& context, const Screen& scree
         mark_text_as(AccessibleNode::Role::Text);
         left += name_width(style);
     }
-    if (plan.has_places) {
-        const float top = plan.height > plan.row_height ? plan.row_height : 0;
-        if (top > 0) left = 0;
-        for (const Place& place : places()) {
-            const std::string label = place_label(style, place);
-            const ImVec2 size{tab_width(style, label) * (top > 0 ? width / places_width(style) : 1), plan.height - top};
-            ImGui::SetCursorPos({std::exchange(left, left + size.x), top});
-            if (tab_button(style, label, size, place.id == screen.place())) actions.emplace_back(ShowPlace{place.id});
-        }
-    }
+    if (plan.has_places) left = draw_place_tabs(style, screen, plan, left, actions);
     const float right = width - margin - icon_width(style) - (plan.has_buttons ? bar_buttons_width(style) : 0);
     if (const std::string title = screen.title(); !title.empty()) {
         title_button(style, title, {left, 0, right - left - margin, plan.row_height}, plan.has_places);
@@ -261,18 +293,7 @@ void top_bar(const Style& style, const MenuContext& context, const Screen& scree
     }
     ImGui::SetCursorPos({right, y});
     if (plan.has_buttons) bar_buttons(style, actions);
-    const auto three_lines = [&](ImDrawList& draw, ImVec2 at) {
-        for (const float line : {-1.0F, 0.0F, 1.0F}) {
-            const float line_y = at.y + line * std::round(style.em * 0.36F);
-            draw.AddLine({at.x - style.em * 0.55F, line_y}, {at.x + style.em * 0.55F, line_y}, to_u32(style.theme.text),
-                         style.em * 0.11F);
-        }
-    };
-    if (bar_button(style, "main_menu", three_lines)) ImGui::OpenPopup("###main_popup");
-    if (!begin_menu_at_item(style, "###main_popup")) return;
-    main_menu_items(style, context, plan, actions);
-    ImGui::EndPopup();
-    pop_popup_style();
+    main_menu_button(style, context, plan, actions);
 }
 
 } // namespace app

@@ -6,7 +6,8 @@
 
 namespace app {
 
-// If not all parts fit, they go in this order: the name, the buttons, the places. The main menu has the last two.
+// If not all parts fit, the name is left out first, then the buttons, then the places. The main menu offers the same as
+// the buttons and the places.
 struct TopBarPlan {
     float row_height = 0;
     float height = 0; // a page in a narrow window has its places in a second row
@@ -14,6 +15,8 @@ struct TopBarPlan {
     bool has_buttons = true; // for language, theme and help
     bool has_places = true;
     bool can_go_back = false;
+
+    bool has_second_row() const { return height > row_height; }
 };
 
 // `is_embedded`: the program is in a frame of another web page.

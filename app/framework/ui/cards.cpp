@@ -28,19 +28,26 @@ struct CardLayout {
     float height = 0;
 };
 
+float card_picture_height(const Style& style, const Card& card) {
+    if (card.picture.empty()) return 0;
+    const bool is_large = card.item == nullptr && !is_stacked(style);
+    return std::round(style.em * (is_large ? 6.2F : 5.2F));
+}
+
 CardLayout layout_of(const Style& style, const Card& card, float width) {
     const float padding = std::round(style.em * kCardPadding);
-    const float side =
-        card.picture.empty() ? 0 : std::round(style.em * (card.item == nullptr && !is_stacked(style) ? 6.2F : 5.2F));
-    CardLayout layout{.picture = {padding, padding, std::round(side * 1.25F), side}};
+    const float picture_height = card_picture_height(style, card);
+    CardLayout layout{.picture = {padding, padding, std::round(picture_height * 1.25F), picture_height}};
     layout.text.x = layout.picture.right() + std::round(style.em * 0.9F);
+    // An item's card needs space for its check mark on the right.
     layout.text.width = width - layout.text.x - (card.item == nullptr ? 2 : 3.5F) * padding;
+    const float progress_height_in_em = card.progress ? 1 : 0;
     layout.text.height =
-        wrapped_height(card.caption, layout.text.width) + style.em * (kCardTextGap + (card.progress ? 1 : 0));
+        wrapped_height(card.caption, layout.text.width) + style.em * (kCardTextGap + progress_height_in_em);
     const TextStyle text_style = card_title_style(style, card);
     layout.title_height = wrapped_height(card.title, layout.text.width);
     layout.text.height += layout.title_height;
-    layout.height = std::round(std::max(side, layout.text.height + padding) + 2 * padding);
+    layout.height = std::round(std::max(picture_height, layout.text.height + padding) + 2 * padding);
     return layout;
 }
 
@@ -48,20 +55,21 @@ void draw_grid_card(const Style& style, const Course& course, const Card& card, 
     const render::Theme& theme = style.theme;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     // The text before the id is for screen readers.
-    if (ImGui::InvisibleButton((card.title + ". " + card.caption + "###" + card.id).c_str(), size,
-                               ImGuiButtonFlags_EnableNav))
+    const std::string label = card.title + ". " + card.caption + "###" + card.id;
+    if (ImGui::InvisibleButton(label.c_str(), size, ImGuiButtonFlags_EnableNav))
         actions.insert(actions.end(), card.actions.begin(), card.actions.end());
     if (card.item != nullptr && course.is_done(*card.item)) accessible_tooltip(style.text("spoken.done"));
     if (!ImGui::IsItemVisible()) return;
     const bool is_hovered = ImGui::IsItemHovered();
     if (is_hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    const std::string about = is_hovered && card.item != nullptr
-                                  ? course.kind_of(*card.item).about(*card.item, style.languages.get(style.language))
-                                  : "";
-    if (!about.empty()) item_tooltip(style, about);
+    if (is_hovered && card.item != nullptr) {
+        const std::string about = course.kind_of(*card.item).about(*card.item, style.languages.get(style.language));
+        if (!about.empty()) item_tooltip(style, about);
+    }
 
     CardLayout layout = layout_of(style, card, size.x);
     layout.picture.y = std::round((size.y - layout.picture.height) / 2);
+    // Text beside a picture is centered in the row. Without a picture, it stays at the top.
     layout.text.y = std::round(((card.picture.empty() ? layout.height : size.y) - layout.text.height) / 2);
     const sim::World* world = course.picture(card.picture);
     render::Scene scene = world == nullptr ? render::Scene{} : render::thumbnail_scene(*world, theme, layout.picture);
@@ -122,9 +130,12 @@ Card card_of(const Style& style, const Course& course, const CourseItem& item) {
     if (item.minutes > 0)
         caption += " · " + style.catalog.fill("course.minutes", {{"minutes", std::to_string(item.minutes)}});
     if (const std::string rating = course.kind_of(item).rating_text(item); !rating.empty()) caption += " · " + rating;
-    return {item.key(), course.title(item, style.languages.get(style.language)),
-            caption,    {course.action_to_open(item)},
-            item.key(), &item};
+    return {.id = item.key(),
+            .title = course.title(item, style.languages.get(style.language)),
+            .caption = caption,
+            .actions = {course.action_to_open(item)},
+            .picture = item.key(),
+            .item = &item};
 }
 
 std::vector<Card> cards_of(const Style& style, const Course& course, const std::vector<const CourseItem*>& items) {

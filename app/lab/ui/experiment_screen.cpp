@@ -19,11 +19,20 @@
 namespace app {
 namespace {
 
-constexpr float kSettingsWidth = 22; // em
+// In em.
+constexpr float kSettingsWidth = 22;
+constexpr float kPredictionWidth = 46;
+constexpr float kWideLabMinWidth = 58;
+constexpr float kWideLabMinHeight = 40;
 
 void small_note(const Style& style, std::string_view text) {
     const TextStyle text_style(style, kSmall);
     text_wrapped(text, style.theme.muted_text);
+}
+
+float small_note_height(const Style& style, std::string_view text) {
+    const TextStyle text_style(style, kSmall);
+    return wrapped_height(text, ImGui::GetContentRegionAvail().x);
 }
 
 std::optional<std::size_t> nearest_dot(const std::vector<render::Point>& dots, render::Point at, float max_distance) {
@@ -75,13 +84,16 @@ std::string ExperimentScreen::result_text() const {
 std::string ExperimentScreen::spoken_text() const {
     if (part_ == Part::Prediction) return lesson::strip_markup(text_of(lab_.experiment().prediction->question));
     if (part_ == Part::Conclusion) return lesson::strip_markup(text_of(lab_.experiment().conclusion));
-    return is_settled_ ? lesson::strip_markup(result_text()) : "";
+    return is_at_rest_ ? lesson::strip_markup(result_text()) : "";
 }
 
 ShareLink ExperimentScreen::link() const {
     ShareLink link{.language = workspace().settings.language};
-    if (item_ == nullptr) link.run = file::compact_json(lab_.experiment().json);
-    if (item_ != nullptr) link.page = item_->key();
+    if (item_ != nullptr) {
+        link.page = item_->key();
+    } else {
+        link.run = file::compact_json(lab_.experiment().json);
+    }
     if (part_ != Part::Prediction) link.screen_parameters = view_parameters(lab_.experiment(), lab_.view());
     return link;
 }
@@ -90,7 +102,7 @@ std::string ExperimentScreen::address() const {
     if (item_ == nullptr) return {};
     return link_parameters({.page = item_->key(),
                             .language = workspace().settings.language,
-                            .screen_parameters = part_ == Part::Prediction ? "" : settled_parameters_});
+                            .screen_parameters = part_ == Part::Prediction ? "" : parameters_at_rest_});
 }
 
 render::Scene ExperimentScreen::picture(const Style& style, render::Rect area) const {
@@ -104,33 +116,39 @@ render::Scene ExperimentScreen::picture(const Style& style, render::Rect area) c
 // The trials get about half of each frame, also where drawing is slow.
 void ExperimentScreen::tick(const Style& /*style*/, double seconds) {
     if (part_ == Part::Prediction) return;
-    const auto end =
-        std::chrono::steady_clock::now() + std::chrono::duration<double>(std::clamp(seconds / 2, 0.006, 0.02));
+    constexpr double kMinWorkSeconds = 0.006;
+    constexpr double kMaxWorkSeconds = 0.02;
+    const std::chrono::duration<double> budget(std::clamp(seconds / 2, kMinWorkSeconds, kMaxWorkSeconds));
+    const auto end = std::chrono::steady_clock::now() + budget;
     lab_.work([end] { return std::chrono::steady_clock::now() < end; });
-    is_settled_ = !lab_.is_busy() && (!ImGui::IsAnyMouseDown() || is_settled_);
-    if (is_settled_) settled_parameters_ = view_parameters(lab_.experiment(), lab_.view());
+    if (lab_.is_busy()) {
+        is_at_rest_ = false;
+    } else if (!ImGui::IsAnyMouseDown()) {
+        is_at_rest_ = true;
+    }
+    if (is_at_rest_) parameters_at_rest_ = view_parameters(lab_.experiment(), lab_.view());
 }
 
 double ExperimentScreen::seconds_until_change() const {
-    return part_ == Part::Prediction || is_settled_ ? Screen::seconds_until_change() : 0;
+    return part_ == Part::Prediction || is_at_rest_ ? Screen::seconds_until_change() : 0;
 }
 
 bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
     const lab::Experiment& experiment = lab_.experiment();
     if (const auto* show = action.get_if<ShowView>()) {
         lab_.show(show->view);
-        is_settled_ = false;
+        is_at_rest_ = false;
         if (show->fits_axis) keeps_axis_ = false;
         if (part_ == Part::Prediction) part_ = Part::Settings;
     } else if (const auto* predict = action.get_if<Predict>()) {
         prediction_ = *predict;
         part_ = Part::Trial;
-        consequences.emplace_back(ShowView{{}, answer_view(experiment), true});
+        consequences.emplace_back(ShowView{.view = answer_view(experiment), .fits_axis = true});
     } else if (const auto* link = action.get_if<ApplyLinkParameters>()) {
         ShareLink rest;
         const LabView view = read_view(experiment, link->parameters, rest.ignored);
-        settled_parameters_ = view_parameters(experiment, view);
-        consequences.emplace_back(ShowView{{}, view, true});
+        parameters_at_rest_ = view_parameters(experiment, view);
+        consequences.emplace_back(ShowView{.view = view, .fits_axis = true});
         if (const auto notice = notice_about(rest)) consequences.emplace_back(ShowNotice{*notice});
     } else if (const auto* wanted = action.get_if<ShowPart>()) {
         part_ = wanted->part;
@@ -188,7 +206,7 @@ void ExperimentScreen::menu_items(const Style& style, const WindowContext& conte
     const lab::Experiment& experiment = lab_.experiment();
     menu_rows(
         style,
-        {{style.imgui_label("lab.reset", "reset"), ShowView{{}, first_view(experiment), true}},
+        {{style.imgui_label("lab.reset", "reset"), ShowView{.view = first_view(experiment), .fits_axis = true}},
          {style.imgui_label("lab.save_file", "save_file"), OfferTextFile{experiment.id + ".json", experiment.text}}},
         actions);
     const Topic* all = context.course.topic("experiments");
@@ -230,7 +248,7 @@ void ExperimentScreen::draw_settings(const Style& style, Actions& actions) const
     const LabView view = setting_controls(style, lab_.experiment(), lab_.view(), mistyped);
     ImGui::PopStyleVar();
     const bool removes_curves = view.sweep != lab_.view().sweep || view.kept.size() < lab_.view().kept.size();
-    if (view != lab_.view()) actions.emplace_back(ShowView{{}, view, removes_curves});
+    if (view != lab_.view()) actions.emplace_back(ShowView{.view = view, .fits_axis = removes_curves});
     if (mistyped) {
         const auto text = [&](std::int64_t limit) {
             return setting_value_text(*mistyped, {limit, limit}, style.catalog);
@@ -244,7 +262,7 @@ void ExperimentScreen::draw_settings(const Style& style, Actions& actions) const
     small_note(style, lesson::strip_markup(text_of(lab_.experiment().about)));
 }
 
-// The files wait for all trials, so that they are the same every time.
+// The buttons are disabled until all trials have run, so that the files are the same every time.
 void ExperimentScreen::draw_save_buttons(const Style& style, const WindowContext& context, Actions& actions) const {
     ImGui::BeginDisabled(!has_plot() || lab_.progress() < 1);
     if (ImGui::Button(style.imgui_label("lab.save_plot", "save_plot").c_str()))
@@ -262,13 +280,13 @@ void ExperimentScreen::draw_confidence(const Style& style) const {
     if (has_plot()) small_note(style, confidence_text(lab_.result().summary, lab_.experiment().unit, style.catalog));
 }
 
-// It stays until the settings are no longer those of the answer.
+// Says whether the prediction was right, as long as the settings are those of the right answer.
 void ExperimentScreen::draw_verdict(const Style& style) const {
     if (!prediction_) return;
     const lab::Prediction& prediction = *lab_.experiment().prediction;
     const lab::Setup& right = prediction.choices[prediction.right];
     if (lab_.view().settings != right.settings) return;
-    const bool is_wrong = prediction_->choice.value_or(prediction.right) != prediction.right;
+    const bool is_wrong = prediction_->choice && *prediction_->choice != prediction.right;
     const char* const verdict = is_wrong ? "lab.predicted_wrong" : "lab.predicted_right";
     std::string text =
         style.catalog.fill(prediction_->choice ? verdict : "lab.predicted_nothing", {{"right", text_of(right.title)}});
@@ -278,7 +296,8 @@ void ExperimentScreen::draw_verdict(const Style& style) const {
 }
 
 void ExperimentScreen::draw_heading(const Style& style, bool is_compact, Actions& actions) const {
-    const float size = is_compact && !style.presenting ? kNormal : lab_.view().sweep ? kTitle : render::kHugeText;
+    float size = lab_.view().sweep ? kTitle : render::kHugeText;
+    if (is_compact && !style.presenting) size = kNormal;
     prose(style, result_text(), lab_.refusal() ? style.theme.trouble_text : style.theme.text, size);
     mark_text_as(AccessibleNode::Role::Title);
     // The setting at fault may be out of sight, and a fixed one has no slider at all.
@@ -292,10 +311,11 @@ void ExperimentScreen::draw_heading(const Style& style, bool is_compact, Actions
 
 void ExperimentScreen::draw_plot(const Style& style, float height, Actions& actions) {
     PlotRequest request = lab_.plot_request();
-    if (std::exchange(keeps_axis_, true)) {
+    if (keeps_axis_) {
         request.min_extent = plot_.value().extent;
         request.expects_unfinished = plot_.value().has_space_for_unfinished;
     }
+    keeps_axis_ = true;
     const LabPlot& plot = plot_.get({lab_.version(), std::string(style.language)}, [&] {
         LabPlot made = plot_of(lab_.experiment(), request, workspace().language());
         append_sentence(made.plot.dot_name, style.text("lab.plot.click"), style.catalog);
@@ -317,8 +337,8 @@ void ExperimentScreen::draw_plot(const Style& style, float height, Actions& acti
                          ? nearest_dot(dots, {mouse.x, mouse.y}, std::max(2 * style.em, style.touch_size))
                          : std::nullopt;
     if (dot) {
-        const lab::Sample& sample = request.results[plot.dots[*dot].first]->sample;
-        const lab::TrialNumber trial = plot.dots[*dot].second;
+        const auto [result_index, trial] = plot.dots[*dot];
+        const lab::Sample& sample = request.results[result_index]->sample;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         scene.shapes.emplace_back(
             render::Circle{dots[*dot], 0.4F * style.em, render::kNone, {style.theme.text, 0.1F * style.em}});
@@ -370,21 +390,18 @@ void ExperimentScreen::draw_conclusion(const Style& style, const WindowContext& 
 void ExperimentScreen::draw_wide(const Style& style, const WindowContext& context, Actions& actions) {
     const auto results = [&] {
         draw_verdict(style);
-        draw_heading(style, false, actions);
+        draw_heading(style, /*is_compact=*/false, actions);
         if (!has_plot()) return;
         draw_confidence(style);
         const float spacing = ImGui::GetStyle().ItemSpacing.y;
-        const float note_height = [&] {
-            const TextStyle text_style(style, kSmall);
-            return wrapped_height(caveat_text(lab_.experiment(), workspace().language()),
-                                  ImGui::GetContentRegionAvail().x);
-        }();
-        const float card_height =
-            std::round(std::max(style.em * (10.5F + static_cast<float>(lab_.view().settings[lab::Setting::Nodes])),
-                                0.34F * ImGui::GetWindowHeight()));
+        const float note_height = small_note_height(style, caveat_text(lab_.experiment(), workspace().language()));
+        // The card has a timeline with a lane for each node.
+        const auto lanes = static_cast<float>(lab_.view().settings[lab::Setting::Nodes]);
+        const float min_card_height = style.em * (10.5F + lanes);
+        const float card_height = std::round(std::max(min_card_height, 0.34F * ImGui::GetWindowHeight()));
         draw_plot(style, ImGui::GetContentRegionAvail().y - card_height - note_height - 2 * spacing - 1, actions);
         card_pane(style, "###card", card_height, [&] {
-            if (part_ != Part::Conclusion) return draw_trial(style, false, actions);
+            if (part_ != Part::Conclusion) return draw_trial(style, /*is_compact=*/false, actions);
             if (ImGui::Button(style.imgui_label("lab.back_to_trial", "trial").c_str()))
                 actions.emplace_back(ShowPart{{}, Part::Trial});
             draw_conclusion(style, context, actions);
@@ -401,17 +418,21 @@ void ExperimentScreen::draw_wide(const Style& style, const WindowContext& contex
 // The plot stays in sight, and tabs choose what is beside or below it.
 void ExperimentScreen::draw_compact(const Style& style, const WindowContext& context, Actions& actions) {
     const auto results = [&] {
-        draw_heading(style, true, actions);
+        draw_heading(style, /*is_compact=*/true, actions);
         if (has_plot()) draw_plot(style, ImGui::GetContentRegionAvail().y, actions);
     };
     const auto panel = [&] {
-        if (part_ == Part::Settings) return draw_settings(style, actions);
-        if (part_ == Part::Trial) draw_verdict(style);
-        if (part_ == Part::Trial) return draw_trial(style, true, actions);
-        draw_conclusion(style, context, actions);
-        draw_confidence(style);
-        small_note(style, caveat_text(lab_.experiment(), workspace().language()));
-        draw_save_buttons(style, context, actions);
+        if (part_ == Part::Settings) {
+            draw_settings(style, actions);
+        } else if (part_ == Part::Trial) {
+            draw_verdict(style);
+            draw_trial(style, /*is_compact=*/true, actions);
+        } else {
+            draw_conclusion(style, context, actions);
+            draw_confidence(style);
+            small_note(style, caveat_text(lab_.experiment(), workspace().language()));
+            draw_save_buttons(style, context, actions);
+        }
     };
     const auto tabs = [&] {
         const ImVec2 size{std::floor(ImGui::GetContentRegionAvail().x / 3), ImGui::GetFrameHeight()};
@@ -430,9 +451,10 @@ ScreenLayout ExperimentScreen::draw(const Style& style, const WindowContext& con
     const SymbolScope plain(style, 0); // the texts are about many runs, so a letter is not one run's node
     claim_remote_keys();
     const ImVec2 space = ImGui::GetContentRegionAvail();
+    const bool is_small = space.y < kWideLabMinHeight * style.em || space.x < kWideLabMinWidth * style.em;
     if (part_ == Part::Prediction) {
-        draw_column(style, "###prediction", 46, [&] { draw_prediction(style, actions); });
-    } else if (is_stacked(style) || style.presenting || space.y < 40 * style.em || space.x < 58 * style.em) {
+        draw_column(style, "###prediction", kPredictionWidth, [&] { draw_prediction(style, actions); });
+    } else if (is_stacked(style) || style.presenting || is_small) {
         draw_compact(style, context, actions);
     } else {
         draw_wide(style, context, actions);

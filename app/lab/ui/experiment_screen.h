@@ -31,14 +31,14 @@ class ExperimentScreen final : public Screen {
     const LabPlot& plot() const { return plot_.value(); } // as last drawn
 
   private:
-    // A large window shows the settings together with one of the last two.
+    // A large window shows the settings together with the trial or the conclusion.
     enum class Part : std::uint8_t { Prediction, Settings, Trial, Conclusion };
     struct ShowPart : ScreenAction {
         Part part;
     };
     struct ShowView : ScreenAction {
         LabView view;
-        bool fits_axis = false; // it is no variation of the previous view, so the axis need not cover that one
+        bool fits_axis = false; // fits the axis to this view alone; see keeps_axis_
     };
     struct Predict : ScreenAction {
         std::optional<std::size_t> choice; // nullopt: only reveal the answer
@@ -72,9 +72,9 @@ class ExperimentScreen final : public Screen {
     Part part_;
     std::optional<Predict> prediction_; // once it is made
 
-    // While a slider is dragged or trials are running, the browser's address is not updated.
-    bool is_settled_ = false;
-    std::string settled_parameters_;
+    // The screen is at rest unless a slider is dragged or trials are running. Only then does the address change.
+    bool is_at_rest_ = false;
+    std::string parameters_at_rest_;
     Cached<std::pair<std::uint64_t, std::string>, LabPlot> plot_; // by version and language
     // As settings change, the axis only grows. A new scale would move the curve back and hide what the change did.
     bool keeps_axis_ = false;

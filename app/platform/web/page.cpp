@@ -108,8 +108,9 @@ void Page::update_page() {
 void Page::go(const std::string& link, int visit) {
     // A screen that is still on the stack has its state. Only the step of a lesson must follow the link.
     const bool has_returned = program_.return_to(visit);
-    const bool is_there = ("#" + program_.screen().address()).starts_with(link + "&");
-    if (!has_returned || (link.find("beat=") != std::string::npos && !is_there)) program_.apply(OpenLink{link});
+    const bool is_at_link = ("#" + program_.screen().address()).starts_with(link + "&");
+    const bool names_other_step = link.find("beat=") != std::string::npos && !is_at_link;
+    if (!has_returned || names_other_step) program_.apply(OpenLink{link});
     location_ = {};
     wake();
 }
@@ -123,14 +124,22 @@ void Page::announce_focus() {
                   .control = control != nullptr ? spoken_name(*control) : std::string(),
                   .typing = ImGui::GetIO().WantTextInput};
     // The answer to a question is computed at the beginning of the next frame.
-    if (current.question && current.question != focus_.question && !std::exchange(awaits_answer_, true)) return;
+    const bool has_new_question = current.question && current.question != focus_.question;
+    if (has_new_question && !awaits_answer_) {
+        awaits_answer_ = true;
+        return;
+    }
     awaits_answer_ = false;
     if (current == focus_) return;
     const bool control_changed = current.control != focus_.control && !current.control.empty();
     const bool started_typing = current.typing && !focus_.typing;
-    script::announce_focus(started_typing    ? std::string(catalog.get("spoken.types"))
-                           : control_changed ? current.control
-                                             : program_.screen_reader_focus());
+    if (started_typing) {
+        script::announce_focus(std::string(catalog.get("spoken.types")));
+    } else if (control_changed) {
+        script::announce_focus(current.control);
+    } else {
+        script::announce_focus(program_.screen_reader_focus());
+    }
     focus_ = std::move(current);
 }
 

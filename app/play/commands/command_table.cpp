@@ -28,78 +28,92 @@ Outcome open_or_close(const CommandState& state) {
     return {{ShowDialog{state.view_state.dialog == kDialog ? Dialog::None : kDialog}}};
 }
 
-using State = const CommandState&;
 // Presses the highlighted button. In a run without a lesson, that is Next if the next item of the course is offered,
 // and otherwise Play or Pause.
-Outcome press_highlighted(State s) {
-    if (s.lesson != nullptr || s.is_on_page) return {{ContinueLesson{.is_enter = true}}};
-    return s.offers_next_item ? Outcome{{OpenNextItem{}}} : play_or_pause(s);
+Outcome press_highlighted(const CommandState& state) {
+    if (state.lesson != nullptr || state.is_on_page) return {{ContinueLesson{.is_enter = true}}};
+    return state.offers_next_item ? Outcome{{OpenNextItem{}}} : play_or_pause(state);
 }
-Outcome lesson_back(State s) {
-    return only_if(s.is_on_page || !s.lesson_in_control() || s.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
+
+Outcome lesson_back(const CommandState& state) {
+    return only_if(state.is_on_page || !state.lesson_in_control() || state.lesson->step() > 0, LessonBack{},
+                   "keys.why_first_step");
 }
 
 // In a run, a key that is held down keeps stepping. Lessons and pages ignore key repeats, because the user would
 // otherwise race through the course.
-Outcome go_forward(State s) {
-    if (!s.lesson_in_control() && !s.is_on_page) return next_event(s);
-    return s.is_repeat ? Outcome{} : Outcome{{ContinueLesson{}}};
-}
-Outcome go_backward(State s) {
-    if (!s.lesson_in_control() && !s.is_on_page) return previous_event(s);
-    return s.is_repeat ? Outcome{} : lesson_back(s);
+Outcome go_forward(const CommandState& state) {
+    if (!state.lesson_in_control() && !state.is_on_page) return next_event(state);
+    return state.is_repeat ? Outcome{} : Outcome{{ContinueLesson{}}};
 }
 
-Outcome show_of_hands(State s) {
-    return only_if(s.lesson != nullptr && s.lesson->is_asking(), ShowDialog{Dialog::ShowOfHands},
+Outcome go_backward(const CommandState& state) {
+    if (!state.lesson_in_control() && !state.is_on_page) return previous_event(state);
+    return state.is_repeat ? Outcome{} : lesson_back(state);
+}
+
+Outcome show_of_hands(const CommandState& state) {
+    return only_if(state.lesson != nullptr && state.lesson->is_asking(), ShowDialog{Dialog::ShowOfHands},
                    "keys.why_no_question");
 }
 
-Outcome show_practice(State) {
+Outcome show_practice(const CommandState&) {
     return {{ShowPlace{"practice"}}};
 }
 
-Outcome slower(State s) {
-    return only_if(s.session.speed() > kSlowest, Slower{}, "keys.why_slowest");
-}
-Outcome faster(State s) {
-    return only_if(s.session.speed() < kFastest, Faster{}, "keys.why_fastest");
-}
-Outcome heal(State s) {
-    return only_if(sim::has_effect(s.world, sim::Heal{}), ApplyInputs{sim::Heal{}}, "keys.why_heal");
-}
-Outcome undo(State s) {
-    if (s.is_on_page) return {{Undo{}}};
-    return only_if(s.session.undo_history().can_undo() || !s.view_state.held_requests.empty(), Undo{}, "keys.why_undo");
-}
-Outcome redo(State s) {
-    return only_if(s.session.undo_history().can_redo(), Redo{}, "keys.why_redo");
-}
-Outcome next_tab(State s) {
-    return only_if(!s.view_state.tabs.empty(), ShowNextTab{}, "keys.why_no_panel");
-}
-Outcome toggle_log_table(State s) {
-    return {{ShowLogTable{!s.view_state.shows_log_table}}};
-}
-Outcome toggle_zoom(State s) {
-    return {{ZoomToNode{s.view_state.zoomed_node ? std::nullopt : s.view_state.selected_node()}}};
+Outcome slower(const CommandState& state) {
+    return only_if(state.session.speed() > kSlowest, Slower{}, "keys.why_slowest");
 }
 
-Outcome next_of_kind(State s) {
-    return step_to(s.view_state.step_kind, s, true);
+Outcome faster(const CommandState& state) {
+    return only_if(state.session.speed() < kFastest, Faster{}, "keys.why_fastest");
 }
-Outcome previous_of_kind(State s) {
-    return step_to(s.view_state.step_kind, s, false);
+
+Outcome heal(const CommandState& state) {
+    return only_if(sim::has_effect(state.world, sim::Heal{}), ApplyInputs{sim::Heal{}}, "keys.why_heal");
 }
-Outcome switch_manual_mode(State s) {
-    const bool manual = s.world.config.time_mode == sim::TimeMode::Manual;
+
+Outcome undo(const CommandState& state) {
+    if (state.is_on_page) return {{Undo{}}};
+    return only_if(state.session.undo_history().can_undo() || !state.view_state.held_requests.empty(), Undo{},
+                   "keys.why_undo");
+}
+
+Outcome redo(const CommandState& state) {
+    return only_if(state.session.undo_history().can_redo(), Redo{}, "keys.why_redo");
+}
+
+Outcome next_tab(const CommandState& state) {
+    return only_if(!state.view_state.tabs.empty(), ShowNextTab{}, "keys.why_no_panel");
+}
+
+Outcome toggle_log_table(const CommandState& state) {
+    return {{ShowLogTable{!state.view_state.shows_log_table}}};
+}
+
+Outcome toggle_zoom(const CommandState& state) {
+    return {{ZoomToNode{state.view_state.zoomed_node ? std::nullopt : state.view_state.selected_node()}}};
+}
+
+Outcome next_of_kind(const CommandState& state) {
+    return step_to(state.view_state.step_kind, state, true);
+}
+
+Outcome previous_of_kind(const CommandState& state) {
+    return step_to(state.view_state.step_kind, state, false);
+}
+
+Outcome switch_manual_mode(const CommandState& state) {
+    const bool manual = state.world.config.time_mode == sim::TimeMode::Manual;
     return {{ApplyInputs{sim::SetTimeMode{manual ? sim::TimeMode::Timed : sim::TimeMode::Manual}}}};
 }
-Outcome select_above(State s) {
-    return select_next(s, -1);
+
+Outcome select_above(const CommandState& state) {
+    return select_next(state, -1);
 }
-Outcome select_below(State s) {
-    return select_next(s, 1);
+
+Outcome select_below(const CommandState& state) {
+    return select_next(state, 1);
 }
 
 raft::NodeId node_of_digit(const CommandState& state) {
@@ -113,8 +127,8 @@ Outcome if_digit_is_node(const CommandState& state, Action action) {
                        {{"node", render::node_name(node_of_digit(state))}});
 }
 
-Outcome toggle_selected(State s) {
-    return if_digit_is_node(s, ToggleSelected{node_of_digit(s)});
+Outcome toggle_selected(const CommandState& state) {
+    return if_digit_is_node(state, ToggleSelected{node_of_digit(state)});
 }
 
 // On a page, and while a lesson asks a question, the digits choose an answer.
@@ -128,13 +142,15 @@ Outcome select_node_or_answer(const CommandState& state) {
     return {{ChooseAnswer{state.digit - 1}}};
 }
 
-// Applies a command to the nodes whose menu is open, or else to the selected nodes.
+// Applies a command to the nodes whose menu is open, or else to the selected nodes. If `make_inputs` returns
+// no inputs, `why_not` gives the catalog key of the reason.
 template <class WhyNot>
 Outcome node_command(const CommandState& state, Inputs (*make_inputs)(const sim::World&, raft::NodeSet),
                      WhyNot why_not) {
     const sim::World& world = state.world;
     const raft::NodeSet nodes = !state.nodes.empty() ? state.nodes : state.view_state.nodes_for_keys();
-    if (nodes.empty() || nodes.bits() >> world.node_count() != 0) {
+    const bool has_unknown_node = (nodes.bits() >> world.node_count()) != 0;
+    if (nodes.empty() || has_unknown_node) {
         return unavailable(world.node_count() == 1 ? "keys.why_select_one" : "keys.why_select",
                            {{"count", std::to_string(world.node_count())}});
     }
@@ -149,7 +165,8 @@ Outcome node_process_command(const CommandState& state) {
     return node_command(state, kMakeInputs, [](const sim::World& world, raft::NodeSet nodes) {
         if (nodes.size() > 1) return "keys.why_none_of_them";
         const sim::Server& server = world.servers[nodes_in(nodes).front()];
-        return !server.up ? "keys.why_stopped" : sim::has_timer(server) ? "keys.why_paused" : "keys.why_no_timer";
+        if (!server.up) return "keys.why_stopped";
+        return sim::has_timer(server) ? "keys.why_paused" : "keys.why_no_timer";
     });
 }
 
@@ -157,7 +174,8 @@ Outcome take_snapshots(const CommandState& state) {
     return node_command(state, to_each<sim::TakeSnapshot>, [](const sim::World& world, raft::NodeSet nodes) {
         if (nodes.size() > 1) return "keys.why_none_of_them";
         const sim::Server& server = world.servers[nodes_in(nodes).front()];
-        return !server.up ? "keys.why_stopped" : server.paused ? "keys.why_paused_snapshot" : "keys.why_no_snapshot";
+        if (!server.up) return "keys.why_stopped";
+        return server.paused ? "keys.why_paused_snapshot" : "keys.why_no_snapshot";
     });
 }
 
@@ -182,8 +200,8 @@ Outcome add_server(const CommandState& state) {
 Outcome transfer_leadership(const CommandState& state) {
     return node_command(state, transfer_leadership_to, [](const sim::World& world, raft::NodeSet nodes) {
         if (nodes.size() > 1) return "keys.why_one_successor";
-        switch (
-            sim::find_transfer_obstacle(world, nodes_in(nodes).front()).value_or(sim::TransferObstacle::InProgress)) {
+        const auto obstacle = sim::find_transfer_obstacle(world, nodes_in(nodes).front());
+        switch (obstacle.value_or(sim::TransferObstacle::InProgress)) {
             case sim::TransferObstacle::NoLeader: return "keys.why_nobody_hands_over";
             case sim::TransferObstacle::AlreadyLeader: return "keys.why_leads_already";
             case sim::TransferObstacle::Stopped: return "keys.why_stopped";

@@ -111,7 +111,7 @@ struct CommandState {
     std::size_t digit = 0;               // which of the keys 1 … 9 was pressed
     bool has_lesson = lesson != nullptr; // menus and buttons set this too
     bool is_on_page = false;             // the screen shows no run
-    bool has_own_picture = false;        // but a picture that can be exported
+    bool has_own_picture = false;        // the page has a picture that can be exported
     bool offers_next_item = false;       // the run is at its end, and a button leads to the next item of the course
     bool is_repeat = false;              // the key is being held down
 
@@ -130,7 +130,7 @@ enum CommandTrait : unsigned {
     Repeats = 1,          // while its key is held down
     WorksInHelp = 2,      // while the help is open
     WorksInDialogs = 4,   // while another dialog is open
-    ChangesCluster = 8,   // or simulates it otherwise, which an imported trace does not allow
+    ChangesCluster = 8,   // needs the simulator, so it is unavailable in an imported trace
     WorksOnPages = 16,    // on screens that show no run, as do all that work in the help
     WorksOnPictures = 32, // on pages that have a picture of their own
 };

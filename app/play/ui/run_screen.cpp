@@ -88,9 +88,9 @@ std::string RunScreen::name() const {
     const std::string& id = document_.origin().name;
     if (id.empty() && session.name().empty())
         return catalog().fill("setup.name", {{"nodes", std::to_string(session.world().node_count())}});
-    return scenario_title(
-        catalog(), id.empty() ? find_scenario_id(play_state(workspace()).scenarios.scenarios(), session.name()) : id,
-        session.name());
+    if (!id.empty()) return scenario_title(catalog(), id, session.name());
+    const auto& scenarios = play_state(workspace()).scenarios.scenarios();
+    return scenario_title(catalog(), find_scenario_id(scenarios, session.name()), session.name());
 }
 
 bool RunScreen::is_unchanged() const {
@@ -103,7 +103,11 @@ bool RunScreen::is_unchanged() const {
 std::optional<ShareLink> RunScreen::link_to_step() const {
     if (lesson() == nullptr || item_ == nullptr || item_->id == item_->path) return std::nullopt;
     ShareLink link{.step = lesson()->step() + 1, .language = settings().language};
-    (item_->kind == kLessonKind ? link.lesson : link.counterexample) = item_->id;
+    if (item_->kind == kLessonKind) {
+        link.lesson = item_->id;
+    } else {
+        link.counterexample = item_->id;
+    }
     return link;
 }
 
@@ -144,24 +148,26 @@ std::string_view RunScreen::scenario_hint() const {
     return catalog().contains(key) ? catalog().get(key) : std::string_view();
 }
 
-std::string RunScreen::spoken_text() const {
-    if (document_.lesson_in_control()) {
-        std::string text = lesson::strip_markup(lesson_text());
-        if (!lesson()->is_asking()) return text;
-        // Read out each choice with the digit that selects it, and the node's timer, which may be needed to answer.
-        const sim::World& world = document_.session().world();
-        const bool rings = focus_of(*lesson(), world).layers.rings;
-        const std::vector<std::string> choices = body_of(*lesson(), catalog(), lesson_languages()).choices;
-        for (std::size_t i = 0; i < choices.size(); ++i) {
-            const lesson::Choice& choice = lesson()->content().question->choices[i];
-            text += " " + std::to_string(i + 1) + ": " + choices[i];
-            if (rings && choice.kind == lesson::Choice::Kind::Node) {
-                text += spoken_timer(world.servers[choice.node], world.now, catalog());
-            }
-            text += ".";
+std::string RunScreen::spoken_lesson_text() const {
+    std::string text = lesson::strip_markup(lesson_text());
+    if (!lesson()->is_asking()) return text;
+    // Read out each choice with the digit that selects it, and the node's timer, which may be needed to answer.
+    const sim::World& world = document_.session().world();
+    const bool rings = focus_of(*lesson(), world).layers.rings;
+    const std::vector<std::string> choices = body_of(*lesson(), catalog(), lesson_languages()).choices;
+    for (std::size_t i = 0; i < choices.size(); ++i) {
+        const lesson::Choice& choice = lesson()->content().question->choices[i];
+        text += " " + std::to_string(i + 1) + ": " + choices[i];
+        if (rings && choice.kind == lesson::Choice::Kind::Node) {
+            text += spoken_timer(world.servers[choice.node], world.now, catalog());
         }
-        return text;
+        text += ".";
     }
+    return text;
+}
+
+std::string RunScreen::spoken_text() const {
+    if (document_.lesson_in_control()) return spoken_lesson_text();
     if (data_.events == nullptr) return {}; // before the first frame
     const auto past = std::span(data_.events->rows).first(data_.events->past_count);
     for (auto row = past.rbegin(); row != past.rend(); ++row) {
@@ -193,12 +199,28 @@ void RunScreen::tick(const Style& style, double seconds) {
     session.set_plays_steps(!style.reduced_motion);
     session.tick(seconds, frozen() ? 0 : speed());
     discard_requests_of_healed_sides(view_state_, groups, session.world());
-    advance(seconds);
+    advance_lesson(seconds);
     if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
     sync_with_session(view_state_, session);
     send_held_requests();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
 
+    update_panel_data(style, seconds);
+    dismiss_outdated_refusal();
+}
+
+// A notice that says why a command is unavailable disappears when that reason no longer holds.
+void RunScreen::dismiss_outdated_refusal() {
+    std::optional<Notice>& notice = view_state_.notice;
+    if (!notice || !notice->refused) return;
+    const Session& session = document_.session();
+    const CommandState state{session, session.world(), view_state_, lesson(), data_.why, {}, notice->digit};
+    const Notice current_reason = outcome_of(*notice->refused, state).why_not.value_or(Notice{});
+    if (current_reason.key != notice->key) notice.reset();
+}
+
+void RunScreen::update_panel_data(const Style& style, double seconds) {
+    Session& session = document_.session();
     if (document_.lesson_in_control()) view_state_.compared_branch.reset(); // a lesson shows a single branch
     session.set_compared_branch(view_state_.compared_branch);
     if (view_state_.compared_branch) session.advance_other_branch(*view_state_.compared_branch);
@@ -211,10 +233,6 @@ void RunScreen::tick(const Style& style, double seconds) {
         data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
     }
     if (!document_.lesson_in_control()) data_.caption = &advance_captions(style, seconds);
-    if (std::optional<Notice>& notice = view_state_.notice; notice && notice->refused) {
-        const CommandState state{session, session.world(), view_state_, lesson(), data_.why, {}, notice->digit};
-        if (outcome_of(*notice->refused, state).why_not.value_or(Notice{}).key != notice->key) notice.reset();
-    }
 }
 
 const Caption& RunScreen::advance_captions(const Style& style, double seconds) {
@@ -255,7 +273,7 @@ ScreenLayout RunScreen::draw(const Style& style, const WindowContext& window, Ac
     data_outdated_ = memory_.tabs != view_state_.tabs || memory_.panel_collapsible != view_state_.panel_collapsed;
     view_state_.tabs = memory_.tabs;
     view_state_.panel_collapsed = memory_.panel_collapsible;
-    if (!view_state_.panel_collapsed) view_state_.panel_revealed = false; // the panel is not collapsed
+    if (!view_state_.panel_collapsed) view_state_.panel_revealed = false;
     view_state_.panel_and_request_box_fit = memory_.panel_and_request_box_fit;
     view_state_.shows_log_table = memory_.shows_log_table;
     view_state_.drawing = memory_.gesture.active() || memory_.value.is_dragged;
@@ -264,6 +282,7 @@ ScreenLayout RunScreen::draw(const Style& style, const WindowContext& window, Ac
     return layout;
 }
 
+// Sends the requests that have waited for a leader. Those that still lack one keep waiting.
 void RunScreen::send_held_requests() {
     std::vector<RequestForm>& held = view_state_.held_requests;
     if (document_.lesson_in_control()) held.clear();
@@ -279,7 +298,7 @@ void RunScreen::send_held_requests() {
 }
 
 // Advances the lesson by real time.
-void RunScreen::advance(double seconds) {
+void RunScreen::advance_lesson(double seconds) {
     if (lesson() == nullptr) return;
     const std::size_t step = lesson()->step();
     const bool was_asking = lesson()->is_asking();
@@ -319,7 +338,7 @@ double RunScreen::seconds_until_change() const {
 }
 
 void RunScreen::idle(double seconds) {
-    advance(seconds);
+    advance_lesson(seconds);
     sync_with_session(view_state_, document_.session());
 }
 
@@ -346,9 +365,8 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
     return true;
 }
 
-void RunScreen::handle(const SessionAction& action) {
-    Session& session = document_.session();
-    session.finish_step();
+// Removes from the view what the action will make outdated.
+void RunScreen::clear_view_before(const SessionAction& action) {
     if (std::holds_alternative<StepToRow>(action)) view_state_.card_open = false; // it would cover the step
     // The hovered item may have changed, so hide its card until the mouse moves.
     if (std::holds_alternative<ApplyInputs>(action)) {
@@ -359,12 +377,21 @@ void RunScreen::handle(const SessionAction& action) {
     // A notice speaks of the moment at which it appeared. One with a button stays, unless its action is undone.
     const std::optional<Notice>& old = view_state_.notice;
     const bool is_undo_or_redo = std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action);
-    if (is_undo_or_redo || (old && !old->key.starts_with("error.") && old->offer == Notice::Offer::None))
-        view_state_.notice.reset();
+    const bool is_transient = old && !old->key.starts_with("error.") && old->offer == Notice::Offer::None;
+    if (is_undo_or_redo || is_transient) view_state_.notice.reset();
+}
+
+void RunScreen::handle(const SessionAction& action) {
+    Session& session = document_.session();
+    session.finish_step();
+    clear_view_before(action);
     // A held request is not in the run yet, so undoing it only takes it back.
     if (std::holds_alternative<ApplyInputs>(action)) view_state_.is_hold_newest = false;
-    if (std::holds_alternative<Undo>(action) && view_state_.is_hold_newest && !view_state_.held_requests.empty())
-        return view_state_.held_requests.pop_back();
+    if (std::holds_alternative<Undo>(action) && view_state_.is_hold_newest && !view_state_.held_requests.empty()) {
+        view_state_.held_requests.pop_back();
+        return;
+    }
+
     const history::BranchId branch = session.position().branch;
     const sim::Groups groups = sim::groups_of(session.world());
     const std::uint64_t version = session.version();
@@ -407,14 +434,14 @@ void RunScreen::handle(const LessonAction& action) {
     view_state_.logs_from = 0;
     document_.apply(action, lesson_options());
     sync_with_session(view_state_, document_.session());
-    if (lesson() != nullptr && lesson()->is_asking() != was_asking) focus_question();
-    if (lesson() != nullptr) {
-        if (had_user_changes && !lesson()->taken_over()) {
-            show_notice(view_state_, {.key = "lesson.own_kept", .values = {}, .offer = Notice::Offer::UserBranch});
-        }
-        return save_progress();
+    if (lesson() == nullptr) {
+        show_notice(view_state_, {.key = "lesson.left", .values = {}});
+        return;
     }
-    show_notice(view_state_, {.key = "lesson.left", .values = {}});
+    if (lesson()->is_asking() != was_asking) focus_question();
+    if (had_user_changes && !lesson()->taken_over())
+        show_notice(view_state_, {.key = "lesson.own_kept", .values = {}, .offer = Notice::Offer::UserBranch});
+    save_progress();
 }
 
 // After the user has left a lesson, "back" returns to it.

@@ -58,7 +58,11 @@ class RunScreen final : public Screen {
     LessonOptions lesson_options() const; // requires a lesson
     bool is_unchanged() const;
     bool frozen() const;
-    void advance(double seconds);
+    std::string spoken_lesson_text() const;
+    void clear_view_before(const SessionAction& action);
+    void dismiss_outdated_refusal();
+    void update_panel_data(const Style& style, double seconds);
+    void advance_lesson(double seconds);
     const Caption& advance_captions(const Style& style, double seconds);
     void send_held_requests();
     void focus_question();
@@ -77,7 +81,7 @@ class RunScreen final : public Screen {
     FrameMemory memory_;
     PanelData data_;             // for the newest frame
     bool data_outdated_ = false; // the side panel's tabs have changed since data_ was computed
-    // While another screen is shown.
+    // These keep the view of this run while another screen is shown.
     RunView kept_view_;
     ShowTimeRange kept_range_;
 };

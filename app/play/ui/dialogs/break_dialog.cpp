@@ -78,8 +78,14 @@ void BreakDialog::flaw_row(const Style& style, const Course& course, const explo
     const float height = std::max(ImGui::GetFrameHeight(), text_height + padding);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     if (ImGui::InvisibleButton(("###break_" + id).c_str(), {width, height}, ImGuiButtonFlags_EnableNav)) {
-        if (breaks) actions.emplace_back(ShowWhatBreaks{{flaw}});
-        expanded_ = breaks || expanded_ == flaw ? std::nullopt : std::optional(flaw);
+        if (breaks) {
+            actions.emplace_back(ShowWhatBreaks{{flaw}});
+            expanded_.reset();
+        } else if (expanded_ == flaw) {
+            expanded_.reset();
+        } else {
+            expanded_ = flaw;
+        }
     }
     if (!breaks) mark_item_expanded(expanded_ == flaw);
     const bool is_hovered = ImGui::IsItemHovered();
@@ -94,10 +100,12 @@ void BreakDialog::flaw_row(const Style& style, const Course& course, const explo
     const ImVec2 center{corner.x + padding + radius, corner.y + height / 2};
     if (const CourseItem* item = course.find(item_key(kCounterexampleKind, id)); item && course.is_done(*item)) {
         draw_check_mark(style, center, CheckMark::Done);
+    } else if (breaks) {
+        draw.AddTriangleFilled({center.x - radius, center.y - radius}, {center.x + radius, center.y},
+                               {center.x - radius, center.y + radius}, to_u32(style.theme.muted_text));
     } else {
-        draw.AddTriangleFilled(
-            {center.x - radius, center.y - radius}, {center.x + radius, breaks ? center.y : center.y - radius},
-            {breaks ? center.x - radius : center.x, center.y + radius}, to_u32(style.theme.muted_text));
+        draw.AddTriangleFilled({center.x - radius, center.y - radius}, {center.x + radius, center.y - radius},
+                               {center.x, center.y + radius}, to_u32(style.theme.muted_text));
     }
     draw_wrapped({corner.x + indent, std::round(center.y - text_height / 2)}, width - indent, name, style.theme.text);
 
@@ -113,7 +121,11 @@ void BreakDialog::flaw_list(const Style& style, const Course& course, Actions& a
     text_wrapped(style.text("break.about"), style.theme.muted_text);
     const bool has_columns = dialog_columns(style, kMinColumnWidth, 3) == 3;
     if (!ImGui::BeginTable("###flaws", has_columns ? 3 : 1)) return;
-    has_columns ? setup_columns({1, 1, 1}) : setup_columns({1});
+    if (has_columns) {
+        setup_columns({1, 1, 1});
+    } else {
+        setup_columns({1});
+    }
     // With a mouse the rows are compact, so that all of them fit in a small window.
     const ImVec2 padding = ImGui::GetStyle().FramePadding;
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {padding.x, style.touch_size > 0 ? padding.y : style.em * 0.3F});
@@ -141,7 +153,10 @@ void BreakDialog::buttons(const Style& style, const DialogContext& context, Acti
     const bool can_simulate = sim::Capabilities(config).can_simulate();
     const bool changes_cluster = explore::with_flaws(config, flaws) != config;
     // On a phone the buttons would take the space of the list.
-    if (flaws.empty() && !changes_cluster && style.touch_size > 0) return ImGui::Dummy({0, 0});
+    if (flaws.empty() && !changes_cluster && style.touch_size > 0) {
+        ImGui::Dummy({0, 0});
+        return;
+    }
     if (primary_button(style, style.imgui_label("break.show", "accept").c_str(), !flaws.empty()))
         actions.emplace_back(ShowWhatBreaks{flaws});
     const auto button = [&](std::string_view key, const char* id, bool enabled) {
