@@ -48,12 +48,12 @@ struct FileTypes {
     std::optional<Action> (*from_lesson)(const Workspace&, const lesson::Lesson&, const std::string& path) = nullptr;
 };
 
-// Unfinished work that the home page offers to continue.
+// Unfinished work that a place offers to continue.
 struct Reminder {
     std::string id; // a part of the ids of its buttons
-    lesson::Texts title;
+    std::string text;
     Action open;
-    Action dismiss;
+    std::optional<Action> dismiss = {};
 };
 
 // Every member may be empty or null.
@@ -67,7 +67,7 @@ struct Feature {
     // Returns whether one of the feature's screens reads this parameter of a link; see ApplyLinkParameters.
     bool (*is_screen_parameter)(std::string_view name) = nullptr;
     FileTypes file_types = {};
-    std::vector<Reminder> (*reminders)(const Workspace&) = nullptr;
+    std::vector<Reminder> (*reminders)(const Workspace&, std::string_view place) = nullptr;
     // Like Screen::apply, for the actions that the top screen has not taken. `top` is null before the first screen
     // opens.
     bool (*apply)(const Workspace&, const Screen* top, const Action&, Actions& consequences) = nullptr;

@@ -15,17 +15,26 @@ bool is_lesson_file(const std::string& path) {
     return std::holds_alternative<std::string>(text) && lesson::is_lesson(std::get<std::string>(text));
 }
 
+std::vector<std::string> fingerprints_in(const Download& found) {
+    std::vector<std::string> fingerprints;
+    for (const MarkRow& row : found.rows) {
+        if (row.has_hand_in() && !row.hand_in.fingerprint.empty()) fingerprints.push_back(row.hand_in.fingerprint);
+    }
+    return fingerprints;
+}
+
 } // namespace
 
 std::optional<Action> hand_ins_in_files(std::span<const std::string> paths) {
     const Download found = peek(find_assignment_among(paths).others);
     if (found.rows.empty() && !found.gradebook) return std::nullopt;
-    return OpenHandIns{{}, {paths.begin(), paths.end()}, "", lone_hand_in(found)};
+    return OpenHandIns{{}, {paths.begin(), paths.end()}, "", fingerprints_in(found), lone_hand_in(found)};
 }
 
 std::optional<Action> hand_ins_in_text(std::string_view text) {
     if (!practice::contains_hand_in(text)) return std::nullopt;
-    return OpenHandIns{{}, {}, std::string(text), lone_hand_in(read_pasted_hand_ins(text, ""))};
+    const Download found = read_pasted_hand_ins(text, "");
+    return OpenHandIns{{}, {}, std::string(text), fingerprints_in(found), lone_hand_in(found)};
 }
 
 std::optional<Action> assignment_in_lesson(const Workspace& workspace, const lesson::Lesson& lesson,

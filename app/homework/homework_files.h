@@ -11,8 +11,9 @@ struct OpenAssignment : ScreenAction {
 };
 
 struct OpenHandIns : ScreenAction {
-    std::vector<std::string> paths; // may include a gradebook and the assignment
-    std::string pasted_text;        // takes the place of the paths
+    std::vector<std::string> paths;        // may include a gradebook and the assignment
+    std::string pasted_text;               // takes the place of the paths
+    std::vector<std::string> fingerprints; // of the first hand-ins
     // Is set if there is only one hand-in. It may be that of a student who wants to continue.
     std::optional<practice::HandIn> lone_hand_in;
 };

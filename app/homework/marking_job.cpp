@@ -1,5 +1,6 @@
 #include "app/homework/marking_job.h"
 
+#include <algorithm>
 #include <chrono>
 
 #include "app/homework/feedback.h"
@@ -13,6 +14,21 @@ Marking& MarkingJob::change_marking() {
 
 bool MarkingJob::is_for(const std::string& fingerprint) const {
     return marking_.assignment() != nullptr && marking_.assignment()->fingerprint == fingerprint;
+}
+
+bool MarkingJob::has_hand_ins_for(const std::string& fingerprint) const {
+    return std::ranges::any_of(marking_.received(),
+                               [&](const MarkRow& row) { return row.hand_in.fingerprint == fingerprint; });
+}
+
+bool MarkingJob::belongs_to(const std::string& fingerprint) const {
+    const bool has_own_hand_ins =
+        marking_.assignment() != nullptr && has_hand_ins_for(marking_.assignment()->fingerprint);
+    return is_for(fingerprint) || (has_hand_ins_for(fingerprint) && !has_own_hand_ins);
+}
+
+bool MarkingJob::is_unused() const {
+    return marking_.assignment() == nullptr && std::ranges::none_of(marking_.received(), &MarkRow::has_hand_in);
 }
 
 void MarkingJob::write_next_feedback() {

@@ -13,6 +13,10 @@ class MarkingJob {
     Marking& change_marking();
     // Returns whether the hand-ins are marked with the assignment of this fingerprint.
     bool is_for(const std::string& fingerprint) const;
+    // Is also true if the job has hand-ins for that assignment, and none for the one that it marks with.
+    bool belongs_to(const std::string& fingerprint) const;
+    // Returns whether the job has neither an assignment nor a hand-in. It may have a gradebook.
+    bool is_unused() const;
 
     // The language must outlive the job.
     void start_feedback(const Language& language) { feedback_.emplace(language); }
@@ -25,6 +29,9 @@ class MarkingJob {
     // Does the work of one frame.
     void tick();
 
+    // A student who opens a hand-in before its assignment arrives at the marks. The students' copy then resumes it.
+    std::optional<practice::HandIn> lone_hand_in;
+
   private:
     struct FeedbackJob {
         const Language* language;
@@ -33,6 +40,7 @@ class MarkingJob {
         explicit FeedbackJob(const Language& its_language) : language(&its_language) {}
     };
 
+    bool has_hand_ins_for(const std::string& fingerprint) const;
     void write_next_feedback();
 
     Marking marking_;

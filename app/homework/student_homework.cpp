@@ -33,17 +33,24 @@ StudentHomework::StudentHomework(const Workspace& workspace)
 
 std::shared_ptr<AssignmentWork> StudentHomework::open(practice::Assignment assignment) {
     sign_out_of(assignment.fingerprint);
-    last_opened_ =
-        std::make_shared<AssignmentWork>(std::move(assignment), AssignmentWork::Source::File, progress_, languages_);
-    std::erase_if(opened_, [](const auto& work) { return work.expired(); });
-    opened_.insert(opened_.begin(), last_opened_);
-    return last_opened_;
+    // The screens of the same file share one object, so that signing in again also counts for the earlier ones.
+    std::shared_ptr<AssignmentWork> work;
+    for (const auto& earlier : open_work()) {
+        if (earlier->assignment().source == assignment.source) work = earlier;
+    }
+    if (!work)
+        work = std::make_shared<AssignmentWork>(std::move(assignment), AssignmentWork::Source::File, progress_,
+                                                languages_);
+    std::erase_if(opened_, [&](const auto& other) { return other.expired() || other.lock() == work; });
+    opened_.insert(opened_.begin(), work);
+    last_shown_ = work;
+    return work;
 }
 
-std::vector<AssignmentWork*> StudentHomework::open_work() const {
-    std::vector<AssignmentWork*> all;
+std::vector<std::shared_ptr<AssignmentWork>> StudentHomework::open_work() const {
+    std::vector<std::shared_ptr<AssignmentWork>> all;
     for (const std::weak_ptr<AssignmentWork>& work : opened_) {
-        if (!work.expired()) all.push_back(work.lock().get());
+        if (!work.expired()) all.push_back(work.lock());
     }
     return all;
 }
@@ -52,6 +59,9 @@ void StudentHomework::sign_in(AssignmentWork& work, const std::string& name) {
     constexpr std::size_t kMaxRemembered = 4;
     const practice::Assignment& assignment = work.assignment();
     sign_out_of(assignment.fingerprint);
+    for (const auto& other : open_work()) {
+        if (other->student() != name) other->set_student("");
+    }
     work.set_student(name);
     drop_outdated_answers(work);
 
@@ -62,19 +72,19 @@ void StudentHomework::sign_in(AssignmentWork& work, const std::string& name) {
 }
 
 void StudentHomework::sign_out() {
-    for (AssignmentWork* work : open_work())
+    for (const auto& work : open_work())
         work->set_student("");
 }
 
 // Two copies of an assignment share their answers but may differ in their tasks, so only one is in use at a time.
 void StudentHomework::sign_out_of(const std::string& fingerprint) {
-    for (AssignmentWork* work : open_work()) {
+    for (const auto& work : open_work()) {
         if (work->assignment().fingerprint == fingerprint) work->set_student("");
     }
 }
 
 const practice::Assignment* StudentHomework::find(const std::string& fingerprint) const {
-    for (const AssignmentWork* work : open_work()) {
+    for (const auto& work : open_work()) {
         if (work->assignment().is_homework && work->assignment().fingerprint == fingerprint) return &work->assignment();
     }
     const auto found = std::ranges::find(begun_, fingerprint, &practice::Assignment::fingerprint);

@@ -14,8 +14,10 @@ class StudentHomework {
     // Nobody is signed in to the result. If the same assignment is open already, its student is signed out.
     std::shared_ptr<AssignmentWork> open(practice::Assignment assignment);
     // Returns null if no assignment has been opened since the start.
-    const std::shared_ptr<AssignmentWork>& last_opened() const { return last_opened_; }
+    const std::shared_ptr<AssignmentWork>& last_shown() const { return last_shown_; }
+    void note_shown(std::shared_ptr<AssignmentWork> work) { last_shown_ = std::move(work); }
 
+    // Signs out any other student.
     void sign_in(AssignmentWork& work, const std::string& name);
     // Signs out of every open assignment, because the student is leaving the computer.
     void sign_out();
@@ -28,7 +30,7 @@ class StudentHomework {
     void dismiss(const std::string& fingerprint);
 
   private:
-    std::vector<AssignmentWork*> open_work() const;
+    std::vector<std::shared_ptr<AssignmentWork>> open_work() const;
     void sign_out_of(const std::string& fingerprint);
     void store_begun();
 
@@ -36,7 +38,7 @@ class StudentHomework {
     const Languages& languages_;
     std::vector<practice::Assignment> begun_;           // see PracticeProgress::homework()
     std::vector<std::weak_ptr<AssignmentWork>> opened_; // the latest first; their screens own them
-    std::shared_ptr<AssignmentWork> last_opened_;
+    std::shared_ptr<AssignmentWork> last_shown_;
 };
 
 // The following functions require that a student is signed in.

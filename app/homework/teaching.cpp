@@ -28,27 +28,30 @@ MarkingJob* Teaching::find_job(const std::string& fingerprint) {
 }
 
 UndoableEditor& Teaching::current_editor() {
-    return editors_.empty() ? editors_.emplace_front(*shipped_) : editors_.front();
+    return editors_.empty() ? new_editor() : editors_.front();
 }
 
 void Teaching::make_current(const UndoableEditor& editor) {
     move_to_front(editors_, editor);
+    if (const MarkingJob* job = find_job(editor.current().assignment().fingerprint)) make_current(*job);
 }
 
 void Teaching::make_current(const MarkingJob& job) {
     move_to_front(jobs_, job);
 }
 
-UndoableEditor& Teaching::unsaved_or_new_editor() {
+std::vector<UndoableEditor*> Teaching::unsaved_editors() {
+    std::vector<UndoableEditor*> unsaved;
     for (UndoableEditor& editor : editors_) {
-        if (editor.current().has_unsaved_tasks()) return editor;
+        const bool is_blank = editor.current().draft() == AssignmentDraft{};
+        if (!is_blank && !editor.current().is_saved()) unsaved.push_back(&editor);
     }
-    return editors_.emplace_front(*shipped_);
+    return unsaved;
 }
 
 UndoableEditor& Teaching::open_in_editor(const practice::Assignment& assignment) {
     UndoableEditor* editor = find_editor(assignment.fingerprint);
-    if (editor == nullptr) editor = &editors_.emplace_front(*shipped_);
+    if (editor == nullptr) editor = &new_editor();
     editor->open(assignment);
     update_marks(*editor);
     return *editor;
@@ -60,20 +63,43 @@ void Teaching::update_marks(const UndoableEditor& editor) {
         if (job.is_for(assignment.fingerprint)) job.change_marking().set_assignment(assignment);
     }
     // Unless the teacher is in the middle of marking, the assignment that was saved last is the one to mark next.
-    const Marking& marking = current_job().marking();
-    const bool is_marking = marking.assignment() != nullptr && !marking.received().empty();
-    if (editor.current().is_saved() && !is_marking) choose_job(assignment);
+    const bool is_marking = !current_job().marking().received().empty();
+    if (editor.current().is_saved() && (!is_marking || current_job().belongs_to(assignment.fingerprint)))
+        choose_job(assignment);
 }
 
 MarkingJob& Teaching::choose_job(const practice::Assignment& assignment) {
-    if (const MarkingJob* job = find_job(assignment.fingerprint)) {
+    if (MarkingJob* job = find_job(assignment.fingerprint)) {
         make_current(*job);
-    } else {
-        // A job without an assignment may have hand-ins that wait for this one.
-        if (current_job().marking().assignment() != nullptr) jobs_.emplace_front();
-        current_job().change_marking().set_assignment(assignment);
+        return *job;
     }
+    // The teacher may have opened the hand-ins before their assignment.
+    const auto is_waiting = [&](const MarkingJob& job) { return job.belongs_to(assignment.fingerprint); };
+    if (const auto waiting = std::ranges::find_if(jobs_, is_waiting); waiting != jobs_.end()) {
+        make_current(*waiting);
+    } else if (!current_job().is_unused()) {
+        jobs_.emplace_front();
+    }
+    current_job().change_marking().set_assignment(assignment);
     return current_job();
+}
+
+void Teaching::choose_job_for_hand_ins(std::span<const std::string> fingerprints) {
+    for (const MarkingJob& job : jobs_) {
+        if (std::ranges::any_of(fingerprints,
+                                [&](const std::string& fingerprint) { return job.belongs_to(fingerprint); })) {
+            make_current(job);
+            return;
+        }
+    }
+    for (const std::string& fingerprint : fingerprints) {
+        if (const UndoableEditor* editor = find_editor(fingerprint)) {
+            choose_job(editor->current().assignment());
+            return;
+        }
+    }
+    // Their assignment is not open. They wait for it in a job without an assignment.
+    if (!fingerprints.empty() && !current_job().is_unused()) jobs_.emplace_front();
 }
 
 void Teaching::mark_with(MarkingJob& job, const practice::Assignment& assignment) {

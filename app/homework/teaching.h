@@ -22,11 +22,12 @@ class Teaching {
     // The current editor and job are those that the teacher has used last.
     UndoableEditor& current_editor();
     MarkingJob& current_job() { return jobs_.front(); }
-    void make_current(const UndoableEditor& editor);
+    void make_current(const UndoableEditor& editor); // and its job, if it has one
     void make_current(const MarkingJob& job);
 
-    // Returns the latest editor with unsaved tasks, or else a new one.
-    UndoableEditor& unsaved_or_new_editor();
+    UndoableEditor& new_editor() { return editors_.emplace_front(*shipped_); }
+    // Returns the editors with changes that no file has, the latest first.
+    std::vector<UndoableEditor*> unsaved_editors();
     // Opens a file in the editor of its assignment, or in a new one.
     UndoableEditor& open_in_editor(const practice::Assignment& assignment);
     // Call after each change of an editor.
@@ -34,6 +35,8 @@ class Teaching {
 
     // Makes the assignment's job the current one. If it has none, it gets one.
     MarkingJob& choose_job(const practice::Assignment& assignment);
+    // Makes the job current that should get hand-ins with these fingerprints.
+    void choose_job_for_hand_ins(std::span<const std::string> fingerprints);
     // Marks the job's hand-ins with this file. If its assignment is in an editor, that shows the file too.
     void mark_with(MarkingJob& job, const practice::Assignment& assignment);
 

@@ -181,7 +181,7 @@ void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
 ScreenLayout LearnScreen::draw(const Style& style, const WindowContext& context, Actions& actions) {
     draw_column(style, "###learn", kPageWidth, [&] {
         // The cluster reaches above the introduction, so it needs a gap below a reminder.
-        if (reminder_rows(style, workspace(), 1, actions)) ImGui::Dummy({0, style.em});
+        if (reminder_rows(style, workspace(), place(), 1, actions)) ImGui::Dummy({0, style.em});
         draw_introduction(style, actions);
         core_path_card(style, context.course, actions);
         topics_heading(style, workspace(), actions);

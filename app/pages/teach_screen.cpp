@@ -15,6 +15,7 @@ ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context,
         tools.push_back(tool_card(style, command.label, {command.action}));
     draw_column(style, "###teach", kPageWidth, [&] {
         page_heading(style, "place.teach");
+        reminder_rows(style, workspace(), place(), /*max_count=*/SIZE_MAX, actions);
         card_grid(style, course, style.text("teach.plans"), topic_cards(style, course, place()), actions);
         card_grid(style, course, style.text("teach.homework"), tools, actions);
         card_grid(style, course, style.text("teach.slides"),

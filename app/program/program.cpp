@@ -153,6 +153,7 @@ WindowContext Program::window_context(double seconds) const {
             .lessons = lessons_,
             .recent_files = recent_files_.existing(),
             .next_item = next_item(),
+            .visit = visit(),
             .dialog = view_state_.dialog,
             .seconds = seconds,
             .can_share = share_ != nullptr,

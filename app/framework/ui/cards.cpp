@@ -95,23 +95,25 @@ void draw_grid_card(const Style& style, const Course& course, const Card& card, 
 
 } // namespace
 
-bool reminder_rows(const Style& style, const Workspace& workspace, std::size_t max_count, Actions& actions) {
+bool reminder_rows(const Style& style, const Workspace& workspace, std::string_view place, std::size_t max_count,
+                   Actions& actions) {
     std::vector<Reminder> all;
     for (const Feature& feature : workspace.features) {
-        if (feature.reminders != nullptr) std::ranges::move(feature.reminders(workspace), std::back_inserter(all));
+        if (feature.reminders != nullptr)
+            std::ranges::move(feature.reminders(workspace, place), std::back_inserter(all));
     }
     const float size = ImGui::GetFrameHeight();
     for (const Reminder& reminder : std::span(all).first(std::min(all.size(), max_count))) {
-        const std::string title = lesson::strip_markup(localized_text(reminder.title, style.language));
         if (list_row(style, {.id = "continue_" + reminder.id,
-                             .text = style.catalog.fill("practice.continue", {{"title", title}}),
+                             .text = reminder.text,
                              .remark = "▸",
                              .is_highlighted = true,
-                             .reserved_width = size + ImGui::GetStyle().ItemSpacing.x}))
+                             .reserved_width = reminder.dismiss ? size + ImGui::GetStyle().ItemSpacing.x : 0}))
             actions.push_back(reminder.open);
+        if (!reminder.dismiss) continue;
         ImGui::SameLine();
         if (icon_button(style, ("###dismiss_" + reminder.id).c_str(), Icon::Close, {size, size}))
-            actions.push_back(reminder.dismiss);
+            actions.push_back(*reminder.dismiss);
         item_tooltip(style, style.text("practice.dismiss"));
     }
     return !all.empty();

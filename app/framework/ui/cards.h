@@ -36,7 +36,9 @@ void card_grid(const Style& style, const Course& course, std::string_view headin
 // Draws a grid for each section. The topic may be null.
 void topic_sections(const Style& style, const Course& course, const Topic* topic, Actions& actions);
 
-// Draws a row for each reminder of the features, up to `max_count`. Returns whether there are any.
-bool reminder_rows(const Style& style, const Workspace& workspace, std::size_t max_count, Actions& actions);
+// Draws a row for each reminder that the features have for this place, up to `max_count`. Returns whether there are
+// any.
+bool reminder_rows(const Style& style, const Workspace& workspace, std::string_view place, std::size_t max_count,
+                   Actions& actions);
 
 } // namespace app

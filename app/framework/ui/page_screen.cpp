@@ -17,7 +17,8 @@ bool is_key_of_button(const PageKeys& keys, const ActionButton& button) {
 
 ScreenLayout PageScreen::draw(const Style& style, const WindowContext& window, Actions& actions) {
     // Dear ImGui keeps the scroll position and the text that is being typed by id, so each screen needs its own ids.
-    ImGui::PushID(this);
+    if (!id_) id_ = window.visit;
+    ImGui::PushID(*id_);
     push_task_spacing(style);
     draw_page({style, window, keys_, actions});
     ImGui::PopStyleVar();

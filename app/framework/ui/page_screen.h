@@ -38,6 +38,7 @@ class PageScreen : public Screen {
     virtual bool handle(const Action& action, Actions& consequences) = 0;
 
     PageKeys keys_;
+    std::optional<int> id_; // for Dear ImGui
 };
 
 // Returns the digit that the user has just typed, from 0 to 9.

@@ -16,6 +16,7 @@ struct WindowContext {
     const LessonLibrary& lessons;
     std::span<const RecentFile> recent_files;
     const CourseItem* next_item = nullptr; // follows the item that the screen plays; may be null
+    int visit = 0;                         // the number of the screen's entry in the stack
     Dialog dialog = Dialog::None;          // is open in front of the screen
     double seconds = 0;                    // since the last frame
 

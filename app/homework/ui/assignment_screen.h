@@ -22,6 +22,7 @@ class AssignmentScreen final : public PageScreen {
     // An empty address leaves the link of the assignment in the address bar, so that a reload opens it again.
     std::string address() const override { return ""; }
     bool needs_persistent_storage() const override { return !work_->student().empty(); }
+    void enter() override { workspace().shared.get<StudentHomework>().note_shown(work_); }
 
     const AssignmentWork& work() const { return *work_; }
 

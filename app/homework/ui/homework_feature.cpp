@@ -12,6 +12,9 @@ namespace app {
 namespace {
 
 struct MakeAssignment : ScreenAction {};
+struct ContinueDraft : ScreenAction {
+    UndoableEditor* editor = nullptr;
+};
 struct MakeChallenge : ScreenAction {};
 struct MarkHandIns : ScreenAction {};
 struct ReturnToAssignment : ScreenAction {};
@@ -29,18 +32,39 @@ std::optional<Notice> set_up_homework(const Workspace& workspace) {
 }
 
 bool has_opened_assignment(const Workspace& workspace) {
-    return workspace.shared.get<StudentHomework>().last_opened() != nullptr;
+    return workspace.shared.get<StudentHomework>().last_shown() != nullptr;
+}
+
+std::string reminder_text(const Workspace& workspace, std::string_view key, const lesson::Texts& titles) {
+    const Language& language = workspace.language();
+    std::string title = lesson::strip_markup(localized_text(titles, language.code));
+    if (title.empty()) title = language.catalog.get("teacher.untitled");
+    return language.catalog.fill(key, {{"title", title}});
 }
 
 std::vector<Reminder> unfinished_homework(const Workspace& workspace) {
     std::vector<Reminder> reminders;
     for (const practice::Assignment* assignment : workspace.shared.get<StudentHomework>().unfinished()) {
         reminders.push_back({.id = "homework" + std::to_string(reminders.size()),
-                             .title = assignment->title,
+                             .text = reminder_text(workspace, "practice.continue", assignment->title),
                              .open = ContinueHomework{{}, assignment->fingerprint},
                              .dismiss = DismissHomework{{}, assignment->fingerprint}});
     }
     return reminders;
+}
+
+std::vector<Reminder> unsaved_drafts(const Workspace& workspace) {
+    std::vector<Reminder> reminders;
+    for (UndoableEditor* editor : workspace.shared.get<Teaching>().unsaved_editors()) {
+        reminders.push_back({.id = "draft" + std::to_string(reminders.size()),
+                             .text = reminder_text(workspace, "teacher.continue", editor->current().draft().title),
+                             .open = ContinueDraft{{}, editor}});
+    }
+    return reminders;
+}
+
+std::vector<Reminder> homework_reminders(const Workspace& workspace, std::string_view place) {
+    return place == "teach" ? unsaved_drafts(workspace) : unfinished_homework(workspace);
 }
 
 Action route_assignment(const Workspace& workspace, const practice::Assignment& assignment) {
@@ -75,6 +99,7 @@ Actions route_hand_ins(const Workspace& workspace, const Screen* top, const Open
         Actions resuming = resume_own_hand_in(workspace, top, *hand_ins.lone_hand_in);
         if (!resuming.empty()) return resuming;
     }
+    workspace.shared.get<Teaching>().choose_job_for_hand_ins(hand_ins.fingerprints);
     return {MarkHandIns{}, hand_ins}; // the screen of the marks takes them
 }
 
@@ -89,7 +114,9 @@ bool apply_homework_action(const Workspace& workspace, const Screen* top, const 
     auto& teaching = workspace.shared.get<Teaching>();
     auto& homework = workspace.shared.get<StudentHomework>();
     if (action.is<MakeAssignment>()) {
-        consequences = {PushScreen{std::make_shared<EditorScreen>(workspace, teaching.unsaved_or_new_editor())}};
+        consequences = {PushScreen{std::make_shared<EditorScreen>(workspace, teaching.new_editor())}};
+    } else if (const auto* draft = action.get_if<ContinueDraft>()) {
+        consequences = {PushScreen{std::make_shared<EditorScreen>(workspace, *draft->editor)}};
     } else if (action.is<MakeChallenge>()) {
         consequences = make_challenge(workspace);
     } else if (action.is<MarkHandIns>()) {
@@ -99,7 +126,7 @@ bool apply_homework_action(const Workspace& workspace, const Screen* top, const 
     } else if (const auto* hand_ins = action.get_if<OpenHandIns>()) {
         consequences = route_hand_ins(workspace, top, *hand_ins);
     } else if (action.is<ReturnToAssignment>()) {
-        consequences = {PushScreen{std::make_shared<AssignmentScreen>(workspace, homework.last_opened())}};
+        consequences = {PushScreen{std::make_shared<AssignmentScreen>(workspace, homework.last_shown())}};
     } else if (const auto* unfinished = action.get_if<ContinueHomework>()) {
         consequences = {open_as_student(workspace, *homework.find(unfinished->fingerprint))};
     } else if (const auto* dismissed = action.get_if<DismissHomework>()) {
@@ -127,7 +154,7 @@ Feature homework_feature() {
         .file_types = {.from_paths = hand_ins_in_files,
                        .from_pasted_text = hand_ins_in_text,
                        .from_lesson = assignment_in_lesson},
-        .reminders = unfinished_homework,
+        .reminders = homework_reminders,
         .apply = apply_homework_action,
     };
 }

@@ -147,7 +147,7 @@ bool MarksScreen::take_files(const Action& action, Actions& consequences) {
     } else {
         take_paths(hand_ins->paths, consequences);
     }
-    lone_hand_in_ = hand_ins->lone_hand_in;
+    job_.lone_hand_in = hand_ins->lone_hand_in;
     return true;
 }
 
@@ -158,7 +158,7 @@ bool MarksScreen::take_paths(const std::vector<std::string>& paths, Actions& con
     const bool expects_assignment = !has_assignment || paths.size() == 1;
     const SortedPaths sorted = expects_assignment ? find_assignment_among(paths) : SortedPaths{.others = paths};
     if (sorted.others.empty()) return false;
-    lone_hand_in_ = has_assignment ? std::nullopt : lone_hand_in(peek(sorted.others));
+    job_.lone_hand_in = has_assignment ? std::nullopt : lone_hand_in(peek(sorted.others));
     job_.change_marking().add(DownloadReader(sorted.others));
     if (sorted.assignment) consequences.emplace_back(OpenLesson{*sorted.assignment, {}});
     return true;
@@ -166,10 +166,15 @@ bool MarksScreen::take_paths(const std::vector<std::string>& paths, Actions& con
 
 void MarksScreen::take_assignment(const practice::Assignment& opened, Actions& consequences) {
     if (!opened.settings.is_for_students) {
-        teaching_.mark_with(job_, opened);
-    } else if (lone_hand_in_ && lone_hand_in_->fingerprint == opened.fingerprint) {
-        consequences = {open_as_student(workspace(), opened), ResumeFromHandIn{{}, *lone_hand_in_}};
-        lone_hand_in_.reset();
+        // The file is for this screen's hand-ins, unless its class is being marked elsewhere.
+        MarkingJob* its_job = teaching_.find_job(opened.fingerprint);
+        const bool is_elsewhere =
+            its_job != nullptr && !its_job->marking().received().empty() && !job_.belongs_to(opened.fingerprint);
+        teaching_.mark_with(is_elsewhere ? *its_job : job_, opened);
+        if (is_elsewhere) consequences.emplace_back(PushScreen{std::make_shared<MarksScreen>(workspace(), *its_job)});
+    } else if (job_.lone_hand_in && job_.lone_hand_in->fingerprint == opened.fingerprint) {
+        consequences = {open_as_student(workspace(), opened), ResumeFromHandIn{{}, *job_.lone_hand_in}};
+        job_.lone_hand_in.reset();
     } else {
         consequences.emplace_back(ShowNotice{{.is_error = true, .key = "marks.students_copy"}});
     }

@@ -36,8 +36,6 @@ class MarksScreen final : public PageScreen {
     Teaching& teaching_;
     MarkingJob& job_;
     MarksTablesState tables_;
-    // A student who opens a hand-in before its assignment arrives on this screen. The students' copy then resumes it.
-    std::optional<practice::HandIn> lone_hand_in_;
 };
 
 } // namespace app

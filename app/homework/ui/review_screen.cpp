@@ -7,6 +7,7 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/homework/feedback.h"
+#include "app/homework/teaching.h"
 #include "app/practice/ui/challenge_view.h"
 #include "app/practice/ui/code_listing.h"
 #include "app/practice/ui/quiz_widgets.h"
@@ -88,6 +89,11 @@ void ReviewScreen::review_current_task() {
     if (run_ && run_->answer() == earlier_moves) return; // the picture stays where the teacher has left it
     playback_ = {};
     if (run_ && !workspace().settings.reduced_motion) playback_.start_replay();
+}
+
+void ReviewScreen::enter() {
+    workspace().shared.get<Teaching>().make_current(job_);
+    review_current_task(); // the marks may have changed while another screen was shown
 }
 
 void ReviewScreen::tick(const Style& style, double seconds) {

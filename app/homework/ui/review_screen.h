@@ -18,8 +18,7 @@ class ReviewScreen final : public PageScreen {
     std::string title() const override { return catalog_text("review.title"); }
     std::string spoken_text() const override;
     bool is_obsolete() const override;
-    // The marks may have changed while another screen was shown.
-    void enter() override { review_current_task(); }
+    void enter() override;
     void tick(const Style& style, double seconds) override;
     double seconds_until_change() const override { return playback_.is_moving() ? 0 : Screen::seconds_until_change(); }
 

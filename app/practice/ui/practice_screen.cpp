@@ -23,7 +23,7 @@ void PracticeScreen::draw_page(const PageContext& context) {
     draw_column(context.style, "###home", kPageWidth, [&] {
         page_heading(context.style, "place.practice");
         draw_buttons(context);
-        reminder_rows(context.style, workspace(), kMaxReminders, context.actions);
+        reminder_rows(context.style, workspace(), place(), kMaxReminders, context.actions);
         topic_sections(context.style, workspace().course, topic(), context.actions);
     });
 }

@@ -1,6 +1,8 @@
 // Two screens of the same kind can be on the stack, and neither loses anything to the other.
 #include <gmock/gmock.h>
 
+#include <algorithm>
+
 #include "tests/app/practice/practice_helpers.h"
 
 namespace app_tests::practice_helpers {
@@ -66,8 +68,16 @@ TEST(TwoScreens, of_new_challenges) {
         work, [](Interface& ui) { return screen_as<app::NewChallengeScreen>(ui).maker().draft().title; });
 }
 
-// The second file arrives while the user is still typing into the first title.
 TEST(TwoScreens, of_the_editor) {
+    const auto work = [](Interface& ui, bool is_first) {
+        ui.choose({"place_teach", "teacher.assignment", "add_safe"});
+        fill_field(ui, "title", is_first ? "First" : "Second");
+    };
+    expect_both_keep_their_state(work, [](Interface& ui) { return screen_as<app::EditorScreen>(ui).editor().text(); });
+}
+
+// The second file arrives while the user is still typing into the first title.
+TEST(TwoScreens, of_the_editor_with_a_dropped_file) {
     const auto work = [](Interface& ui, bool is_first) {
         if (is_first) {
             ui.choose({"place_teach", "teacher.assignment"});
@@ -173,7 +183,7 @@ TEST(GoingBack, loses_no_typed_logs_no_unsaved_assignment_and_no_hand_ins) {
     mark_stored_class(ui, "assignment-id");
     ui.choose({"back", "teacher.mark"});
     EXPECT_TRUE(ui.exists("row0_student"));
-    ui.choose({"back", "teacher.assignment"});
+    ui.choose({"back", "continue_draft0"});
     EXPECT_THAT(screen_as<app::EditorScreen>(ui).editor().draft().tasks, testing::SizeIs(1));
 }
 
@@ -189,6 +199,47 @@ TEST(GoingBack, skips_the_review_of_a_hand_in_that_was_removed) {
     mark_stored_class(ui, "assignment-id");
     ui.choose({"row0_student", "place_teach", "teacher.mark", "marks.clear", "back", "back"});
     EXPECT_TRUE(is_on<app::MarksScreen>(ui));
+}
+
+TEST(GoingBack, finds_the_task_after_a_backup_was_opened_but_not_after_another_student) {
+    Interface ui;
+    begin_homework(ui, "assignment-id", "Student 1");
+    ImGui::SetClipboardText(app::hand_in_text(screen_as<app::AssignmentScreen>(ui).work()).c_str());
+    ui.click("task_possible");
+    ui.apply(app::PasteRun{});
+    ui.click("back");
+    EXPECT_TRUE(is_on<app::QuestionScreen>(ui));
+    begin_homework(ui, "practice", "Student 2");
+    ui.click("back");
+    EXPECT_TRUE(screen_as<app::AssignmentScreen>(ui).work().needs_student());
+}
+
+TEST(DroppedFile, two_classes_find_their_assignments_in_any_order) {
+    std::vector<std::string> files;
+    for (const char* folder : {"assignment-id", "practice"}) {
+        files.push_back(homework_file(folder, "assignment.json"));
+        files.push_back(homework_file(folder, "hand-ins"));
+    }
+    do {
+        SCOPED_TRACE(testing::PrintToString(files));
+        Interface ui;
+        const auto drop_on_teach = [&](const std::string& file) {
+            ui.apply(app::ShowPlace{"teach"});
+            ui.apply(app::OpenDropped{{file}});
+            wait_until_idle(ui);
+        };
+        std::ranges::for_each(files, drop_on_teach);
+        for (const char* folder : {"assignment-id", "practice"}) {
+            drop_on_teach(homework_file(folder, "assignment.json"));
+            ui.choose({"place_teach", "teacher.mark"});
+            wait_until_idle(ui);
+            const app::Marking& marking = screen_as<app::MarksScreen>(ui).marking();
+            EXPECT_FALSE(marking.rows().empty());
+            for (const app::MarkRow& row : marking.rows()) {
+                EXPECT_EQ(row.hand_in.fingerprint, marking.assignment()->fingerprint);
+            }
+        }
+    } while (std::ranges::next_permutation(files).found);
 }
 
 TEST(DroppedFile, goes_to_the_top_screen_first) {

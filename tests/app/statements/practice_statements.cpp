@@ -399,6 +399,7 @@ const Registration kPractice([](Registry& registry) {
                             "review.in_question",
                             "practice.points",
                             "practice.continue",
+                            "teacher.continue",
                             "practice.still_open",
                             "teacher.variants"});
     for (const auto add : {add_obstacles, add_origins, add_futures, add_repairs, add_quizzes})
