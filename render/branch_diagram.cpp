@@ -15,7 +15,7 @@ namespace {
 constexpr float kBranchRowHeight = 1.55F;
 constexpr float kVerticalMargin = 0.35F; // margin above and below all lines
 constexpr float kBendRadius = 0.45F;     // radius of the bend where a line forks from its parent
-constexpr float kLabelGap = 0.45F;       // distance between text and lines or dots
+constexpr float kBranchLabelGap = 0.45F; // distance between text and lines or dots
 
 struct BranchStrip {
     Scene& scene;
@@ -57,7 +57,7 @@ void draw_connection(const BranchStrip& strip, std::size_t i, const BranchLine& 
 }
 
 // Draws the line up to its last simulated time. For the current branch, the part after the current time is dashed.
-void draw_line(const BranchStrip& strip, std::size_t i, const BranchLine& line) {
+void draw_branch_line(const BranchStrip& strip, std::size_t i, const BranchLine& line) {
     const float y = strip.y(i);
     const float start_x = row_start_x(strip, line);
     const float known_x = std::max(start_x, strip.x(line.known_until));
@@ -105,7 +105,7 @@ std::vector<float> dot_positions(const BranchStrip& strip, std::span<const Branc
 // The leftmost x coordinate in the row at which a label of this width covers no dot.
 std::optional<float> find_label_x(const BranchStrip& strip, const BranchLine& line, const std::vector<float>& dots,
                                   float width) {
-    const float text_gap = strip.em * kLabelGap;
+    const float text_gap = strip.em * kBranchLabelGap;
     // A line without a parent has no bend before its label.
     float x = row_start_x(strip, line) + (line.parent ? text_gap : strip.em * 0.3F);
     for (const float dot : dots) {
@@ -129,9 +129,9 @@ void draw_branch_label(const BranchStrip& strip, std::span<const BranchLine> lin
     auto x = find_label_x(strip, line, dots, name_width);
     const bool with_outcome = !line.outcome.empty() && x && x == find_label_x(strip, line, dots, full_width);
     const float width = with_outcome ? full_width : name_width;
-    if (!x && line.parent) x = strip.x(line.fork_time) - em * kLabelGap - width;
+    if (!x && line.parent) x = strip.x(line.fork_time) - em * kBranchLabelGap - width;
     if (!x || *x < strip.left)
-        x = std::max(strip.left, std::min(row_start_x(strip, line) + em * kLabelGap, strip.right - width));
+        x = std::max(strip.left, std::min(row_start_x(strip, line) + em * kBranchLabelGap, strip.right - width));
     const Rect row = branch_row_rect(strip.options.area, i, em);
     const Rect background{*x - em * 0.3F, row.y + em * 0.15F, width + em * 0.6F, row.height - em * 0.3F};
     strip.scene.shapes.emplace_back(Box{.rect = background, .fill = strip.theme.background, .stroke = {}});
@@ -170,7 +170,7 @@ Scene branch_diagram_scene(std::span<const BranchLine> lines, const View& view, 
         for (std::size_t i = 0; i < lines.size(); ++i) {
             if (lines[i].is_current != is_current) continue;
             if (lines[i].parent) draw_connection(strip, i, lines[i]);
-            draw_line(strip, i, lines[i]);
+            draw_branch_line(strip, i, lines[i]);
         }
     }
     draw_forks(strip, lines);

@@ -65,7 +65,7 @@ void add_remark(const StageCanvas& canvas, LogRow& row) {
     }
 }
 
-std::vector<LogRow> rows_of(const StageCanvas& canvas, const raft::Node* leader) {
+std::vector<LogRow> cluster_log_rows(const StageCanvas& canvas, const raft::Node* leader) {
     std::vector<LogRow> rows;
     rows.reserve(canvas.world.servers.size());
     for (raft::NodeId node = 0; node < canvas.world.node_count(); ++node) {
@@ -200,7 +200,7 @@ void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
     const bool has_legend = table_area.height >= min_height || (view.step && leader != nullptr);
     if (!has_legend) leader = nullptr;
     const float legend_height = has_legend ? kLegendHeight * em : 0;
-    std::vector<LogRow> rows = rows_of(canvas, leader);
+    std::vector<LogRow> rows = cluster_log_rows(canvas, leader);
     // Long logs that a lesson begins with are there for their terms, so their commands would only distract.
     const bool has_commands = !view.step || world.config.disks.empty() || newest_index(world) <= kMaxShortLog;
     const LogTableOptions options{.area = {area.x, table_area.y, area.width, table_area.height - legend_height},

@@ -24,7 +24,7 @@ constexpr float kUnderlineThickness = 0.36F;
 constexpr float kCommittedThickness = 0.28F;
 constexpr float kMatchThickness = 0.14F;
 
-void draw_bar(Scene& scene, float left, float right, float y, float thickness, Color color) {
+void draw_table_bar(Scene& scene, float left, float right, float y, float thickness, Color color) {
     scene.shapes.emplace_back(
         Box{.rect = {left, y - thickness / 2, std::max(0.0F, right - left), thickness}, .fill = color, .stroke = {}});
 }
@@ -291,7 +291,7 @@ class TablePainter {
         const float right = entries_x_ + last.x + last.width;
         const Color color = canvas_.themes.normal.text;
         const auto draw_piece = [&](float from, float to) {
-            draw_bar(table_.scene, from, to, y, kCommittedThickness * em_, color);
+            draw_table_bar(table_.scene, from, to, y, kCommittedThickness * em_, color);
         };
         const float gap = kTextGap * em_;
         const float label_width = note_width(label); // includes one gap
@@ -320,9 +320,9 @@ class TablePainter {
             const bool has_entry = row.snapshot.last < column.index && column.index <= row.last;
             const LogCell cell = has_entry ? row.cell_at(column.index) : LogCell{};
             if (cell.underline != kNone && !(cell.is_dimmed && canvas_.view.dim_rest))
-                draw_bar(scene, left, left + column.width, y, kUnderlineThickness * size, cell.underline);
+                draw_table_bar(scene, left, left + column.width, y, kUnderlineThickness * size, cell.underline);
             if (column.index == std::min(row.match_index, window().last))
-                draw_bar(scene, entries_x_, middle.x, y, kMatchThickness * size, theme.leader);
+                draw_table_bar(scene, entries_x_, middle.x, y, kMatchThickness * size, theme.leader);
             if (column.index == row.match_index) draw_log_marker(scene, theme, LogMarker::Match, middle, size);
             if (column.index == row.next_index) draw_log_marker(scene, theme, LogMarker::Next, middle, size);
             if (column.index == window().newest && row.next_index > column.index) {
@@ -396,15 +396,15 @@ void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point c
     const float half = em * 0.42F;
     switch (marker) {
         case LogMarker::Committed:
-            draw_bar(scene, center.x - em / 2, center.x + em / 2, center.y, kMatchThickness * em, theme.text);
+            draw_table_bar(scene, center.x - em / 2, center.x + em / 2, center.y, kMatchThickness * em, theme.text);
             break;
         case LogMarker::Safe:
         case LogMarker::Conflict:
-            draw_bar(scene, center.x - em / 2, center.x + em / 2, center.y, kUnderlineThickness * em,
-                     marker == LogMarker::Safe ? theme.leader : theme.trouble);
+            draw_table_bar(scene, center.x - em / 2, center.x + em / 2, center.y, kUnderlineThickness * em,
+                           marker == LogMarker::Safe ? theme.leader : theme.trouble);
             break;
         case LogMarker::Match:
-            draw_bar(scene, center.x - em / 2, center.x, center.y, kMatchThickness * em, theme.leader);
+            draw_table_bar(scene, center.x - em / 2, center.x, center.y, kMatchThickness * em, theme.leader);
             scene.shapes.emplace_back(
                 Circle{.center = center, .radius = em * 0.36F, .fill = theme.leader, .stroke = {}});
             break;

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-namespace render {
+#include "render/catalog.h"
 
-class Catalog;
+namespace render {
 
 struct Mention {
     enum class Kind : std::uint8_t { None, Node, Entry, Term };

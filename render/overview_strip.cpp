@@ -22,9 +22,9 @@ constexpr StripBand kCommitBand{0.78F, 0.98F};
 
 // Draws a horizontal track that has a term's colour while that term has a leader. The marks of elections and faults
 // cross the track, and those of commits lie below it.
-class Strip {
+class OverviewStripPainter {
   public:
-    Strip(const Timeline& timeline, const View& view, Scene& scene, const OverviewStripOptions& options)
+    OverviewStripPainter(const Timeline& timeline, const View& view, Scene& scene, const OverviewStripOptions& options)
         : timeline_(timeline),
           theme_(*view.theme),
           catalog_(*view.catalog),
@@ -173,14 +173,14 @@ Rect overview_strip_area(Rect area, float font_size) {
 
 Scene overview_history_scene(const Timeline& timeline, const View& view, Rect area, sim::Time end) {
     Scene scene{.area = area, .shapes = {}, .hits = {}};
-    Strip(timeline, view, scene, {.end = end}).draw_history();
+    OverviewStripPainter(timeline, view, scene, {.end = end}).draw_history();
     return scene;
 }
 
 Scene overview_position_scene(const Timeline& timeline, const View& view, Rect area,
                               const OverviewStripOptions& options) {
     Scene scene{.area = area, .shapes = {}, .hits = {}};
-    Strip(timeline, view, scene, options).draw_position();
+    OverviewStripPainter(timeline, view, scene, options).draw_position();
     return scene;
 }
 

@@ -10,7 +10,7 @@ namespace render {
 namespace {
 
 // In em.
-constexpr float kRowHeight = 1.35F;
+constexpr float kQuorumRowHeight = 1.35F;
 constexpr float kMaxColumnWidth = 2.1F;
 constexpr float kDotRadius = 0.34F;
 constexpr float kMinColumnsFraction = 0.45F; // minimum fraction of the width for the node columns
@@ -22,7 +22,7 @@ bool is_in_all(std::span<const QuorumRow> rows, raft::NodeId node) {
 } // namespace
 
 float quorum_height(std::size_t rows, float em) {
-    return em * kRowHeight * static_cast<float>(rows + 1);
+    return em * kQuorumRowHeight * static_cast<float>(rows + 1);
 }
 
 Scene quorum_picture(std::span<const QuorumRow> rows, int nodes, const View& view, Rect area) {
@@ -35,7 +35,9 @@ Scene quorum_picture(std::span<const QuorumRow> rows, int nodes, const View& vie
         label_width = std::max(label_width, text_width(row.label, size, Weight::Regular));
     const float left = area.x + std::min(label_width + em, area.width * (1 - kMinColumnsFraction));
     const float pitch = std::min(em * kMaxColumnWidth, (area.right() - left) / static_cast<float>(nodes));
-    const auto center_y = [&](std::size_t row) { return area.y + em * kRowHeight * (static_cast<float>(row) + 0.5F); };
+    const auto center_y = [&](std::size_t row) {
+        return area.y + em * kQuorumRowHeight * (static_cast<float>(row) + 0.5F);
+    };
     const auto baseline = [&](std::size_t row) { return center_y(row) + 0.5F * kCapHeight * size; };
 
     for (int i = 0; i < nodes; ++i) {

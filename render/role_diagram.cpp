@@ -17,16 +17,16 @@ namespace render {
 namespace {
 
 // In em.
-constexpr float kTopMargin = 1.75F;         // height above the states, for the transitions towards leader
+constexpr float kDiagramTopMargin = 1.75F;  // height above the states, for the transitions towards leader
 constexpr float kNameHeight = 1.5F;         // height of a state's name
 constexpr float kTokenRadius = 0.7F;        // radius of a node's token
 constexpr float kTokenPitch = 1.62F;        // distance between tokens
-constexpr float kPadding = 0.2F;            // around the tokens
+constexpr float kDiagramPadding = 0.2F;     // around the tokens
 constexpr float kTransitionSpacing = 1.45F; // distance between the backward transitions, below the states
 constexpr float kStoppedHeight = 1.95F;     // height of the strip of stopped processes
 constexpr float kMinStateGap = 1.2F;        // between two states
 constexpr float kMinStateWidth = 5.4F;      // wide enough for the state's name
-constexpr float kLineWidth = 0.09F;
+constexpr float kDiagramLineWidth = 0.09F;
 
 // The layout of the three states, side by side.
 struct Columns {
@@ -37,7 +37,9 @@ struct Columns {
 };
 
 Columns columns_of(int nodes, float width, float em) {
-    const auto width_for = [&](int tokens) { return em * (kTokenPitch * static_cast<float>(tokens) + 2 * kPadding); };
+    const auto width_for = [&](int tokens) {
+        return em * (kTokenPitch * static_cast<float>(tokens) + 2 * kDiagramPadding);
+    };
     Columns columns;
     while (columns.tokens_per_row < std::min(nodes, 4) &&
            3 * width_for(columns.tokens_per_row + 1) + 2 * em * kMinStateGap <= width)
@@ -50,7 +52,7 @@ Columns columns_of(int nodes, float width, float em) {
 }
 
 float state_height(const Columns& columns, float em) {
-    return em * (kNameHeight + kTokenPitch * static_cast<float>(columns.rows) + kPadding);
+    return em * (kNameHeight + kTokenPitch * static_cast<float>(columns.rows) + kDiagramPadding);
 }
 
 struct Diagram {
@@ -69,7 +71,7 @@ struct Diagram {
             return {options.area.x, options.area.bottom() - height, options.area.width, height};
         }
         const float x = options.area.x + static_cast<float>(state) * (columns.width + columns.gap);
-        return {x, options.area.y + em(kTopMargin), columns.width, state_height(columns, em())};
+        return {x, options.area.y + em(kDiagramTopMargin), columns.width, state_height(columns, em())};
     }
     const history::RoleChange* highlighted_change() const {
         if (!options.highlighted || !options.role_changes[*options.highlighted]) return nullptr;
@@ -177,7 +179,7 @@ void draw_transition(const Diagram& diagram, const Transition& transition, std::
                      const LabelPosition& label_position) {
     const bool highlighted = diagram.is_highlighted(transition.from, transition.to);
     const Color color = highlighted ? diagram.theme.text : diagram.theme.muted_text;
-    const Stroke stroke{color, std::max(1.0F, diagram.em(highlighted ? 2 * kLineWidth : kLineWidth))};
+    const Stroke stroke{color, std::max(1.0F, diagram.em(highlighted ? 2 * kDiagramLineWidth : kDiagramLineWidth))};
     const Point tip = path.back();
     const Point before = path[path.size() - 2];
     const float head_length = diagram.em(0.55F);
@@ -241,7 +243,7 @@ void draw_backward_transitions(const Diagram& diagram) {
 }
 
 // Draws a trail from the previous state that shortens towards the token, like that of a message.
-void draw_trail(const Diagram& diagram, raft::NodeId node, Point to) {
+void draw_role_trail(const Diagram& diagram, raft::NodeId node, Point to) {
     const auto& change = diagram.options.role_changes[node];
     if (!change || change->from == change->to) return;
     const float progress = effect_progress(diagram.view, diagram.world.now, change->at);
@@ -307,7 +309,7 @@ void draw_token(const Diagram& diagram, raft::NodeId node, Point center) {
 } // namespace
 
 float role_diagram_height(int nodes, float width, float em) {
-    return em * (kTopMargin + 2 * kTransitionSpacing + 0.8F + kStoppedHeight) +
+    return em * (kDiagramTopMargin + 2 * kTransitionSpacing + 0.8F + kStoppedHeight) +
            state_height(columns_of(nodes, width, em), em);
 }
 
@@ -327,7 +329,7 @@ Scene role_diagram(const sim::World& world, const View& view, const RoleDiagramO
     for (const sim::Server& server : world.servers)
         centers.push_back(token_center(diagram, server.node.id, displayed_state(server)));
     for (std::size_t node = 0; node < centers.size(); ++node)
-        draw_trail(diagram, static_cast<raft::NodeId>(node), centers[node]);
+        draw_role_trail(diagram, static_cast<raft::NodeId>(node), centers[node]);
     draw_forward_transitions(diagram);
     draw_backward_transitions(diagram);
     for (std::size_t node = 0; node < centers.size(); ++node)

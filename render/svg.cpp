@@ -102,7 +102,7 @@ std::string point_list(const std::vector<Point>& points) {
 }
 
 // The point on a circle at a fraction of a turn, clockwise from the top.
-Point on_circle(Point center, float radius, float turn) {
+Point svg_point_on_circle(Point center, float radius, float turn) {
     const float angle = 2 * std::numbers::pi_v<float> * turn;
     return {center.x + radius * std::sin(angle), center.y - radius * std::cos(angle)};
 }
@@ -146,8 +146,8 @@ class ShapeWriter {
             (*this)(Circle{.center = arc.center, .radius = arc.radius, .fill = kNone, .stroke = arc.stroke});
             return;
         }
-        const Point from = on_circle(arc.center, arc.radius, arc.from);
-        const Point to = on_circle(arc.center, arc.radius, arc.to);
+        const Point from = svg_point_on_circle(arc.center, arc.radius, arc.from);
+        const Point to = svg_point_on_circle(arc.center, arc.radius, arc.to);
         std::string path = "M";
         Writer path_writer(path);
         const auto add = [&](float x, float y) {

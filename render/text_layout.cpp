@@ -110,7 +110,7 @@ TextRun take_first(TextRun& run) {
     return first;
 }
 
-std::string_view joined(std::string_view text, std::string_view next) {
+std::string_view joined_views(std::string_view text, std::string_view next) {
     return {text.data(), text.size() + next.size()};
 }
 
@@ -122,7 +122,7 @@ std::string_view trim_trailing_spaces(std::string_view text) {
 
 void add_piece(Word& word, const TextRun& piece) {
     if (!word.pieces.empty() && continues(word.pieces.back(), piece)) {
-        word.pieces.back().text = joined(word.pieces.back().text, piece.text);
+        word.pieces.back().text = joined_views(word.pieces.back().text, piece.text);
     } else {
         word.pieces.push_back(piece);
     }
@@ -257,7 +257,7 @@ class LineBuilder {
             auto& pieces = paragraph_.pieces;
             const bool same_line = !pieces.empty() && pieces.back().line == line;
             if (same_line && continues(pieces.back(), run)) {
-                pieces.back().text = joined(pieces.back().text, run.text);
+                pieces.back().text = joined_views(pieces.back().text, run.text);
             } else {
                 pieces.push_back({run.text, run.strong, x_, line, run.symbol});
             }

@@ -20,8 +20,8 @@ std::string picture_in(const file::Fields& fields) {
 }
 
 // Reads a list of names, which may be missing.
-std::vector<std::string> listed_names(const file::Field& list, std::string_view expected_list,
-                                      std::string_view expected_name) {
+std::vector<std::string> read_name_list(const file::Field& list, std::string_view expected_list,
+                                        std::string_view expected_name) {
     if (!list.present()) return {};
     std::vector<std::string> names;
     for (std::size_t i = 0; i < list.list(expected_list).size(); ++i)
@@ -30,7 +30,7 @@ std::vector<std::string> listed_names(const file::Field& list, std::string_view 
 }
 
 std::vector<std::string> ideas_in(const file::Field& list) {
-    return listed_names(list, "a list of ideas", "the id of an idea");
+    return read_name_list(list, "a list of ideas", "the id of an idea");
 }
 
 CourseItem read_item(const file::Fields& fields, const std::set<std::string_view>& kinds) {
@@ -114,7 +114,7 @@ void Course::read_file() {
 
     // The program may be built without the feature of an optional kind. Its items are then left out without an error.
     const std::vector<std::string> optional_kinds =
-        listed_names(root["optional_kinds"], "a list of kinds", "the name of a kind");
+        read_name_list(root["optional_kinds"], "a list of kinds", "the name of a kind");
     std::set<std::string_view> allowed_kinds(optional_kinds.begin(), optional_kinds.end());
     for (const auto& [name, kind] : kinds_)
         allowed_kinds.insert(name);

@@ -18,7 +18,7 @@ namespace {
 
 struct PlayWithCluster : ScreenAction {};
 
-std::string continue_text(const Style& style, const Workspace& workspace, const CourseItem& item) {
+std::string continue_item_text(const Style& style, const Workspace& workspace, const CourseItem& item) {
     const std::size_t step = item.kind == kLessonKind ? workspace.lessons.resume_step(item.id) : 0;
     return style.catalog.fill(
         step > 0 ? "course.continue_at" : "course.continue",
@@ -36,7 +36,7 @@ std::string main_button_text(const Style& style, const Workspace& workspace) {
     const CourseItem* item = item_of_main_button(workspace.course);
     const bool is_new_user = workspace.lessons.progress().find(kFirstLesson) == nullptr;
     if (item == nullptr || (item->id == kFirstLesson && is_new_user)) return std::string(style.text("course.start"));
-    if (!workspace.course.is_done(*item)) return continue_text(style, workspace, *item);
+    if (!workspace.course.is_done(*item)) return continue_item_text(style, workspace, *item);
     return style.catalog.fill("course.again", {{"title", workspace.course.title(*item, workspace.language())}});
 }
 
@@ -44,7 +44,7 @@ std::string main_button_text(const Style& style, const Workspace& workspace) {
 std::vector<std::pair<std::string, Action>> offers_to_continue(const Style& style, const Workspace& workspace) {
     std::vector<std::pair<std::string, Action>> offers;
     if (const CourseItem* item = workspace.course.detour()) {
-        offers.emplace_back(continue_text(style, workspace, *item) + " ▸###continue_detour",
+        offers.emplace_back(continue_item_text(style, workspace, *item) + " ▸###continue_detour",
                             workspace.course.action_to_open(*item));
     }
     if (play_state(workspace).autosave.offered() != nullptr)

@@ -6,7 +6,7 @@ namespace app {
 namespace {
 
 using practice::PlayerMove;
-using Kind = explore::Move::Kind;
+using MoveKind = explore::Move::Kind;
 
 // The order of a node's local moves. Those that stay possible longest come first, so that they keep their positions:
 // any node can crash, whereas the last member cannot leave.
@@ -14,8 +14,8 @@ enum class MenuRank { Crash, Other, LeaveCluster };
 
 MenuRank rank_in_menu(const PlayerMove& local) {
     const explore::Move& move = local.move;
-    if (move.kind == Kind::Crash || move.kind == Kind::Kill) return MenuRank::Crash;
-    if (move.kind == Kind::ChangeMembers && !move.members.contains(move.node)) return MenuRank::LeaveCluster;
+    if (move.kind == MoveKind::Crash || move.kind == MoveKind::Kill) return MenuRank::Crash;
+    if (move.kind == MoveKind::ChangeMembers && !move.members.contains(move.node)) return MenuRank::LeaveCluster;
     return MenuRank::Other;
 }
 
@@ -27,7 +27,7 @@ std::size_t NodeMoves::message_count() const {
 }
 
 bool is_about_message(const PlayerMove& move) {
-    return move.move.kind == Kind::Deliver || move.move.kind == Kind::Drop;
+    return move.move.kind == MoveKind::Deliver || move.move.kind == MoveKind::Drop;
 }
 
 bool expects_reply(const raft::Message& message) {
@@ -43,14 +43,14 @@ raft::NodeId owner_of(const PlayerMove& move, const practice::Attempt& attempt) 
 MoveMenu move_menu(const practice::Attempt& attempt, const MoveMenu& previous) {
     MoveMenu menu{std::vector<NodeMoves>(attempt.world().servers.size()), attempt.message_count()};
     for (const PlayerMove& move : attempt.possible_moves()) {
-        const Kind kind = move.move.kind;
+        const MoveKind kind = move.move.kind;
         const raft::NodeId owner = owner_of(move, attempt);
         NodeMoves& moves = menu.nodes[owner];
-        if (kind == Kind::FireTimer || kind == Kind::Restart) {
+        if (kind == MoveKind::FireTimer || kind == MoveKind::Restart) {
             moves.timer = move;
         } else if (!is_about_message(move)) {
             moves.local_moves.push_back(move);
-        } else if (kind == Kind::Deliver && !move.keeps_message) {
+        } else if (kind == MoveKind::Deliver && !move.keeps_message) {
             const raft::Message& message = attempt.message_of(move)->message;
             const raft::NodeId peer = message.from == owner ? message.to : message.from;
             const bool is_new = move.move.message >= previous.messages_sent;

@@ -21,7 +21,7 @@ namespace render {
 namespace {
 
 // In em.
-constexpr float kLineHeight = 1.2F;         // distance between two lines of a client's text
+constexpr float kClientLineHeight = 1.2F;   // distance between two lines of a client's text
 constexpr float kOverflowLineHeight = 1.5F; // for the number of the clients that do not fit
 constexpr float kMinSingleLineWidth = 9.1F; // a narrower column cannot show the longest state in one line
 
@@ -176,13 +176,13 @@ void write_request(const StageCanvas& canvas, const sim::Client& client, Point c
     const StateLabel state = state_label(canvas, client);
     const float first_baseline = center.y + client_radius(canvas.layout) + canvas.em(1.36F); // below the halo
     write_fitting(canvas, {center.x, first_baseline}, request_text(canvas, client), canvas.theme.client_text);
-    const Point second_line{center.x, first_baseline + canvas.em(kLineHeight)};
+    const Point second_line{center.x, first_baseline + canvas.em(kClientLineHeight)};
     if (!has_third_line(canvas.layout) || fits_when_shrunk(canvas, state.text)) {
         write_fitting(canvas, second_line, state.text, state.color);
     } else {
         const auto [upper, lower] = split_in_two_lines(state.text);
         write_fitting(canvas, second_line, upper, state.color);
-        write_fitting(canvas, second_line + Point{0, canvas.em(kLineHeight)}, lower, state.color);
+        write_fitting(canvas, second_line + Point{0, canvas.em(kClientLineHeight)}, lower, state.color);
     }
 }
 
@@ -223,7 +223,7 @@ Rect client_text_rect(const StageLayout& layout, Point center) {
     const float half = layout.client_column.width / 2;
     const float radius = client_radius(layout);
     return {center.x - half, center.y + radius, 2 * half,
-            (has_third_line(layout) ? 2.9F + kLineHeight : 2.9F) * layout.em};
+            (has_third_line(layout) ? 2.9F + kClientLineHeight : 2.9F) * layout.em};
 }
 
 Rect client_box(const StageLayout& layout, Point center) {

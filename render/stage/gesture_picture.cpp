@@ -136,7 +136,7 @@ constexpr float kLineWidth = 0.12F;
 constexpr float kFontSize = 1;
 
 // Returns a point of the area; `x` and `y` are fractions from 0 to 1.
-Point point_in(Rect area, float x, float y) {
+Point point_in_sketch(Rect area, float x, float y) {
     return {area.x + area.width * x, area.y + area.height * y};
 }
 
@@ -166,8 +166,8 @@ struct FourNodes {
     std::array<Point, 4> centers;
 
     FourNodes(Scene& scene, const Theme& theme, Rect area, float em)
-        : centers{{point_in(area, 0.14F, 0.18F), point_in(area, 0.86F, 0.18F), point_in(area, 0.86F, 0.7F),
-                   point_in(area, 0.14F, 0.7F)}} {
+        : centers{{point_in_sketch(area, 0.14F, 0.18F), point_in_sketch(area, 0.86F, 0.18F),
+                   point_in_sketch(area, 0.86F, 0.7F), point_in_sketch(area, 0.14F, 0.7F)}} {
         for (raft::NodeId a = 0; a < centers.size(); ++a) {
             for (raft::NodeId b = a + 1; b < centers.size(); ++b) {
                 const Point along = direction(centers[a], centers[b]) * (em * kNodeRadius);
@@ -204,24 +204,24 @@ void draw_add_to_selection_help(Scene& scene, const Theme& theme, Rect area, flo
 
 void draw_lasso_help(Scene& scene, const Theme& theme, Rect area, float em) {
     const FourNodes nodes(scene, theme, area, em);
-    const std::vector<Point> lasso{point_in(area, 0.68F, -0.08F), point_in(area, 1.0F, -0.1F),
-                                   point_in(area, 1.03F, 0.44F),  point_in(area, 1.0F, 1.0F),
-                                   point_in(area, 0.7F, 0.98F),   point_in(area, 0.64F, 0.5F)};
+    const std::vector<Point> lasso{point_in_sketch(area, 0.68F, -0.08F), point_in_sketch(area, 1.0F, -0.1F),
+                                   point_in_sketch(area, 1.03F, 0.44F),  point_in_sketch(area, 1.0F, 1.0F),
+                                   point_in_sketch(area, 0.7F, 0.98F),   point_in_sketch(area, 0.64F, 0.5F)};
     draw_lasso(scene, {theme, em}, lasso, nodes_within(scene, lasso));
     draw_pointer(scene, theme, lasso.back(), em);
 }
 
 void draw_cut_help(Scene& scene, const Theme& theme, Rect area, float em) {
     const FourNodes nodes(scene, theme, area, em);
-    const Point from = point_in(area, 0.58F, -0.06F);
-    const Point to = point_in(area, 0.41F, 0.79F);
+    const Point from = point_in_sketch(area, 0.58F, -0.06F);
+    const Point to = point_in_sketch(area, 0.41F, 0.79F);
     draw_slash(scene, {theme, em}, from, to, links_crossed(scene, from, to), false);
     draw_pointer(scene, theme, to, em);
 }
 
 void draw_toggle_link_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    const Point a = point_in(area, 0.12F, 0.42F);
-    const Point b = point_in(area, 0.88F, 0.42F);
+    const Point a = point_in_sketch(area, 0.12F, 0.42F);
+    const Point b = point_in_sketch(area, 0.88F, 0.42F);
     scene.shapes.emplace_back(Line{a, b, {theme.link, em * kLineWidth}});
     draw_example_node(scene, theme, 0, a, em, DisplayedRole::Leader);
     draw_example_node(scene, theme, 1, b, em);
@@ -230,8 +230,8 @@ void draw_toggle_link_help(Scene& scene, const Theme& theme, Rect area, float em
 }
 
 void draw_zoom_to_node_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    const Point small = point_in(area, 0.14F, 0.46F);
-    const Point large = point_in(area, 0.72F, 0.46F);
+    const Point small = point_in_sketch(area, 0.14F, 0.46F);
+    const Point large = point_in_sketch(area, 0.72F, 0.46F);
     draw_example_node(scene, theme, 1, small, em);
     draw_pointer(scene, theme, small + Point{0.3F, 0.3F} * em, em);
     const Point from = small + Point{1.9F, 0} * em;
@@ -242,7 +242,7 @@ void draw_zoom_to_node_help(Scene& scene, const Theme& theme, Rect area, float e
 }
 
 void draw_menu_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    const Point at = point_in(area, 0.14F, 0.3F);
+    const Point at = point_in_sketch(area, 0.14F, 0.3F);
     draw_example_node(scene, theme, 1, at, em);
     const Rect box{at.x + em * 1.7F, at.y - em * 0.9F, em * 5.4F, em * 4};
     scene.shapes.emplace_back(
@@ -257,8 +257,8 @@ void draw_menu_help(Scene& scene, const Theme& theme, Rect area, float em) {
 }
 
 void draw_tooltip_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    const Point a = point_in(area, 0.1F, 0.78F);
-    const Point b = point_in(area, 0.9F, 0.78F);
+    const Point a = point_in_sketch(area, 0.1F, 0.78F);
+    const Point b = point_in_sketch(area, 0.9F, 0.78F);
     const Point message = between(a, b, 0.4F);
     scene.shapes.emplace_back(Line{a, b, {theme.link, em * kLineWidth}});
     draw_example_node(scene, theme, 0, a, em, DisplayedRole::Leader);
@@ -276,7 +276,7 @@ void draw_tooltip_help(Scene& scene, const Theme& theme, Rect area, float em) {
     draw_pointer(scene, theme, message + Point{0.1F, 0.1F} * em, em);
 }
 
-void draw_lanes(Scene& scene, const Theme& theme, Rect area, float em) {
+void sketch_lanes(Scene& scene, const Theme& theme, Rect area, float em) {
     for (int i = 0; i < 3; ++i) {
         const float y = area.y + area.height * (0.2F + 0.3F * static_cast<float>(i));
         const Color color = i == 1 ? theme.leader : theme.follower;
@@ -284,7 +284,7 @@ void draw_lanes(Scene& scene, const Theme& theme, Rect area, float em) {
     }
 }
 
-void draw_playhead(Scene& scene, const Theme& theme, Rect area, float x, float em) {
+void sketch_playhead(Scene& scene, const Theme& theme, Rect area, float x, float em) {
     const Point top{x, area.y - em * 0.2F};
     scene.shapes.emplace_back(Line{top, {x, area.bottom()}, {theme.text, em * 0.14F}});
     scene.shapes.emplace_back(
@@ -294,7 +294,7 @@ void draw_playhead(Scene& scene, const Theme& theme, Rect area, float x, float e
 }
 
 // Draws an arrow with a head at one end or at both.
-void draw_arrow(Scene& scene, const Theme& theme, Point from, Point to, float em, bool two_heads) {
+void sketch_arrow(Scene& scene, const Theme& theme, Point from, Point to, float em, bool two_heads) {
     scene.shapes.emplace_back(Line{from, to, {theme.text, em * 0.14F}});
     draw_arrow_head(scene, from, to, em * 0.8F, theme.text);
     if (two_heads) draw_arrow_head(scene, to, from, em * 0.8F, theme.text);
@@ -302,43 +302,43 @@ void draw_arrow(Scene& scene, const Theme& theme, Point from, Point to, float em
 
 void draw_write_help(Scene& scene, const Theme& theme, Rect area, float em) {
     const Rect value{area.x, area.bottom() - 1.7F * em, 3.6F * em, 1.7F * em};
-    const Point node = point_in(area, 0.86F, 0.25F);
+    const Point node = point_in_sketch(area, 0.86F, 0.25F);
     scene.shapes.emplace_back(Box{value, 0.3F * em, theme.surface, {theme.client, kLineWidth * em}});
     write(scene, value.center() + Point{0, 0.35F * em}, "SET 5", {em, Weight::Bold, Align::Center, theme.client_text});
     draw_example_node(scene, theme, 0, node, em, DisplayedRole::Leader);
-    draw_arrow(scene, theme, {value.right(), value.y}, node + Point{-1.2F, 0.5F} * em, em, false);
+    sketch_arrow(scene, theme, {value.right(), value.y}, node + Point{-1.2F, 0.5F} * em, em, false);
     draw_pointer(scene, theme, node + Point{0.3F, 0.3F} * em, em);
 }
 
 void draw_scrub_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    draw_lanes(scene, theme, area, em);
-    draw_playhead(scene, theme, area, point_in(area, 0.62F, 0).x, em);
-    draw_arrow(scene, theme, point_in(area, 0.58F, 0.05F), point_in(area, 0.2F, 0.05F), em, false);
-    draw_pointer(scene, theme, point_in(area, 0.62F, 0.3F), em);
+    sketch_lanes(scene, theme, area, em);
+    sketch_playhead(scene, theme, area, point_in_sketch(area, 0.62F, 0).x, em);
+    sketch_arrow(scene, theme, point_in_sketch(area, 0.58F, 0.05F), point_in_sketch(area, 0.2F, 0.05F), em, false);
+    draw_pointer(scene, theme, point_in_sketch(area, 0.62F, 0.3F), em);
 }
 
 void draw_zoom_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    draw_lanes(scene, theme, area, em);
-    draw_arrow(scene, theme, point_in(area, 0.45F, 0.05F), point_in(area, 0.08F, 0.05F), em, false);
-    draw_arrow(scene, theme, point_in(area, 0.55F, 0.05F), point_in(area, 0.92F, 0.05F), em, false);
-    draw_pointer(scene, theme, point_in(area, 0.5F, 0.3F), em);
+    sketch_lanes(scene, theme, area, em);
+    sketch_arrow(scene, theme, point_in_sketch(area, 0.45F, 0.05F), point_in_sketch(area, 0.08F, 0.05F), em, false);
+    sketch_arrow(scene, theme, point_in_sketch(area, 0.55F, 0.05F), point_in_sketch(area, 0.92F, 0.05F), em, false);
+    draw_pointer(scene, theme, point_in_sketch(area, 0.5F, 0.3F), em);
 }
 
 // The view zooms out to the whole run, from edge to edge.
 void draw_fit_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    draw_lanes(scene, theme, area, em);
-    const float y = point_in(area, 0, 0.05F).y;
-    draw_arrow(scene, theme, {area.x, y}, {area.right(), y}, em, true);
+    sketch_lanes(scene, theme, area, em);
+    const float y = point_in_sketch(area, 0, 0.05F).y;
+    sketch_arrow(scene, theme, {area.x, y}, {area.right(), y}, em, true);
     for (const float x : {area.x, area.right()})
         scene.shapes.emplace_back(Line{{x, y - em * 0.5F}, {x, y + em * 0.5F}, {theme.text, em * 0.14F}});
-    draw_pointer(scene, theme, point_in(area, 0.5F, 0.3F), em);
+    draw_pointer(scene, theme, point_in_sketch(area, 0.5F, 0.3F), em);
 }
 
 // Messages to and from the node in the middle are emphasised.
 void draw_lane_filter_help(Scene& scene, const Theme& theme, Rect area, float em) {
     const Rect lanes_rect{area.x + em * 1.6F, area.y, area.width - em * 1.6F, area.height};
-    const auto lane_y = [&](int i) { return point_in(area, 0, 0.2F + 0.3F * static_cast<float>(i)).y; };
-    draw_lanes(scene, theme, lanes_rect, em);
+    const auto lane_y = [&](int i) { return point_in_sketch(area, 0, 0.2F + 0.3F * static_cast<float>(i)).y; };
+    sketch_lanes(scene, theme, lanes_rect, em);
     for (int i = 0; i < 3; ++i) {
         write(scene, {area.x + em * 0.4F, lane_y(i) + em * 0.35F},
               std::string(1, raft::name_of(static_cast<raft::NodeId>(i))),
@@ -358,9 +358,9 @@ void draw_lane_filter_help(Scene& scene, const Theme& theme, Rect area, float em
 }
 
 void draw_pan_help(Scene& scene, const Theme& theme, Rect area, float em) {
-    draw_lanes(scene, theme, area, em);
-    draw_arrow(scene, theme, point_in(area, 0.2F, 0.05F), point_in(area, 0.8F, 0.05F), em, true);
-    draw_pointer(scene, theme, point_in(area, 0.5F, 0.3F), em);
+    sketch_lanes(scene, theme, area, em);
+    sketch_arrow(scene, theme, point_in_sketch(area, 0.2F, 0.05F), point_in_sketch(area, 0.8F, 0.05F), em, true);
+    draw_pointer(scene, theme, point_in_sketch(area, 0.5F, 0.3F), em);
 }
 
 void draw_drop_file_help(Scene& scene, const Theme& theme, Rect area, float em) {
@@ -369,7 +369,7 @@ void draw_drop_file_help(Scene& scene, const Theme& theme, Rect area, float em) 
         .rect = window, .rounding = em * 0.3F, .fill = theme.surface, .stroke = {theme.muted_text, em * kLineWidth}});
     scene.shapes.emplace_back(
         Line{{window.x, window.y + em}, {window.right(), window.y + em}, {theme.muted_text, em * kLineWidth}});
-    const Point page = point_in(area, 0.04F, 0.3F);
+    const Point page = point_in_sketch(area, 0.04F, 0.3F);
     const float dog_ear = em * 0.7F;
     const float right = page.x + em * 1.9F;
     const float bottom = page.y + em * 2.5F;
@@ -379,7 +379,7 @@ void draw_drop_file_help(Scene& scene, const Theme& theme, Rect area, float em) 
         .stroke = {theme.text, em * 0.14F}});
     const Point from{right + em * 0.3F, page.y + em * 1.2F};
     const Point to{window.x + em * 2.4F, from.y};
-    draw_arrow(scene, theme, from, to, em, false);
+    sketch_arrow(scene, theme, from, to, em, false);
     draw_pointer(scene, theme, to + Point{0.2F, 0} * em, em);
 }
 

@@ -129,7 +129,7 @@ Point on_circle(Point center, float radius, int step, int steps) {
     return center + Point{std::cos(angle), std::sin(angle)} * radius;
 }
 
-float distance_to_line(Point a, Point b, Point p) {
+float distance_to_line_through(Point a, Point b, Point p) {
     const Point along = b - a;
     const float length_squared = std::max(along.x * along.x + along.y * along.y, 1e-6F);
     const float fraction = std::clamp(((p.x - a.x) * along.x + (p.y - a.y) * along.y) / length_squared, 0.0F, 1.0F);
@@ -144,8 +144,9 @@ struct Obstacles {
 
     bool is_clear(Point a, Point b) const {
         return std::none_of(boxes.begin(), boxes.end(), [&](const Rect& box) { return line_touches(box, a, b); }) &&
-               std::none_of(discs.begin(), discs.end(),
-                            [&](const Disc& disc) { return distance_to_line(a, b, disc.center) < disc.radius; });
+               std::none_of(discs.begin(), discs.end(), [&](const Disc& disc) {
+                   return distance_to_line_through(a, b, disc.center) < disc.radius;
+               });
     }
 
     void add(Rect box, float clearance) {

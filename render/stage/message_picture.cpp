@@ -64,7 +64,7 @@ constexpr std::array<Anchor, 12> kAnchors{{{{0.8F, -0.5F}, 0, 1},
                                            {{0, -1}, 0.75F, 1},
                                            {{0, 1}, 0.75F, 0}}};
 
-struct Label {
+struct MessageLabel {
     const LabeledMessage* message = nullptr;
     const std::string* text = nullptr;
     Rect box;
@@ -86,9 +86,9 @@ bool shares_label(const LabeledMessage& message, const LabeledMessage& other) {
     return has_common_end && message.texts.full == other.texts.full;
 }
 
-class LabelPlacer {
+class MessageLabelPlacer {
   public:
-    LabelPlacer(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages)
+    MessageLabelPlacer(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages)
         : canvas_(canvas), messages_(messages), size_(crisp_size(canvas.em(kNormalText))) {}
 
     // Positions the labels of all messages whose `focused` flag has this value. More important kinds of messages come
@@ -112,7 +112,7 @@ class LabelPlacer {
     }
 
     void draw() const {
-        for (const Label& label : placed_) {
+        for (const MessageLabel& label : placed_) {
             write_over_links(canvas_, {label.box.x, label.box.y + 0.86F * size_}, *label.text,
                              {size_, Weight::SemiBold, Align::Left, label.message->color});
         }
@@ -120,7 +120,8 @@ class LabelPlacer {
 
   private:
     bool has_label(const LabeledMessage& message) const {
-        return std::ranges::any_of(placed_, [&](const Label& label) { return shares_label(*label.message, message); });
+        return std::ranges::any_of(placed_,
+                                   [&](const MessageLabel& label) { return shares_label(*label.message, message); });
     }
 
     // True if the label cannot be mistaken for that of another message. Messages in the same colour need more
@@ -154,7 +155,7 @@ class LabelPlacer {
         return false;
     }
 
-    std::optional<Label> find_position(const FreeSpace& space, const LabeledMessage& message, Form form) const {
+    std::optional<MessageLabel> find_position(const FreeSpace& space, const LabeledMessage& message, Form form) const {
         const std::string& text = text_of(message, form);
         const float width = text_width(text, size_, Weight::SemiBold);
         const float height = 1.1F * size_;
@@ -176,7 +177,7 @@ class LabelPlacer {
                                        at.y + offset * anchor.side.y - height * anchor.above, width, height};
                         if (!space.is_free(box) || (!on_links && space.is_crossed(box))) continue;
                         if (is_near_other_node(box, message, offset - message.bounds.height / 2)) continue;
-                        if (is_unambiguous(box, message)) return Label{&message, &text, box};
+                        if (is_unambiguous(box, message)) return MessageLabel{&message, &text, box};
                     }
                 }
             }
@@ -184,7 +185,7 @@ class LabelPlacer {
         return std::nullopt;
     }
 
-    void add_label(FreeSpace& space, const Label& label) {
+    void add_label(FreeSpace& space, const MessageLabel& label) {
         const float spacing = canvas_.em(kLabelSpacing);
         space.occupy({label.box.x - spacing, label.box.y, label.box.width + 2 * spacing, label.box.height});
         placed_.push_back(label);
@@ -198,7 +199,7 @@ class LabelPlacer {
             int omitted = 0;
             for (const LabeledMessage* message : similar) {
                 if (has_label(*message)) continue;
-                if (const std::optional<Label> label = find_position(space, *message, form)) {
+                if (const std::optional<MessageLabel> label = find_position(space, *message, form)) {
                     add_label(space, *label);
                 } else {
                     ++omitted;
@@ -211,8 +212,8 @@ class LabelPlacer {
         const bool has_brief = std::ranges::any_of(
             similar, [](const LabeledMessage* message) { return message->texts.brief != message->texts.full; });
         if (omitted > 0 && has_brief) {
-            const std::vector<Label> full_labels{placed_.begin() + static_cast<std::ptrdiff_t>(old_count),
-                                                 placed_.end()};
+            const std::vector<MessageLabel> full_labels{placed_.begin() + static_cast<std::ptrdiff_t>(old_count),
+                                                        placed_.end()};
             placed_.resize(old_count);
             FreeSpace space_if_brief = canvas_.space;
             if (try_all(Form::Brief, space_if_brief) < omitted) {
@@ -228,13 +229,13 @@ class LabelPlacer {
     const StageCanvas& canvas_;
     const std::vector<LabeledMessage>& messages_;
     float size_;
-    std::vector<Label> placed_;
+    std::vector<MessageLabel> placed_;
 };
 
 // Draws the text next to messages. A label must be nearer to its own message than to any other and must not cover
 // anything; otherwise it is left out. All messages of a kind use the same form, full or brief.
 void draw_message_labels(const StageCanvas& canvas, const std::vector<LabeledMessage>& messages) {
-    LabelPlacer labels(canvas, messages);
+    MessageLabelPlacer labels(canvas, messages);
     labels.place_labels(/*focused=*/true);
     labels.place_labels(/*focused=*/false);
     labels.draw();
@@ -356,7 +357,7 @@ Rect draw_carried_entries(const StageCanvas& canvas, const MessagePosition& posi
     return bounds;
 }
 
-void draw_dot(const StageCanvas& canvas, const MessagePosition& position, const MessageStyle& style) {
+void draw_message_dot(const StageCanvas& canvas, const MessagePosition& position, const MessageStyle& style) {
     const float opacity = opacity_of(position);
     const MessageTarget target{position.message->id};
     if (canvas.is_highlighted(target))
@@ -424,7 +425,7 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         draw_trail(themed, position, {std::min(style.radius, canvas.em(0.56F)), style.colors, style.hollow});
         Rect bounds = draw_carried_entries(themed, position, messages, space_for_entries);
         if (bounds.width <= 0) {
-            draw_dot(themed, position, style);
+            draw_message_dot(themed, position, style);
             // The cross of a lost message is larger than a small dot.
             const float cross_radius = loss_progress(position) > 0 ? canvas.em(0.5F) : 0;
             bounds = grown(rect_around(position.at, 0, 0), std::max(style.radius, cross_radius));

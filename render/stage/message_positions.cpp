@@ -69,7 +69,7 @@ struct WaitingMessage {
     float presence = 1;       // 0 to 1; it needs less space while it comes or goes, so that its neighbors move smoothly
 };
 
-std::size_t endpoint_of(raft::NodeId node) {
+std::size_t message_endpoint(raft::NodeId node) {
     return std::min<std::size_t>(node, raft::kMaxNodes); // all clients count as one endpoint
 }
 
@@ -113,7 +113,7 @@ void space_out(std::vector<WaitingMessage>& waiting, float em) {
 
 // Returns the fraction of the path at which a message is lost. It depends on the partition at the time of sending, so
 // cutting or restoring links later does not move the message.
-float loss_fraction(const sim::InFlight& message, const PathContext& context) {
+float fraction_where_lost(const sim::InFlight& message, const PathContext& context) {
     const auto cuts = std::ranges::find(context.cuts, message.groups, &PartitionCuts::groups);
     constexpr float kHalf = 0.5F;
     if (is_client_message(message.message) || cuts == context.cuts.end()) return kHalf;
@@ -246,7 +246,7 @@ class MessagePlacer {
         const float progress = glided_progress(message, world_.now, starts_at_sender ? 1 : glide);
         const float departure = starts_at_sender ? glide : 1;
         const float length = path_length(content);
-        return {.endpoints = std::minmax({endpoint_of(content.from), endpoint_of(content.to)}),
+        return {.endpoints = std::minmax({message_endpoint(content.from), message_endpoint(content.to)}),
                 .length = std::max(length, 1.0F),
                 .offset = (is_reversed ? 1 - progress : progress) * length,
                 .is_reversed = is_reversed,
@@ -283,7 +283,7 @@ class MessagePlacer {
         MessagePosition position = without_coordinates(message);
         float fraction = position.progress;
         if (message.lost) {
-            const float loss_at = loss_fraction(message, context_);
+            const float loss_at = fraction_where_lost(message, context_);
             std::optional<LinkPath> shortened_path;
             if (client_path == nullptr)
                 shortened_path = path_to_cut_marker(path, loss_at, content.from, content.to, layout_);

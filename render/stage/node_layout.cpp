@@ -18,7 +18,7 @@ namespace {
 enum class LogPlacement { Labels, TableBelow, TableBeside };
 
 // A kind of layout, with the limits within which it is acceptable.
-struct Candidate {
+struct LayoutCandidate {
     float text_scale;
     LogPlacement logs;
     LabelDetail detail;
@@ -32,7 +32,7 @@ constexpr auto kTableBelow = LogPlacement::TableBelow;
 constexpr auto kTableBeside = LogPlacement::TableBeside;
 
 // clang-format off
-constexpr Candidate kCandidates[]{
+constexpr LayoutCandidate kCandidates[]{
     // text  logs         detail                  label  radius link
     // A large stage enlarges everything.
     {1.2F,  kInLabels,    LabelDetail::Full,      14.5F, 3.6F, 1.6F},
@@ -65,7 +65,7 @@ constexpr Candidate kCandidates[]{
 };
 
 // These are tried first if the logs form a table outside the ring's area. The labels then need little width.
-constexpr Candidate kCandidatesBesideTable[]{
+constexpr LayoutCandidate kCandidatesBesideTable[]{
     {1.2F,  kTableBeside, LabelDetail::Role,      6.5F,  3.8F, 1.5F},
     {1.1F,  kTableBeside, LabelDetail::Role,      6.5F,  3.8F, 1.4F},
     {1,     kTableBeside, LabelDetail::Role,      5.6F,  3.4F, 1.1F},
@@ -93,12 +93,12 @@ constexpr float kMinClientWidth = 4.9F; // for a request in one line
 constexpr float kMaxClientWidth = 9.2F;
 constexpr float kMinClientHeight = 17.3F; // for two clients and the button that heals
 constexpr Point kHealButtonSize{4.6F, 2};
-constexpr float kClientDistance = 12;               // from a ring without labels at that side
-constexpr float kClientCorridor = 0.85F;            // for messages, between the logs and the clients
-constexpr float kMinLink = 3.4F;                    // for a message, and a click beside it
-constexpr float kPairLink = 1.6F;                   // relative to Candidate::min_link; all messages share one link
-constexpr float kPresentingLabel = 0.8F;            // relative to Candidate::label_width
-constexpr float kPresentingLink = 0.5F;             // relative to Candidate::min_link
+constexpr float kClientDistance = 12;    // from a ring without labels at that side
+constexpr float kClientCorridor = 0.85F; // for messages, between the logs and the clients
+constexpr float kMinLink = 3.4F;         // for a message, and a click beside it
+constexpr float kPairLink = 1.6F;        // relative to LayoutCandidate::min_link; all messages share one link
+constexpr float kPresentingLabel = 0.8F; // relative to LayoutCandidate::label_width
+constexpr float kPresentingLink = 0.5F;  // relative to LayoutCandidate::min_link
 constexpr float kPresentingLinkBesideTable = 0.85F; // replaces kPresentingLink if the logs form a table
 
 // With up to this many nodes, the ring is stretched so little that messages of equal latency move about equally fast.
@@ -156,7 +156,7 @@ struct RingShape {
 };
 
 // Returns a layout without nodes: the area is divided between the ring, the clients and the table.
-StageLayout divide_area(const Candidate& candidate, int nodes, Rect area, float em, const VisibleParts& visible) {
+StageLayout divide_area(const LayoutCandidate& candidate, int nodes, Rect area, float em, const VisibleParts& visible) {
     StageLayout layout;
     layout.em = em;
     layout.detail = candidate.detail;
@@ -223,7 +223,7 @@ struct NodeFootprint {
     float overhang = 0; // from the node's centre to the outer edge of the node or its narrowest label
 };
 
-NodeFootprint footprint_of(const StageLayout& layout, const Candidate& candidate) {
+NodeFootprint footprint_of(const StageLayout& layout, const LayoutCandidate& candidate) {
     NodeFootprint footprint;
     footprint.is_label_beside = layout.has_logs_in_labels() || layout.detail == LabelDetail::Role;
     const bool is_reduced_to_role = layout.detail != candidate.detail; // see divide_area()
@@ -272,7 +272,7 @@ std::optional<FittedRing> fit_ring(const StageLayout& layout, const NodeFootprin
 }
 
 // Returns how far apart the centres of two neighbours must be, in pixels.
-float min_node_distance(const StageLayout& layout, const Candidate& candidate, const NodeFootprint& footprint,
+float min_node_distance(const StageLayout& layout, const LayoutCandidate& candidate, const NodeFootprint& footprint,
                         int nodes) {
     float link = candidate.min_link * layout.radius;
     if (nodes <= kMaxRoundNodes && layout.has_logs_in_labels()) link = std::max(link, kMinLink * layout.em);
@@ -328,7 +328,7 @@ void place_ring(StageLayout& layout, const NodeFootprint& footprint, const Fitte
 }
 
 // Completes the layout with the largest nodes that fit. Returns nullopt if not even the candidate's smallest do.
-std::optional<StageLayout> with_largest_nodes(StageLayout layout, const Candidate& candidate, int nodes) {
+std::optional<StageLayout> with_largest_nodes(StageLayout layout, const LayoutCandidate& candidate, int nodes) {
     const RingShape shape(nodes);
     const float max_radius = nodes == 1 ? kMaxSingleRadius : kMaxRadius;
     for (auto steps = std::lround((max_radius - candidate.min_radius) / kRadiusStep); steps >= 0; --steps) {
@@ -345,12 +345,12 @@ std::optional<StageLayout> with_largest_nodes(StageLayout layout, const Candidat
 }
 
 // Returns the candidates to try, the most desirable first.
-std::vector<Candidate> candidates_for(Rect area, const VisibleParts& visible) {
-    std::vector<Candidate> candidates;
+std::vector<LayoutCandidate> candidates_for(Rect area, const VisibleParts& visible) {
+    std::vector<LayoutCandidate> candidates;
     if (visible.log_table && !visible.log_space)
         candidates.assign(std::begin(kCandidatesBesideTable), std::end(kCandidatesBesideTable));
     const bool is_upright = area.width < 1.4F * area.height;
-    for (const Candidate& candidate : kCandidates) {
+    for (const LayoutCandidate& candidate : kCandidates) {
         // A table that is asked for is never squeezed beside the ring of an upright stage.
         const bool is_squeezed = candidate.logs == kTableBeside && visible.log_space && is_upright;
         const bool has_good_table = candidate.logs != kInLabels && !is_squeezed;
@@ -378,7 +378,7 @@ StageLayout layout_nodes(int nodes, Rect area, float font_size, const VisiblePar
         const VisibleParts with_logs{.client_column = visible.client_column};
         min_radius = layout_nodes(nodes, area, font_size, with_logs, presenting).radius;
     }
-    for (Candidate candidate : candidates_for(area, visible)) {
+    for (LayoutCandidate candidate : candidates_for(area, visible)) {
         if (nodes == 2) candidate.min_link *= kPairLink;
         if (presenting) {
             candidate.min_link *= visible.log_table ? kPresentingLinkBesideTable : kPresentingLink;

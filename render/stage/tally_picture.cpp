@@ -55,7 +55,7 @@ float longest_row(const std::vector<Tally>& tallies) {
 }
 
 // Draws a dot for each member, and a mark after the majority. `left` is the left end of the row's middle line.
-void draw_dots(const StageCanvas& canvas, const Tally& tally, Point left, float pitch, Color color) {
+void draw_tally_dots(const StageCanvas& canvas, const Tally& tally, Point left, float pitch, Color color) {
     const float radius = 0.385F * pitch;
     for (int i = 0; i < tally.members; ++i) {
         const Point at = left + Point{pitch * (static_cast<float>(i) + 0.5F), 0};
@@ -136,8 +136,8 @@ Rect draw_votes(const StageCanvas& canvas, raft::NodeId node, const std::vector<
     const Point extent = Point{longest_row(tallies) + 0.4F, static_cast<float>(tallies.size()) + 0.3F} * pitch;
     const Rect plate = draw_ballot_plate(canvas, node, extent, min_top, color);
     for (std::size_t i = 0; i < tallies.size(); ++i) {
-        draw_dots(canvas, tallies[i], {plate.x + 0.2F * pitch, plate.y + (static_cast<float>(i) + 0.65F) * pitch},
-                  pitch, color);
+        draw_tally_dots(canvas, tallies[i], {plate.x + 0.2F * pitch, plate.y + (static_cast<float>(i) + 0.65F) * pitch},
+                        pitch, color);
     }
     return plate;
 }
@@ -269,7 +269,7 @@ bool draw_tally(const StageCanvas& canvas, raft::NodeId node, std::optional<floa
     float y = label.y + canvas.em(replaces_indexes ? kIndexLine : kTallyLine);
     for (const Tally& tally : tallies) {
         write_over_links(canvas, {text_x, y + kCapHeight * format.size / 2}, tally.text, format);
-        if (dots_width > 0) draw_dots(canvas, tally, {dots_x, y}, pitch, colors.line);
+        if (dots_width > 0) draw_tally_dots(canvas, tally, {dots_x, y}, pitch, colors.line);
         y = label.y + canvas.em(kTallyLine);
     }
     return replaces_indexes;

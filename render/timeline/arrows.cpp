@@ -223,19 +223,19 @@ struct SentCounts {
 // The intensity of a band, quantised so that parts with nearly the same intensity become one band.
 struct Level {
     bool sent = false;
-    int entries = 0; // from 0 to kSteps
+    int entries = 0; // from 0 to kArrowSteps
     int lost = 0;
 
     friend bool operator==(const Level&, const Level&) = default;
 };
-constexpr int kSteps = 8;
+constexpr int kArrowSteps = 8;
 
 // Returns the intensity step for `count` messages in `intervals` heartbeat intervals. Any message gives at least step
 // 1, and doubling the rate adds one step.
 int step_of(std::uint64_t count, double intervals) {
     if (count == 0) return 0;
     const double steps = 3 + std::log2(static_cast<double>(count) / std::max(intervals, 1.0));
-    return static_cast<int>(std::lround(std::clamp(steps, 1.0, static_cast<double>(kSteps))));
+    return static_cast<int>(std::lround(std::clamp(steps, 1.0, static_cast<double>(kArrowSteps))));
 }
 
 // Draws the band of one lane from left to right and joins parts of the same level.
@@ -268,7 +268,7 @@ class Band {
     }
 
   private:
-    static float fraction_of(int steps) { return static_cast<float>(steps) / kSteps; }
+    static float fraction_of(int steps) { return static_cast<float>(steps) / kArrowSteps; }
     void draw_around(const TimelineCanvas& canvas, float y, float half, Color color) const {
         draw_message_bar(canvas, left_, right_, y - half, y + half, color);
     }

@@ -55,7 +55,7 @@ void draw_band(const TimelineCanvas& canvas, const history::RoleSpan& span, floa
         Box{.rect = {left, y - height / 2, right - left, height}, .rounding = 0, .fill = color, .stroke = {}});
 }
 
-struct Segment {
+struct LaneSegment {
     const history::RoleSpan* span = nullptr; // determines the style
     sim::Time duration = 0;                  // total time with that style
     float left = 0;
@@ -69,7 +69,7 @@ bool has_same_style(const history::RoleSpan& a, const history::RoleSpan& b) {
 
 // Merges a span into a segment that is too narrow to be visible. The segment takes the style of the longer of the two,
 // but a stopped or paused state always has priority, so that it remains visible.
-void merge_span(Segment& segment, const history::RoleSpan& span, sim::Time duration, float right) {
+void merge_span(LaneSegment& segment, const history::RoleSpan& span, sim::Time duration, float right) {
     const auto is_halted = [](const history::RoleSpan& role_span) { return !role_span.up || role_span.paused; };
     const bool same_priority = is_halted(span) == is_halted(*segment.span);
     if (same_priority ? duration > segment.duration : is_halted(span)) {
@@ -82,7 +82,7 @@ void merge_span(Segment& segment, const history::RoleSpan& span, sim::Time durat
 void draw_lane(const TimelineCanvas& canvas, const history::SharedList<history::RoleSpan>& lane, float y) {
     constexpr float kMinWidth = 1.5F; // pixels
     const sim::Time end = std::min(canvas.to, canvas.timeline.to);
-    std::vector<Segment> segments;
+    std::vector<LaneSegment> segments;
     auto span = std::ranges::upper_bound(lane, canvas.from, {}, &history::RoleSpan::to);
     for (; span != lane.end() && span->from <= end; ++span) {
         const sim::Time from = std::max(span->from, canvas.from);
@@ -98,7 +98,7 @@ void draw_lane(const TimelineCanvas& canvas, const history::SharedList<history::
             segments.push_back({&*span, to - from, canvas.clamped_x(from), right});
         }
     }
-    for (const Segment& segment : segments) {
+    for (const LaneSegment& segment : segments) {
         if (segment.right > segment.left) draw_band(canvas, *segment.span, segment.left, segment.right, y);
     }
 }

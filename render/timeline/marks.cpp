@@ -335,7 +335,7 @@ float label_size(const TimelineCanvas& canvas) {
 }
 
 // Places the labels of all marks, with `extra_width` more pixels for each. Returns false if some labels do not fit.
-bool place_labels(const TimelineCanvas& canvas, std::vector<MarkStyle>& styles, float extra_width) {
+bool place_mark_labels(const TimelineCanvas& canvas, std::vector<MarkStyle>& styles, float extra_width) {
     const auto request_of = [&](const MarkStyle& style) {
         const float width =
             text_width(style.label + count_suffix(style.merged_count), label_size(canvas), Weight::SemiBold);
@@ -382,8 +382,8 @@ void add_to_nearest(std::vector<MarkStyle>& styles) {
 void write_labels(const TimelineCanvas& canvas, std::vector<MarkStyle>& styles) {
     if (canvas.label_rows == 0) return;
     const float size = label_size(canvas);
-    if (!place_labels(canvas, styles, 0)) {
-        place_labels(canvas, styles, text_width(" (+00)", size, Weight::SemiBold));
+    if (!place_mark_labels(canvas, styles, 0)) {
+        place_mark_labels(canvas, styles, text_width(" (+00)", size, Weight::SemiBold));
         add_to_nearest(styles);
     }
     for (MarkStyle& style : styles) {

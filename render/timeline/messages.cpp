@@ -17,15 +17,15 @@ bool carries_entries(std::size_t body, raft::Index last) {
     return body == raft::Body(raft::AppendEntries{}).index() && last != 0;
 }
 
-constexpr float kHalf = 0.5F;
+constexpr float kHalfway = 0.5F;
 
 // The fraction of its path at which a message is shown as lost if the network drops it on sending: at the boundary of
 // the sender's group at that time, otherwise about halfway. It is always between two lanes, because on a lane the
 // message would seem to have arrived at a third node.
 float loss_fraction(const sim::Groups& groups, raft::NodeId from, raft::NodeId to) {
-    if (from >= groups.by_node.size() || to >= groups.by_node.size() || from == to) return kHalf;
+    if (from >= groups.by_node.size() || to >= groups.by_node.size() || from == to) return kHalfway;
     const int lanes = std::abs(int{to} - int{from});
-    const auto in_gap = [lanes](int gap) { return (static_cast<float>(gap) + kHalf) / static_cast<float>(lanes); };
+    const auto in_gap = [lanes](int gap) { return (static_cast<float>(gap) + kHalfway) / static_cast<float>(lanes); };
     const int step = to > from ? 1 : -1;
     const bool partitioned = groups.by_node[from] != groups.by_node[to];
     for (int gap = 0; partitioned && gap < lanes; ++gap) {
@@ -86,7 +86,7 @@ float move_off_lane(float fraction, raft::NodeId from, raft::NodeId to, std::siz
 // shown halfway.
 float fraction_at(const MessageArrow& arrow, sim::Time at) {
     if (arrow.lost) return arrow.end_fraction;
-    if (arrow.ended == sim::kNever) return kHalf;
+    if (arrow.ended == sim::kNever) return kHalfway;
     if (at >= arrow.ended) return 1;
     return static_cast<float>(static_cast<double>(at - arrow.sent) / static_cast<double>(arrow.ended - arrow.sent));
 }

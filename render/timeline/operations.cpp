@@ -32,23 +32,23 @@ std::size_t first_at(const Operations& operations, sim::Time at) {
     return static_cast<std::size_t>(found - operations.begin());
 }
 
-bool is_visible(const TimelineCanvas& canvas, const Operations& operations) {
+bool shows_operations(const TimelineCanvas& canvas, const Operations& operations) {
     const std::size_t first = first_at(operations, canvas.from);
     return first < operations.size() && canvas.is_visible(std::max(operations[first].started, canvas.from));
 }
 
 // The clients with visible operations. Each of them has a row.
 using Rows = std::vector<const history::ClientOperations*>;
-Rows rows_of(const TimelineCanvas& canvas) {
+Rows operation_rows_of(const TimelineCanvas& canvas) {
     Rows rows;
     for (const history::ClientOperations& client : canvas.timeline.operations->clients()) {
-        if (is_visible(canvas, client.all)) rows.push_back(&client);
+        if (shows_operations(canvas, client.all)) rows.push_back(&client);
     }
     return rows;
 }
 
 // The label of an operation. Omits the result if it comes after the current time.
-std::string label_of(const TimelineCanvas& canvas, const Operation& operation) {
+std::string label_of_operation(const TimelineCanvas& canvas, const Operation& operation) {
     std::string label = short_command(operation.command);
     if (operation.ended > canvas.now) return label;
     if (operation.state == State::Done) return label + " → " + short_number(operation.result);
@@ -148,7 +148,7 @@ class OperationPainter {
         if (rect.height < 1.2F * size || operation.started > canvas_.now) return;
         const float right = std::min(rect.right(), canvas_.clamped_x(canvas_.now)); // the rest is darkened
         const float available_width = right - rect.x - canvas_.em(0.6F);
-        for (const std::string& label : {label_of(canvas_, operation), short_command(operation.command)}) {
+        for (const std::string& label : {label_of_operation(canvas_, operation), short_command(operation.command)}) {
             if (text_width(label, size, Weight::SemiBold) > available_width) continue;
             write(canvas_.scene, {(rect.x + right) / 2, rect.center().y + 0.5F * kCapHeight * size}, label,
                   {size, Weight::SemiBold, Align::Center,
@@ -242,7 +242,7 @@ void draw_operations(const TimelineCanvas& canvas) {
     const float top_margin = canvas.em(kTopMargin);
     const Rect rect{canvas.lanes.x, canvas.lanes.bottom() + top_margin, canvas.lanes.width,
                     canvas.operations_height - top_margin};
-    const Rows rows = rows_of(canvas);
+    const Rows rows = operation_rows_of(canvas);
     const auto count = static_cast<float>(std::max<std::size_t>(rows.size(), 1));
     const float pitch = std::min(rect.height / count, canvas.em(kRowHeight));
     draw_row_names(canvas, rows, rect, pitch);

@@ -8,7 +8,7 @@
 namespace app {
 namespace {
 
-using Kind = AccessibleRequest::Kind;
+using RequestKind = AccessibleRequest::Kind;
 
 // Makes Dear ImGui activate the item in this frame, as it does for Enter.
 void activate_item(ImGuiID id, ImGuiActivateFlags flags) {
@@ -73,17 +73,17 @@ void AccessibilityTree::end_frame(int visit) {
 
 bool AccessibilityTree::handle(const AccessibleRequest& request) {
     const auto node = std::ranges::find(nodes_, request.key, &AccessibleNode::key);
-    if (node == nodes_.end() || (node->is_disabled && request.kind != Kind::Reveal)) return true;
+    if (node == nodes_.end() || (node->is_disabled && request.kind != RequestKind::Reveal)) return true;
     const Source& source = sources_[static_cast<std::size_t>(node - nodes_.begin())];
     // The screen reader has a focus of its own, and the user should not hear of a second one.
     ImGui::SetNavCursorVisible(false);
     switch (request.kind) {
-        case Kind::Reveal: {
+        case RequestKind::Reveal: {
             const render::Rect& rect = node->rect;
             ImGui::ScrollToRect(source.window, {rect.x, rect.y, rect.right(), rect.bottom()});
             break;
         }
-        case Kind::Press: {
+        case RequestKind::Press: {
             // Like a click, a press closes the menus that do not contain the control. If the control is the button of
             // such a menu, it is not activated, because that would open the menu again.
             const int popup_count = ImGui::GetCurrentContext()->OpenPopupStack.Size;
@@ -94,17 +94,17 @@ bool AccessibilityTree::handle(const AccessibleRequest& request) {
             activate_item(source.id, ImGuiActivateFlags_None);
             break;
         }
-        case Kind::Fill:
-        case Kind::Submit:
+        case RequestKind::Fill:
+        case RequestKind::Submit:
             if (node->is_field()) return edit_field(request, source);
             break;
-        case Kind::Leave:
+        case RequestKind::Leave:
             if (ImGui::GetActiveID() == source.id) ImGui::ClearActiveID();
             break;
-        case Kind::Increase:
-        case Kind::Decrease:
+        case RequestKind::Increase:
+        case RequestKind::Decrease:
             collector_->requested_id = source.id;
-            collector_->requested_steps = request.kind == Kind::Increase ? 1 : -1;
+            collector_->requested_steps = request.kind == RequestKind::Increase ? 1 : -1;
             break;
     }
     return true;
@@ -119,7 +119,7 @@ bool AccessibilityTree::edit_field(const AccessibleRequest& request, const Sourc
         return false;
     }
     if (!io.WantTextInput) return false; // the characters would be taken for commands
-    if (request.kind == Kind::Submit) {
+    if (request.kind == RequestKind::Submit) {
         tap_key(ImGuiKey_Enter);
         return true;
     }

@@ -7,7 +7,7 @@
 namespace app {
 namespace {
 
-using Role = AccessibleNode::Role;
+using AccessibleRole = AccessibleNode::Role;
 
 // Removes the padding of a label, and an arrow that only decorates it.
 std::string_view trimmed(std::string_view text) {
@@ -46,12 +46,13 @@ void append_words(std::string& text, std::string_view more) {
 void complete_name(NodeCollector::Entry& entry, const NodeCollector::Entry* before) {
     AccessibleNode& node = entry.node;
     std::string_view tooltip = entry.tooltip;
-    const bool needs_label = node.name.empty() && (node.is_field() || node.role == Role::Combo);
+    const bool needs_label = node.name.empty() && (node.is_field() || node.role == AccessibleRole::Combo);
     const bool follows_in_window = before != nullptr && before->source.window == entry.source.window;
     if (needs_label && follows_in_window) {
-        const Role role = before->node.role;
-        const bool is_label = role == Role::Text || role == Role::Radio || role == Role::Checkbox;
-        if (role == Role::Heading || (is_label && tooltip.empty())) node.name = before->node.name;
+        const AccessibleRole role = before->node.role;
+        const bool is_label =
+            role == AccessibleRole::Text || role == AccessibleRole::Radio || role == AccessibleRole::Checkbox;
+        if (role == AccessibleRole::Heading || (is_label && tooltip.empty())) node.name = before->node.name;
     }
     if (lacks_words(node.name) && !tooltip.empty()) {
         node.name = tooltip.substr(0, start_of_keys(tooltip));
@@ -63,14 +64,14 @@ void complete_name(NodeCollector::Entry& entry, const NodeCollector::Entry* befo
 // A screen reader begins at the title. If a screen has none, a heading that precedes all text becomes the title. If a
 // picture was drawn before the title, as in a task, the title moves to the front.
 void put_title_first(std::vector<NodeCollector::Entry>& entries) {
-    const auto first_with = [&](Role role) {
+    const auto first_with = [&](AccessibleRole role) {
         return std::ranges::find(entries, role, [](const NodeCollector::Entry& entry) { return entry.node.role; });
     };
-    const auto title = first_with(Role::Title);
+    const auto title = first_with(AccessibleRole::Title);
     if (title == entries.end()) {
-        const auto heading = first_with(Role::Heading);
-        if (heading < first_with(Role::Text)) heading->node.role = Role::Title;
-    } else if (first_with(Role::Picture) < title) {
+        const auto heading = first_with(AccessibleRole::Heading);
+        if (heading < first_with(AccessibleRole::Text)) heading->node.role = AccessibleRole::Title;
+    } else if (first_with(AccessibleRole::Picture) < title) {
         std::rotate(entries.begin(), title, title + 1);
     }
 }
@@ -112,7 +113,7 @@ void NodeCollector::on_item(ImGuiID id, const ImRect& box, const ImGuiLastItemDa
     Entry& entry = add(id, {box.Min.x, box.Min.y, box.GetWidth(), box.GetHeight()});
     entry.is_pointer_only = (data->ItemFlags & ImGuiItemFlags_NoNav) != 0;
     entry.node.is_disabled = (data->ItemFlags & ImGuiItemFlags_Disabled) != 0;
-    if ((data->ItemFlags & ImGuiItemFlags_Inputable) != 0) entry.node.role = Role::TextField;
+    if ((data->ItemFlags & ImGuiItemFlags_Inputable) != 0) entry.node.role = AccessibleRole::TextField;
 }
 
 void NodeCollector::on_label(ImGuiID id, std::string_view label, ImGuiItemStatusFlags status) {
@@ -120,7 +121,7 @@ void NodeCollector::on_label(ImGuiID id, std::string_view label, ImGuiItemStatus
     if (entry == nullptr || entry->is_pointer_only) return;
     AccessibleNode& node = entry->node;
     node.name = trimmed(label.substr(0, label.find("##")));
-    if (node.role == Role::None) node.role = Role::Button;
+    if (node.role == AccessibleRole::None) node.role = AccessibleRole::Button;
     // Dear ImGui calls every menu item checkable, so only a check mark shows that it is a switch.
     if ((status & ImGuiItemStatusFlags_Checked) != 0) node.is_on = true;
     if ((status & ImGuiItemStatusFlags_Openable) != 0) node.is_expanded = (status & ImGuiItemStatusFlags_Opened) != 0;
@@ -137,7 +138,7 @@ void NodeCollector::add_text(std::string_view text, const render::Rect& rect) {
     if (!entries_.empty() && entries_.back().source.window == ImGui::GetCurrentWindowRead()) {
         Entry& last = entries_.back();
         AccessibleNode& node = last.node;
-        const bool has_label = node.is_control() || node.role == Role::Code;
+        const bool has_label = node.is_control() || node.role == AccessibleRole::Code;
         if (has_label && node.rect.contains({rect.x + 1, rect.y + 1})) {
             if (node.name.empty()) last.is_named_by_text = true;
             if (last.is_named_by_text) append_words(node.name, text);
@@ -145,21 +146,21 @@ void NodeCollector::add_text(std::string_view text, const render::Rect& rect) {
         }
         // The parts of a line, such as a name and its value, are read together.
         const bool continues_line = rect.x > node.rect.x && rect.y == node.rect.y;
-        if (node.role == Role::Text && continues_line) {
+        if (node.role == AccessibleRole::Text && continues_line) {
             node.rect.width = rect.right() - node.rect.x;
             append_words(node.name, text);
             return;
         }
     }
     AccessibleNode& node = add(0, rect).node;
-    node.role = is_in_heading_font() ? Role::Heading : Role::Text;
+    node.role = is_in_heading_font() ? AccessibleRole::Heading : AccessibleRole::Text;
     node.name = text;
 }
 
 void NodeCollector::set_role_of_text(AccessibleNode::Role role) {
     if (entries_.empty()) return;
     AccessibleNode& last = entries_.back().node;
-    if (last.role == Role::Text || last.role == Role::Heading) last.role = role;
+    if (last.role == AccessibleRole::Text || last.role == AccessibleRole::Heading) last.role = role;
 }
 
 std::vector<NodeCollector::Entry> NodeCollector::finish() {
@@ -169,7 +170,7 @@ std::vector<NodeCollector::Entry> NodeCollector::finish() {
         ImGuiWindow* window = entry.source.window;
         const bool is_covered = dialog != nullptr && !ImGui::IsWindowWithinBeginStackOf(window, dialog);
         const bool is_in_tooltip = (window->RootWindow->Flags & ImGuiWindowFlags_Tooltip) != 0;
-        return entry.node.role == Role::None || is_covered || is_in_tooltip;
+        return entry.node.role == AccessibleRole::None || is_covered || is_in_tooltip;
     });
     put_title_first(entries_);
     ImGuiStorage counts;

@@ -14,35 +14,35 @@
 namespace app {
 namespace {
 
-using Arguments = Ffmpeg::Arguments;
+using EncoderArguments = Ffmpeg::Arguments;
 
-Arguments operator+(Arguments first, const Arguments& second) {
+EncoderArguments operator+(EncoderArguments first, const EncoderArguments& second) {
     first.insert(first.end(), second.begin(), second.end());
     return first;
 }
 
 // The pictures have four bytes per pixel, red first; the fourth is ignored. Rows are from bottom to top, as in OpenGL.
-Arguments input_options(const FilmFormat& format) {
+EncoderArguments input_options(const FilmFormat& format) {
     const std::string size = std::to_string(format.width) + "x" + std::to_string(format.height);
     return {"-f", "rawvideo", "-pix_fmt", "rgb0", "-s", size, "-r", std::to_string(kFilmFrameRate), "-i", "pipe:0"};
 }
 
 // Returns ffmpeg's output options. PowerPoint, Keynote and LibreOffice can play H.264 with this pixel format and colour
 // space.
-Arguments video_options() {
+EncoderArguments video_options() {
     return {"-vf", "vflip,scale=out_color_matrix=bt709", "-pix_fmt", "yuv420p", "-colorspace", "bt709"};
 }
 
 // Returns the options of the first H.264 encoder that works. Some systems build ffmpeg without x264, and ffmpeg may
 // list an OpenH264 whose library is only a stub, so each encoder is tried on one picture.
-std::variant<Arguments, std::string> h264_options(const FilmFormat& format) {
-    const Arguments x264{"-c:v", "libx264", "-preset", "ultrafast", "-tune", "animation", "-crf", "18"};
+std::variant<EncoderArguments, std::string> h264_options(const FilmFormat& format) {
+    const EncoderArguments x264{"-c:v", "libx264", "-preset", "ultrafast", "-tune", "animation", "-crf", "18"};
     // OpenH264 has no constant quality. At this bit rate, text stays sharp.
     const long bit_rate = static_cast<long>(format.width) * format.height * kFilmFrameRate / 8;
-    const Arguments openh264{"-c:v", "libopenh264", "-b:v", std::to_string(bit_rate)};
-    for (const Arguments& encoder : {x264, openh264}) {
-        const Arguments options = video_options() + encoder;
-        const Arguments one_picture{"-frames:v", "1", "-f", "null", "-"};
+    const EncoderArguments openh264{"-c:v", "libopenh264", "-b:v", std::to_string(bit_rate)};
+    for (const EncoderArguments& encoder : {x264, openh264}) {
+        const EncoderArguments options = video_options() + encoder;
+        const EncoderArguments one_picture{"-frames:v", "1", "-f", "null", "-"};
         auto trial = Ffmpeg::start(input_options(format) + options + one_picture, nullptr);
         if (auto* error = std::get_if<std::string>(&trial)) return std::move(*error);
         Ffmpeg& ffmpeg = *std::get<std::unique_ptr<Ffmpeg>>(trial);
@@ -52,23 +52,23 @@ std::variant<Arguments, std::string> h264_options(const FilmFormat& format) {
     return std::string("ffmpeg cannot encode H.264, expected libx264 or libopenh264, or a name that ends in .webm");
 }
 
-std::variant<Arguments, std::string> output_options(const FilmFormat& format) {
+std::variant<EncoderArguments, std::string> output_options(const FilmFormat& format) {
     const auto kind = film_kind(format.path);
     if (!kind) return std::string("is no film, expected a name that ends in .mp4, .webm or .gif");
     if (kind == FilmKind::Gif) {
         // Half the frame rate and a smaller size, with one palette; each frame holds only what changes.
-        return Arguments{"-filter_complex",
-                         "vflip,fps=15,scale='min(960,iw)':-2:flags=area,split[a][b];[a]palettegen[p];"
-                         "[b][p]paletteuse=dither=none:diff_mode=rectangle",
-                         "-f", "gif"};
+        return EncoderArguments{"-filter_complex",
+                                "vflip,fps=15,scale='min(960,iw)':-2:flags=area,split[a][b];[a]palettegen[p];"
+                                "[b][p]paletteuse=dither=none:diff_mode=rectangle",
+                                "-f", "gif"};
     }
     if (kind == FilmKind::WebM) {
-        const Arguments vp9{"-c:v", "libvpx-vp9", "-deadline", "realtime", "-cpu-used", "8", "-row-mt", "1"};
-        return video_options() + vp9 + Arguments{"-crf", "24", "-b:v", "0", "-f", "webm"};
+        const EncoderArguments vp9{"-c:v", "libvpx-vp9", "-deadline", "realtime", "-cpu-used", "8", "-row-mt", "1"};
+        return video_options() + vp9 + EncoderArguments{"-crf", "24", "-b:v", "0", "-f", "webm"};
     }
     const auto h264 = h264_options(format);
     if (const auto* error = std::get_if<std::string>(&h264)) return *error;
-    return std::get<Arguments>(h264) + Arguments{"-f", "mp4", "-movflags", "+faststart"};
+    return std::get<EncoderArguments>(h264) + EncoderArguments{"-f", "mp4", "-movflags", "+faststart"};
 }
 
 class EncodedFilm : public FilmWriter {
@@ -112,7 +112,8 @@ std::variant<std::unique_ptr<FilmWriter>, std::string> start_film_writer(std::un
     if (auto* error = std::get_if<std::string>(&file)) return std::move(*error);
     auto options = output_options(format);
     if (auto* error = std::get_if<std::string>(&options)) return std::move(*error);
-    auto ffmpeg = Ffmpeg::start(input_options(format) + std::get<Arguments>(options), &std::get<os::AtomicFile>(file));
+    auto ffmpeg =
+        Ffmpeg::start(input_options(format) + std::get<EncoderArguments>(options), &std::get<os::AtomicFile>(file));
     if (auto* error = std::get_if<std::string>(&ffmpeg)) return std::move(*error);
     return std::make_unique<EncodedFilm>(
         std::move(context), std::get<std::unique_ptr<PixelPainter>>(std::move(painter)),

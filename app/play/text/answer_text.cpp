@@ -12,7 +12,7 @@
 namespace app {
 namespace {
 
-using Kind = why::Statement::Kind;
+using StatementKind = why::Statement::Kind;
 using render::Catalog;
 
 // A tally is a statement that counts votes or copies among the members.
@@ -23,15 +23,16 @@ bool is_tally(const why::Statement& statement) {
 // Returns the mistake of keeping old votes, if the cluster makes it and the statement is about a vote. The vote may
 // then be from any term, so the sentence names the mistake instead of a term.
 std::optional<raft::Mistake> mistake_about_vote(const why::Statement& statement, const sim::World& world) {
-    const bool is_about_vote = statement.kind == Kind::VotedForOther || statement.kind == Kind::VotedForItself ||
-                               (statement.kind == Kind::Refused && value_of(statement.judgement, raft::Fact::VotedFor));
+    const bool is_about_vote =
+        statement.kind == StatementKind::VotedForOther || statement.kind == StatementKind::VotedForItself ||
+        (statement.kind == StatementKind::Refused && value_of(statement.judgement, raft::Fact::VotedFor));
     return is_about_vote ? world.config.options.mistakes.with(raft::MistakeInfo::KeepsOldVote).first() : std::nullopt;
 }
 
 // A rule without a sentence of its own gets the general one, which quotes the rule.
 std::string statement_key(std::string_view prefix, const why::Statement& statement, const Catalog& catalog) {
     const std::string key = std::string(prefix) + std::string(name_of(statement.kind));
-    if (statement.kind == Kind::FewCopies && statement.client != 0) return key + ".request";
+    if (statement.kind == StatementKind::FewCopies && statement.client != 0) return key + ".request";
     if (is_tally(statement) && statement.nodes.empty())
         return catalog.contains(key + ".none") ? key + ".none" : "answer.counts_nobody";
     const bool names_only_itself = statement.node < raft::kMaxNodes && statement.nodes == raft::NodeSet{statement.node};
@@ -50,7 +51,7 @@ std::string key_in_trace(std::string_view prefix, const why::Statement& statemen
     const bool is_silent = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         return server.silent && (statement.node == server.node.id || statement.nodes.contains(server.node.id));
     });
-    const bool needs_own_sentence = is_silent || statement.kind == Kind::Refused;
+    const bool needs_own_sentence = is_silent || statement.kind == StatementKind::Refused;
     return needs_own_sentence && catalog.contains(key) ? key : "";
 }
 
@@ -125,12 +126,14 @@ std::optional<sim::Target> target_of(const why::Statement& statement, const sim:
     raft::NodeId first = 0;
     while (first < raft::kMaxNodes && !statement.nodes.contains(first))
         ++first;
-    const bool is_about_link =
-        statement.kind == Kind::RequestCut || statement.kind == Kind::ReplyCut || statement.kind == Kind::Disconnected;
+    const bool is_about_link = statement.kind == StatementKind::RequestCut ||
+                               statement.kind == StatementKind::ReplyCut ||
+                               statement.kind == StatementKind::Disconnected;
     if (is_about_link) return sim::LinkTarget{std::min(statement.node, first), std::max(statement.node, first)};
     const bool lists_receivers = !statement.message.empty() && !statement.nodes.empty();
     const bool is_about_listed_nodes = lists_receivers || statement.node >= raft::kMaxNodes ||
-                                       statement.kind == Kind::NotMember || statement.kind == Kind::NewerLog;
+                                       statement.kind == StatementKind::NotMember ||
+                                       statement.kind == StatementKind::NewerLog;
     const raft::NodeId node = is_about_listed_nodes ? first : statement.node;
     if (node >= raft::kMaxNodes) return std::nullopt;
     const bool has_entry = statement.index != 0 && statement.index <= sim::log_of(world.servers[node]).last_index();

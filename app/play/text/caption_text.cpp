@@ -21,7 +21,7 @@ std::string full_sentence(std::string_view clause, const Catalog& catalog) {
 }
 
 // Returns the sentence's reason with its section of the paper, or an empty string.
-std::string reason_of(const Sentence& sentence, const Catalog& catalog) {
+std::string caption_reason(const Sentence& sentence, const Catalog& catalog) {
     if (sentence.detail == catalog.get("why.not_told")) return {}; // as for most events of an imported trace
     const std::size_t section = sentence.citation.find("§");
     if (sentence.detail.empty() || section == std::string::npos) return sentence.detail;
@@ -73,14 +73,14 @@ Caption caption_of_grouped_row(const history::History& history, const history::E
     for (const history::Highlight& highlight : highlights.all().slice(row.first, row.count))
         caption.subjects.insert(highlight.node);
     // Each node of the row has its own reason, but the caption has room for one. It gives that of the last node.
-    std::string reason = reason_of(main_sentence(text_of_moment(history, row.to, false, catalog), &last), catalog);
+    std::string reason = caption_reason(main_sentence(text_of_moment(history, row.to, false, catalog), &last), catalog);
     if (!reason.empty() && caption.subjects.size() > 1)
         reason = catalog.fill("act.part", {{"title", node_name(last.node, catalog)}, {"detail", reason}});
     caption.note = note_of(reason, catalog);
     return caption;
 }
 
-raft::NodeSet voters_of(const sim::World& world, const raft::Node& candidate) {
+raft::NodeSet caption_voters(const sim::World& world, const raft::Node& candidate) {
     raft::NodeSet voters = candidate.votes_granted;
     for (const sim::Server& server : world.servers) {
         if (server.node.current_term == candidate.current_term && server.node.voted_for == candidate.id)
@@ -96,7 +96,7 @@ bool is_candidate_in(const sim::Server& server, raft::Term term) {
 // Returns whether the candidate reaches a majority of the nodes, but too many of them have voted for others.
 bool is_blocked_by_rivals(const sim::World& world, const raft::Node& candidate) {
     const raft::NodeSet reachable = why::reachable_from(world, candidate.id);
-    raft::NodeSet possible_voters = voters_of(world, candidate);
+    raft::NodeSet possible_voters = caption_voters(world, candidate);
     for (const sim::Server& server : world.servers) {
         const raft::Node& node = server.node;
         const bool has_voted = node.current_term == candidate.current_term && node.voted_for != raft::kNobody;
@@ -142,7 +142,7 @@ Caption caption_of_moment(const history::History& history, sim::Time at, const C
     // The event of a client concerns the node that it talks to.
     if (caption.subjects.empty() && highlight != nullptr && highlight->peer < history.newest_world().node_count())
         caption.subjects.insert(highlight->peer);
-    caption.note = note_of(reason_of(*explained, catalog), catalog);
+    caption.note = note_of(caption_reason(*explained, catalog), catalog);
     return caption;
 }
 
@@ -191,8 +191,9 @@ Caption caption_of_split_vote(const sim::World& world, raft::Term term, const Ca
     for (const sim::Server& server : world.servers) {
         if (!is_candidate_in(server, term)) continue;
         caption.subjects.insert(server.node.id);
-        caption.note += catalog.fill("caption.voters", {{"nodes", listed_names(voters_of(world, server.node), catalog)},
-                                                        {"node", node_name(server.node.id, catalog)}});
+        caption.note +=
+            catalog.fill("caption.voters", {{"nodes", listed_names(caption_voters(world, server.node), catalog)},
+                                            {"node", node_name(server.node.id, catalog)}});
         caption.note += catalog.get("safety.then");
     }
     caption.note += catalog.get("caption.next_election");

@@ -29,11 +29,11 @@ struct RequestId {
 };
 
 // The nodes that store an entry of the request at one index and term.
-struct Copies {
+struct ComparedCopies {
     raft::NodeSet nodes;
     bool committed = false;
 };
-using CopiesByEntry = std::map<std::pair<raft::Index, raft::Term>, Copies>;
+using CopiesByEntry = std::map<std::pair<raft::Index, raft::Term>, ComparedCopies>;
 
 // Returns the first index at which the logs or the commitment of an entry may differ between the two worlds.
 raft::Index first_differing_index(const sim::World& current, const sim::World& other) {
@@ -56,7 +56,7 @@ std::map<RequestId, CopiesByEntry> requests_of(const sim::World& world, raft::In
         const raft::Log& log = sim::log_of(server);
         for (raft::Index index = first; index <= log.last_index(); ++index) {
             const raft::Entry& entry = log.at(index);
-            Copies& copies = requests[{entry.client, entry.request, entry.command}][{index, entry.term}];
+            ComparedCopies& copies = requests[{entry.client, entry.request, entry.command}][{index, entry.term}];
             copies.nodes.insert(server.node.id);
             if (commitments.status_of(server.node.id, index) != sim::Commitment::NotCommitted) copies.committed = true;
         }

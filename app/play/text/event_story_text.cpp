@@ -29,7 +29,7 @@ bool is_client_waiting(const EventStory& request) {
     return request.client.kind < sim::ClientEvent::Kind::Done;
 }
 
-RequestState state_of(const EventStory& request, const sim::World& world) {
+RequestState story_state_of(const EventStory& request, const sim::World& world) {
     if (request.appends.empty()) return RequestState::NotAppended;
     const sim::Commitments commitments(world);
     // If a rule is disabled, even an entry that a committed one contradicts may come back.
@@ -88,7 +88,7 @@ StorySummary entry_summary(RequestState state, const EventStory::Append& append,
 }
 
 StorySummary request_summary(const EventStory& request, const sim::World& world, const Catalog& catalog) {
-    const RequestState state = state_of(request, world);
+    const RequestState state = story_state_of(request, world);
     const sim::ClientEvent& client = request.client;
     StorySummary summary;
     if (client.kind == sim::ClientEvent::Kind::Done && client.command.op == raft::Op::Get) {
@@ -143,7 +143,7 @@ std::string lost_requests_text(std::span<const EventStory> stories, const sim::E
         if (request.appends.empty()) continue;
         const EventStory::Append& append = request.appends.back();
         if (append.entry.term != removed.term || append.index < removed.index) continue;
-        if (state_of(request, world) != RequestState::Lost) continue;
+        if (story_state_of(request, world) != RequestState::Lost) continue;
         commands.push_back(command_text(append.entry.command));
     }
     if (commands.empty()) return {};

@@ -88,7 +88,7 @@ void add_loss(const sim::World& world, const Catalog& catalog, std::vector<std::
     if (client_loss > 0) texts.push_back(catalog.fill("conditions.loss_of_clients", {percent(client_loss)}));
 }
 
-void add_timing(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
+void add_unusual_timing(const sim::World& world, const Catalog& catalog, std::vector<std::string>& texts) {
     const sim::Timing& timing = world.config.timing;
     const sim::Timing defaults;
     const auto add = [&](std::string_view key, const std::string& time) {
@@ -221,7 +221,7 @@ std::vector<std::string> unusual_settings(const sim::World& world, const Catalog
     if (world.config.time_mode == sim::TimeMode::Manual) {
         texts.emplace_back(catalog.get("conditions.by_hand"));
     } else {
-        add_timing(world, catalog, texts);
+        add_unusual_timing(world, catalog, texts);
         add_link_latencies(world, catalog, texts);
         add_clocks(world, catalog, texts);
     }

@@ -20,11 +20,11 @@
 namespace app {
 namespace {
 
-using Kind = why::Statement::Kind;
+using StatementKind = why::Statement::Kind;
 using render::Catalog;
 
 // The values of the placeholders in the texts of a claim.
-struct Subject {
+struct QuestionSubject {
     std::string node = {};
     std::string peer = {};
     std::string item = {}; // an entry's command, a message's type or a client's number
@@ -38,7 +38,7 @@ struct SubjectOf {
     std::string name(raft::NodeId node) const { return node_name(node, catalog); }
     std::string term_of(raft::NodeId node) const { return std::to_string(world.servers[node].node.current_term); }
 
-    Subject entry(raft::NodeId node, raft::Index index) const {
+    QuestionSubject entry(raft::NodeId node, raft::Index index) const {
         const raft::Command& command = sim::log_of(world.servers[node]).at(index).command;
         std::string item = command_text(command);
         if (command.op == raft::Op::Members) item = catalog.fill("ask.configuration", {{"members", item}});
@@ -47,28 +47,28 @@ struct SubjectOf {
         return {.node = name(node), .item = std::move(item)};
     }
 
-    Subject operator()(const auto& claim) const {
+    QuestionSubject operator()(const auto& claim) const {
         if constexpr (requires { claim.index; }) {
             return entry(claim.node, claim.index);
         } else {
             return {.node = name(claim.node), .number = term_of(claim.node)};
         }
     }
-    Subject operator()(const why::SurvivesFailure&) const {
+    QuestionSubject operator()(const why::SurvivesFailure&) const {
         return {.number = std::to_string(why::failures_survived(world))};
     }
-    Subject operator()(const why::HasLeader&) const {
+    QuestionSubject operator()(const why::HasLeader&) const {
         const auto leader = sim::current_leader(world);
-        return leader ? (*this)(why::Leads{*leader}) : Subject{};
+        return leader ? (*this)(why::Leads{*leader}) : QuestionSubject{};
     }
-    Subject operator()(const why::VotesFor& claim) const {
+    QuestionSubject operator()(const why::VotesFor& claim) const {
         return {.node = name(claim.node), .peer = name(claim.candidate)};
     }
-    Subject operator()(const why::IsAnswered& claim) const {
+    QuestionSubject operator()(const why::IsAnswered& claim) const {
         return {.item = std::to_string(claim.client),
                 .number = std::to_string(sim::find_client(world, claim.client)->result)};
     }
-    Subject operator()(const why::Arrives& claim) const {
+    QuestionSubject operator()(const why::Arrives& claim) const {
         const raft::Message& message = world.network.find(claim.message)->message;
         const auto end_name = [&](raft::NodeId node) {
             return node == raft::kClientSide ? client_name(raft::client_of(message), catalog) : name(node);
@@ -81,7 +81,7 @@ struct SubjectOf {
 // `time` and `leader` describe the moment at which the claim becomes true.
 std::string claim_text(const why::Claim& claim, std::string_view suffix, const sim::World& world,
                        const Catalog& catalog, const std::string& time = {}, raft::NodeId leader = raft::kNobody) {
-    const Subject subject = std::visit(SubjectOf{world, catalog}, claim);
+    const QuestionSubject subject = std::visit(SubjectOf{world, catalog}, claim);
     return catalog.fill("ask." + std::string(why::name_of(claim)) + "." + std::string(suffix),
                         {{"node", subject.node},
                          {"peer", subject.peer},
@@ -166,9 +166,9 @@ std::string change_text(const why::Finding& finding, const sim::InputSequence& s
 std::optional<sim::TimingWarning> timing_obstacle(std::span<const why::Statement> reasons, const sim::World& world) {
     using enum sim::TimingWarningKind;
     const bool loses_election = std::ranges::any_of(reasons, [](const why::Statement& reason) {
-        return reason.kind == Kind::Votes || reason.kind == Kind::PreVotes;
+        return reason.kind == StatementKind::Votes || reason.kind == StatementKind::PreVotes;
     });
-    const bool is_split = std::ranges::find(reasons, Kind::SplitVote, &why::Statement::kind) != reasons.end();
+    const bool is_split = std::ranges::find(reasons, StatementKind::SplitVote, &why::Statement::kind) != reasons.end();
     const sim::TimingWarningKind late_messages = loses_election ? VotesMayBeLate : HeartbeatsLate;
     for (const sim::TimingWarning& warning : timing_warnings(world, world.config.timing)) {
         if (warning.kind == NobodyIsElected || warning.kind == late_messages) return warning;
@@ -182,8 +182,9 @@ std::optional<sim::TimingWarning> timing_obstacle(std::span<const why::Statement
 std::vector<ReasonText> shortened_reasons(std::vector<why::Statement> reasons, std::size_t max_count,
                                           const sim::World& world, const Catalog& catalog) {
     std::vector<ReasonText> texts = reason_texts(reasons, world, catalog);
-    for (const Kind minor : {Kind::NoLeader, Kind::NobodyHeard, Kind::NotCommitted, Kind::LeaderUnaware, Kind::Stores,
-                             Kind::ElectionStarts, Kind::PreVoteStarts}) {
+    for (const StatementKind minor : {StatementKind::NoLeader, StatementKind::NobodyHeard, StatementKind::NotCommitted,
+                                      StatementKind::LeaderUnaware, StatementKind::Stores,
+                                      StatementKind::ElectionStarts, StatementKind::PreVoteStarts}) {
         if (texts.size() <= max_count) break;
         if (std::erase_if(reasons, [&](const why::Statement& reason) { return reason.kind == minor; }) > 0)
             texts = reason_texts(reasons, world, catalog);
@@ -197,25 +198,26 @@ bool repeats(const why::Statement& reason, const why::Statement& present) {
     const bool same_nodes = reason.nodes == present.nodes;
     const bool same_parties = same_nodes && reason.node == present.node;
     const auto is_refusal = [&](raft::Rule rule) {
-        return same_nodes &&
-               (reason.kind == present.kind || (reason.kind == Kind::Refused && reason.judgement.rule == rule));
+        return same_nodes && (reason.kind == present.kind ||
+                              (reason.kind == StatementKind::Refused && reason.judgement.rule == rule));
     };
     switch (present.kind) {
-        case Kind::FewCopies:
-            return same_nodes &&
-                   (reason.kind == Kind::Stores || (reason.kind == Kind::Copies && reason.index == present.index));
-        case Kind::RejectsLeader:
-            return reason.kind == Kind::Refused && reason.nodes == raft::NodeSet{present.node} &&
+        case StatementKind::FewCopies:
+            return same_nodes && (reason.kind == StatementKind::Stores ||
+                                  (reason.kind == StatementKind::Copies && reason.index == present.index));
+        case StatementKind::RejectsLeader:
+            return reason.kind == StatementKind::Refused && reason.nodes == raft::NodeSet{present.node} &&
                    reason.node == present.peer && reason.judgement.rule == raft::Rule::AppendOnlyFromCurrentTerm;
-        case Kind::RuleDisabled: return reason.kind == present.kind && reason.judgement.rule == present.judgement.rule;
-        case Kind::MakesMistake: return reason.kind == present.kind && reason.mistake == present.mistake;
-        case Kind::RefusedByMistake: return reason.kind == present.kind && same_parties;
-        case Kind::OldTerm: return reason.kind == Kind::OldTermWith && same_parties;
-        case Kind::Disconnected:
-            return same_parties && (reason.kind == Kind::RequestCut || reason.kind == present.kind);
-        case Kind::LaterTerm: return is_refusal(raft::Rule::VoteOnlyInCurrentTerm);
-        case Kind::VotedForOther: return is_refusal(raft::Rule::VoteOncePerTerm);
-        case Kind::NewerLog: return is_refusal(raft::Rule::VoteOnlyIfUpToDate);
+        case StatementKind::RuleDisabled:
+            return reason.kind == present.kind && reason.judgement.rule == present.judgement.rule;
+        case StatementKind::MakesMistake: return reason.kind == present.kind && reason.mistake == present.mistake;
+        case StatementKind::RefusedByMistake: return reason.kind == present.kind && same_parties;
+        case StatementKind::OldTerm: return reason.kind == StatementKind::OldTermWith && same_parties;
+        case StatementKind::Disconnected:
+            return same_parties && (reason.kind == StatementKind::RequestCut || reason.kind == present.kind);
+        case StatementKind::LaterTerm: return is_refusal(raft::Rule::VoteOnlyInCurrentTerm);
+        case StatementKind::VotedForOther: return is_refusal(raft::Rule::VoteOncePerTerm);
+        case StatementKind::NewerLog: return is_refusal(raft::Rule::VoteOnlyIfUpToDate);
         default:
             return reason.kind == present.kind && same_parties && reason.index == present.index &&
                    reason.judgement.rule == present.judgement.rule;
@@ -226,7 +228,7 @@ bool repeats(const why::Statement& reason, const why::Statement& present) {
 std::vector<why::Statement> further_reasons(std::span<const why::Statement> present, const why::Answer& answer) {
     std::vector<why::Statement> reasons(present.begin() + (present.empty() ? 0 : 1), present.end());
     for (const why::Statement& reason : answer.statements) {
-        if (reason.kind == Kind::IfTimerFired) present = {}; // the rest is about another branch
+        if (reason.kind == StatementKind::IfTimerFired) present = {}; // the rest is about another branch
         const auto is_repeated = [&](const why::Statement& other) { return repeats(reason, other); };
         if (!is_outcome(reason.kind) && std::ranges::none_of(present, is_repeated)) reasons.push_back(reason);
     }
@@ -237,16 +239,18 @@ std::vector<why::Statement> further_reasons(std::span<const why::Statement> pres
 // so the outcome is then stated only if a reason refers to the future.
 bool is_worth_stating(const why::Statement& outcome, std::span<const why::Statement> present,
                       std::span<const why::Statement> reasons, sim::Time now) {
-    if (outcome.kind == Kind::Reached || present.empty()) return true;
-    if (outcome.kind == Kind::NeverCommitted) return present.front().kind != outcome.kind;
-    constexpr std::array kLasting{Kind::Stopped,      Kind::Paused,        Kind::Disconnected,  Kind::NoTimer,
-                                  Kind::WonTerm,      Kind::TimedOutFirst, Kind::FewRunning,    Kind::GaveUp,
-                                  Kind::EntryRemoved, Kind::RequestCut,    Kind::VotedForOther, Kind::VotedForItself,
-                                  Kind::NewerLog};
+    if (outcome.kind == StatementKind::Reached || present.empty()) return true;
+    if (outcome.kind == StatementKind::NeverCommitted) return present.front().kind != outcome.kind;
+    constexpr std::array kLasting{
+        StatementKind::Stopped,    StatementKind::Paused,        StatementKind::Disconnected,
+        StatementKind::NoTimer,    StatementKind::WonTerm,       StatementKind::TimedOutFirst,
+        StatementKind::FewRunning, StatementKind::GaveUp,        StatementKind::EntryRemoved,
+        StatementKind::RequestCut, StatementKind::VotedForOther, StatementKind::VotedForItself,
+        StatementKind::NewerLog};
     const bool has_lasting_obstacle =
         std::ranges::find_first_of(present, kLasting, {}, &why::Statement::kind) != present.end();
     const auto refers_to_future = [now](const why::Statement& reason) {
-        return reason.time > now || reason.kind == Kind::NothingSent;
+        return reason.time > now || reason.kind == StatementKind::NothingSent;
     };
     return !has_lasting_obstacle || std::ranges::any_of(reasons, refers_to_future);
 }
@@ -254,8 +258,8 @@ bool is_worth_stating(const why::Statement& outcome, std::span<const why::Statem
 // Says what happens if the run goes on.
 std::string forecast_text(const why::Claim& claim, const why::Statement& outcome, const sim::World& world,
                           bool omits_inputs, const Catalog& catalog) {
-    const bool is_reached = outcome.kind == Kind::Reached;
-    if (!is_reached && outcome.kind != Kind::NotReached)
+    const bool is_reached = outcome.kind == StatementKind::Reached;
+    if (!is_reached && outcome.kind != StatementKind::NotReached)
         return reason_texts(std::span(&outcome, 1), world, catalog).front().text;
     const bool is_whole_trial = !is_reached && outcome.time == why::kTrialDuration;
     const std::string time = seconds_text(outcome.time, /*decimals=*/is_whole_trial ? 0 : 3);
@@ -300,7 +304,7 @@ AnswerText answer_text(const why::Claim& claim, std::span<const why::Statement> 
     if (has_outcome && is_worth_stating(*outcome, present, reasons, world.now))
         text.outcome = forecast_text(claim, *outcome, world, omits_inputs, catalog);
     std::optional<sim::TimingWarning> warning;
-    if (has_outcome && outcome->kind == Kind::NotReached) warning = timing_obstacle(answer.statements, world);
+    if (has_outcome && outcome->kind == StatementKind::NotReached) warning = timing_obstacle(answer.statements, world);
     std::size_t lines_left = kMaxAnswerLines - (warning ? 1 : 0);
     for (const std::string* line : {&text.title, &text.details, &text.because, &text.outcome}) {
         if (!line->empty()) --lines_left;

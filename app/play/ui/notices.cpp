@@ -18,7 +18,7 @@ constexpr std::string_view kDismiss = "✕";
 // Sizes of the card, in em.
 constexpr float kPaddingX = 1;
 constexpr float kNoticePaddingY = 0.1F;
-constexpr float kMargin = 0.15F;         // above the card
+constexpr float kNoticeMargin = 0.15F;   // above the card
 constexpr float kTextPaddingY = 0.36F;   // above and below multi-line text
 constexpr float kSpaceAboveNodes = 0.6F; // space that the stage leaves free anyway
 constexpr float kButtonGap = 1;
@@ -168,7 +168,7 @@ bool notice_covers_bar(const Style& style) {
 float reserved_notice_height(const Style& style, const RunContext& context) {
     if (context.lesson_in_control() || context.data.comparison != nullptr || style.touch_size > 0) return 0;
     const TextStyle text_style(style, kSmall);
-    return std::round(ImGui::GetFrameHeight() + style.em * (2 * kNoticePaddingY + kMargin - kSpaceAboveNodes));
+    return std::round(ImGui::GetFrameHeight() + style.em * (2 * kNoticePaddingY + kNoticeMargin - kSpaceAboveNodes));
 }
 
 std::optional<NoticePlan> plan_notice(const Style& style, const NoticeContext& context, float width) {
@@ -188,7 +188,7 @@ void notice_card(const Style& style, const NoticeContext& context, const NoticeP
                  Actions& actions) {
     const float em = style.em;
     const bool is_error = !shows_progress(context) && context.view_state.notice && context.view_state.notice->is_error;
-    ImGui::SetNextWindowPos({std::round(anchor.x - plan.card_width / 2), std::round(anchor.y + em * kMargin)});
+    ImGui::SetNextWindowPos({std::round(anchor.x - plan.card_width / 2), std::round(anchor.y + em * kNoticeMargin)});
     ImGui::SetNextWindowSize({plan.card_width, plan.card_height});
     ImGui::SetNextWindowBgAlpha(1);
     ImGui::PushStyleColor(ImGuiCol_WindowBg, to_u32(is_error ? style.theme.trouble_text : style.theme.text));

@@ -170,8 +170,8 @@ void draw_loss(const PageContext& context, const LogsEditor& editor) {
 
 // Draws the label and a button for each offered node. Returns the node that the user has chosen, or else the current
 // one.
-raft::NodeId node_buttons(const PageContext& context, const LogsEditor& editor, std::string_view key,
-                          raft::NodeSet offered, raft::NodeId current) {
+raft::NodeId node_choice_buttons(const PageContext& context, const LogsEditor& editor, std::string_view key,
+                                 raft::NodeSet offered, raft::NodeId current) {
     const Style& style = context.style;
     ImGui::AlignTextToFramePadding();
     text_colored(style.text(key), style.theme.muted_text);
@@ -194,8 +194,8 @@ void choose_repair_nodes(const PageContext& context, const LogsEditor& editor) {
         if (!row.voters->empty()) electable.insert(row.node);
         if (row.node != current.leader) followers.insert(row.node);
     }
-    const raft::NodeId leader = node_buttons(context, editor, "exam.leader", electable, current.leader);
-    const raft::NodeId follower = node_buttons(context, editor, "exam.follower", followers, current.follower);
+    const raft::NodeId leader = node_choice_buttons(context, editor, "exam.leader", electable, current.leader);
+    const raft::NodeId follower = node_choice_buttons(context, editor, "exam.follower", followers, current.follower);
     if (leader != current.leader || follower != current.follower)
         context.actions.emplace_back(SelectRepair{{}, {leader, follower}});
 }

@@ -24,7 +24,8 @@ std::string answer_text(State state, std::int64_t result) {
 }
 
 // `request` is a sim::Client or one of its past requests.
-ClientStateLabel label_of(const Style& style, const RunContext& context, raft::ClientId client, const auto& request) {
+ClientStateLabel client_label_of(const Style& style, const RunContext& context, raft::ClientId client,
+                                 const auto& request) {
     const history::LogOrder& answers = context.session.history().operations().log_order();
     if (request.state == State::Done && answers.is_wrong(client, request.ended))
         return {std::string(style.text("client.wrong")), style.theme.trouble_text};
@@ -32,7 +33,7 @@ ClientStateLabel label_of(const Style& style, const RunContext& context, raft::C
 }
 
 void current_request(const Style& style, const RunContext& context, const sim::Client& client) {
-    const ClientStateLabel state = label_of(style, context, client.id, client);
+    const ClientStateLabel state = client_label_of(style, context, client.id, client);
     text_colored(request_text(client, style.catalog), style.theme.client_text);
     ImGui::SameLine(0, style.em);
     text_colored(state.text + answer_text(client.state, client.result), state.color);
@@ -51,7 +52,7 @@ void past_requests(const Style& style, const RunContext& context, const sim::Cli
     setup_columns({1.3F, 1.5F, 0.9F});
     for (const sim::Client::PastRequest& past : client.recent.past) {
         if (past.request == 0) break;
-        const ClientStateLabel state = label_of(style, context, client.id, past);
+        const ClientStateLabel state = client_label_of(style, context, client.id, past);
         ImGui::TableNextRow();
         ImGui::TableNextColumn();
         text_colored(ellipsize(command_text(past.command), ImGui::GetContentRegionAvail().x), style.theme.text);
@@ -151,7 +152,7 @@ void client_row(const Style& style, const RunContext& context, const sim::Client
         text_colored(ellipsize(text, ImGui::GetContentRegionAvail().x), color);
     };
     if (client.request == 0) return; // the client has a steady load and has not sent a request yet
-    const ClientStateLabel state = label_of(style, context, client.id, client);
+    const ClientStateLabel state = client_label_of(style, context, client.id, client);
     cell(request_text(client, style.catalog), style.theme.client_text);
     cell(state.text, state.color);
     const std::size_t queued = client.queued.size();

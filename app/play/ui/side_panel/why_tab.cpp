@@ -23,18 +23,18 @@ void gap(const Style& style, float height = 0.5F) {
     ImGui::Dummy({0, style.em * height});
 }
 
-void heading(const Style& style, std::string_view text) {
+void why_heading(const Style& style, std::string_view text) {
     gap(style);
     const TextStyle text_style(style, kSmall, render::Weight::Bold);
     text_colored(text, style.theme.muted_text);
 }
 
-void title(const Style& style, std::string_view text) {
+void why_title(const Style& style, std::string_view text) {
     const TextStyle text_style(style, kTitle, render::Weight::Bold);
     text_wrapped(text, style.theme.text);
 }
 
-void remark(const Style& style, std::string_view text) {
+void why_remark(const Style& style, std::string_view text) {
     const TextStyle text_style(style, kSmall);
     text_wrapped(text, style.theme.muted_text);
 }
@@ -92,20 +92,20 @@ void what_if_row(const Style& style, const TrialResult& trial, std::size_t numbe
 
 void what_if_section(const Style& style, const PanelData& data, Actions& actions) {
     if (data.trials_running) {
-        remark(style, style.text("why.trying"));
+        why_remark(style, style.text("why.trying"));
         return;
     }
     if (data.trials->empty()) return;
-    heading(style, style.text("why.what_if"));
+    why_heading(style, style.text("why.what_if"));
     for (std::size_t i = 0; i < data.trials->size(); ++i)
         what_if_row(style, (*data.trials)[i], i + 1, actions);
 }
 
-void answer_view(const Style& style, const RunContext& context, const AnswerText& answer, Actions& actions) {
-    title(style, answer.title);
+void draw_why_answer(const Style& style, const RunContext& context, const AnswerText& answer, Actions& actions) {
+    why_title(style, answer.title);
     std::istringstream details(answer.details);
     for (std::string line; std::getline(details, line);)
-        remark(style, line);
+        why_remark(style, line);
     gap(style, 0.3F);
     if (!answer.because.empty()) {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
@@ -126,7 +126,7 @@ void answer_view(const Style& style, const RunContext& context, const AnswerText
 void event_section(const Style& style, const ViewState& view_state, std::string_view key,
                    const std::vector<Sentence>& events, const LogClock& clock, Actions& actions) {
     if (events.empty()) return;
-    heading(style, style.text(key));
+    why_heading(style, style.text(key));
     // The list begins with the nearest events; a button shows all of them.
     bool& show_all = *ImGui::GetStateStorage()->GetBoolRef(ImGui::GetID(key.data(), key.data() + key.size()));
     const bool is_short = events.size() <= kShortListSize + 1; // the button would take the space of one row
@@ -152,14 +152,14 @@ void event_section(const Style& style, const ViewState& view_state, std::string_
 
 void event_view(const Style& style, const ViewState& view_state, const ExplainedEvent& event, const LogClock& clock,
                 Actions& actions) {
-    title(style, event.sentence.title);
+    why_title(style, event.sentence.title);
     std::string subtitle = clock.full(event.sentence.at);
     if (!event.sentence.citation.empty()) subtitle += " · " + event.sentence.citation;
-    remark(style, subtitle);
-    if (!event.rule.empty()) remark(style, event.rule);
+    why_remark(style, subtitle);
+    if (!event.rule.empty()) why_remark(style, event.rule);
     if (!event.sentence.detail.empty()) text_wrapped(event.sentence.detail, style.theme.text);
     if (!event.changes.empty()) {
-        heading(style, style.text("why.changed"));
+        why_heading(style, style.text("why.changed"));
         fact_table(style, event.changes);
     }
     event_section(style, view_state, "why.causes", event.causes, clock, actions);
@@ -169,7 +169,7 @@ void event_view(const Style& style, const ViewState& view_state, const Explained
 void question_buttons(const Style& style, const RunContext& context, Actions& actions) {
     const auto& open_questions = context.data.why->suggestions;
     if (open_questions.empty() && !context.view_state.question) return;
-    heading(style, style.text("why.ask"));
+    why_heading(style, style.text("why.ask"));
     const TextStyle text_style(style, kSmall);
     if (context.view_state.question && ImGui::Button(style.imgui_label("why.back", "why_back").c_str())) {
         actions.emplace_back(AskWhyNot{});
@@ -192,7 +192,7 @@ void why_tab(const Style& style, const RunContext& context, Actions& actions) {
     const CatalogScope texts(&style.catalog);
     if (why.answer) {
         const SymbolScope symbols(style, context.world);
-        answer_view(style, context, *why.answer, actions);
+        draw_why_answer(style, context, *why.answer, actions);
     } else if (why.event) {
         const SymbolScope symbols(style, context.world.node_count());
         event_view(style, context.view_state, *why.event, LogClock(context.world), actions);

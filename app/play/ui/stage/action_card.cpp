@@ -27,7 +27,7 @@ constexpr float kCardGap = 0.6F; // in em, between the window and its anchor, an
 constexpr std::array kExtraDistances{0.0F, 5.0F, 10.0F};
 constexpr float kNodeWeight = 100; // the cost of covering a node, relative to covering the same area of text
 
-struct Obstacle {
+struct CardObstacle {
     render::Rect rect;
     float weight = 1;
 };
@@ -41,8 +41,8 @@ render::Rect text_bounds(const render::Text& text) {
     return {text.at.x - left_of_anchor, text.at.y - ascent, width, text.size};
 }
 
-std::vector<Obstacle> obstacles_of(const render::Scene& scene) {
-    std::vector<Obstacle> obstacles;
+std::vector<CardObstacle> obstacles_of(const render::Scene& scene) {
+    std::vector<CardObstacle> obstacles;
     for (const render::HitArea& area : scene.hits) {
         if (!std::holds_alternative<render::NodeTarget>(area.target) || area.rect) continue;
         obstacles.push_back({render::grown({area.a.x, area.a.y, 0, 0}, area.radius), kNodeWeight});
@@ -66,7 +66,7 @@ std::optional<ImVec2> find_free_position(const StageOnScreen& stage, const rende
     const float min_y = stage.top_margin + gap;
     const ImVec2 max_position{stage.size.x - size.x - gap, stage.size.y - size.y - gap};
     if (max_position.x < gap || max_position.y < min_y) return std::nullopt;
-    const std::vector<Obstacle> obstacles = obstacles_of(stage.scene);
+    const std::vector<CardObstacle> obstacles = obstacles_of(stage.scene);
     std::vector columns{anchor.x, anchor.center().x - size.x / 2, anchor.right() - size.x};
     std::vector rows{anchor.y, anchor.center().y - size.y / 2, anchor.bottom() - size.y};
     for (const float extra : kExtraDistances) {
@@ -83,7 +83,7 @@ std::optional<ImVec2> find_free_position(const StageOnScreen& stage, const rende
             if (overlap_area(rect, anchor) > 0) continue;
             // Among equally free positions, prefer the nearest one.
             float cost = std::hypot(rect.center().x - anchor.center().x, rect.center().y - anchor.center().y);
-            for (const Obstacle& obstacle : obstacles)
+            for (const CardObstacle& obstacle : obstacles)
                 cost += obstacle.weight * overlap_area(rect, obstacle.rect);
             if (cost >= best_cost) continue;
             best_cost = cost;
@@ -149,7 +149,7 @@ void command_button(const Style& style, const RunContext& context, Command comma
     append(actions, std::move(outcome));
 }
 
-void node_buttons(const Style& style, const RunContext& context, raft::NodeId node, Actions& actions) {
+void node_card_buttons(const Style& style, const RunContext& context, raft::NodeId node, Actions& actions) {
     const sim::World& world = context.world;
     const bool up = world.servers[node].up;
     if (!includes_target_member(world, {node}))
@@ -228,7 +228,7 @@ void action_card(const Style& style, const RunContext& context, const render::Ta
                      is_mouse_near(style, render::bounding_rect(screen_anchor, {corner.x, corner.y, size.x, size.y}));
         card_title(style, context, target);
         if (const auto* node = std::get_if<render::NodeTarget>(&target)) {
-            node_buttons(style, context, node->node, actions);
+            node_card_buttons(style, context, node->node, actions);
         } else if (const auto* message = std::get_if<render::MessageTarget>(&target)) {
             message_buttons(style, context.world, message->message, actions);
         } else {

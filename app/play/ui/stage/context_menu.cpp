@@ -252,7 +252,7 @@ void delay_menu(const Style& style, const sim::World& world, sim::MessageId mess
     }
 }
 
-void message_menu(const Style& style, const sim::World& world, sim::MessageId message, Actions& actions) {
+void message_context_menu(const Style& style, const sim::World& world, sim::MessageId message, Actions& actions) {
     const sim::InFlight* found = world.network.find(message);
     if (found == nullptr) return;
     if (const std::string reason = undeliverable_reason(style, world, *found); !reason.empty()) {
@@ -290,7 +290,7 @@ void target_menu(const Style& style, const RunContext& context, const render::Ta
                    [&](const render::NodeTarget& t) { node_or_selection_menu(style, context, t.node, actions); },
                    [&](const render::EntryTarget& t) { node_menu(style, context, t.node, actions); },
                    [&](const render::LinkTarget& t) { link_menu(style, world, t, actions); },
-                   [&](const render::MessageTarget& t) { message_menu(style, world, t.message, actions); },
+                   [&](const render::MessageTarget& t) { message_context_menu(style, world, t.message, actions); },
                    [&](const render::ClientTarget& t) { client_menu(style, view_state, world, t.client, actions); },
                    [&](const render::TimeTarget& t) {
                        time_context_menu(style, context, t.at, view_state.menu->node, actions);

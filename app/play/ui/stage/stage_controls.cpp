@@ -19,14 +19,14 @@ constexpr float kMinHeightForExtraLine = 26;
 constexpr float kHintIconWidth = 1.9F;
 constexpr float kHintGap = 1;
 
-struct Hint {
+struct GestureHint {
     Gesture gesture;
     bool Settings::*is_used;
     const char* key;
 };
-constexpr std::array kHints{Hint{Gesture::Write, &Settings::has_written, "gesture.hint_write"},
-                            Hint{Gesture::Cut, &Settings::has_cut, "gesture.hint_cut"},
-                            Hint{Gesture::Partition, &Settings::has_partitioned, "gesture.hint_partition"}};
+constexpr std::array kHints{GestureHint{Gesture::Write, &Settings::has_written, "gesture.hint_write"},
+                            GestureHint{Gesture::Cut, &Settings::has_cut, "gesture.hint_cut"},
+                            GestureHint{Gesture::Partition, &Settings::has_partitioned, "gesture.hint_partition"}};
 
 void draw_hint_icon(const Style& style, Gesture gesture, render::Point center) {
     const float em = style.em;
@@ -63,7 +63,7 @@ std::optional<ImVec2> fit_hint_text(std::string_view text, float icon_width, con
 void draw_hints(const Style& style, const Settings& settings, render::Rect area, ImVec2 corner) {
     const float icon_width = std::round(kHintIconWidth * style.em);
     const TextStyle text_style(style, style.touch_size > 0 ? kSmall : kNormal);
-    for (const Hint& hint : kHints) {
+    for (const GestureHint& hint : kHints) {
         if (settings.*hint.is_used) continue;
         const std::string_view text = style.text(hint.key);
         const std::optional<ImVec2> size = fit_hint_text(text, icon_width, area);
@@ -97,7 +97,7 @@ StageControlsPlan plan_stage_controls(const Style& style, const RunContext& cont
     plan.request = plan_request_box(style, context, size.x);
     const render::Rect& frame = plan.request->frame;
     const bool has_hints =
-        std::ranges::any_of(kHints, [&](const Hint& hint) { return !(context.window.settings.*hint.is_used); });
+        std::ranges::any_of(kHints, [&](const GestureHint& hint) { return !(context.window.settings.*hint.is_used); });
     if (has_hints && context.lesson == nullptr && !style.presenting) {
         const float left = frame.right() + em / 2;
         plan.hint_area = {left, plan.height + frame.y, size.x - left, frame.height};

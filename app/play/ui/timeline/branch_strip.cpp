@@ -37,7 +37,8 @@ std::string outcome_text(const Style& style, const history::Run& run, history::B
     return cluster_outcome_text(history->newest_world(), style.catalog);
 }
 
-std::vector<render::BranchLine> lines_of(const Style& style, const RunContext& context, const BranchStripPlan& plan) {
+std::vector<render::BranchLine> branch_lines_of(const Style& style, const RunContext& context,
+                                                const BranchStripPlan& plan) {
     const history::Run& run = context.session.run();
     const TextStyle text_style(style, kSmall, render::Weight::Bold);
     std::vector<render::BranchLine> lines;
@@ -167,7 +168,7 @@ void BranchStrip::show(const Style& style, const RunContext& context, const Bran
     const ViewState& view_state = context.view_state;
     const ImVec2 corner = ImGui::GetWindowPos();
     const render::Rect area{0, 0, ImGui::GetWindowWidth(), plan.height};
-    const render::Scene scene = render::branch_diagram_scene(lines_of(style, context, plan),
+    const render::Scene scene = render::branch_diagram_scene(branch_lines_of(style, context, plan),
                                                              view_of(style, view_state, context.session.speed()),
                                                              {.area = area,
                                                               .title_width = plan.title_width,
