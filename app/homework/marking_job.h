@@ -15,6 +15,7 @@ class MarkingJob {
     bool is_for(const std::string& fingerprint) const;
     // Is also true if the job has hand-ins for that assignment, and none for the one that it marks with.
     bool belongs_to(const std::string& fingerprint) const;
+    bool has_hand_ins_for(const std::string& fingerprint) const;
     // Returns whether the job has neither an assignment nor a hand-in. It may have a gradebook.
     bool is_unused() const;
 
@@ -40,7 +41,6 @@ class MarkingJob {
         explicit FeedbackJob(const Language& its_language) : language(&its_language) {}
     };
 
-    bool has_hand_ins_for(const std::string& fingerprint) const;
     void write_next_feedback();
 
     Marking marking_;

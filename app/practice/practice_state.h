@@ -6,6 +6,7 @@
 #include "app/framework/action.h"
 #include "app/framework/workspace.h"
 #include "app/practice/assignment_work.h"
+#include "app/practice/logs_editor.h"
 
 namespace app {
 
@@ -18,8 +19,8 @@ struct PracticeState {
 
     PracticeProgress progress;
     std::shared_ptr<AssignmentWork> challenges; // the shipped ones
-    // A new screen of typed logs begins with this text, so that Back does not lose it.
-    std::optional<std::string> last_typed_logs;
+    // A new screen of typed logs begins with these, so that Back does not lose them.
+    std::optional<LogsEditor> last_typed_logs;
 };
 
 PracticeState& practice_state(const Workspace& workspace);

@@ -25,7 +25,13 @@ struct DismissHomework : ScreenAction {
     std::string fingerprint;
 };
 
+// Keeps the screens of new challenges after Back, so that Teach can offer those that are not saved.
+struct ChallengeDrafts {
+    std::vector<std::shared_ptr<NewChallengeScreen>> screens;
+};
+
 std::optional<Notice> set_up_homework(const Workspace& workspace) {
+    workspace.shared.emplace<ChallengeDrafts>();
     workspace.shared.emplace<StudentHomework>(workspace);
     workspace.shared.emplace<Teaching>(shipped_challenges(workspace));
     return std::nullopt;
@@ -35,30 +41,34 @@ bool has_opened_assignment(const Workspace& workspace) {
     return workspace.shared.get<StudentHomework>().last_shown() != nullptr;
 }
 
-std::string reminder_text(const Workspace& workspace, std::string_view key, const lesson::Texts& titles) {
-    const Language& language = workspace.language();
-    std::string title = lesson::strip_markup(localized_text(titles, language.code));
-    if (title.empty()) title = language.catalog.get("teacher.untitled");
-    return language.catalog.fill(key, {{"title", title}});
+std::string reminder_text(const Workspace& workspace, std::string_view key, std::string_view title) {
+    const render::Catalog& catalog = workspace.language().catalog;
+    if (title.empty()) title = catalog.get("teacher.untitled");
+    return catalog.fill(key, {{"title", lesson::strip_markup(title)}});
 }
 
 std::vector<Reminder> unfinished_homework(const Workspace& workspace) {
     std::vector<Reminder> reminders;
     for (const practice::Assignment* assignment : workspace.shared.get<StudentHomework>().unfinished()) {
-        reminders.push_back({.id = "homework" + std::to_string(reminders.size()),
-                             .text = reminder_text(workspace, "practice.continue", assignment->title),
-                             .open = ContinueHomework{{}, assignment->fingerprint},
-                             .dismiss = DismissHomework{{}, assignment->fingerprint}});
+        reminders.push_back(
+            {.id = "homework" + std::to_string(reminders.size()),
+             .text = reminder_text(workspace, "practice.continue", assignment->title.in(workspace.settings.language)),
+             .open = ContinueHomework{{}, assignment->fingerprint},
+             .dismiss = DismissHomework{{}, assignment->fingerprint}});
     }
     return reminders;
 }
 
 std::vector<Reminder> unsaved_drafts(const Workspace& workspace) {
     std::vector<Reminder> reminders;
-    for (UndoableEditor* editor : workspace.shared.get<Teaching>().unsaved_editors()) {
-        reminders.push_back({.id = "draft" + std::to_string(reminders.size()),
-                             .text = reminder_text(workspace, "teacher.continue", editor->current().draft().title),
-                             .open = ContinueDraft{{}, editor}});
+    const auto add = [&](std::string_view title, const Action& open) {
+        reminders.push_back(
+            {"draft" + std::to_string(reminders.size()), reminder_text(workspace, "teacher.continue", title), open});
+    };
+    for (UndoableEditor* editor : workspace.shared.get<Teaching>().unsaved_editors())
+        add(editor->current().draft().title.in(workspace.settings.language), ContinueDraft{{}, editor});
+    for (const auto& screen : workspace.shared.get<ChallengeDrafts>().screens) {
+        if (screen->has_unsaved_changes()) add(screen->maker().draft().title, PushScreen{screen});
     }
     return reminders;
 }
@@ -107,7 +117,13 @@ Actions make_challenge(const Workspace& workspace) {
     // A challenge cannot begin in an imported trace. Play always shows a run of the engine.
     const Session& session = last_session(workspace);
     if (!sim::Capabilities(session.world()).can_simulate()) return {ShowPlace{"play"}, MakeChallenge{}};
-    return {PushScreen{std::make_shared<NewChallengeScreen>(workspace, session)}};
+    auto& screens = workspace.shared.get<ChallengeDrafts>().screens;
+    std::erase_if(screens, [](const auto& screen) {
+        const bool is_on_stack = screen.use_count() > 1;
+        return !is_on_stack && !screen->has_unsaved_changes();
+    });
+    screens.push_back(std::make_shared<NewChallengeScreen>(workspace, session));
+    return {PushScreen{screens.back()}};
 }
 
 bool apply_homework_action(const Workspace& workspace, const Screen* top, const Action& action, Actions& consequences) {

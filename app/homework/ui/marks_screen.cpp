@@ -166,12 +166,12 @@ bool MarksScreen::take_paths(const std::vector<std::string>& paths, Actions& con
 
 void MarksScreen::take_assignment(const practice::Assignment& opened, Actions& consequences) {
     if (!opened.settings.is_for_students) {
-        // The file is for this screen's hand-ins, unless its class is being marked elsewhere.
-        MarkingJob* its_job = teaching_.find_job(opened.fingerprint);
-        const bool is_elsewhere =
-            its_job != nullptr && !its_job->marking().received().empty() && !job_.belongs_to(opened.fingerprint);
-        teaching_.mark_with(is_elsewhere ? *its_job : job_, opened);
-        if (is_elsewhere) consequences.emplace_back(PushScreen{std::make_shared<MarksScreen>(workspace(), *its_job)});
+        // An assignment that has nothing to do with these marks gets a screen of its own.
+        const bool is_for_this_screen = marking().assignment() == nullptr || job_.is_for(opened.fingerprint) ||
+                                        job_.has_hand_ins_for(opened.fingerprint);
+        MarkingJob& job = is_for_this_screen ? job_ : teaching_.choose_job(opened);
+        teaching_.mark_with(job, opened);
+        if (&job != &job_) consequences.emplace_back(PushScreen{std::make_shared<MarksScreen>(workspace(), job)});
     } else if (job_.lone_hand_in && job_.lone_hand_in->fingerprint == opened.fingerprint) {
         consequences = {open_as_student(workspace(), opened), ResumeFromHandIn{{}, *job_.lone_hand_in}};
         job_.lone_hand_in.reset();

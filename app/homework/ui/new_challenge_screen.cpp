@@ -105,12 +105,16 @@ bool NewChallengeScreen::handle(const Action& action, Actions& consequences) {
     } else if (action.is<SaveChallenge>()) {
         const std::string stem = file_stem(as_assignment().title.in(workspace().settings.language));
         consequences.emplace_back(OfferTextFile{stem + ".json", maker_.lesson_text()});
+    } else if (action.is<TextFileSaved>()) {
+        saved_draft_ = maker_.draft();
     } else if (action.is<ShareChallenge>()) {
+        saved_draft_ = maker_.draft();
         consequences.emplace_back(ShareText{maker_.lesson_text()});
     } else if (action.is<TryChallenge>()) {
         // The progress file may have the moves of an earlier try.
         consequences = {open_as_student(workspace(), as_assignment()), RestartTask{}};
     } else if (action.is<AddChallengeToAssignment>()) {
+        saved_draft_ = maker_.draft();
         auto& teaching = workspace().shared.get<Teaching>();
         UndoableEditor& editor = teaching.current_editor();
         editor.add_tasks_of(as_assignment());

@@ -19,6 +19,7 @@ class NewChallengeScreen final : public PageScreen {
     double seconds_until_change() const override { return is_searching() ? 0 : Screen::seconds_until_change(); }
 
     const ChallengeMaker& maker() const { return maker_; }
+    bool has_unsaved_changes() const { return maker_.draft() != saved_draft_; }
 
   private:
     void draw_page(const PageContext& context) override;
@@ -27,6 +28,7 @@ class NewChallengeScreen final : public PageScreen {
     practice::Assignment as_assignment() const;
 
     ChallengeMaker maker_;
+    ChallengeDraft saved_draft_; // as it was last saved, shared or added to an assignment
     render::LayoutCache node_positions_;
 };
 

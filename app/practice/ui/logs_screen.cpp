@@ -236,7 +236,7 @@ void draw_answers(const PageContext& context, const LogsEditor& editor, bool hid
 } // namespace
 
 LogsScreen::LogsScreen(const Workspace& workspace) : PageScreen(workspace) {
-    if (const auto& text = practice_state(workspace).last_typed_logs) editor_.edit(*text);
+    if (const auto& last = practice_state(workspace).last_typed_logs) editor_ = *last;
 }
 
 std::string LogsScreen::spoken_text() const {
@@ -261,7 +261,7 @@ file::Scenario LogsScreen::cluster_with_logs() const {
 bool LogsScreen::handle(const Action& action, Actions& consequences) {
     if (const auto* edit = action.get_if<EditLogs>()) {
         editor_.edit(edit->text);
-        practice_state(workspace()).last_typed_logs = edit->text;
+        practice_state(workspace()).last_typed_logs = editor_;
     } else if (const auto* pasted = action.get_if<OpenPastedText>()) {
         consequences.emplace_back(EditLogs{{}, pasted->text});
     } else if (const auto* select = action.get_if<SelectLogEntry>()) {

@@ -172,12 +172,14 @@ TEST(TwoScreens, of_one_challenge_have_the_same_moves) {
     EXPECT_THAT(challenge_of(ui).answer(), testing::IsSupersetOf({"timeout A", "deliver 0"}));
 }
 
-TEST(GoingBack, loses_no_typed_logs_no_unsaved_assignment_and_no_hand_ins) {
+TEST(GoingBack, loses_no_typed_logs_no_unsaved_draft_and_no_hand_ins) {
     Interface ui;
     ui.choose({"place_practice", "exam.title"});
     ui.apply(app::OpenPastedText{"1 7"});
+    ui.apply(app::OpenPastedText{"1 - 7"});
     ui.choose({"back", "exam.title"});
-    EXPECT_EQ(screen_as<app::LogsScreen>(ui).editor().text(), "1 7");
+    EXPECT_EQ(screen_as<app::LogsScreen>(ui).editor().text(), "1 - 7");
+    EXPECT_EQ(practice::write_logs(screen_as<app::LogsScreen>(ui).editor().logs()), "1 7") << "the last valid text";
 
     ui.choose({"place_teach", "teacher.assignment", "add_safe", "back"});
     mark_stored_class(ui, "assignment-id");
@@ -185,6 +187,11 @@ TEST(GoingBack, loses_no_typed_logs_no_unsaved_assignment_and_no_hand_ins) {
     EXPECT_TRUE(ui.exists("row0_student"));
     ui.choose({"back", "continue_draft0"});
     EXPECT_THAT(screen_as<app::EditorScreen>(ui).editor().draft().tasks, testing::SizeIs(1));
+
+    ui.choose({"back", "teacher.challenge"});
+    fill_field(ui, "title", "Mine");
+    ui.choose({"back", "teacher.challenge", "back", "continue_draft1"});
+    EXPECT_EQ(screen_as<app::NewChallengeScreen>(ui).maker().draft().title, "Mine");
 }
 
 TEST(GoingBack, skips_the_task_of_a_student_who_has_signed_out) {
@@ -240,6 +247,16 @@ TEST(DroppedFile, two_classes_find_their_assignments_in_any_order) {
             }
         }
     } while (std::ranges::next_permutation(files).found);
+}
+
+TEST(DroppedFile, another_assignment_leaves_the_marks_of_a_class_alone) {
+    Interface ui;
+    mark_stored_class(ui, "assignment-id");
+    const std::string marks = title_and_spoken_text(ui);
+    ui.apply(app::OpenDropped{{homework_file("practice", "assignment.json")}});
+    EXPECT_THAT(screen_as<app::MarksScreen>(ui).marking().received(), testing::IsEmpty());
+    ui.click("back");
+    EXPECT_EQ(title_and_spoken_text(ui), marks);
 }
 
 TEST(DroppedFile, goes_to_the_top_screen_first) {
