@@ -10,10 +10,8 @@
 namespace app {
 namespace {
 
-// Dear ImGui closes only the innermost menu, which reopens at once if the mouse is still on its item.
-void close_menus_on_escape(const ViewState& view_state) {
-    const bool pressed = view_state.menu_open && ImGui::IsKeyPressed(ImGuiKey_Escape, false);
-    if (pressed && !ImGui::GetCurrentContext()->OpenPopupStack.empty()) ImGui::ClosePopupToLevel(0, true);
+void close_all_popups() {
+    if (!ImGui::GetCurrentContext()->OpenPopupStack.empty()) ImGui::ClosePopupToLevel(0, true);
 }
 
 } // namespace
@@ -21,7 +19,8 @@ void close_menus_on_escape(const ViewState& view_state) {
 void MainWindow::draw_dialog(const Style& style, const FrameContext& frame, Actions& actions) {
     const DialogContext& context = frame.dialogs;
     const Dialog dialog = context.view_state.dialog;
-    if (std::exchange(last_dialog_, dialog) != dialog) {
+    if (dialog != last_dialog_) {
+        last_dialog_ = dialog;
         file_dialog_.reset();
         film_dialog_.reset();
         cluster_dialog_.reset();
@@ -49,7 +48,13 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
     const ImVec2 size = ImGui::GetIO().DisplaySize;
     const WindowContext& window = frame.menus.window;
     const CommandState& state = frame.menus.commands;
-    close_menus_on_escape(state.view_state);
+    // Dear ImGui closes only the innermost menu, which reopens at once if the mouse is still on its item.
+    if (state.view_state.menu_open && ImGui::IsKeyPressed(ImGuiKey_Escape, false)) close_all_popups();
+    // If a new screen takes the focus, Dear ImGui keeps the popup of the closed dialog, which swallows the next click.
+    const bool is_new_screen = window.visit != last_visit_;
+    last_visit_ = window.visit;
+    if (is_new_screen && last_dialog_ != Dialog::None) close_all_popups();
+
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(size);
     ImGui::Begin("###raftarium", nullptr, kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus);

@@ -27,6 +27,7 @@ class MainWindow {
   private:
     void draw_dialog(const Style& style, const FrameContext& context, Actions& actions);
 
+    int last_visit_ = 0;
     Dialog last_dialog_ = Dialog::None;
     FileDialog file_dialog_;
     FilmDialog film_dialog_;

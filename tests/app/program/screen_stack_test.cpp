@@ -259,6 +259,16 @@ TEST(DroppedFile, another_assignment_leaves_the_marks_of_a_class_alone) {
     EXPECT_EQ(title_and_spoken_text(ui), marks);
 }
 
+TEST(NewScreen, takes_the_first_click_after_a_dialog_has_opened_it) {
+    Interface ui;
+    ui.press("Ctrl K");
+    ui.type("make an assignment");
+    ui.press("Enter");
+    ui.type("First");
+    ui.click("add_safe");
+    EXPECT_THAT(screen_as<app::EditorScreen>(ui).editor().draft().tasks, testing::SizeIs(1));
+}
+
 TEST(DroppedFile, goes_to_the_top_screen_first) {
     const app::OpenDropped scenario{{(assets() / "scenarios" / "story.json").string()}};
     Interface ui;
