@@ -50,7 +50,9 @@ int report_failure(const check::ScheduleSearch::Failure& failure, const std::opt
     if (!out) return print(report + text, kExitCheckFailed);
 
     const int code = write_output(*out, text, kExitCheckFailed);
-    return code == kExitCheckFailed && !os::is_standard_output(*out) ? print(report, kExitCheckFailed) : code;
+    const bool has_write_failed = code != kExitCheckFailed;
+    if (has_write_failed || os::is_standard_output(*out)) return code;
+    return print(report, kExitCheckFailed);
 }
 
 } // namespace

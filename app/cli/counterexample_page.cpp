@@ -47,7 +47,8 @@ int print_counterexample_page(const render::Catalog& catalog) {
         section = flaw.index();
         const std::string_view id = explore::id_of(flaw);
         std::string run = fmt::format("No run is known in which `{}` breaks a property or stalls.", id);
-        if (explore::damage_of(flaw) != explore::Damage::Cost) {
+        const bool has_counterexample = explore::damage_of(flaw) != explore::Damage::Cost;
+        if (has_counterexample) {
             const std::string path = counterexample_path(assets.value_or(""), id).string();
             const auto stored = load_scenario(path);
             if (const auto* problem = std::get_if<file::Problem>(&stored)) return report_bad_input(path, *problem);

@@ -87,7 +87,7 @@ std::optional<why::Claim> old_leader_claim(const sim::World& world) {
     return std::nullopt;
 }
 
-// Time may end before --at: in manual mode, and in an imported trace.
+// Plays the session up to --at. It may stop earlier in manual mode, or at the end of an imported trace.
 void seek(Session& session, const ExplainOptions& options) {
     session.set_max_events(history::Run::kUnlimited);
     session.set_playing(false);
@@ -95,10 +95,11 @@ void seek(Session& session, const ExplainOptions& options) {
     const sim::Time goal = session.seek_target().value_or(session.now());
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
     EventLimit limit("--at", options.max_events);
-    for (;; session.tick(0)) {
+    while (true) {
         limit.check(session.history().newest(), inputs, goal);
         if (!session.seek_target()) return;
         show_playing(session.now(), goal);
+        session.tick(0); // continues the seek
     }
 }
 

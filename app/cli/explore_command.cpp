@@ -41,6 +41,7 @@ struct ExploreOptions {
     bool table = false;
 };
 
+// Adds the flaws with these ids. Throws an OptionError if an id does not name a flaw of this Kind.
 template <class Kind>
 void add_flaws(explore::Flaws& flaws, std::string_view option, const std::vector<std::string>& ids) {
     for (const std::string& id : ids) {
@@ -56,7 +57,7 @@ void add_flaws(explore::Flaws& flaws, std::string_view option, const std::vector
     }
 }
 
-// Returns the exit code if the file cannot be used.
+// Returns the search that the options ask for, or the exit code if their file cannot be used.
 std::variant<explore::Request, int> request_of(const ExploreOptions& options) {
     explore::Request request{.nodes = options.nodes,
                              .terms = options.terms,
@@ -72,7 +73,8 @@ std::variant<explore::Request, int> request_of(const ExploreOptions& options) {
         if (!sim::Capabilities(scenario.config).can_simulate())
             return report_bad_input(*options.file, "told", "is a trace of another program, expected a scenario");
         const std::vector<sim::TimedInput> inputs = current_inputs(scenario);
-        const sim::Time at = options.at.value_or(scenario.until.value_or(inputs.empty() ? 0 : inputs.back().at));
+        const sim::Time scenario_end = scenario.until.value_or(inputs.empty() ? 0 : inputs.back().at);
+        const sim::Time at = options.at.value_or(scenario_end);
         if (at > kMaxStartTime) throw OptionError{"--at", "is after the first hour, expected an earlier moment"};
         request.from = {scenario.config, inputs, at};
         request.flaws = explore::flaws_of(scenario.config);
@@ -92,7 +94,7 @@ std::variant<explore::Request, int> request_of(const ExploreOptions& options) {
 // NOLINTNEXTLINE(cppcoreguidelines-avoid-non-const-global-variables): a signal handler can reach nothing else
 volatile std::sig_atomic_t was_interrupted = 0;
 
-// Ctrl C ends the search early, and it still reports how far it got.
+// Runs the explorer until it is done, the time is up, or the user presses Ctrl+C.
 void search(explore::Explorer& explorer, std::optional<std::uint64_t> seconds) {
     const auto previous_handler = std::signal(SIGINT, [](int) { was_interrupted = 1; });
     const auto began = std::chrono::steady_clock::now();
@@ -138,12 +140,15 @@ int explore_cluster(const ExploreOptions& options) {
     explore::Explorer explorer(std::get<explore::Request>(std::move(request)));
     const bool ends_by_itself =
         options.terms && options.log && !explore::traits_of(explorer.request().goal).needs_world;
-    search(explorer, options.seconds || ends_by_itself ? options.seconds : kDefaultSeconds);
+    std::optional<std::uint64_t> max_seconds = options.seconds;
+    if (!max_seconds && !ends_by_itself) max_seconds = kDefaultSeconds;
+    search(explorer, max_seconds);
     const bool has_found = explorer.finding().has_value();
     const int code = search_exit_code(has_found, options.goal.has_value());
     if (has_found && !options.out.empty()) {
         const int written = write_output(options.out, file::write_scenario(explorer.finding()->scenario), code);
-        if (written != code || options.out == "-") return written;
+        const bool has_write_failed = written != code;
+        if (has_write_failed || options.out == "-") return written;
     }
     return print(search_report(explorer, catalog), code);
 }

@@ -141,7 +141,8 @@ int write_feedback(const std::string& folder, const Marking& marking, const Lang
     return is_zip ? write_output(folder, archive.finish(), kExitSuccess) : kExitSuccess;
 }
 
-// The platform's file has no place for flags, so the teacher is told to look at the table.
+// Writes the gradebook with the grades filled in. It has no column for warnings, so a note tells the teacher how many
+// rows in the table of marks need attention.
 int write_gradebook(const std::string& path, const Marking& marking, const Language& language) {
     const int code = write_output(path, marking.filled_gradebook(language.code), kExitSuccess);
     std::vector<std::string> notes{fmt::format(
@@ -174,8 +175,8 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
     std::vector<std::string> inputs = options.files;
     if (!options.gradebook.empty()) inputs.push_back(options.gradebook);
     for (const std::string& path : inputs) {
-        if (path != "-" && !os::status_of(path) && errno != EACCES)
-            return report_bad_input(path, "reading", "does not exist, expected a file or a folder");
+        const bool is_missing = path != "-" && !os::status_of(path) && errno != EACCES;
+        if (is_missing) return report_bad_input(path, "reading", "does not exist, expected a file or a folder");
         show_reading(path);
     }
     if (const int code = check_outputs(options); code != kExitSuccess) return code;

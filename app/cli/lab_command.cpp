@@ -166,6 +166,7 @@ void note_missing_trials(const std::vector<lab::Sample>& samples) {
     }
 }
 
+// Adds the trials in the CSV files of --from to the samples. Returns the exit code.
 int read_parts(const LabOptions& options, const lab::Experiment& experiment, std::vector<lab::Sample>& samples) {
     constexpr std::size_t kMaxCsvSize = 256 * lab::kMaxTrials; // no row that --csv writes is longer
     for (const std::string& path : options.parts) {
@@ -253,7 +254,7 @@ int write_results(const LabOptions& options, const lab::Experiment& experiment, 
     if (!options.out.empty()) request.sweep = plotted_sweep(options, experiment, samples);
     if (options.parts.empty()) play_samples(options, experiment, samples);
 
-    // If one output fails, the others still keep the work.
+    // If one output fails, the others are still written, so that the trials are not lost.
     int code = kExitSuccess;
     if (!options.csv.empty()) code = write_output(options.csv, lab::write_csv(experiment, samples), kExitSuccess);
     const std::vector<lab::Setting> settings = lab::reported_settings(experiment, samples);

@@ -76,7 +76,8 @@ std::string reference_lines(const lab::Experiment& experiment, const lab::Settin
     return lines;
 }
 
-// An outcome from a CSV file may belong to an earlier version of the experiment, and then gets no story.
+// Names the most extreme trial, and replays it to tell what happened. That story is left out if the replay ends
+// differently, as it may for an outcome from the CSV file of an earlier version of the experiment.
 std::string extreme_trial_line(const lab::Experiment& experiment, const lab::Settings& settings,
                                const lab::Outcome& outcome, const Language& language) {
     const lab::Recording recording =
@@ -97,8 +98,8 @@ std::string lab_text_report(const lab::Experiment& experiment, std::span<const L
     for (const auto& [sample, summary] : results) {
         text += '\n' + settings_text(sample.settings, settings, catalog) + '\n';
         for (const std::string& line :
-             {result_sentence(experiment, summary, false, language), confidence_text(summary, experiment.unit, catalog),
-              unstable_timing_text(sample.settings, catalog),
+             {result_sentence(experiment, summary, /*is_running=*/false, language),
+              confidence_text(summary, experiment.unit, catalog), unstable_timing_text(sample.settings, catalog),
               extreme_trial_line(experiment, sample.settings, summary.extreme(), language)}) {
             if (!line.empty()) text += "  " + lesson::strip_markup(line) + '\n';
         }

@@ -51,6 +51,7 @@ std::variant<lesson::Lesson, int> load_complete_lesson(const std::string& path) 
     return std::move(found.lesson);
 }
 
+// Adds what is wrong with the lesson's tasks to its defects.
 void check_tasks(lesson::CompiledLesson& checked) {
     if (!practice::has_tasks(checked.lesson)) return;
     const auto assets = find_assets();
@@ -107,9 +108,9 @@ int new_lesson(const std::string& path) {
 
 // Prints all steps as text, even if the lesson has errors.
 int print_lesson(const LessonPrintOptions& options) {
-    if (options.out != "-" && options.lesson != "-" && os::status_of(options.lesson) &&
-        os::same_file(options.out, options.lesson))
-        return report_bad_usage("--out", "is the lesson itself, expected another file");
+    const bool would_overwrite_lesson = options.out != "-" && options.lesson != "-" && os::status_of(options.lesson) &&
+                                        os::same_file(options.out, options.lesson);
+    if (would_overwrite_lesson) return report_bad_usage("--out", "is the lesson itself, expected another file");
     auto loaded = load_complete_lesson(options.lesson);
     if (const int* code = std::get_if<int>(&loaded)) return *code;
     const lesson::CompiledLesson compiled = lesson::compile(std::get<lesson::Lesson>(std::move(loaded)));

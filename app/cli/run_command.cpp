@@ -49,6 +49,7 @@ std::array<OutputOption, 3> output_options(const RunOptions& options) {
     return {{{"--state", options.state}, {"--events", options.events}, {"--shiviz", options.shiviz}}};
 }
 
+// Reports an output that would overwrite another output or the scenario, and then returns the exit code.
 std::optional<int> reject_same_files(const RunOptions& options) {
     const std::array<OutputOption, 3> all = output_options(options);
     for (std::size_t i = 0; i < all.size(); ++i) {
@@ -139,7 +140,7 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
     for (std::size_t i = 0; i < files.size(); ++i) {
         auto opened = open_output(output_options(options).at(i).path);
         if (const int* code = std::get_if<int>(&opened)) return *code;
-        files.at(i) = std::move(std::get<0>(opened));
+        files.at(i) = std::move(std::get<std::optional<Output>>(opened));
     }
     std::optional<Output>& state = files[0];
     std::optional<Output>& events = files[1];

@@ -93,6 +93,7 @@ WhyReport why_report(const Session& session, const std::optional<why::Claim>& cl
     WhyCache cache;
     const auto compute = [&] { return why_data(cache, session, list, view_state, language.code, language.catalog); };
     WhyReport report{.data = compute(), .trials = {}};
+    // Each call does only a part of the what-if trials, as it would in one frame of the window.
     while (cache.trials.active())
         report.data = compute();
     report.clock = LogClock(session.world());

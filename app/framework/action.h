@@ -49,7 +49,8 @@ struct Notice {
     // The notice may have a button that switches to another branch.
     enum class Offer { None, ReplacedBranch, UserBranch };
     Offer offer = Offer::None;
-    // The notice says why this command is unavailable, and goes when the reason does. `digit` is as in CommandState.
+    // If this is set, the notice says why the command is unavailable, and disappears when that reason no longer holds.
+    // `digit` is as in CommandState.
     std::optional<Command> refused = {};
     std::size_t digit = 0;
 };
@@ -77,8 +78,8 @@ struct PropertyViolated { // one of the five properties of Figure 3 is violated
 // The targets that the user can seek to, other than the next row of the event list.
 using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, PropertyViolated, lesson::Condition>;
 
-// What the panel on the right can show, in order. Its tab bar has Events, Node and Rules, which hold those after them.
-// Logs is no longer among the tabs, because the table of logs is above them. Settings and links may still name it.
+// The views of the side panel. Its tab bar groups them: Events with Why, Node with Clients, and Rules with Safety.
+// Logs is not a view of the panel, but stored settings and links may name it.
 enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Rules, Safety };
 inline constexpr int kTabCount = 7;
 // In the order of Tab. These names must stay stable: files, links, control ids and catalog keys ("panel.NAME") use
@@ -93,7 +94,8 @@ class TabSet {
   public:
     static constexpr TabSet all() {
         TabSet tabs;
-        tabs.bits_ = (1U << static_cast<unsigned>(kTabCount)) - 1 - bit_of(Tab::Logs);
+        const unsigned every_tab = (1U << static_cast<unsigned>(kTabCount)) - 1;
+        tabs.bits_ = every_tab & ~bit_of(Tab::Logs);
         return tabs;
     }
 
@@ -157,7 +159,8 @@ struct ApplyInputs {
     ApplyInputs(const sim::Input& input) : inputs{input} {} // NOLINT(google-explicit-constructor): usually one input
     explicit ApplyInputs(std::vector<sim::Input> group) : inputs(std::move(group)) {}
 };
-// Adds a server that is not a member, unless there are nine. It changes nothing until it is asked to join, and stays.
+// Adds a server to the run for good, unless the run has nine already. The server is not a member of the cluster, and
+// has no effect until it is asked to join.
 struct AddServer {};
 // Returns to the branch that was replaced when the user last applied an input in the past. In a lesson, returns to the
 // user's own branch.
@@ -285,7 +288,7 @@ struct ToggleEventExpanded { // shows or hides the parts of an event in the list
 struct ToggleRuleExpanded { // shows or hides the details of a rule of Figure 2, and its uses on the timeline
     raft::Rule rule{};
 };
-struct TogglePropertyExpanded { // the same for a property of Figure 3
+struct TogglePropertyExpanded { // shows or hides the details of a property of Figure 3
     check::Property property{};
 };
 // The kinds of events that Shift+arrow steps to. The first four match EventKind; Message is a message to the selected
@@ -427,7 +430,7 @@ struct OfferTextFile { // Asks where to save this text.
     std::string file_name;
     std::string text;
 };
-struct SaveTextFile { // Answers that question.
+struct SaveTextFile { // Saves the text of the last OfferTextFile.
     std::string path;
 };
 struct OpenLink { // see share_link.h

@@ -239,12 +239,13 @@ const CourseItem* Course::after(const CourseItem* item, const Topic* list) const
     if (core_path().section_of(item) != nullptr) return successor_in(core_path().items(), item);
     const Topic* own = topic_of(item);
     if (own == nullptr || !own->is_subject()) return nullptr;
-    // An item without a card leads on too, but nothing leads to it.
-    std::vector<const CourseItem*> deeper = own->items();
-    std::erase_if(deeper, [&](auto* other) {
+    // Only the topic's own optional items with a card can come next. `item` itself stays in the list in any case, to
+    // mark the position.
+    std::vector<const CourseItem*> optional_items = own->items();
+    std::erase_if(optional_items, [&](auto* other) {
         return other != item && (other->is_core || !other->has_card || topic_of(other) != own);
     });
-    if (const CourseItem* next = successor_in(deeper, item)) return next;
+    if (const CourseItem* next = successor_in(optional_items, item)) return next;
     // At the end of its topic, the item leads to the first card of the next one.
     for (const Topic& later : std::span(own + 1, &core_path())) {
         const std::vector<const CourseItem*> cards = later.cards();

@@ -17,8 +17,8 @@ struct Topic {
         std::vector<const CourseItem*> items;
     };
     std::string id;
-    std::string place;        // that offers it
-    std::string picture = {}; // the key of an item
+    std::string place;        // the id of the Place that offers the topic
+    std::string picture = {}; // the key of the item whose picture the topic shows
     std::vector<Section> sections = {};
 
     // Returns whether this is one of the topics of Learn, which show their core items first.
@@ -74,9 +74,10 @@ class Course {
     // Adds a lesson, by its name in the library, unless the course has it.
     void add_own_lesson(const std::string& name);
 
-    // Returns the moment that stands for an item. Drawing never simulates, so it is nullptr until prepare_picture(),
-    // which plays the run of one item that was asked for.
+    // Returns the world that an item's card shows. Drawing must not run the simulation, so if that world is not
+    // computed yet, this function only requests it and returns nullptr.
     const sim::World* picture(std::string_view key) const;
+    // Computes one world that picture() has requested.
     void prepare_picture();
     bool lacks_picture() const { return missing_picture_ != nullptr; }
 

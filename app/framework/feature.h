@@ -34,8 +34,8 @@ struct LinkKey {
     std::filesystem::path (*task_file)(const std::filesystem::path& assets) = nullptr;
 };
 
-// Each function returns the action that opens what it is given, or nullopt if that is not the feature's. Like every
-// action, it goes to the top screen first.
+// Each function returns the action that opens its argument, or nullopt if the feature does not handle such content.
+// Like every action, the result goes to the top screen first.
 struct FileTypes {
     using Opening = std::variant<Action, file::Problem>;
 

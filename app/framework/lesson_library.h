@@ -67,7 +67,7 @@ class LessonProgress {
     friend bool operator==(const LessonProgress&, const LessonProgress&) = default;
     const auto& positions() const { return positions_; }
 
-    // By their keys in the course: the item that was opened last, and those that were seen to their end.
+    // These hold the CourseItem::key() of the item that was opened last, and of the items that the user has finished.
     std::string last_item;
     std::set<std::string> done_items;
 
@@ -118,7 +118,8 @@ class LessonLibrary {
 
     // Returns the step where the user left the lesson, or 0 for a new lesson.
     std::size_t resume_step(std::string_view name, const lesson::CompiledLesson& lesson) const;
-    std::size_t resume_step(std::string_view name) const; // of a lesson that is not open; 0 at its last step
+    // This overload is for a lesson that is not open. It also returns 0 if the user left at the last step.
+    std::size_t resume_step(std::string_view name) const;
 
     // Records that the user has reached this step. Reports only the first problem.
     std::optional<FileProblem> save_progress(std::string_view name, const lesson::CompiledLesson& lesson,

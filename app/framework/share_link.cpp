@@ -104,7 +104,7 @@ std::optional<why::Claim> parse_question(std::string_view text) {
             node = static_cast<raft::NodeId>(part[0] - raft::name_of(0));
             has_node = true;
         } else if (const auto number = parse_integer<std::uint32_t>(part)) {
-            // A question has at most one number, and takes the part that it needs.
+            // A question has at most one number. It goes into all three fields, and make_claim() picks the right one.
             parts.index = parts.client = *number;
             parts.message = *number;
         } else {

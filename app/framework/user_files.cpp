@@ -70,7 +70,9 @@ std::optional<FileProblem> RecentFiles::add(const std::string& path) {
     const nlohmann::json root{{kFiles, paths_}};
     const std::string text = root.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
     auto problem = write_user_file(file_, text);
-    if (std::exchange(problem_reported_, problem.has_value())) return std::nullopt;
+    const bool was_already_reported = problem_reported_;
+    problem_reported_ = problem.has_value();
+    if (was_already_reported) return std::nullopt;
     return problem;
 }
 

@@ -31,6 +31,7 @@ constexpr std::array kSystemSettings{"language", "theme", "reduced_motion"};
 constexpr const char* kMaximized = "maximised";
 constexpr const char* kFullScreen = "full_screen";
 
+// Each overload of read_member() sets one member from its JSON value, and leaves it unchanged if the value is invalid.
 void read_member(Settings& settings, std::string Settings::*language, const nlohmann::json& json,
                  const Languages& languages) {
     if (!json.is_string()) return;
@@ -203,6 +204,7 @@ std::string write_settings(const Settings& settings) {
     return settings_file_text(json_of(settings));
 }
 
+// A setting that follows the system is written only if the user has chosen it, now or in an earlier session.
 std::string SettingsFile::text_to_save() const {
     const nlohmann::json old = read_user_json(file_);
     nlohmann::ordered_json root = json_of(saved_);

@@ -27,7 +27,8 @@ struct Settings {
     // The layout of the window.
     bool panels_hidden = false; // hides the side panel and the timeline
     bool timeline = true;
-    TabSet tabs = TabSet::all(); // that the user has opened; with Safety, its summary stays in the side panel
+    // The tabs that the user has opened. Once Safety is among them, the side panel keeps showing its summary.
+    TabSet tabs = TabSet::all();
     Tab tab{};
     WindowGeometry window;
 

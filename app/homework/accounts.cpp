@@ -192,7 +192,7 @@ Submitters read_export_metadata(std::string_view yaml) {
     return submitters;
 }
 
-// An autograder gets one submission, in a folder of that name.
+// An autograder gets a single submission, in a folder named "submission".
 Submitters read_autograder_metadata(const nlohmann::json& metadata) {
     Submitters submitters;
     if (!metadata.contains("users")) return submitters;

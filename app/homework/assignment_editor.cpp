@@ -35,7 +35,8 @@ std::vector<DraftTask> tasks_in(const practice::Assignment& assignment) {
     return tasks;
 }
 
-// A task that was added, or moved away from its chapter, joins that of the task before it.
+// Groups the tasks into chapters. A task that was added, or moved away from its chapter, joins the chapter of the task
+// before it.
 Json chapters_json(std::span<const DraftTask> tasks, const Json& title) {
     Json chapters = Json::array();
     // Added tasks at the very beginning have no task before them, so they join the first chapter that follows.
@@ -90,6 +91,7 @@ std::string write_draft(const std::string& base, const AssignmentDraft& draft) {
     return indented_json(root);
 }
 
+// Returns `wanted`, with a number appended if one of the tasks has that id already.
 std::string unused_id(const std::string& wanted, const auto& tasks) {
     std::string id = wanted;
     for (int number = 2; std::ranges::any_of(tasks, [&](const auto& task) { return task.id == id; }); ++number)
@@ -112,6 +114,7 @@ void AssignmentEditor::open(const practice::Assignment& assignment) {
     Json base = Json::parse(assignment.source);
     for (const char* key : {"title", "about", "sign_in", "chapters"})
         base.erase(key);
+    // An older file is identified by its contents. Store that identity, so that its hand-ins still match after edits.
     if (!assignment.has_stored_identity()) {
         base["fingerprint"] = assignment.fingerprint;
         for (const practice::Exercise& exercise : assignment.exercises)
@@ -184,7 +187,9 @@ DraftTask another_question(const practice::Assignment& assignment, lesson::Quest
                 if (is_same_kind) distance = std::min(distance, std::abs(level_of(used) - level_of(candidate)));
             }
         }
-        return std::tuple(uses, -distance, std::abs(level_of(candidate) - count / 2));
+        const auto closeness_to_used_cases = -distance;
+        const auto distance_from_middle = std::abs(level_of(candidate) - count / 2);
+        return std::tuple(uses, closeness_to_used_cases, distance_from_middle);
     };
     const std::string_view chosen = *std::ranges::min_element(cases, {}, cost_of);
     const std::string_view name = lesson::kQuestionKinds[static_cast<std::size_t>(kind)];

@@ -60,7 +60,8 @@ class AssignmentEditor {
 std::string student_copy(const practice::Assignment& assignment);
 
 DraftTask shipped_task(const std::string& id);
-// Chooses the case that is farthest from those that the assignment has. The id names the case.
+// Returns a new question of this kind. Of the kind's cases (practice::cases_of), it takes the one whose difficulty
+// differs most from those in the assignment. The task's id includes the name of that case.
 DraftTask another_question(const practice::Assignment& assignment, lesson::QuestionKind kind);
 
 // Replaces the text that is shown in this language, also in other languages that have no translation of it.

@@ -127,7 +127,7 @@ void DownloadReader::read_next() {
     }
 }
 
-// A folder gets a row, because its name may be all that tells of a student.
+// A folder gets a row, because its name may be the only sign that a student has submitted something.
 void DownloadReader::note_folder(const Item& item) {
     MarkRow row = item.row();
     row.is_folder = true;
@@ -160,7 +160,7 @@ void DownloadReader::read_folder(const Item& item) {
     if (item.depth >= kMaxNesting || !budget_.take({.files = names->size()})) return report(item, MarkStatus::TooLarge);
     std::erase_if(*names, is_hidden_path);
     if (names->empty()) note_folder(item);
-    std::ranges::sort(*names, std::greater());
+    std::ranges::sort(*names, std::greater()); // pending_ is read from its end
     for (const std::string& name : *names)
         pending_.push_back(item.child(name));
 }

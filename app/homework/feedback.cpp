@@ -35,7 +35,8 @@ std::string css_class_of(TaskOutcome outcome) {
 std::string reviewed_question_html(const TaskReview::Question& question, const render::Catalog& catalog) {
     const render::TermTable table = printed_table_of(question.quiz);
     std::string html = table_html(table);
-    if (table.rows.back().match_index) html += paragraph_html(catalog.get("quiz.legend_leader"), "minor");
+    const bool shows_match_indexes = table.rows.back().match_index.has_value();
+    if (shows_match_indexes) html += paragraph_html(catalog.get("quiz.legend_leader"), "minor");
     for (const std::string& fact : quiz_facts(question.quiz, catalog))
         html += paragraph_html(fact);
     html += paragraph_html(quiz_question(question.quiz, catalog)) +

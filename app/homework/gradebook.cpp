@@ -65,7 +65,8 @@ const Account* only_match(const AccountIndex& index, const std::string& text) {
     return *found->second.begin();
 }
 
-// The typed name counts only if nothing else names the student, because it may come from a copied file.
+// Returns the gradebook's account for the row, or nullptr. The name that the student has typed counts only if nothing
+// else identifies them, because it may come from a copied file.
 const Account* listed_account(const AccountIndex& index, const MarkRow& row) {
     if (row.account.id.empty() && row.account.name.empty()) return only_match(index, row.hand_in.student);
     for (const std::string& text : {row.account.email, row.account.number, row.account.name}) {
@@ -178,12 +179,13 @@ void Gradebook::match(std::vector<MarkRow>& rows) const {
         }
     }
     for (const Student& student : students_) {
-        if (present.insert(student.account.id).second)
-            rows.push_back({.account = student.account, .status = MarkStatus::Missing});
+        const bool has_no_row = present.insert(student.account.id).second;
+        if (has_no_row) rows.push_back({.account = student.account, .status = MarkStatus::Missing});
     }
 }
 
-// Both importers take a decimal point in every language, while Moodle in English cuts a grade off at a comma.
+// Grades are always written with a decimal point. Moodle and Canvas accept that in every language, whereas Moodle in
+// English cuts a grade off at a comma.
 std::string Gradebook::filled(const std::map<std::string, double>& grades, const std::string& header,
                               int max_points) const {
     Sheet sheet = sheet_;

@@ -5,10 +5,12 @@
 namespace app {
 namespace {
 
+// Two rows have the same key if they hold the same hand-in of the same student.
 std::string hand_in_key(const MarkRow& row) {
     return row.identity() + practice::write_hand_in(row.hand_in);
 }
 
+// Two rows have the same key if they hold the same hand-in and come from the same line of the same file.
 std::string origin_key(const MarkRow& row) {
     return row.path + ':' + std::to_string(row.line) + ':' + hand_in_key(row);
 }
@@ -108,6 +110,7 @@ void Marking::choose_hand_in(std::size_t row) {
     invalidate();
 }
 
+// Gives each row its student's account, and removes the points of hand-ins that the teacher has set aside.
 void Marking::identify_students(std::vector<MarkRow>& rows) const {
     std::set<std::string> listed;
     if (can_fill_gradebook()) {
@@ -124,6 +127,7 @@ void Marking::identify_students(std::vector<MarkRow>& rows) const {
     }
 }
 
+// Compares the marked hand-ins with each other, and fills results_.
 void Marking::compare() {
     is_compared_ = true;
     results_.rows = received_.rows;

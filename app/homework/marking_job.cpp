@@ -44,18 +44,20 @@ void MarkingJob::write_next_feedback() {
 float MarkingJob::progress() const {
     const std::size_t done = feedback_ ? feedback_->next_student : marking_.marked_count();
     const std::size_t total = feedback_ ? marking_.results().students.size() : marking_.received().size();
+    // One more step follows at the end: comparing the hand-ins, or finishing the archive.
     return static_cast<float>(done) / static_cast<float>(total + 1);
 }
 
 void MarkingJob::tick() {
-    const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(10);
+    constexpr std::chrono::milliseconds kMarkingTimePerFrame{10};
+    const auto deadline = std::chrono::steady_clock::now() + kMarkingTimePerFrame;
     while (is_busy()) {
         if (marking_.is_busy()) {
             marking_.step();
         } else {
             write_next_feedback();
         }
-        if (std::chrono::steady_clock::now() >= end) return;
+        if (std::chrono::steady_clock::now() >= deadline) return;
     }
 }
 

@@ -9,11 +9,11 @@ namespace app {
 class MarkingJob {
   public:
     const Marking& marking() const { return marking_; }
-    // Cancels the writing of feedback, which a change would outdate.
+    // Returns the marking for a change. It cancels the writing of feedback, which the change would outdate.
     Marking& change_marking();
     // Returns whether the hand-ins are marked with the assignment of this fingerprint.
     bool is_for(const std::string& fingerprint) const;
-    // Is also true if the job has hand-ins for that assignment, and none for the one that it marks with.
+    // Returns true if is_for() does, or if the job has hand-ins for that assignment and none for its current one.
     bool belongs_to(const std::string& fingerprint) const;
     bool has_hand_ins_for(const std::string& fingerprint) const;
     // Returns whether the job has neither an assignment nor a hand-in. It may have a gradebook.
@@ -30,7 +30,8 @@ class MarkingJob {
     // Does the work of one frame.
     void tick();
 
-    // A student who opens a hand-in before its assignment arrives at the marks. The students' copy then resumes it.
+    // If a student opens their own hand-in before its assignment, the program takes it for one to be marked. It is kept
+    // here, so that the student can resume from it after opening the students' copy of the assignment.
     std::optional<practice::HandIn> lone_hand_in;
 
   private:

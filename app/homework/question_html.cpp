@@ -48,8 +48,12 @@ std::string paragraph_html(std::string_view text, const std::string& css_class) 
 
 render::TermTable printed_table_of(const practice::Quiz& quiz) {
     render::TermTable table = table_of(quiz);
-    const bool has_message_row = quiz.is_about_message() && !table.rows.back().match_index;
-    if (has_message_row) table.rows.resize(1);
+    if (!quiz.is_about_message()) return table;
+
+    // The first row is the log of the node that receives the message. Any further rows show either the message, or the
+    // matchIndex that a leader has for each follower.
+    const bool shows_followers = table.rows.back().match_index.has_value();
+    if (!shows_followers) table.rows.resize(1);
     return table;
 }
 

@@ -21,7 +21,8 @@ std::string numbered_title(const practice::Assignment& assignment, std::size_t t
 
 // The following texts may contain what a student has typed, so they have no markup.
 
-// The student, with the platform's name if a number was typed, or else the file.
+// Names the row's student, or its file if the student is unknown. It adds the name of the student's account if that
+// differs, as it does when the student has typed a number.
 std::string row_title(const MarkRow& row);
 // Empty if the row is simply marked.
 std::string status_text(const MarkRow& row, const render::Catalog& catalog);

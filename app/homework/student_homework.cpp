@@ -8,6 +8,7 @@
 namespace app {
 namespace {
 
+// Removes the stored answers to tasks that have changed, which their digests reveal.
 // A corrected copy of the assignment may have another task under the same id. A task that this copy lacks keeps its
 // answer and its digest, since the student may have opened an older copy by mistake.
 void drop_outdated_answers(AssignmentWork& work) {

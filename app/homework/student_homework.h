@@ -11,7 +11,7 @@ class StudentHomework {
   public:
     explicit StudentHomework(const Workspace& workspace);
 
-    // Nobody is signed in to the result. If the same assignment is open already, its student is signed out.
+    // Opens the assignment with nobody signed in. If it is open already, its student is signed out.
     std::shared_ptr<AssignmentWork> open(practice::Assignment assignment);
     // Returns null if no assignment has been opened since the start.
     const std::shared_ptr<AssignmentWork>& last_shown() const { return last_shown_; }

@@ -80,7 +80,8 @@ std::vector<PaperTask> tasks_of_sheet(const practice::Assignment& assignment, in
     return tasks;
 }
 
-// In a sequence of messages, the state before a later one would give away answers, so paper shows only the first.
+// Adds the logs and the facts of one question. In a sequence of messages only the first question shows the node's
+// state, because later states would give away earlier answers.
 void add_situation(Block& block, std::span<const practice::Quiz> quizzes, std::size_t index,
                    const render::Catalog& catalog) {
     const practice::Quiz& quiz = quizzes[index];
@@ -92,7 +93,8 @@ void add_situation(Block& block, std::span<const practice::Quiz> quizzes, std::s
     }
     if (is_sequence && quiz.message != quizzes.back().message) block.add(catalog.get("sheet.in_order"));
     const render::TermTable table = printed_table_of(quiz);
-    if (table.rows.back().match_index) block.add(catalog.get("quiz.legend_leader"));
+    const bool shows_match_indexes = table.rows.back().match_index.has_value();
+    if (shows_match_indexes) block.add(catalog.get("quiz.legend_leader"));
     block.add(table);
     for (const std::string& fact : facts)
         block.add(fact);
@@ -198,7 +200,7 @@ std::string answer_row(int sheet, std::span<const PaperTask> tasks, const render
     return html + "</tr>\n";
 }
 
-// The text shrinks to fit one page, as long as it stays legible.
+// Returns the table of all answers. Its font shrinks so that it fits one page, as long as it stays legible.
 std::string answer_table(const std::string& rows, int sheets, std::size_t tasks, const render::Catalog& catalog) {
     constexpr float kMinFontSize = 8;
     constexpr float kAnswerHeight = 1.7F; // em

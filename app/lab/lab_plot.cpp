@@ -61,6 +61,8 @@ class AmountAxis {
     void choose_logarithmic_ticks(sim::Range extent) {
         const std::vector<Amount> fine_ticks = round_amounts({10, 15, 20, 30, 50, 70});
         const sim::Range with_margin{extent.min * 19 / 20, extent.max * 21 / 20};
+        // Find the last tick at or below that range, and the first tick at or above it. The limits of the searches
+        // ensure that both exist and differ.
         const auto first = std::upper_bound(fine_ticks.begin() + 1, fine_ticks.end(), with_margin.min) - 1;
         const auto last = std::lower_bound(first + 1, fine_ticks.end() - 1, with_margin.max);
         range_ = {*first, *last};
@@ -159,7 +161,7 @@ class PlotBuilder {
     }
 
   private:
-    using Column = std::pair<std::int64_t, std::int64_t>; // a value of the swept setting, which can be sorted
+    using Column = std::pair<std::int64_t, std::int64_t>; // the min and max of a value of the swept setting
 
     const lab::Settings& settings_of(std::size_t result) const { return request_.results[result]->sample.settings; }
     const lab::Summary& summary_of(std::size_t result) const { return request_.results[result]->summary; }
@@ -410,7 +412,8 @@ render::Scene plot_picture_of(const lab::Experiment& experiment, const PlotReque
     const render::Catalog& catalog = language.catalog;
     const LabResult& first = *request.results.front();
     std::string heading = "**" + localized_text(experiment.title, language.code) + "**";
-    if (request.results.size() == 1) heading += ' ' + result_sentence(experiment, first.summary, false, language);
+    if (request.results.size() == 1)
+        heading += ' ' + result_sentence(experiment, first.summary, /*is_running=*/false, language);
     std::vector<lab::Setting> common = lab::reported_settings(experiment, {&first.sample, 1});
     std::size_t trials = 0;
     for (const LabResult* result : request.results) {

@@ -39,15 +39,17 @@ std::variant<Texts, std::string> read_texts(const std::filesystem::path& path) {
     return texts;
 }
 
-// Removes keyboard shortcuts from the texts, for touch screens. A shortcut follows two spaces, as in "Play or pause
-// (Space)". A translation is assumed to have one if the English text does.
+// Removes keyboard shortcuts from the texts, for touch screens. A shortcut is in parentheses at the end of a text.
+// English puts two spaces before it: "Play or pause  (Space)". Chinese uses the same full-width parentheses as for any
+// other remark, so a translation is cut only if its English text has a shortcut.
 void remove_shortcuts(Texts& texts, const Texts& english) {
+    constexpr std::string_view kChineseShortcutStart = "（";
     constexpr std::string_view kShortcutStart = "  (";
     for (auto& [name, text] : texts) {
         const auto found = english.find(name);
         if (found == english.end() || found->second.find(kShortcutStart) == std::string::npos) continue;
-        const std::size_t at = std::min(text.find(kShortcutStart), text.rfind("（"));
-        if (at != std::string::npos) text.resize(at);
+        const std::size_t shortcut_start = std::min(text.find(kShortcutStart), text.rfind(kChineseShortcutStart));
+        if (shortcut_start != std::string::npos) text.resize(shortcut_start);
     }
 }
 
@@ -121,7 +123,7 @@ const Language& Languages::of_locale(std::string_view locale) const {
 
 namespace {
 
-// Two em dashes become one character.
+// Each pair is an ordinary punctuation mark and its Chinese form. Two em dashes become one character.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 2> kReplacements{{{"…", "⋯"}, {"——", "⸺"}}};
 
 } // namespace
@@ -149,7 +151,7 @@ std::string localized_text(const lesson::Texts& texts, std::string_view language
     if (texts.has(language)) return with_chinese_punctuation(texts.in(language), language);
     if (texts.empty()) return {};
     const std::string_view fallback_language = texts.all().front().first;
-    return with_chinese_punctuation(texts.in(language), fallback_language);
+    return with_chinese_punctuation(texts.in(fallback_language), fallback_language);
 }
 
 // --- Glossary ---
@@ -176,7 +178,8 @@ bool is_letter(char c) {
     return to_lower(c) >= 'a' && to_lower(c) <= 'z';
 }
 
-// Ignores the case of the first letter only: a word may begin a sentence, but names such as matchIndex are fixed.
+// Returns whether the text has `form` as a whole word at byte `at`. It ignores the case of the first letter only: a
+// word may begin a sentence, but names such as matchIndex are fixed.
 bool matches_at(std::string_view text, std::size_t at, std::string_view form) {
     if (at + form.size() > text.size()) return false;
     if (to_lower(text[at]) != to_lower(form[0]) || text.substr(at + 1, form.size() - 1) != form.substr(1)) return false;
@@ -200,6 +203,7 @@ std::optional<Glossary::Match> Glossary::term_at(std::string_view text, std::siz
     Match found;
     for (const Term& term : terms_) {
         for (const std::string& form : term.forms) {
+            // Try every position from which this form would cover the byte.
             const std::size_t earliest = byte + 1 > form.size() ? byte + 1 - form.size() : 0;
             for (std::size_t at = earliest; at <= byte && form.size() > found.size; ++at) {
                 if (matches_at(text, at, form)) found = {&term, at, form.size()};

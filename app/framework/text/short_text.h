@@ -29,7 +29,7 @@ std::string client_name(raft::ClientId client, const render::Catalog& catalog);
 std::string spaced_names(raft::NodeSet set);
 
 // "A", "A and B", "A, B and C".
-// Labels, by node, replace the letters.
+// If `labels` has an element for a node, it replaces that node's letter.
 std::string listed_names(raft::NodeSet nodes, const render::Catalog& catalog, std::span<const std::string> labels = {});
 
 // "SET 5", "ADD -2", "GET": the same in every language and in files.

@@ -44,7 +44,8 @@ double reading_seconds(std::string_view text, int words_per_minute) {
         text.remove_prefix(next.bytes);
         const bool separates = is_space_or_punctuation(next.code);
         // An apostrophe or hyphen within a word does not end it.
-        if (next.code == U' ' || (separates && !is_ascii(next.code) && next.code != U'’')) in_word = false;
+        const bool ends_word = next.code == U' ' || (separates && !is_ascii(next.code) && next.code != U'’');
+        if (ends_word) in_word = false;
         if (separates) continue;
         if (render::is_chinese(next.code)) {
             word_count += 1 / kCharactersPerWord;

@@ -1,5 +1,6 @@
-// The controls and texts of a frame in reading order, for screen readers, and the way from their requests back to the
-// controls. It knows no platform: a browser mirrors the nodes as elements of its page.
+// Lists the controls and texts of a frame in reading order for screen readers, and passes their requests on to the
+// controls. This code is independent of the platform. In a browser, mirror.js turns the nodes into elements of the
+// page.
 #pragma once
 
 #include <deque>

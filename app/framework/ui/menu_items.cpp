@@ -24,6 +24,7 @@ void explain_disabled(const Style& style, const std::optional<Notice>& reason, A
 
 namespace {
 
+// Returns whether a submenu with items of this width fits to the left or right of the current menu.
 bool fits_beside(float max_item_width) {
     // A submenu that opens inline changes the width of its menu, on which the test below depends. In a portrait window
     // the result would flip from frame to frame, so submenus always open inline there.

@@ -17,7 +17,7 @@ std::string_view trimmed(std::string_view text) {
     return text.substr(0, text.find_last_not_of(' ') + 1);
 }
 
-// A tooltip may end with its keys in parentheses. Returns where they begin.
+// A tooltip may end with a keyboard shortcut in parentheses. Returns where that begins, or else the tooltip's size.
 std::size_t start_of_keys(std::string_view tooltip) {
     const std::size_t in_english = tooltip.find("  (");
     const std::size_t in_chinese = tooltip.ends_with("）") ? tooltip.rfind("（") : std::string_view::npos;
@@ -183,7 +183,8 @@ std::vector<NodeCollector::Entry> NodeCollector::finish() {
         if (dialog != nullptr) node.area = AccessibleNode::Area::Dialog;
         node.is_in_popup = (window->RootWindow->Flags & ImGuiWindowFlags_Popup) != 0;
         node.is_being_edited = node.is_field() && id == ImGui::GetActiveID();
-        // A text is known by its position in its window, so that it stays the same element when its words change.
+        // The key is a hash of the role, the id, and the number of such nodes so far. A text has no id and uses that of
+        // its window, so it keeps its key when its words change.
         const ImGuiID kind = ImHashData(&node.role, sizeof node.role, id != 0 ? id : window->ID);
         int& count_of_kind = *counts.GetIntRef(kind);
         ++count_of_kind;

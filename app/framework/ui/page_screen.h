@@ -50,7 +50,7 @@ struct ActionButton {
     bool is_enabled = true;
     bool is_primary = false;
     bool begins_row = false;
-    std::optional<std::size_t> choice = {}; // it is this answer to a question, counted from 0
+    std::optional<std::size_t> choice = {}; // the index of the answer that the button gives, if any
 };
 // Draws the button, and returns whether the user has clicked it or pressed its key. The key is a digit for a choice,
 // Enter for the primary button, and → for Next.

@@ -40,7 +40,7 @@ render::Rect rest_of_window() {
 std::string text_in_rows(const render::Scene& scene) {
     // Texts count as one row if their y differs by less than half their size, since texts of different sizes are not
     // aligned exactly.
-    std::map<float, std::multimap<float, std::string_view>> rows;
+    std::map<float, std::multimap<float, std::string_view>> rows; // by y, then by x
     for (const render::Shape& shape : scene.shapes) {
         const auto* text = std::get_if<render::Text>(&shape);
         if (text == nullptr) continue;

@@ -35,8 +35,9 @@ class SymbolScope {
     const SymbolScope* outer_;
 };
 
-// While this object exists, all sentences come from this catalog, which knows where "A" is an article and not a node
-// (mentions.h). With nullptr, and outside of such a scope, they may be an author's prose, where grammar decides.
+// In a sentence, "A" can be an article or a node (mentions.h). While this object exists, all sentences are taken to
+// come from this catalog, which tells the two apart. With nullptr, or outside of any scope, the meaning is guessed from
+// the grammar, as is necessary for an author's prose.
 class CatalogScope {
   public:
     explicit CatalogScope(const render::Catalog* catalog);

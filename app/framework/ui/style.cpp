@@ -16,6 +16,7 @@ constexpr float kDefaultEm = 16; // in a window of 1600 × 1000
 constexpr float kSmallestEm = 6;
 constexpr float kLargestEm = 96;
 
+// Adds a font to ImGui that merges this face with its fallbacks.
 ImFont* add_face(fonts::Face face) {
     ImFont* font = nullptr;
     for (const fonts::Face fallback : fonts::chain(face)) {

@@ -20,6 +20,7 @@ void draw_icon_bar(ImDrawList& draw, ImVec2 center, float x, float size, ImU32 c
                        color, half * 0.6F);
 }
 
+// `x` is an offset from the center. The triangle points right if `direction` is 1, and left if it is -1.
 void draw_triangle(ImDrawList& draw, ImVec2 center, float x, float size, float direction, ImU32 color) {
     const float tip = x + direction * size * 0.45F;
     const float base = x - direction * size * 0.45F;
@@ -75,7 +76,7 @@ void place_tooltip(const Style& style, float width) {
         ImGui::SetNextWindowPos({left, min.y}, ImGuiCond_Always, {1, 0});
         return;
     }
-    const bool is_in_upper_half = min.y + max.y < screen.y;
+    const bool is_in_upper_half = (min.y + max.y) / 2 < screen.y / 2;
     const float x = std::clamp(min.x, 0.0F, std::max(0.0F, screen.x - width));
     if (is_in_upper_half) {
         ImGui::SetNextWindowPos({x, max.y + gap}, ImGuiCond_Always, {0, 0});
@@ -216,8 +217,9 @@ bool begin_menu_at_item(const Style& style, const char* popup) {
     const ImVec2 max = ImGui::GetItemRectMax();
     // The menu extends towards the middle of the window, so that it stays inside.
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
-    const bool leftwards = min.x + max.x > screen.x;
-    const bool upwards = min.y + max.y > screen.y;
+    const ImVec2 item_center{(min.x + max.x) / 2, (min.y + max.y) / 2};
+    const bool leftwards = item_center.x > screen.x / 2;
+    const bool upwards = item_center.y > screen.y / 2;
     const ImVec2 pivot{leftwards ? 1.0F : 0.0F, upwards ? 1.0F : 0.0F};
     const float gap = style.em * 0.3F;
     const float item_edge = leftwards ? max.x : min.x;

@@ -112,7 +112,8 @@ class AssignmentForm {
     void draw_texts() {
         const std::string language(style_.language);
         section_heading(style_, style_.text("teacher.name"));
-        if (draft_.title.empty() && ImGui::IsWindowAppearing() && style_.touch_size <= 0) ImGui::SetKeyboardFocusHere();
+        const bool is_touch_screen = style_.touch_size > 0;
+        if (draft_.title.empty() && ImGui::IsWindowAppearing() && !is_touch_screen) ImGui::SetKeyboardFocusHere();
         if (const auto title =
                 text_field("###title", style_.text("teacher.needs_title"), std::string(draft_.title.in(language))))
             draft_.title = with_text(draft_.title, language, *title);

@@ -175,7 +175,8 @@ void AssignmentScreen::draw_sign_in_form(const PageContext& context) {
     const lesson::SignIn kind = work_->assignment().settings.sign_in;
     const std::string key = "practice.sign_in_" + std::string(lesson::kSignInNames[static_cast<std::size_t>(kind)]);
     section_heading(style, style.text(key));
-    if (ImGui::IsWindowAppearing() && style.touch_size <= 0) ImGui::SetKeyboardFocusHere();
+    const bool is_touch_screen = style.touch_size > 0;
+    if (ImGui::IsWindowAppearing() && !is_touch_screen) ImGui::SetKeyboardFocusHere();
     if (auto typed = text_field("###student", style.text(key), typed_name_)) typed_name_ = std::move(*typed);
     const bool is_entered = ImGui::IsItemDeactivated() && enter_pressed();
 

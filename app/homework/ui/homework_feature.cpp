@@ -77,6 +77,7 @@ std::vector<Reminder> homework_reminders(const Workspace& workspace, std::string
     return place == "teach" ? unsaved_drafts(workspace) : unfinished_homework(workspace);
 }
 
+// Returns the action that opens a teacher's copy in the editor, and any other assignment as a student sees it.
 Action route_assignment(const Workspace& workspace, const practice::Assignment& assignment) {
     const bool is_teacher_copy = assignment.is_homework && !assignment.settings.is_for_students;
     if (!is_teacher_copy) return open_as_student(workspace, assignment);
@@ -89,8 +90,9 @@ Action route_assignment(const Workspace& workspace, const practice::Assignment& 
     return open_as_student(workspace, assignment);
 }
 
-// Returns no actions unless the hand-in is the user's own. It is if its homework is known on this device, unless the
-// user has the teacher's copy open and is not doing homework.
+// Returns the actions that resume homework from the user's own hand-in, or no actions for someone else's.
+// A hand-in counts as the user's own if its homework is known on this device. The exception is a user who has the
+// teacher's copy open and is not doing homework right now.
 Actions resume_own_hand_in(const Workspace& workspace, const Screen* top, const practice::HandIn& hand_in) {
     const practice::Assignment* assignment = workspace.shared.get<StudentHomework>().find(hand_in.fingerprint);
     const auto* assignment_screen = dynamic_cast<const AssignmentScreen*>(top);
@@ -114,7 +116,8 @@ Actions route_hand_ins(const Workspace& workspace, const Screen* top, const Open
 }
 
 Actions make_challenge(const Workspace& workspace) {
-    // A challenge cannot begin in an imported trace. Play always shows a run of the engine.
+    // A challenge cannot begin in an imported trace. In that case, go to Play, which always shows a simulated run, and
+    // try again.
     const Session& session = last_session(workspace);
     if (!sim::Capabilities(session.world()).can_simulate()) return {ShowPlace{"play"}, MakeChallenge{}};
     auto& screens = workspace.shared.get<ChallengeDrafts>().screens;

@@ -152,8 +152,8 @@ class MarksTables {
         std::erase_if(listed, [&](std::size_t index) {
             const MarkRow& row = marking_.rows()[index];
             const auto& [platform, id, name, number, email] = row.account;
-            return practice::folded_name(row.hand_in.student + '/' + name + '/' + id + '/' + number + '/' + email)
-                       .find(wanted) == std::string::npos;
+            const std::string searchable = row.hand_in.student + '/' + name + '/' + id + '/' + number + '/' + email;
+            return practice::folded_name(searchable).find(wanted) == std::string::npos;
         });
         return listed;
     }
@@ -213,7 +213,7 @@ class MarksTables {
         }
     }
 
-    // A cell with a fill is centered.
+    // Draws a cell that opens `target` when it is clicked. If the cell has a fill, its text is centered.
     void draw_cell(const std::string& id, ReviewWork target, std::string_view text, render::Color ink,
                    std::optional<render::Color> fill = {}) const {
         ImGui::TableNextColumn();

@@ -134,9 +134,10 @@ void NewChallengeScreen::draw_page(const PageContext& context) {
         scene_item(context.style, render::stage_scene(maker_.world(), view, {0, 0, space.x, space.y}, node_positions_));
     };
     draw_panes(context.style, "new_challenge",
-               {picture, [&] { challenge_form(context, maker_); },
-                [&] { draft_buttons(context, maker_.status() == ChallengeMaker::Status::Ready); },
-                ImGui::GetIO().DisplaySize.y * 0.35F});
+               {.picture = picture,
+                .panel = [&] { challenge_form(context, maker_); },
+                .buttons = [&] { draft_buttons(context, maker_.status() == ChallengeMaker::Status::Ready); },
+                .picture_height = ImGui::GetIO().DisplaySize.y * 0.35F});
 }
 
 } // namespace app
