@@ -60,8 +60,8 @@ std::string interval_text(const lab::Estimate& estimate, lab::Unit unit) {
     return low + "–" + high;
 }
 
-// Replaces the placeholders of statistics, such as {mean}, by their values. If the trials do not support one of them,
-// it becomes an ellipsis while they are running, and afterwards the result is an empty text.
+// Replaces the placeholders of statistics, such as {mean}, by their values. If there are too few trials for one of
+// them, it becomes "…" while `is_running`. Otherwise the function returns an empty text.
 std::string with_statistics(std::string sentence, const lab::Summary& summary, lab::Unit unit, bool is_running) {
     for (const lab::StatisticInfo& statistic : lab::kStatistics) {
         const std::string placeholder = '{' + std::string(statistic.name) + '}';
@@ -86,8 +86,8 @@ std::string amount_text(lab::Amount amount, lab::Unit unit) {
         if (rounded < sim::kSecond) return thousandths_text(rounded) + " ms";
         return thousandths_text(rounded / sim::kMillisecond) + " s";
     }
-    const bool would_read_as_all = rounded == lab::kHundredPercent;
-    return thousandths_text(would_read_as_all ? amount : rounded) + " %";
+    const bool rounds_to_100_percent = rounded == lab::kHundredPercent;
+    return thousandths_text(rounds_to_100_percent ? amount : rounded) + " %";
 }
 
 std::string count_text(std::uint64_t count) {

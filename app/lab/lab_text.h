@@ -8,13 +8,13 @@
 
 namespace app {
 
-// "142 ms", "1.21 s", "97.3 %". It has three significant digits, and a percentage below 100 never reads as 100.
+// Rounds to three significant digits: "142 ms", "1.21 s", "97.3 %". A percentage is never rounded up to 100.
 std::string amount_text(lab::Amount amount, lab::Unit unit);
-// "1,000".
+// Groups the digits: "1,000".
 std::string count_text(std::uint64_t count);
 
 std::string setting_name(lab::Setting setting, const render::Catalog& catalog);
-// Numbers are exact, and lab::parse_value() reads them.
+// Does not round numbers, so that lab::parse_value() can read them back.
 std::string setting_value_text(lab::Setting setting, lab::Value value, const render::Catalog& catalog);
 // "Nodes: 5 · Pre-Vote: on".
 std::string settings_text(const lab::Settings& settings, std::span<const lab::Setting> listed,
@@ -22,13 +22,13 @@ std::string settings_text(const lab::Settings& settings, std::span<const lab::Se
 std::string statistic_name(lab::Statistic statistic, const render::Catalog& catalog);
 std::string formula_name(lab::Formula formula, const render::Catalog& catalog);
 
-// The result as one sentence. While trials are still running, an ellipsis stands for what they cannot support yet.
+// Returns the result as one sentence. While trials are running, a statistic that needs more of them is shown as "…".
 std::string result_sentence(const lab::Experiment& experiment, const lab::Summary& summary, bool is_running,
                             const Language& language);
 // The number of trials, the unfinished ones, and the confidence intervals.
 std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const render::Catalog& catalog);
 
-// Names a setting as its slider does. A problem in the experiment's file stays in English.
+// Says why the settings cannot be played. A problem in the experiment's file stays in English.
 std::string refusal_text(const lab::Refusal& refusal, const render::Catalog& catalog);
 // Returns a warning if the timing alone may depose a leader or prevent an election, and otherwise an empty text.
 std::string unstable_timing_text(const lab::Settings& settings, const render::Catalog& catalog);

@@ -11,7 +11,7 @@ namespace {
 
 using lab::Setting;
 
-// A map, so that a preset is applied before the settings that override it.
+// The map is ordered by setting, so a preset is applied before the settings that override it.
 using SettingValues = std::map<Setting, lab::Value>;
 
 std::string setting_assignments(const lab::Settings& settings, const std::vector<Setting>& listed, char equals,
@@ -109,8 +109,8 @@ LabView read_view(const lab::Experiment& experiment, std::string_view parameters
         const std::string parameter = file::normalize_name(typed);
         const std::string value = parameter.substr(parameter.find('=') + 1);
         SettingValues curve;
-        const auto is_assignment = [&](std::string_view part) { return read_setting(part, ':', curve); };
-        if (parameter.starts_with("keep=") && std::ranges::all_of(file::split_at(value, ','), is_assignment)) {
+        const auto read_into_curve = [&](std::string_view part) { return read_setting(part, ':', curve); };
+        if (parameter.starts_with("keep=") && std::ranges::all_of(file::split_at(value, ','), read_into_curve)) {
             kept.push_back(curve);
         } else if (parameter.starts_with("sweep=") && (value == "none" || lab::find_setting(value))) {
             view.sweep = lab::find_setting(value);

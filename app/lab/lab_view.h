@@ -13,8 +13,8 @@ inline constexpr std::size_t kMaxWindowTrials = 10'000; // for each combination 
 
 struct LabView {
     lab::Settings settings;
-    std::vector<lab::Settings> kept = {}; // the oldest first
-    std::optional<lab::Setting> sweep = {};
+    std::vector<lab::Settings> kept = {};   // the curves kept for comparison, the oldest first
+    std::optional<lab::Setting> sweep = {}; // the setting that the plot varies
     std::size_t trials = 0;
     std::optional<lab::TrialNumber> trial = {}; // the selected one; nullopt: the extreme one
 
@@ -32,7 +32,7 @@ LabView first_view(const lab::Experiment& experiment);
 LabView answer_view(const lab::Experiment& experiment);
 
 bool is_view_parameter(std::string_view name);
-// The result is never empty.
+// Returns the view as parameters of a link. The text is never empty.
 std::string view_parameters(const lab::Experiment& experiment, const LabView& view);
 // Settings that the parameters do not name are those of the file. `ignored` receives what was not understood.
 LabView read_view(const lab::Experiment& experiment, std::string_view parameters, std::vector<std::string>& ignored);

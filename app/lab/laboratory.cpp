@@ -11,11 +11,11 @@ constexpr std::uint64_t kEventsPerSlice = 1000;
 // Returns the part of a trial that its preview shows. That part leaves out the inputs that prepare the measurement, and
 // covers only the first few election timeouts of an unfinished trial.
 sim::Range preview_range(const lab::Recording& recording) {
-    constexpr int kTimeouts = 8;
+    constexpr int kMaxTimeoutsShown = 8;
     constexpr sim::Time kMinMargin = sim::kMillisecond / 10;
     auto [from, to] = recording.highlight;
     if (recording.outcome.value == lab::kUnfinished)
-        to = std::min(to, from + kTimeouts * recording.scenario.config.timing.election.max);
+        to = std::min(to, from + kMaxTimeoutsShown * recording.scenario.config.timing.election.max);
     const sim::Time margin = std::max((to - from) / 10, kMinMargin);
     sim::Time start = std::max<sim::Time>(0, from - margin);
     for (const sim::TimedInput& input : recording.scenario.inputs) {
@@ -80,7 +80,7 @@ void Laboratory::update_jobs() {
         if (auto* valid = std::get_if<lab::Plan>(&plan)) {
             LabResult empty_result(lab::Sample{settings}, experiment_.unit);
             jobs_.push_back(std::make_unique<Job>(Job{.plan = std::move(*valid), .result = std::move(empty_result)}));
-        } else if (jobs_.empty()) {
+        } else if (jobs_.empty()) { // the first settings are the view's own
             refusal_ = std::get<lab::Refusal>(plan);
             return;
         }
@@ -96,7 +96,8 @@ void Laboratory::drop_surplus_trials() {
     }
 }
 
-// The jobs take turns in doubling their trials, so that the whole plot appears at once and then sharpens.
+// Returns the job to work on, or nullptr if all are done. A job keeps its turn until its number of trials reaches the
+// next power of two, so that the whole plot appears at once and then gets more precise.
 Laboratory::Job* Laboratory::next_job() const {
     Job* next = nullptr;
     for (const auto& job : jobs_) {
@@ -161,13 +162,14 @@ bool Laboratory::lacks_preview() const {
     return trial && (!preview_ || preview_->recording.outcome.trial != *trial);
 }
 
+// Does one slice of work on the preview, which is first recorded and then replayed into a history.
 void Laboratory::continue_preview() {
     if (next_preview_) {
         const bool has_reached_end = next_preview_->run.play_towards({0, next_preview_->range.max}, kEventsPerSlice);
         if (has_reached_end || next_preview_->run.full()) preview_ = std::move(next_preview_);
         return;
     }
-    if (!recorder_) recorder_.emplace(jobs_.front()->plan, *selected_trial(), true);
+    if (!recorder_) recorder_.emplace(jobs_.front()->plan, *selected_trial(), /*records=*/true);
     const bool is_recorded = recorder_->play(kEventsPerSlice);
     if (!is_recorded) return;
     const lab::Recording recording = recorder_->recording();

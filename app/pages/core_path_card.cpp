@@ -112,8 +112,8 @@ void core_path_card(const Style& style, const Course& course, Actions& actions) 
     if (ImGui::InvisibleButton(label.c_str(), size, ImGuiButtonFlags_EnableNav))
         actions.insert(actions.end(), card.actions.begin(), card.actions.end());
     if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    render::paint({.shapes = {card_frame(style, size, ImGui::IsItemHovered(), false)}}, *ImGui::GetWindowDrawList(),
-                  style.fonts, {corner.x, corner.y});
+    render::paint({.shapes = {card_frame(style, size, ImGui::IsItemHovered(), /*is_highlighted=*/false)}},
+                  *ImGui::GetWindowDrawList(), style.fonts, {corner.x, corner.y});
     draw_stops(style, course, line, is_wide);
 
     float title_width = 0;

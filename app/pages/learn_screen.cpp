@@ -100,9 +100,10 @@ bool LearnScreen::is_resting() const {
     return seconds_without_input_ >= kSecondsUntilRest;
 }
 
-// With less motion, the cluster waits for the first click.
+// If the user prefers reduced motion, the cluster stands still until they first change it by a click.
 bool LearnScreen::is_running() const {
-    const bool is_wanted = !workspace().settings.reduced_motion || cluster_.undo_history().can_undo();
+    const bool was_clicked = cluster_.undo_history().can_undo();
+    const bool is_wanted = !workspace().settings.reduced_motion || was_clicked;
     return is_wanted && !is_resting() && play_state(workspace()).view_state.dialog == Dialog::None;
 }
 
@@ -139,6 +140,7 @@ void LearnScreen::draw_cluster(const Style& style, ImVec2 size, Actions& actions
     std::erase_if(stage_.hits,
                   [](const auto& hit) { return std::holds_alternative<render::MessageTarget>(hit.target); });
     if (view.hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    // If nothing is hovered, TimeTarget serves as a placeholder that matches neither case below.
     const render::Target target = view.hovered.value_or(render::TimeTarget{});
     if (const auto* link = std::get_if<render::LinkTarget>(&target)) {
         if (style.touch_size <= 0) draw_link_tool(style, world, *link, mouse, stage_);
@@ -181,7 +183,7 @@ void LearnScreen::draw_introduction(const Style& style, Actions& actions) {
 ScreenLayout LearnScreen::draw(const Style& style, const WindowContext& context, Actions& actions) {
     draw_column(style, "###learn", kPageWidth, [&] {
         // The cluster reaches above the introduction, so it needs a gap below a reminder.
-        if (reminder_rows(style, workspace(), place(), 1, actions)) ImGui::Dummy({0, style.em});
+        if (reminder_rows(style, workspace(), place(), /*max_count=*/1, actions)) ImGui::Dummy({0, style.em});
         draw_introduction(style, actions);
         core_path_card(style, context.course, actions);
         topics_heading(style, workspace(), actions);

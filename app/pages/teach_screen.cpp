@@ -7,7 +7,7 @@ namespace app {
 
 ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context, Actions& actions) {
     const Course& course = context.course;
-    // Before anything has played, there would be nothing to export.
+    // Exporting needs a run. If the user has not played one yet, a sample scenario opens instead.
     const Action show_run =
         last_session(workspace()).end() > 0 ? Action(ShowRun{}) : OpenLink{"#scenario=story&at=900"};
     std::vector<Card> tools;

@@ -18,7 +18,7 @@ void draw_core_items(const Style& style, const Course& course, std::string_view 
         card.is_highlighted = card.item == position;
         if (card.is_highlighted) card.caption.append(" · ").append(style.text("course.you_are_here"));
     }
-    card_grid(style, course, heading, cards, actions, 2);
+    card_grid(style, course, heading, cards, actions, /*max_columns=*/2);
 }
 
 void draw_core_path(const Style& style, const Course& course, Actions& actions) {
@@ -27,12 +27,13 @@ void draw_core_path(const Style& style, const Course& course, Actions& actions) 
         draw_core_items(style, course, localized_text(section.title, style.language), section.items, actions);
 }
 
+// Draws a topic of the page Learn: first its items on the core path, then the others by section.
 void draw_subject(const Style& style, const Course& course, const Topic& topic, Actions& actions) {
     std::vector<const CourseItem*> core = topic.cards();
     std::erase_if(core, [](const CourseItem* item) { return !item->is_core; });
     if (!core.empty()) {
         draw_core_items(style, course, style.text("course.on_path"), core, actions);
-        card_grid(style, course, style.text("course.deeper"), {}, actions);
+        card_grid(style, course, style.text("course.deeper"), {}, actions); // only the heading
     }
     for (const Topic::Section& section : topic.sections) {
         std::vector<const CourseItem*> deeper = section.items;

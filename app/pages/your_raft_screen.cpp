@@ -20,10 +20,10 @@ ScreenLayout YourRaftScreen::draw(const Style& style, const WindowContext& conte
         topic_sections(style, context.course, topic(), actions);
         std::vector tools{tool_card(style, "trace.open", {ShowDialog{Dialog::Open}}),
                           tool_card(style, "trace.paste", {PasteRun{}})};
-        if (!sim::Capabilities(last_session(workspace()).world()).can_simulate())
-            tools.push_back(tool_card(style, "trace.last", {ShowRun{}}));
+        const bool is_last_run_imported = !sim::Capabilities(last_session(workspace()).world()).can_simulate();
+        if (is_last_run_imported) tools.push_back(tool_card(style, "trace.last", {ShowRun{}}));
         card_grid(style, context.course, style.text("trace.yours"), tools, actions);
-        card_grid(style, context.course, style.text("trace.recipe"), {}, actions);
+        card_grid(style, context.course, style.text("trace.recipe"), {}, actions); // only the heading
         prose(style, style.text("trace.recipe.about"), style.theme.text);
         const float height = ImGui::CalcTextSize(example_.c_str()).y + ImGui::GetFrameHeight();
         ImGui::InputTextMultiline("###example", &example_, {-FLT_MIN, height}, ImGuiInputTextFlags_ReadOnly);

@@ -42,14 +42,15 @@ std::optional<std::size_t> nearest_dot(const std::vector<render::Point>& dots, r
     return static_cast<std::size_t>(nearest - dots.begin());
 }
 
-// The current time lies beyond the range, so that there is no playhead.
+// Draws the trial's timeline. It passes a current time after the end of the range, so that no playhead appears.
 void draw_preview(const Style& style, const TrialPreview& preview, float height) {
     const auto [from, to] = preview.range;
     const render::View view = plain_view(style);
     render::Timeline timeline = render::timeline_of(preview.run.history(0), from, to);
     // In so little space, the crosses of messages to stopped nodes would hide the lanes that show why they are lost.
     std::erase_if(timeline.messages.arrows, [](const render::MessageArrow& arrow) {
-        return arrow.lost && arrow.end_fraction == 1 && arrow.from != raft::kClientSide;
+        const bool is_lost_at_receiver = arrow.lost && arrow.end_fraction == 1;
+        return is_lost_at_receiver && arrow.from != raft::kClientSide;
     });
     const render::Rect area{0, 0, ImGui::GetContentRegionAvail().x, height};
     const ImVec2 corner = ImGui::GetCursorScreenPos();
@@ -145,11 +146,11 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
         part_ = Part::Trial;
         consequences.emplace_back(ShowView{.view = answer_view(experiment), .fits_axis = true});
     } else if (const auto* link = action.get_if<ApplyLinkParameters>()) {
-        ShareLink rest;
-        const LabView view = read_view(experiment, link->parameters, rest.ignored);
+        ShareLink unread; // collects the parameters that are not understood
+        const LabView view = read_view(experiment, link->parameters, unread.ignored);
         parameters_at_rest_ = view_parameters(experiment, view);
         consequences.emplace_back(ShowView{.view = view, .fits_axis = true});
-        if (const auto notice = notice_about(rest)) consequences.emplace_back(ShowNotice{*notice});
+        if (const auto notice = notice_about(unread)) consequences.emplace_back(ShowNotice{*notice});
     } else if (const auto* wanted = action.get_if<ShowPart>()) {
         part_ = wanted->part;
     } else if (action.is<ContinueLesson>()) {
@@ -183,7 +184,7 @@ void ExperimentScreen::go_forward(Actions& actions) const {
     }
 }
 
-// Answering again resets the view, so a stray key does not lead back to the question once the user has changed it.
+// Returns to the prediction only while the view is unchanged, because answering again would discard the changes.
 void ExperimentScreen::go_back() {
     if (part_ == Part::Conclusion) {
         part_ = Part::Trial;
@@ -193,7 +194,7 @@ void ExperimentScreen::go_back() {
     }
 }
 
-// In a sweep, the trial may belong to another column, whose value the slider then takes.
+// Shows a trial. The view takes on the trial's settings, which may be those of another column of a sweep.
 void ExperimentScreen::select(const TrialId& trial, Actions& actions) const {
     LabView view = lab_.view();
     view.settings = trial.settings;
@@ -448,7 +449,7 @@ void ExperimentScreen::draw_compact(const Style& style, const WindowContext& con
 }
 
 ScreenLayout ExperimentScreen::draw(const Style& style, const WindowContext& context, Actions& actions) {
-    const SymbolScope plain(style, 0); // the texts are about many runs, so a letter is not one run's node
+    const SymbolScope plain(style, 0); // the texts are about many runs, so no letter is marked as a node
     claim_remote_keys();
     const ImVec2 space = ImGui::GetContentRegionAvail();
     const bool is_small = space.y < kWideLabMinHeight * style.em || space.x < kWideLabMinWidth * style.em;

@@ -22,7 +22,8 @@ constexpr ImGuiTreeNodeFlags kSectionFlags =
 
 // --- Sliders ---
 
-// Adds up to ten times for each power of ten. Below 10 ms, it adds only whole milliseconds and the series 1, 2, 5.
+// Adds round durations between `min` and `max` as stops, at most ten for each power of ten. Below 10 ms, it adds only
+// whole milliseconds and durations that are 1, 2 or 5 times a power of ten.
 void add_round_times(Stops& stops, sim::Time min, sim::Time max) {
     for (sim::Time decade = 100; decade <= max; decade *= 10) {
         for (const sim::Time tenths : {10, 12, 15, 20, 25, 30, 40, 50, 60, 75}) {
@@ -124,8 +125,8 @@ void draw_setting_slider(const Style& style, const SliderLayout& layout) {
     render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts, {0, 0});
 }
 
-// In a range, the first handle moves both ends, and the second sets the width on a scale of its own. On a common scale
-// the ends of 150–155 ms would be one pixel apart.
+// Draws the slider and returns its new value. For a range, the first handle moves both ends, and the second sets the
+// width on a scale of its own. On a common scale the ends of 150–155 ms would be one pixel apart.
 lab::Value slider_track(const Style& style, Setting setting, const lab::Settings& settings) {
     const lab::SettingInfo& info = lab::info(setting);
     const bool is_range = info.kind == lab::SettingInfo::Kind::Range;
@@ -208,6 +209,7 @@ std::optional<std::size_t> choice_row(const Style& style, std::string_view name,
     return selected;
 }
 
+// Draws a numeric setting as a row with its name and a text field, and a slider below it.
 void number_rows(const Style& style, Setting setting, LabView& view, std::optional<Setting>& mistyped) {
     const std::string current = setting_value_text(setting, view.settings.get(setting), style.catalog);
     const std::string id = "###value_" + std::string(lab::info(setting).name);
@@ -257,7 +259,7 @@ void setting_control(const Style& style, Setting setting, LabView& view, std::op
     if (const auto chosen = choice_row(style, name, info.name, texts, current)) view.set(setting, values[*chosen]);
 }
 
-// A setup stays selected while only its main slider has moved.
+// Draws the choice of the experiment's setups. A setup stays selected while only the first slider has moved.
 void setup_row(const Style& style, const lab::Experiment& experiment, LabView& view) {
     std::vector<std::string> titles;
     std::string current(style.text("lab.own_settings"));

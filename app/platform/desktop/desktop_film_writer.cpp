@@ -47,6 +47,7 @@ std::variant<EncoderArguments, std::string> h264_options(const FilmFormat& forma
         if (auto* error = std::get_if<std::string>(&trial)) return std::move(*error);
         Ffmpeg& ffmpeg = *std::get<std::unique_ptr<Ffmpeg>>(trial);
         const std::vector<std::uint8_t> black(std::size_t{4} * static_cast<std::size_t>(format.width * format.height));
+        // Both calls return an error message, or nullopt on success.
         if (!ffmpeg.write(black) && !ffmpeg.wait()) return options;
     }
     return std::string("ffmpeg cannot encode H.264, expected libx264 or libopenh264, or a name that ends in .webm");

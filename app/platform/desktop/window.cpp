@@ -184,7 +184,8 @@ void Window::show(const std::optional<WindowGeometry>& saved) {
         geometry.y = screen.y + (screen.height - geometry.height) / 2;
     }
     // The user's own placement stays, unless the bottom of the window could not be brought into view.
-    if (!saved || frame.top + geometry.height > screen.height) geometry = fitted_placement(geometry, frame, screen);
+    const bool is_taller_than_screen = frame.top + geometry.height > screen.height;
+    if (!saved || is_taller_than_screen) geometry = fitted_placement(geometry, frame, screen);
     normal_placement_ = geometry;
     glfwSetWindowPos(window_, geometry.x, geometry.y);
     glfwSetWindowSize(window_, geometry.width, geometry.height);

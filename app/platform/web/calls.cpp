@@ -105,7 +105,8 @@ EMSCRIPTEN_KEEPALIVE void raftarium_wheel(Page* page, float x, float y, bool is_
 
 // Returns whether the program, rather than the embedding page, handles the wheel or a vertical swipe at (x, y).
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_movement(Page* page, float x, float y, float delta_y) {
-    if (delta_y == 0 && page->program().memory().value.rect.contains({x, y})) return true; // it is dragged upwards
+    // A touch that begins on the value of the request box drags that value instead of scrolling the page.
+    if (delta_y == 0 && page->program().memory().value.rect.contains({x, y})) return true;
     return app::consumes_scroll(page->program().view_state(), {x, y}, delta_y);
 }
 

@@ -106,7 +106,8 @@ void Page::update_page() {
 }
 
 void Page::go(const std::string& link, int visit) {
-    // A screen that is still on the stack has its state. Only the step of a lesson must follow the link.
+    // A screen that is still on the stack has kept its state, so the link is opened only if the screen is gone or the
+    // link names another step ("beat") of its lesson.
     const bool has_returned = program_.return_to(visit);
     const bool is_at_link = ("#" + program_.screen().address()).starts_with(link + "&");
     const bool names_other_step = link.find("beat=") != std::string::npos && !is_at_link;
@@ -115,6 +116,7 @@ void Page::go(const std::string& link, int visit) {
     wake();
 }
 
+// Tells screen readers about a change of the focus, the selection or the question.
 void Page::announce_focus() {
     const ViewState& view_state = program_.view_state();
     const render::Catalog& catalog = program_.catalog();
@@ -169,6 +171,7 @@ void Page::draw(double since_last, double run_seconds, int width, int height, fl
         do_window_actions();
         if (!program_.has_pending_input() || unpainted == kMaxUnpaintedFrames) break;
         ImGui::EndFrame();
+        // This frame is not painted, but the next one needs its new glyphs in the font texture.
         for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
             if (texture->Status != ImTextureStatus_OK) ImGui_ImplOpenGL3_UpdateTexture(texture);
         }

@@ -29,7 +29,7 @@ class Page {
 
     // Call after every event, so that the next few frames are drawn.
     void wake();
-    // Follows a new address. `visit` is the Program::visit() of its entry in the history, or 0.
+    // Follows a new address. `visit` is the screen's number (Program::visit) from the browser's history, or 0.
     void go(const std::string& link, int visit);
 
     void set_pointing_device(PointingDevice pointer) { pointing_device_ = pointer; }

@@ -36,7 +36,7 @@ std::vector<sim::Input> rejoin(const sim::World& world, raft::NodeId node) {
     std::vector<sim::Input> restores;
     for (int peer = 0; peer < world.node_count(); ++peer) {
         if (peer == node || link_state(world, node, as_node(peer)) == LinkState::Intact) continue;
-        restores.emplace_back(sim::RestoreLink{node, as_node(peer), true});
+        restores.emplace_back(sim::RestoreLink{node, as_node(peer), /*both=*/true});
     }
     return restores;
 }
@@ -50,13 +50,13 @@ LinkState link_state(const sim::World& world, raft::NodeId from, raft::NodeId to
 }
 
 sim::Input toggle_link(const sim::World& world, raft::NodeId from, raft::NodeId to) {
-    if (link_state(world, from, to) == LinkState::Intact) return sim::Cut{from, to, true};
-    return sim::RestoreLink{from, to, true};
+    if (link_state(world, from, to) == LinkState::Intact) return sim::Cut{from, to, /*both=*/true};
+    return sim::RestoreLink{from, to, /*both=*/true};
 }
 
 sim::Input toggle_link_one_way(const sim::World& world, raft::NodeId from, raft::NodeId to) {
-    if (world.network.link(from, to).cut) return sim::RestoreLink{from, to, false};
-    return sim::Cut{from, to, false};
+    if (world.network.link(from, to).cut) return sim::RestoreLink{from, to, /*both=*/false};
+    return sim::Cut{from, to, /*both=*/false};
 }
 
 std::vector<PartitionPreset> partition_presets(const sim::World& world) {
@@ -144,7 +144,8 @@ Inputs rejoin_all(const sim::World& world, raft::NodeSet nodes) {
 Inputs separate(const sim::World& world, raft::NodeSet nodes) {
     Inputs cuts;
     for_each_crossing_link(world, nodes, [&](raft::NodeId inside, raft::NodeId outside) {
-        if (link_state(world, inside, outside) != LinkState::Cut) cuts.emplace_back(sim::Cut{inside, outside, true});
+        if (link_state(world, inside, outside) != LinkState::Cut)
+            cuts.emplace_back(sim::Cut{inside, outside, /*both=*/true});
     });
     return as_one_input(world, std::move(cuts));
 }
@@ -153,7 +154,7 @@ Inputs reunite(const sim::World& world, raft::NodeSet nodes) {
     Inputs restores;
     for_each_crossing_link(world, nodes, [&](raft::NodeId inside, raft::NodeId outside) {
         if (link_state(world, inside, outside) != LinkState::Intact)
-            restores.emplace_back(sim::RestoreLink{inside, outside, true});
+            restores.emplace_back(sim::RestoreLink{inside, outside, /*both=*/true});
     });
     return as_one_input(world, std::move(restores));
 }
@@ -192,7 +193,7 @@ Inputs join_or_leave(const sim::World& world, raft::NodeSet nodes) {
 }
 
 Inputs set_members(const sim::World& world, raft::NodeSet nodes, bool jointly) {
-    const sim::ChangeMembers change{nodes, !jointly};
+    const sim::ChangeMembers change{.members = nodes, .one_at_a_time = !jointly};
     return sim::has_effect(world, change) ? Inputs{change} : Inputs{};
 }
 
@@ -251,6 +252,7 @@ std::vector<ClientCommand> client_commands(const render::Catalog& catalog, const
                                            const sim::World& world, const sim::Client& client) {
     const bool can_retry = sim::has_effect(world, sim::Retry{client.id});
     std::vector<ClientCommand> commands;
+    // If a client with a steady load is not waiting for a reply, Retry sends its next request.
     const bool is_next_of_load = can_retry && client.state != sim::Client::State::Waiting;
     std::string_view help = can_retry ? "help.retry" : "help.retry_idle";
     if (is_next_of_load) help = "help.next_of_load";

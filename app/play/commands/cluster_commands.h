@@ -66,7 +66,7 @@ Inputs separate(const sim::World& world, raft::NodeSet nodes);
 // Restores all links between these nodes and the others.
 Inputs reunite(const sim::World& world, raft::NodeSet nodes);
 
-// Each returns the inputs of its first operation, or of the second if the first would change nothing.
+// These toggle: they kill or pause the nodes, and if that would change nothing, they restart or resume them.
 Inputs kill_or_restart(const sim::World& world, raft::NodeSet nodes);
 Inputs pause_or_resume(const sim::World& world, raft::NodeSet nodes);
 // Returns the catalog key of the reason why no membership change can be requested, or an empty string if one can.

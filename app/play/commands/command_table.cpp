@@ -96,11 +96,11 @@ Outcome toggle_zoom(const CommandState& state) {
 }
 
 Outcome next_of_kind(const CommandState& state) {
-    return step_to(state.view_state.step_kind, state, true);
+    return step_to(state.view_state.step_kind, state, /*forward=*/true);
 }
 
 Outcome previous_of_kind(const CommandState& state) {
-    return step_to(state.view_state.step_kind, state, false);
+    return step_to(state.view_state.step_kind, state, /*forward=*/false);
 }
 
 Outcome switch_manual_mode(const CommandState& state) {
@@ -186,7 +186,7 @@ Outcome join_or_leave_cluster(const CommandState& state) {
     });
 }
 
-// The user's branches in a lesson share their run with its steps, whose texts describe a fixed set of nodes.
+// This is unavailable in a lesson: a new server joins all branches, and the lesson's texts describe fixed nodes.
 Outcome add_server(const CommandState& state) {
     if (state.has_lesson) return unavailable("keys.why_lesson_servers");
     const int nodes = state.world.node_count();
@@ -476,6 +476,7 @@ Outcome outcome_of(Command command, const CommandState& state) {
         if (auto why_not = read_only_reason(state.world)) return {.actions = {}, .why_not = std::move(why_not)};
     }
     Outcome outcome = entry.outcome(state);
+    // If the command needs a run but a page is open, the run is shown first.
     if (!entry.works_on_screen(state)) outcome.actions.insert(outcome.actions.begin(), ShowRun{});
     return outcome;
 }

@@ -109,7 +109,7 @@ struct CommandState {
     const WhyData* why = nullptr;        // nullptr while its tab is not open
     raft::NodeSet nodes = {};            // the nodes whose menu is open; empty: the selected nodes
     std::size_t digit = 0;               // which of the keys 1 … 9 was pressed
-    bool has_lesson = lesson != nullptr; // menus and buttons set this too
+    bool has_lesson = lesson != nullptr; // a lesson is open, even if `lesson` was left null
     bool is_on_page = false;             // the screen shows no run
     bool has_own_picture = false;        // the page has a picture that can be exported
     bool offers_next_item = false;       // the run is at its end, and a button leads to the next item of the course
@@ -131,7 +131,7 @@ enum CommandTrait : unsigned {
     WorksInHelp = 2,      // while the help is open
     WorksInDialogs = 4,   // while another dialog is open
     ChangesCluster = 8,   // needs the simulator, so it is unavailable in an imported trace
-    WorksOnPages = 16,    // on screens that show no run, as do all that work in the help
+    WorksOnPages = 16,    // on screens that show no run; WorksInHelp implies this
     WorksOnPictures = 32, // on pages that have a picture of their own
 };
 

@@ -19,8 +19,8 @@ namespace {
 constexpr std::string_view kClosing = "\n  ]\n}\n";
 constexpr std::string_view kClosingOfBranch = "\n] } ]\n}\n";
 
-// Both are at least as long as the closing brackets that they overwrite, and begin with a line break, so that an
-// interrupted write never leaves old brackets on the line of an input.
+// One of these two texts precedes each input. Both are at least as long as the closing brackets that they overwrite,
+// and begin with a line break, so that an interrupted write never leaves old brackets on the line of an input.
 constexpr std::string_view kInputSeparator = "\n        , ";
 constexpr std::string_view kFirstInputIndent = "\n          ";
 static_assert(kInputSeparator.size() >= kClosing.size() && kInputSeparator.front() == kClosing.front());
@@ -51,7 +51,7 @@ std::optional<std::string> missing_brackets(std::string_view text) {
     for (std::size_t i = 0; i < text.size(); ++i) {
         const char c = text[i];
         if (in_string) {
-            if (c == '\\') ++i;
+            if (c == '\\') ++i; // skips the escaped character
             in_string = c != '"';
         } else if (c == '"') {
             in_string = true;
@@ -75,6 +75,7 @@ std::optional<file::Scenario> read_complete(std::string_view text) {
     return std::nullopt;
 }
 
+// Returns "last.json" for age 0, "last.1.json" for the run before it, and so on.
 std::filesystem::path autosave_path(const std::filesystem::path& autosave, int age) {
     if (age == 0) return autosave;
     std::filesystem::path path = autosave;
@@ -101,7 +102,7 @@ namespace {
 
 // Returns the text that overwrites the closing brackets: the input, which starts an input group, and new brackets.
 std::string appended_text(const sim::TimedInput& input, int nodes, std::string_view closing) {
-    return std::string(kInputSeparator).append(file::write_input(input, nodes, 1)).append(closing);
+    return std::string(kInputSeparator).append(file::write_input(input, nodes, /*format=*/1)).append(closing);
 }
 
 } // namespace
@@ -269,7 +270,7 @@ Autosave::Autosave(std::filesystem::path file, bool offer_last_run) : writer_(st
 }
 
 void Autosave::refresh_earlier(const Session& session) {
-    const bool with_autosave = run_ != session.run().identity(0) && !offered_;
+    const bool with_autosave = !records(session) && !offered_;
     earlier_ = earlier_runs(writer_.file(), with_autosave);
 }
 
@@ -294,12 +295,13 @@ void Autosave::follow(const history::Identity& before, const history::Run& run) 
 }
 
 std::optional<FileProblem> Autosave::close(const Session& session) {
-    if (run_ != session.run().identity(0)) return std::nullopt;
+    if (!records(session)) return std::nullopt;
     file::Scenario scenario = session.scenario();
     scenario.until = session.now();
     return writer_.save(scenario);
 }
 
+// Assigns the autosave file to `run`. The run that it held becomes an earlier run, unless it has no inputs.
 void Autosave::set_aside_unless_empty(const history::Run& run) {
     const bool is_from_last_session = run_ == history::Identity();
     bool has_inputs = writer_.input_count() > 0;
@@ -313,7 +315,7 @@ void Autosave::set_aside_unless_empty(const history::Run& run) {
 }
 
 std::optional<FileProblem> Autosave::save(const Session& session) {
-    if (run_ != session.run().identity(0)) {
+    if (!records(session)) {
         set_aside_unless_empty(session.run());
         refresh_earlier(session);
     }

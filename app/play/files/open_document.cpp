@@ -49,7 +49,7 @@ std::variant<file::TraceFile, file::TraceFileProblem> read_trace_file(const std:
     return file::decode_trace_file(path, std::get<std::string>(std::move(bytes)));
 }
 
-// `path`: what the user opened. A problem in another file names that file.
+// `path` is the file or folder that the user opened. A problem in any other file is prefixed with its name.
 Loaded scenario_of(std::variant<file::ImportedRun, file::TraceFileProblem> imported, const std::string& path) {
     if (auto* failure = std::get_if<file::TraceFileProblem>(&imported)) {
         if (failure->file != path)
@@ -93,7 +93,8 @@ std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<c
                 skipped.push_back(std::filesystem::path(name).filename().string());
             }
         }
-        if (files.size() > before) continue;
+        const bool has_found_traces = files.size() > before;
+        if (has_found_traces) continue;
         return file::TraceFileProblem{
             path,
             {"reading", "is a directory without traces, expected a file, or a folder with the traces of one run"}};
@@ -131,7 +132,7 @@ OpenedFile open_contents(std::string_view text, const std::string& path, Feature
         return std::get<file::Problem>(*opening);
     }
     auto& scenario = std::get<file::Scenario>(parsed);
-    // Saving must not replace a converted log either.
+    // Event files and converted logs are returned as EventFileRun, so that saving does not overwrite them.
     const bool is_log = !sim::Capabilities(scenario.config).can_simulate() &&
                         std::holds_alternative<file::Problem>(file::read_scenario(text));
     if (is_log || file::is_event(file::first_event(text))) return EventFileRun{std::move(scenario)};

@@ -30,7 +30,7 @@ struct EventFileRun {
     file::Scenario scenario;
 };
 
-// An Action opens a file of a feature.
+// For a file of a feature, such as an experiment, this holds the Action that opens it.
 using OpenedFile = std::variant<file::Scenario, EventFileRun, lesson::CompiledLesson, Action, file::Problem>;
 
 // Opens a path, or "-" for standard input. A text with chapters is a lesson; errors in a lesson are reported in the

@@ -55,8 +55,9 @@ void add_correct_chapter(LessonBuilder& builder, const file::Scenario& scenario,
                          const explore::Flaws& flaws) {
     const file::Scenario correct = explore::repaired(scenario);
     history::Run run(correct.config, correct.inputs);
-    run.at(story.run.known_until(0));
+    run.at(story.run.known_until(0)); // simulates it as far as the flawed run
     const bool stalls = std::holds_alternative<explore::Stall>(story.breakage);
+    // The departure is the time at which the correct cluster first acts differently from the flawed one.
     const auto departure = stalls ? std::nullopt : explore::first_departure(story, run.history(0));
     const sim::Time end = departure.value_or(story.run.known_until(0));
 
@@ -103,7 +104,12 @@ lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, con
 const Comparison& compare_in_lesson(ComparisonCache& cache, const Session& session, const LessonPlayer& lesson,
                                     std::string_view language) {
     const history::Run& other = *lesson.run_beside();
-    const ComparisonKey key{session.identity(), other.identity(0), {}, true, lesson.step(), std::string(language)};
+    const ComparisonKey key{.current = session.identity(),
+                            .other = other.identity(0),
+                            .current_world = {},
+                            .caught_up = true,
+                            .version = lesson.step(),
+                            .language = std::string(language)};
     return cache.get(key, other, {0, session.now()}, [&](const sim::World& world) {
         const lesson::CompiledLesson& compiled = lesson.lesson();
         return Comparison{

@@ -30,7 +30,8 @@ bool has_log_table(const lesson::CompiledLesson& lesson) {
     return false;
 }
 
-// A picture appears when its step has played to its end, so that it gives nothing away.
+// Returns the small pictures of logs that steps keep on the screen (Step::keep_as). A picture stays empty until its
+// step has ended, so that it gives nothing away.
 std::vector<render::KeptLogs> kept_logs_of(const lesson::CompiledLesson& lesson, std::size_t step, bool has_ended) {
     std::vector<render::KeptLogs> pictures;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
@@ -68,7 +69,8 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     return focus;
 }
 
-// A step that neither dims nor names its marks shows everything, as outside a lesson.
+// Returns what the stage emphasizes during the step. Returns nullopt if the step neither dims the rest nor chooses its
+// marks; the stage then looks as it does outside a lesson.
 std::optional<render::LessonStep> subject_of(const lesson::CompiledLesson& lesson, std::size_t step) {
     if (!lesson.step(step).dim_rest && !lesson.step(step).marks) return std::nullopt;
     const lesson::CompiledStep& compiled = lesson.steps[step];
@@ -149,7 +151,7 @@ LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t 
     add_choice_targets(focus, *lesson.step(step).question);
     add_logs(focus, lesson.step(step), world);
     focus.step = subject_of(lesson, step);
-    focus.kept_logs = kept_logs_of(lesson, step, false);
+    focus.kept_logs = kept_logs_of(lesson, step, /*has_ended=*/false);
     return focus;
 }
 
@@ -161,10 +163,11 @@ LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world) {
     }
     if (lesson.phase() == LessonPlayer::Phase::Asking) return question_focus_of(lesson.lesson(), lesson.step(), world);
     if (!lesson.expects_answer()) return focus_of(lesson.lesson(), lesson.step(), world);
+    // The step is playing towards the answer to its question, which its pointers must not give away.
     LessonFocus focus = visible_parts(lesson.lesson(), lesson.compiled_step());
     add_logs(focus, lesson.content(), world);
     focus.step = subject_of(lesson.lesson(), lesson.step());
-    focus.kept_logs = kept_logs_of(lesson.lesson(), lesson.step(), false);
+    focus.kept_logs = kept_logs_of(lesson.lesson(), lesson.step(), /*has_ended=*/false);
     return focus;
 }
 

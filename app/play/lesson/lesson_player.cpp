@@ -233,6 +233,7 @@ std::optional<Notice> LessonPlayer::apply(Session& session, const SessionAction&
         const auto has_effect = [&](const sim::Input& input) {
             return sim::valid(session.world(), input) && sim::has_effect(session.world(), input);
         };
+        // Inputs that change nothing do not take the user out of the lesson.
         if (std::ranges::none_of(group->inputs, has_effect)) return session.apply(action);
     }
     take_over(session);
@@ -240,8 +241,10 @@ std::optional<Notice> LessonPlayer::apply(Session& session, const SessionAction&
     return session.apply(action);
 }
 
+// Handles play, pause and speed changes while the lesson is in control. Play repeats a finished step.
 std::optional<Notice> LessonPlayer::apply_playback(Session& session, const SessionAction& action) {
-    if (!std::holds_alternative<PlayOrPause>(action)) {
+    const bool is_speed_change = !std::holds_alternative<PlayOrPause>(action);
+    if (is_speed_change) {
         auto notice = session.apply(action);
         speed_factor_ = session.speed() / speed_of(content());
         return notice;

@@ -49,7 +49,7 @@ class LessonPlayer {
     const lesson::Step& content() const { return lesson_.step(step_); }
     const lesson::CompiledStep& compiled_step() const { return lesson_.steps[step_]; }
     bool is_last_step() const { return step_ + 1 == lesson_.steps.size(); }
-    // The run that the present episode shows beside its own, or nullptr. It is known up to the end of the lesson.
+    // Returns the run that the lesson shows beside its own, or nullptr. It is simulated up to the end of the lesson.
     const history::Run* run_beside() const { return run_beside_ ? &*run_beside_ : nullptr; }
     Phase phase() const { return phase_; }
     // Returns whether the user has left the lesson's script for a branch of their own.
@@ -99,6 +99,7 @@ class LessonPlayer {
 
     // The most recent branch that the user created and then left to return to the lesson.
     struct UserBranch {
+        // An episode is a series of steps that play the same run.
         std::size_t episode = 0;
         history::BranchTime position;
     };

@@ -82,8 +82,9 @@ void add_outcome(CardBody& body, const QuestionContext& question, std::optional<
     add_paragraphs(body, question.definition.explanation, languages);
     if (body.paragraphs.size() == index) body.paragraphs.emplace_back();
     std::string& explanation = body.paragraphs[index].text;
-    const bool spaced = !outcome.ends_with("。") && !render::is_chinese(render::first_character(explanation).code);
-    explanation = "**" + outcome + "**" + (spaced ? " " : "") + explanation;
+    // Chinese has no space between sentences.
+    const bool needs_space = !outcome.ends_with("。") && !render::is_chinese(render::first_character(explanation).code);
+    explanation = "**" + outcome + "**" + (needs_space ? " " : "") + explanation;
 }
 
 void add_choice(CardBody& body, const QuestionContext& question, std::size_t chosen, const render::Catalog& catalog,

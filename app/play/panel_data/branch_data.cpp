@@ -12,8 +12,8 @@ namespace app {
 namespace {
 
 bool has_input(const sim::InputSequence& inputs, const sim::TimedInput& input) {
-    for (std::size_t i = inputs.count_until(input.at); i-- > 0 && inputs[i].at == input.at;) {
-        if (inputs[i] == input) return true;
+    for (std::size_t end = inputs.count_until(input.at); end > 0 && inputs[end - 1].at == input.at; --end) {
+        if (inputs[end - 1] == input) return true;
     }
     return false;
 }
@@ -42,7 +42,8 @@ std::string name_by_user_action(const history::Run& run, history::BranchId id, c
     while (shared < inputs.size() && shared < parent.size() && inputs[shared] == parent[shared])
         ++shared;
 
-    if (shared == inputs.size()) {
+    const bool is_prefix_of_parent = shared == inputs.size();
+    if (is_prefix_of_parent) {
         const bool lacks_only_last_action = shared < parent.size() && parent.end_of_group(shared) == parent.size();
         if (!lacks_only_last_action) {
             const sim::Time last = inputs.empty() ? 0 : inputs.back().at;
@@ -75,7 +76,7 @@ std::vector<NamedBranch> other_branches(const Session& session, bool in_lesson, 
 
 std::optional<history::BranchId> default_comparison_branch(const Session& session) {
     // The lesson's own branch is a candidate too. Branches without actions are not, because they equal their parents.
-    const std::vector<history::BranchId> branches = other_branch_ids(session, false);
+    const std::vector<history::BranchId> branches = other_branch_ids(session, /*in_lesson=*/false);
     for (auto parent = session.run().branch(session.position().branch).parent; parent;
          parent = session.run().branch(*parent).parent) {
         if (std::ranges::find(branches, *parent) != branches.end()) return parent;

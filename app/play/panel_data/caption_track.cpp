@@ -19,13 +19,13 @@ constexpr std::size_t kMaxPendingHighlights = 100;
 
 enum class Relevance : std::uint8_t { None, Normal, High };
 
+// Rates how much a highlight, which is a notable moment of the history, deserves a caption during playback.
 Relevance relevance_of(const history::History& history, const history::Highlight& highlight) {
     using enum raft::NodeEventKind;
     if (highlight.similar_step == history::SimilarStep::LoadReplication) return Relevance::None;
     if (highlight.starts_election || highlight.starts_pre_vote) return Relevance::Normal;
     if (highlight.similar_step == history::SimilarStep::ElectionWithoutMajority) return Relevance::None;
-    // A vote gets no caption, even if a candidate becomes a follower by granting it. This does not hide a leader that
-    // steps down to vote, because that highlight is not marked as GrantsVote.
+    // A vote gets no caption. A leader that steps down to vote still gets one, as it is not marked as GrantsVote.
     if (highlight.similar_step == history::SimilarStep::GrantsVote) return Relevance::None;
     if (highlight.is(history::EventKind::Fault) || highlight.is(history::EventKind::Commit) ||
         highlight.is(history::EventKind::RoleChange))
@@ -45,15 +45,17 @@ Relevance relevance_of(const history::History& history, const history::Highlight
 std::optional<sim::Time> next_caption_time(const history::History& history, sim::Time announced_until, sim::Time now,
                                            Relevance min_relevance) {
     const history::Highlights& highlights = history.highlights();
-    const std::size_t first = highlights.first_after(announced_until);
+    const std::size_t first_pending = highlights.first_after(announced_until);
     const std::size_t end = highlights.first_after(now);
     std::vector<const history::Highlight*> important;
     const history::Highlight* newest = nullptr;
     const std::size_t oldest_considered = end - std::min(end, kMaxPendingHighlights);
-    for (std::size_t i = std::max(first, oldest_considered); i < end; ++i) {
+    for (std::size_t i = std::max(first_pending, oldest_considered); i < end; ++i) {
         const history::Highlight& highlight = highlights.all()[i];
         const Relevance relevance = relevance_of(history, highlight);
-        const bool repeats_caption = highlight.row < first && !highlight.starts_election;
+        // `row` is the index of the first highlight in the same row of the event list.
+        const bool continues_announced_row = highlight.row < first_pending;
+        const bool repeats_caption = continues_announced_row && !highlight.starts_election;
         if (relevance < min_relevance || repeats_caption) continue;
         newest = &highlight;
         if (relevance == Relevance::Normal) continue;
@@ -114,13 +116,15 @@ void CaptionTrack::show_latest_event(const Frame& frame, const render::Catalog& 
     is_latest_event_ = true;
 }
 
+// During playback, moves on to the next caption once the current one has been visible for long enough.
 void CaptionTrack::show_news(const Frame& frame, const render::Catalog& catalog) {
     if (seconds_visible_ < kMinCaptionSeconds) return;
     const std::optional<raft::Term> term = split_term(frame.world);
-    // The remaining votes and refusals of a split vote change nothing.
-    const bool wants_any_news = seconds_visible_ >= kUsualCaptionSeconds && !term;
+    // During a split vote, only important events get a caption: the votes still in flight cannot elect anyone.
+    const bool is_vote_split = term.has_value();
+    const bool wants_any_news = seconds_visible_ >= kUsualCaptionSeconds && !is_vote_split;
     const Relevance min_relevance = wants_any_news ? Relevance::Normal : Relevance::High;
-    if (term && term != split_term_) {
+    if (is_vote_split && term != split_term_) {
         split_term_ = *term;
         show(caption_of_split_vote(frame.world, *term, catalog), frame.world.now);
     } else if (const auto at = next_caption_time(frame.history, announced_until_, frame.world.now, min_relevance)) {

@@ -79,6 +79,7 @@ EventListPlan plan_event_list(const history::History& history, const EventListVi
     // A run that is paused between two rows lists the minor events of that moment.
     const bool shows_details = view.paused && !view.every_message && plan.rows.past > 0;
     if (shows_details && plan.rows.rows[plan.rows.past - 1].to != view.now) plan.detailed_at = view.now;
+    // More events may still be added at the last known time, so a plan that lists it depends on their number.
     const bool at_end = !plan.rows.rows.empty() && plan.rows.rows.back().to == history.known_until();
     if (at_end || plan.detailed_at == history.known_until()) plan.event_count = history.event_count();
     return plan;
@@ -100,7 +101,7 @@ ListedEvent make_row(const history::History& history, const history::EventRow& r
     }
     event.always_shows_details = every_message;
     if (every_message) {
-        MomentText text = text_of_moment(history, row.from, true, catalog);
+        MomentText text = text_of_moment(history, row.from, /*include_minor=*/true, catalog);
         event.weight = text.has_input ? ListedEvent::Weight::Heavy : ListedEvent::Weight::Normal;
         event.sentences = std::move(text.sentences);
         event.details = std::move(text.other_titles);
@@ -110,7 +111,7 @@ ListedEvent make_row(const history::History& history, const history::EventRow& r
     const history::Highlight& first = highlights.all()[row.first];
     const bool replicates_load = first.similar_step == history::SimilarStep::LoadReplication;
     const bool is_load_entry = replicates_load && row.is_child; // its text is that of its commit, at `row.to`
-    MomentText text = text_of_moment(history, is_load_entry ? row.to : row.from, false, catalog);
+    MomentText text = text_of_moment(history, is_load_entry ? row.to : row.from, /*include_minor=*/false, catalog);
     event.weight = text.has_input ? ListedEvent::Weight::Heavy : ListedEvent::Weight::Normal;
     if (row.count > 1 && !is_load_entry) {
         event.sentences = {sentence_of_grouped_row(highlights, row, text, catalog)};
@@ -161,7 +162,8 @@ EventListData build_list(const history::History& history, const EventListPlan& p
     data.past_line_count = data.lines.size();
     add_later_lines(data, plan.expanded, catalog);
     if (plan.detailed_at < 0 || data.past_line_count == 0) return data;
-    for (const Sentence& sentence : text_of_moment(history, plan.detailed_at, true, catalog).sentences)
+    for (const Sentence& sentence :
+         text_of_moment(history, plan.detailed_at, /*include_minor=*/true, catalog).sentences)
         data.lines[data.current_line].details.push_back(seconds_text(sentence.at) + "  " + sentence.title);
     return data;
 }

@@ -40,7 +40,7 @@ class StoryCollector {
     std::size_t newest() const { return newest_; }
 
   private:
-    static constexpr raft::RequestNumber kOpenRequest = 0; // see find_request()
+    static constexpr raft::RequestNumber kOpenRequest = 0; // stands for whichever request has not ended
 
     const history::Highlight& highlight(std::size_t i) const { return history_.highlights().all()[range_.first + i]; }
 
@@ -100,7 +100,7 @@ class StoryCollector {
         return has_story && !breaks_rule;
     }
 
-    // Returns whether the event belongs to a story, as do the other functions below that return bool.
+    // Adds the event to its story. Returns false if it belongs to none.
     bool add_node_event(const history::Page& page, const Record& record) {
         using enum NodeEventKind;
         const raft::NodeEvent event = page.node_event_of(record);
@@ -146,6 +146,7 @@ class StoryCollector {
         }
     }
 
+    // Adds the current sentence to the story. Returns false if `story` is null.
     bool add_if_known(EventStory* story) {
         if (story != nullptr) add_step(story, story->kind);
         return story != nullptr;
@@ -161,8 +162,8 @@ class StoryCollector {
         return nullptr;
     }
 
-    // Returns the newest story in which the node is a candidate, or nullptr. Futile elections count only while they are
-    // recent.
+    // Returns the newest story in which the node is a candidate, or nullptr. Futile elections, whose candidates cannot
+    // reach a majority, count only while they are recent.
     EventStory* election_of(raft::NodeId candidate) {
         if (candidate == raft::kNobody) return nullptr;
         for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
@@ -221,6 +222,7 @@ class StoryCollector {
     EventStory* find_request(raft::ClientId client, raft::RequestNumber request) {
         for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
             if (story->kind != StoryKind::Request || story->client.client != client) continue;
+            // The kinds from Done on (Done, Failed and Unknown) end a request.
             const bool is_open = story->client.kind < sim::ClientEvent::Kind::Done;
             const bool matches = request == kOpenRequest ? is_open : story->client.request == request;
             if (matches) return &*story;
@@ -263,6 +265,8 @@ class StoryCollector {
         return entry.request == 0 ? nullptr : find_request(entry.client, entry.request);
     }
 
+    // Adds the event to the story of its entry, and a commit to every request that it covers. Returns false if there is
+    // no such story.
     bool add_leader_event(const raft::NodeEvent& event) {
         EventStory* story = story_of(event.entry);
         if (event.kind != NodeEventKind::Commits) return add_if_known(story);
@@ -298,7 +302,8 @@ class StoryCollector {
         if (is_lowest_index) repair.removed = {event.index, value_of(event.reason, raft::Fact::FoundTerm).value_or(0)};
     }
 
-    // An entry that arrives late is part of a repair, and no longer of its request.
+    // Adds the event to the story of its entry, or to a repair if the entry arrives late. Returns false if it belongs
+    // to no story.
     bool add_follower_event(const raft::NodeEvent& event, const Record& record) {
         EventStory* story = story_of(event.entry);
         EventStory* repair = recent(StoryKind::Repair);
@@ -343,7 +348,7 @@ void add_lines_of_rows(EventListData& data, const EventStory& story, std::uint64
     std::size_t next = 0;
     while (next < story.steps.size()) {
         ListedEvent line = line_of_row(data, story, next);
-        line.id += fold_key;
+        line.id += fold_key; // a row may appear in several stories, and needs a different id in each
         line.is_in_story = fold_key != 0;
         data.lines.push_back(std::move(line));
     }

@@ -68,6 +68,7 @@ class OccurrenceFinder {
     }
 
   private:
+    // Collects the uses of the rule from this keyframe to the time `until`. `after` holds the counts at that time.
     void scan(const history::History::Keyframe& keyframe, const history::RuleUses& after, sim::Time until) {
         const raft::Rule rule = *view_.expanded;
         const history::RuleUses& before = keyframe.derived.rules;

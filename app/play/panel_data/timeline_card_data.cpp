@@ -124,8 +124,9 @@ std::uint64_t describe_request(TimelineCard& card, const Session& session, const
 
 void describe_moment(TimelineCard& card, const Session& session, const HoveredItem& hovered, const Catalog& catalog) {
     const history::History& history = session.run().history(hovered.branch);
-    card.sentences = text_of_moment(history, hovered.item.at, false, catalog).sentences;
-    if (card.sentences.empty()) card.sentences = text_of_moment(history, hovered.item.at, true, catalog).sentences;
+    card.sentences = text_of_moment(history, hovered.item.at, /*include_minor=*/false, catalog).sentences;
+    if (card.sentences.empty())
+        card.sentences = text_of_moment(history, hovered.item.at, /*include_minor=*/true, catalog).sentences;
     const auto node = sim::node_of(hovered.item.target);
     const auto is_from_other_node = [&](const Sentence& sentence) { return sentence.node != node; };
     if (node && !std::ranges::all_of(card.sentences, is_from_other_node))

@@ -22,6 +22,7 @@ namespace app {
 // started it. It is built from the events that why::each_cause visits.
 class CausePath {
   public:
+    // `effect` is the number of the later event that `event` has caused.
     void add(const history::RecordedEvent& event, std::uint64_t effect);
 
     std::vector<render::CausePoint> points; // the newest first

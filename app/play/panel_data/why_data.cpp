@@ -21,7 +21,8 @@ namespace {
 // The approximate number of what-if events simulated per frame.
 constexpr std::uint64_t kWhyEventsPerFrame = 20'000;
 
-// While time runs, and until a long trial is complete, an answer plays the run on for only this many events.
+// An answer is found by simulating ahead. Until the full answer is ready, and during playback, a quick one is shown
+// that simulates only this many events.
 constexpr std::uint64_t kQuickAnswerEvents = 5'000;
 
 // While time runs, causes are followed back only this far, so that no frame takes long.
@@ -56,7 +57,7 @@ std::optional<Sentence> newest_listed(const history::History& history, const Eve
         // A row may group several moments; only the last of them is explained.
         const bool is_group = row->step_count > 0 || row->steps_are_entries;
         const std::vector<Sentence> sentences =
-            is_group ? text_of_moment(history, row->at, false, catalog).sentences : row->sentences;
+            is_group ? text_of_moment(history, row->at, /*include_minor=*/false, catalog).sentences : row->sentences;
         if (sentences.empty()) continue;
         if (!newest) newest = sentences.back();
         if (!node) return newest;

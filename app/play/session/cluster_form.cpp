@@ -61,7 +61,7 @@ FieldValue parse_field(const FieldBounds& bounds, std::string_view text) {
     std::int64_t value = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
     if (end != text.data() + text.size() || error == std::errc::invalid_argument) return {.is_number = false};
-    if (error != std::errc{}) return {};
+    if (error != std::errc{}) return {}; // the number does not fit into 64 bits
     return {.value = value};
 }
 

@@ -60,7 +60,8 @@ void EventSearch::RuleWatch::operator()(const sim::World&, const sim::TraceEvent
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     if (acted == nullptr) return;
     const history::JudgedRules rules = history::judged_rules(*acted);
-    if (rules.all().contains(target.rule) && event.node == target.node.value_or(event.node)) applied = true;
+    const bool is_at_wanted_node = !target.node || event.node == *target.node;
+    if (rules.all().contains(target.rule) && is_at_wanted_node) applied = true;
 }
 
 std::optional<sim::Time> EventSearch::RuleWatch::match_time(const sim::World& world, sim::Time) {
@@ -99,12 +100,12 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
 EventSearch::EventSearch(const history::Run& run, history::BranchTime from, const SearchTarget& target,
                          sim::Time latest)
     : EventSearch(run, from, watch_for(target, sim::make_world(run.config()), history::replay(run, from).world()),
-                  latest, std::holds_alternative<PropertyViolated>(target)) {}
+                  latest, /*from_beginning=*/std::holds_alternative<PropertyViolated>(target)) {}
 
 EventSearch::EventSearch(const history::Run& run, history::BranchTime from, NextRow row, sim::Time latest)
-    : EventSearch(run, from, RowWatch{.row = std::move(row)}, latest, false) {}
+    : EventSearch(run, from, RowWatch{.row = std::move(row)}, latest, /*from_beginning=*/false) {}
 
-// The safety monitor needs every event from the start of the run.
+// With `from_beginning`, the watch also sees the events before `from`, as the check of the safety properties requires.
 EventSearch::EventSearch(const history::Run& run, history::BranchTime from, Watch watch, sim::Time latest,
                          bool from_beginning)
     : inputs_(run.inputs(from.branch).to_vector()),

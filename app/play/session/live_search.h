@@ -26,7 +26,7 @@ class LiveSearch {
     bool is_running() const {
         return explorer_.status() == explore::Explorer::Status::Running && frames_ < max_frames_;
     }
-    // From 0 to 1, where the search gives up.
+    // Returns the share of the allowed frames that has been used. The search gives up at 1.
     float progress() const { return static_cast<float>(frames_) / static_cast<float>(max_frames_); }
     const explore::Explorer& explorer() const { return explorer_; }
 

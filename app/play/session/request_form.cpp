@@ -21,7 +21,7 @@ bool all_digits(std::string_view text) {
 ParsedNumber parse_number(std::string_view typed) {
     std::string text = file::normalize_text(typed);
     if (text.starts_with('+') && !text.starts_with("+-")) text.erase(0, 1);
-    // "1.0" is 1, but "1.000" may mean a thousand
+    // Only the ending ".0" is accepted, because "1.000" means a thousand in some languages.
     if (text.size() > 2 && text.ends_with(".0")) text.resize(text.size() - 2);
     if (text.empty() || text == "-") return {.error = NumberError::Missing};
     if (!all_digits(std::string_view(text).substr(text.starts_with('-') ? 1 : 0))) {
@@ -96,7 +96,7 @@ RequestForm addressed_to(raft::NodeId node, RequestForm form, const sim::World& 
 bool lacks_leader(const sim::World& world, raft::NodeId node) {
     const sim::Server& server = world.servers[node];
     const raft::NodeId leader = server.node.leader;
-    // Without a running timer, as in manual mode, the node would never notice.
+    // A node whose timer is not running, as in manual mode, would never notice that its leader is gone.
     if (!server.up || server.paused || server.timer_due == sim::kNever) return false;
     const sim::Groups groups = sim::groups_of(world);
     if (leader == raft::kNobody) return groups.count > 1;

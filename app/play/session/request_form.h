@@ -37,7 +37,8 @@ std::vector<raft::ClientId> clients_of(const RequestForm& form, const sim::World
 // Returns the inputs that send the request, or none if the form is invalid.
 std::vector<sim::Input> inputs_of(const RequestForm& form, const sim::World& world);
 
-// Returns the request of a value that is dropped on a node. It never queues behind another request of its client.
+// Returns the form for a value that the user has dragged onto a node. If the form's client is still waiting for a
+// reply, a free client sends the request instead.
 RequestForm addressed_to(raft::NodeId node, RequestForm form, const sim::World& world);
 
 // Returns whether the node's leader is down, or the node knows none on its side of a partition. Clients reach every

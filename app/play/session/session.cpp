@@ -16,7 +16,7 @@ namespace {
 // The approximate number of events simulated per frame. A time further ahead is reached over several frames.
 constexpr std::uint64_t kEventsPerFrame = 40'000;
 
-// Enough to narrow down where a replay differs from its recording.
+// A saved run holds at most this many fingerprints of its world, which show where a replay begins to differ.
 constexpr std::size_t kMaxCheckpoints = 16;
 
 // In manual mode nothing takes time. The clock advances by this much with each action, so that actions are ordered and
@@ -24,7 +24,7 @@ constexpr std::size_t kMaxCheckpoints = 16;
 constexpr sim::Time kManualStep = 10 * sim::kMillisecond;
 static_assert(kManualStep >= render::kDepartureTime + render::kApproachTime);
 
-// Returns whether the times at which the recent steps began, to which a backward step returns, stay valid after this
+// A step backward returns to the origin of the last step forward. Returns whether these origins stay valid after the
 // action.
 bool keeps_step_origins(const SessionAction& action, sim::TimeMode time_mode) {
     return std::holds_alternative<StepToRow>(action) || std::holds_alternative<StepToNextEvent>(action) ||
@@ -276,8 +276,8 @@ Session::Result Session::handle(AddServer) {
 
 // Anything that is known or scripted after this time stays on the old branch.
 void Session::advance_manual_clock() {
-    const bool known = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + kManualStep;
-    if (known) switch_branch(run_.fork(position()));
+    const bool has_later_history = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + kManualStep;
+    if (has_later_history) switch_branch(run_.fork(position()));
     now_ += kManualStep;
     simulate_until(now_);
 }
@@ -364,6 +364,7 @@ void Session::show_after_undo(std::optional<history::BranchTime> target) {
     ++version_;
     if (!target) return;
     switch_branch(target->branch);
+    // Undo may have removed a temporary branch, whose id will be used again.
     last_time_on_.erase(last_time_on_.lower_bound(run_.branch_count()), last_time_on_.end());
     playing_ = false;
     go_to(target->at);

@@ -118,7 +118,8 @@ render::Motion Session::motion_of(const sim::World& world, const sim::InputSeque
             .opacity = step_ ? step_->opacity() : 1};
 }
 
-// A step back undoes a step forward, which need not have begun at an event. Returns false if there was none.
+// Goes back to where the last step forward began, which may be between two events. Returns false if there was no such
+// step.
 bool Session::return_to_step_origin() {
     while (!step_origins_.empty() && step_origins_.back() >= now_)
         step_origins_.pop_back();

@@ -11,7 +11,8 @@ namespace {
 
 constexpr double kMaxSlowedSpeed = 0.1;
 constexpr double kVotingSpeed = 0.01;
-// A write is four messages in a row. With the default latency, it then takes about four seconds.
+// The speed while a message brings its receiver something new. With the default latency, the four messages of a write
+// then take about four seconds.
 constexpr double kNewsSpeed = 1.0 / 75;
 // On a slow network, a message does not take longer than this because of slow motion.
 constexpr double kMaxNewsSeconds = 1.2;

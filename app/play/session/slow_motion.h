@@ -10,12 +10,12 @@ namespace app {
 
 enum class SlowMotion : std::uint8_t { Off, Elections, Everything };
 
-// Returns whether there is slow motion at this speed. At typical viewing speeds there is, because a message would take
-// only a quarter of a second. At higher speeds there is not, because the user wants to skip ahead or to see real time.
+// Returns whether slow motion applies at this speed. It applies at typical viewing speeds, where a message would be
+// visible for only a quarter of a second. At higher speeds, the user wants to skip ahead or to see real time.
 bool has_slow_motion(double speed);
 
-// Returns the effective speed if the user chose `speed`. `speed_factor` is the part of that speed which only
-// compensates for long timeouts.
+// Returns the effective speed if the user chose `speed`. A cluster with long timeouts is played faster by
+// `speed_factor`, which is left out when deciding whether slow motion applies.
 double slowed_speed(double speed, SlowMotion slow_motion, const sim::World& world, double speed_factor = 1);
 
 } // namespace app

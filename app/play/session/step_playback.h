@@ -13,8 +13,8 @@ namespace app {
 std::vector<render::Approach> approaches_of(const sim::InputSequence& inputs, const sim::World& world,
                                             sim::Time until = sim::kNever);
 
-// Time passes as quickly as the eye can follow, and slowly while a message is in flight whose arrival is worth a row of
-// the event list. If that would take too long, most of the time passes in a time-lapse, and only the end is played.
+// A step plays as fast as the eye can follow. It slows down for messages whose arrival gets a row in the event list. If
+// that would take too long, the beginning passes in a time-lapse, and only the end is played.
 class StepPlayback {
   public:
     // `branches` are those on the screen. They must be known up to the end of `span`.

@@ -37,10 +37,10 @@ std::optional<history::BranchTime> UndoHistory::go_to(history::Run& run, std::si
     for (std::size_t step = done_; step < steps; ++step)
         run.mark_deleted(steps_[step].deleted);
     const std::size_t before = std::exchange(done_, steps);
-    const Step& nearest = steps_[std::min(steps, before)];
+    const Step& earliest_affected = steps_[std::min(steps, before)];
     const bool one_step = steps + 1 == before || steps == before + 1;
     // Undoing or redoing the deletion of another branch leaves the user where they are.
-    if (one_step && !nearest.deleted.empty() && !nearest.changes_branch()) return std::nullopt;
+    if (one_step && !earliest_affected.deleted.empty() && !earliest_affected.changes_branch()) return std::nullopt;
 
     if (temporary_branch_) run.drop_newest(*temporary_branch_);
     temporary_branch_.reset();

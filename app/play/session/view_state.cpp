@@ -133,6 +133,7 @@ void select(ViewState& view_state, raft::NodeSet nodes, std::optional<raft::Node
 
 ShowTimeRange full_time_range(const Session& session) {
     const sim::Time end = std::max(session.end(), sim::kMillisecond);
+    // The margin is a fraction of the whole width, which includes the margin itself.
     return {0, end + fraction_of(end, kTrailingMargin / (1 - kTrailingMargin))};
 }
 
@@ -335,7 +336,7 @@ void track_question_entry(ViewState& view_state, const sim::World& world) {
         --index;
     if (index > 0) {
         *subject->index = index;
-    } else if (in_log) {
+    } else if (in_log) { // another entry has replaced it
         view_state.question.reset();
     }
 }
@@ -354,8 +355,9 @@ void sync_with_session(ViewState& view_state, const Session& session) {
     // After an undo or a return to the lesson, there is nothing to restore.
     const bool offers_restore = view_state.notice && view_state.notice->offer == Notice::Offer::ReplacedBranch;
     if (offers_restore && session.undo_history().dropped_actions() == 0) view_state.notice.reset();
-    const bool exists = view_state.compared_branch && session.run().has(*view_state.compared_branch);
-    if (!exists || *view_state.compared_branch == session.position().branch) view_state.compared_branch.reset();
+    const bool compared_branch_exists = view_state.compared_branch && session.run().has(*view_state.compared_branch);
+    if (!compared_branch_exists || *view_state.compared_branch == session.position().branch)
+        view_state.compared_branch.reset();
     if (session.now() < view_state.now) view_state.held_requests.clear();
     if (view_state.now != session.now()) follow_playhead(view_state, session.now());
     const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||

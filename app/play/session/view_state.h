@@ -119,7 +119,7 @@ void show_error(ViewState& view_state, std::string_view key, const std::string& 
 // The seconds after which a seek shows its progress. Most seeks finish sooner.
 inline constexpr double kSeekProgressDelay = 0.25;
 
-// Advances real time, which shows hover explanations and expires notices.
+// Lets real time pass, so that tooltips appear and notices expire.
 void tick(ViewState& view_state, double seconds);
 
 // Returns the seconds until tick() changes something visible, or infinity if it never does.

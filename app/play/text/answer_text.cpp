@@ -29,7 +29,8 @@ std::optional<raft::Mistake> mistake_about_vote(const why::Statement& statement,
     return is_about_vote ? world.config.options.mistakes.with(raft::MistakeInfo::KeepsOldVote).first() : std::nullopt;
 }
 
-// A rule without a sentence of its own gets the general one, which quotes the rule.
+// Returns the most specific key that the catalog has for the statement. A rule without a sentence of its own gets the
+// general one, which quotes the rule.
 std::string statement_key(std::string_view prefix, const why::Statement& statement, const Catalog& catalog) {
     const std::string key = std::string(prefix) + std::string(name_of(statement.kind));
     if (statement.kind == StatementKind::FewCopies && statement.client != 0) return key + ".request";
@@ -42,8 +43,9 @@ std::string statement_key(std::string_view prefix, const why::Statement& stateme
     return catalog.contains(variant) ? variant : key;
 }
 
-// An imported trace may not know that an absent node is stopped. And it may show no logs or votes, so its refusals
-// quote what the voter printed. Returns an empty key if the usual sentence serves.
+// Returns the key of a special sentence for imported traces, or an empty string if the usual one serves. A trace needs
+// one for a silent node, which may or may not be stopped, and for a refusal, where it may know only what the voter
+// printed.
 std::string key_in_trace(std::string_view prefix, const why::Statement& statement, const sim::World& world,
                          const Catalog& catalog) {
     if (sim::Capabilities(world).can_simulate()) return {};

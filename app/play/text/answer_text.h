@@ -1,4 +1,4 @@
-// Words the statements of an answer to "why not?", and the reason why an input had no effect.
+// The sentences that answer "why not?", and those that say why an input had no effect.
 #pragma once
 
 #include <optional>

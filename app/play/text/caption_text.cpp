@@ -44,9 +44,11 @@ const history::Highlight* highlight_at(const history::History& history, sim::Tim
 
 // Returns the sentence about the most important event of a moment, which must have one.
 const Sentence& main_sentence(const MomentText& moment, const history::Highlight* highlight) {
+    // The highlighted event ranks first, then events that a rule decided. Among equals, the latest wins.
     const auto importance = [&](const Sentence& sentence) {
         const bool is_highlight = highlight != nullptr && sentence.number == highlight->number;
-        return std::tuple(is_highlight, sentence.rule.has_value(), sentence.number);
+        const bool is_decided_by_rule = sentence.rule.has_value();
+        return std::tuple(is_highlight, is_decided_by_rule, sentence.number);
     };
     return *std::ranges::max_element(moment.sentences, {}, importance);
 }
@@ -64,7 +66,7 @@ void add_step_downs(std::vector<Sentence>& sentences, const history::History& hi
 
 Caption caption_of_grouped_row(const history::History& history, const history::EventRow& row, const Catalog& catalog) {
     const history::Highlights& highlights = history.highlights();
-    const MomentText first = text_of_moment(history, row.from, false, catalog);
+    const MomentText first = text_of_moment(history, row.from, /*include_minor=*/false, catalog);
     Caption caption{full_sentence(sentence_of_grouped_row(highlights, row, first, catalog).title, catalog)};
     const history::Highlight& last = highlights.all()[row.first + row.count - 1];
     const bool is_repetition = last.similar_step == history::SimilarStep::LoadReplication ||
@@ -73,13 +75,15 @@ Caption caption_of_grouped_row(const history::History& history, const history::E
     for (const history::Highlight& highlight : highlights.all().slice(row.first, row.count))
         caption.subjects.insert(highlight.node);
     // Each node of the row has its own reason, but the caption has room for one. It gives that of the last node.
-    std::string reason = caption_reason(main_sentence(text_of_moment(history, row.to, false, catalog), &last), catalog);
+    std::string reason = caption_reason(
+        main_sentence(text_of_moment(history, row.to, /*include_minor=*/false, catalog), &last), catalog);
     if (!reason.empty() && caption.subjects.size() > 1)
         reason = catalog.fill("act.part", {{"title", node_name(last.node, catalog)}, {"detail", reason}});
     caption.note = note_of(reason, catalog);
     return caption;
 }
 
+// Returns the nodes that have voted for the candidate, including those whose replies have not arrived.
 raft::NodeSet caption_voters(const sim::World& world, const raft::Node& candidate) {
     raft::NodeSet voters = candidate.votes_granted;
     for (const sim::Server& server : world.servers) {

@@ -24,8 +24,8 @@ Advice advice();
 
 // --- Other programs ---
 
-// Opens the address in the user's browser. Returns false unless it begins with "https://", and if there is no command
-// for that.
+// Opens the address in the user's browser. Returns false if it does not begin with "https://", or if the system has no
+// command that opens addresses.
 bool open_address(const std::string& address);
 
 // A child process whose standard input and standard error are pipes.

@@ -60,13 +60,14 @@ RAFTARIUM_LOAD(kSystemd, sd_bus_set_fd);
 RAFTARIUM_LOAD(kSystemd, sd_bus_start);
 // NOLINTEND(readability-identifier-naming)
 
+// The dialog is shown by the XDG desktop portal, a service that is called over D-Bus.
 constexpr const char* kPortal = "org.freedesktop.portal.Desktop";
 constexpr const char* kObject = "/org/freedesktop/portal/desktop";
 constexpr const char* kChooser = "org.freedesktop.portal.FileChooser";
 constexpr const char* kRequest = "org.freedesktop.portal.Request";
 
-// How long the bus waits for the portal to open a dialog. On some desktops this takes 25 seconds. A dialog that opens
-// after `timeout` must be closed, so its late reply is still needed.
+// How long the bus waits for the portal to open a dialog, which takes 25 seconds on some desktops. The program itself
+// gives up sooner, but it needs even a late reply in order to close that dialog.
 constexpr std::uint64_t kReplyTimeout = 300'000'000; // microseconds
 
 struct CloseBus {
@@ -120,7 +121,7 @@ bool add_options(sd_bus_message* message, const FileDialogRequest& request, cons
            (folder.empty() || add_folder(message, folder)) && sd_bus_message_close_container(message) >= 0;
 }
 
-// The first of the "uris" in the results.
+// Returns the path of the first file that the response lists under the key "uris".
 std::optional<std::string> chosen_path(sd_bus_message* response) {
     if (sd_bus_message_enter_container(response, 'a', "{sv}") < 0) return std::nullopt;
     while (sd_bus_message_enter_container(response, 'e', "sv") > 0) {

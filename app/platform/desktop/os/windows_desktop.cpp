@@ -56,7 +56,8 @@ FileDialogAnswer show_dialog(const FileDialogRequest& request) {
     const std::wstring title = to_wide(request.title);
     const std::wstring folder = suggestion.parent_path().make_preferred().wstring();
     std::wstring path = suggestion.filename().wstring();
-    path.resize(32'768);
+    constexpr std::size_t kMaxPathLength = 32'768;
+    path.resize(kMaxPathLength); // the dialog writes the chosen path into this buffer
 
     OPENFILENAMEW dialog{};
     dialog.lStructSize = sizeof dialog;
@@ -87,7 +88,7 @@ Advice advice() {
 // --- Other programs ---
 
 bool open_address(const std::string& address) {
-    constexpr INT_PTR kLastErrorCode = 32;
+    constexpr INT_PTR kLastErrorCode = 32; // ShellExecuteW returns a greater value on success
     return address.starts_with("https://") &&
            reinterpret_cast<INT_PTR>(ShellExecuteW(nullptr, L"open", to_wide(address).c_str(), nullptr, nullptr,
                                                    SW_SHOWNORMAL)) > kLastErrorCode;
@@ -101,7 +102,9 @@ std::unique_ptr<Process> Process::start(const std::vector<std::string>& argument
     std::unique_ptr<Process> process(new Process);
     File input;
     File errors;
-    if (!open_pipe(input, process->input_, true) || !open_pipe(process->errors_, errors, false)) return nullptr;
+    if (!open_pipe(input, process->input_, /*child_reads=*/true) ||
+        !open_pipe(process->errors_, errors, /*child_reads=*/false))
+        return nullptr;
     std::wstring command;
     for (const std::string& argument : arguments)
         command += quoted_argument(argument) + L' ';
