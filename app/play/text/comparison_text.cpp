@@ -96,6 +96,7 @@ bool is_committed(const RequestId& request, const sim::World& world) {
     if (log == nullptr) return false;
     for (raft::Index index = world.committed.index; index > 0; --index) {
         const raft::Entry& entry = log->at(index);
+        // Skip the entries of other clients and of later requests. The first entry that remains decides.
         if (entry.client != request.client || entry.request > request.request) continue;
         return entry.request == request.request && entry.command == request.command;
     }
@@ -128,6 +129,7 @@ std::string_view absence_key(const RequestId& request, const sim::World& world) 
         return same_number_done ? "compared.without_entry"
                                 : "compared.in_no_log"; // under another number, it may be another read
     }
+    // A client remembers only its most recent requests.
     const bool forgotten = request.request < client->recent.past.back().request;
     if (pending || forgotten) return "compared.in_no_log";
     return done ? "compared.not_again" : "compared.not_asked";
@@ -158,7 +160,9 @@ std::vector<RequestId> newest_first(const std::map<RequestId, CopiesByEntry>& le
     for (const auto* requests : {&left, &right}) {
         for (const auto& [request, copies] : *requests) {
             raft::Index& index = last_indexes[request];
-            if (!copies.empty()) index = std::max(index, copies.rbegin()->first.first);
+            if (copies.empty()) continue;
+            const raft::Index highest_index = copies.rbegin()->first.first;
+            index = std::max(index, highest_index);
         }
     }
     std::vector<RequestId> all;

@@ -11,7 +11,7 @@ namespace {
 std::string objection_text(const raft::Judgement& judgement, int nodes, const render::Catalog& catalog) {
     if (judgement.rule != raft::Rule::CommitOnlyCurrentTerm)
         return ignored_judgement_text(judgement, judgement.counted, nodes, catalog);
-    // The usual text begins with the number of copies, which is no objection.
+    // The rule's usual text begins with the number of copies, but here only the entry's old term is the problem.
     return catalog.fill("story.old_entry",
                         {{"index", std::to_string(*value_of(judgement, raft::Fact::EntryIndex))},
                          {"entry_term", std::to_string(*value_of(judgement, raft::Fact::EntryTerm))}});

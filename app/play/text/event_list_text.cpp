@@ -102,8 +102,9 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
         const std::size_t index = all.size();
         all.push_back(sentence_of(page, record, nodes, catalog));
         if (is_wrong) mark_as_wrong(all.back(), catalog);
-        is_primary.push_back(record.node >= raft::kMaxNodes || has_own_line(page, record));
-        if (record.node >= raft::kMaxNodes) continue;
+        const bool belongs_to_node = record.node < raft::kMaxNodes;
+        is_primary.push_back(!belongs_to_node || has_own_line(page, record));
+        if (!belongs_to_node) continue;
         MostImportant& important = by_node[record.node];
         if (weight >= important.weight) important = {index, weight};
     }
@@ -179,7 +180,7 @@ std::string failed_pre_votes_text(const HighlightSlice& group, const Catalog& ca
                         {{"nodes", listed_names(nodes, catalog)}, {"count", std::to_string(count)}});
 }
 
-// Elections that no candidate can win: the candidates, the number of elections, and their terms.
+// Describes elections that no candidate can win: the candidates, the number of elections, and their terms.
 std::string failed_elections_text(const HighlightSlice& group, const Catalog& catalog) {
     raft::NodeSet nodes;
     int count = 0;
@@ -193,14 +194,15 @@ std::string failed_elections_text(const HighlightSlice& group, const Catalog& ca
         last_term = std::max(last_term, highlight.term);
     }
     if (count == 0) return failed_pre_votes_text(group, catalog);
-    const bool are_rivals = count > 1 && first_term == last_term;
-    const std::string_view key = are_rivals ? "alike.in_vain_term" : "alike.in_vain";
+    const bool share_one_term = count > 1 && first_term == last_term;
+    const std::string_view key = share_one_term ? "alike.in_vain_term" : "alike.in_vain";
     return catalog.fill(key, {{"nodes", listed_names(nodes, catalog)},
                               {"count", std::to_string(count)},
                               {"first", std::to_string(first_term)},
                               {"last", std::to_string(last_term)}});
 }
 
+// Describes a row that groups the replication of a steady load, by the number of entries that were committed.
 Sentence sentence_of_load(const history::Highlights& highlights, const history::EventRow& row, const Catalog& catalog) {
     const raft::Index committed = highlights.committed_between(row.first, row.first + row.count);
     const std::string_view key = committed == 0 ? "alike.load_none" : "alike.load";

@@ -32,7 +32,7 @@ bool is_client_waiting(const EventStory& request) {
 RequestState story_state_of(const EventStory& request, const sim::World& world) {
     if (request.appends.empty()) return RequestState::NotAppended;
     const sim::Commitments commitments(world);
-    // If a rule is disabled, even an entry that a committed one contradicts may come back.
+    // Only correct Raft loses an entry for good. With a rule disabled, even an overwritten entry may come back.
     bool is_lost = world.config.options.is_correct_raft() && commitments.log() != nullptr && request.is_complete &&
                    !request.was_committed;
     for (const EventStory::Append& append : request.appends) {
@@ -47,15 +47,16 @@ RequestState story_state_of(const EventStory& request, const sim::World& world) 
     }
     const EventStory::Append& newest = request.appends.back();
     const sim::Server& leader = world.servers[newest.leader];
-    if (leader.up && leader.node.role == raft::Role::Leader && leader.node.current_term == newest.entry.term)
-        return RequestState::Waiting;
+    const bool still_leads =
+        leader.up && leader.node.role == raft::Role::Leader && leader.node.current_term == newest.entry.term;
+    if (still_leads) return RequestState::Waiting;
     const bool will_retry = request.retries && is_client_waiting(request);
     return is_lost && !will_retry ? RequestState::Lost : RequestState::Stranded;
 }
 
 struct Copies {
     int count = 0;
-    int total = 0; // of the nodes that could have one
+    int total = 0; // the number of nodes that could store a copy
 };
 
 // If `leader` is given, only the members of its configuration count.

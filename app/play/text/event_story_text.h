@@ -18,7 +18,7 @@ struct EventStory {
     enum class Kind : std::uint8_t {
         Request,
         Election,
-        FutileElections, // of nodes that no majority can reply to
+        FutileElections, // elections whose candidates cannot get replies from a majority
         Repair,
         Other, // the events of one row that belong to no story
     };
@@ -60,7 +60,7 @@ struct EventStory {
 };
 
 struct StorySummary {
-    std::string title; // empty if the newest event of the story says it best
+    std::string title; // empty if the story's newest event should serve as the title
     history::Tone tone = history::Tone::Quiet;
     std::string note = {}; // explains an outcome that would be a surprise; mostly empty
 };

@@ -91,7 +91,8 @@ std::string_view waiting_key(const raft::NodeEvent& event, const history::Record
     return info.is(raft::NodeEventInfo::SendsMessage) ? "why.not_sent" : "";
 }
 
-// Joint consensus begins when all new servers have caught up; the judgement names only one of them.
+// Returns whether the event begins joint consensus after several new servers have caught up. It needs a text of its
+// own, because its judgement names only one of them.
 bool adds_several_servers(const raft::NodeEvent& event) {
     const bool caught_up = event.reason.rule == raft::Rule::CatchUpBeforeVoting && event.reason.held;
     if (!caught_up || event.entry.command.op != raft::Op::Members) return false;
@@ -213,10 +214,11 @@ std::string unsaved_state_text(const sim::UnsavedState& unsaved, const Catalog& 
 }
 
 void describe_client(Sentence& sentence, const sim::ClientEvent& event, const Catalog& catalog) {
-    const bool answered = event.kind < sim::ClientEvent::Kind::Failed;
-    sentence.tone = answered ? history::Tone::Client : history::Tone::Trouble;
-    // A read changes nothing, and may not need an entry.
-    const bool is_unanswered_read = !answered && event.command.op == raft::Op::Get;
+    // In the enum, the kinds from Failed on are those of a request that ended without a result.
+    const bool is_unsuccessful = event.kind >= sim::ClientEvent::Kind::Failed;
+    sentence.tone = is_unsuccessful ? history::Tone::Trouble : history::Tone::Client;
+    // An unanswered read has a text of its own, because a read changes nothing and may have no log entry.
+    const bool is_unanswered_read = is_unsuccessful && event.command.op == raft::Op::Get;
     const std::string key = is_unanswered_read ? "event.client_unknown_read" : event_key_for_name(name_of(event.kind));
     sentence.title = catalog.fill(key, {{"client", std::to_string(event.client)},
                                         {"node", node_name(event.node, catalog)},
@@ -224,7 +226,7 @@ void describe_client(Sentence& sentence, const sim::ClientEvent& event, const Ca
                                         {"result", std::to_string(event.result)}});
 }
 
-// The same colours as on the timeline.
+// Returns the tone that gives the input the same colour as on the timeline.
 history::Tone tone_of(const sim::Input& input) {
     switch (render::tone_of(input)) {
         case render::InputTone::Client: return history::Tone::Client;

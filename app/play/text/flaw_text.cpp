@@ -39,7 +39,8 @@ std::string event_sentence(const history::RecordedEvent& event, int nodes, bool 
     return with_reason(sentence.title, is_judged ? reason_of(event, nodes, catalog) : sentence.detail, catalog);
 }
 
-// Describes one step. An election that ends within the step is one sentence.
+// Describes one step of a story: the events later than `after`, up to `end`. An election that ends within the step is
+// one sentence. A "deviation" is an event in which a flaw makes a node act differently from correct Raft.
 class StepNarrator {
   public:
     StepNarrator(const history::History& history, std::span<const history::JudgedStep> steps, sim::Time after,
@@ -58,8 +59,9 @@ class StepNarrator {
             if (event.record.kind == Record::Kind::NodeEvent) add_node_event(event);
             if (event.record.kind == Record::Kind::Client) add_client_event(event);
         }
-        // The goal of a search may be any small event.
-        if (text_.empty() && !events_.empty()) add(event_sentence(last_action(), nodes_, true, catalog_));
+        // A search may end at a minor event that is not usually narrated. The step still needs a sentence.
+        if (text_.empty() && !events_.empty())
+            add(event_sentence(last_action(), nodes_, /*gives_reason=*/true, catalog_));
         return std::move(text_);
     }
 
@@ -81,6 +83,7 @@ class StepNarrator {
         return std::move(text_);
     }
 
+    // Returns the event's decision, with the judgements of the node's whole step if that step is among `steps_`.
     history::Decision decision_behind(const history::RecordedEvent& event) const {
         const std::uint64_t number = event.page.number_of(event.record);
         for (const history::JudgedStep& step : steps_) {
@@ -121,6 +124,7 @@ class StepNarrator {
         add(event_sentence(event, nodes_, /*gives_reason=*/false, catalog_));
     }
 
+    // Returns the last event of a node, or the very last event if no node has acted.
     history::RecordedEvent last_action() const {
         for (auto event = events_.end(); event != events_.begin();) {
             --event;
@@ -205,7 +209,8 @@ class StepNarrator {
             std::ranges::any_of(history_.events(sent + 1, delivery.at - 1), [&](const history::RecordedEvent& other) {
                 return other.record.kind == Record::Kind::NodeEvent && ends.contains(other.record.node);
             });
-        if (is_overtaken && (sent <= after_ || delivery.term < event.record.term))
+        const bool is_from_earlier_step_or_term = sent <= after_ || delivery.term < event.record.term;
+        if (is_overtaken && is_from_earlier_step_or_term)
             add_about_message("story.arrives_late", {delivery.body, delivery.peer, delivery.node});
     }
 
@@ -260,7 +265,8 @@ class StepNarrator {
         add(with_reason(wins, why, catalog_));
     }
 
-    // The start of an election goes without saying if the node wins it, or starts the next one, in the same step.
+    // Describes the start of an election. It is left out if the node wins it or starts the next one in the same step,
+    // unless the node deviates as a candidate.
     void add_campaign(const Record& record) {
         const bool is_implied = has_event(NodeEventKind::BecomesLeader, record.node, record.term) ||
                                 has_event(NodeEventKind::StartsElection, record.node, record.term + 1);
@@ -406,10 +412,14 @@ std::string departure_text(const explore::Story& story, const history::History& 
         return std::nullopt;
     };
     const history::History& flawed = story.run.history(0);
-    if (const auto instead = first_missing(correct, flawed))
-        return catalog.fill("story.instead", {{"sentence", event_sentence(*instead, nodes, true, catalog)}});
-    if (const auto omitted = first_missing(flawed, correct))
-        return catalog.fill("story.omitted", {{"sentence", event_sentence(*omitted, nodes, false, catalog)}});
+    if (const auto instead = first_missing(correct, flawed)) {
+        return catalog.fill("story.instead",
+                            {{"sentence", event_sentence(*instead, nodes, /*gives_reason=*/true, catalog)}});
+    }
+    if (const auto omitted = first_missing(flawed, correct)) {
+        return catalog.fill("story.omitted",
+                            {{"sentence", event_sentence(*omitted, nodes, /*gives_reason=*/false, catalog)}});
+    }
     return std::string(catalog.get("story.sends_nothing"));
 }
 

@@ -19,7 +19,7 @@ std::string flaw_title(const explore::Flaw& flaw, const render::Catalog& catalog
 struct FlawCard {
     std::string does;   // what the flawed code does; empty for a missing rule
     std::string says;   // what the paper says
-    std::string breaks; // or what it costs, if nothing breaks
+    std::string breaks; // what the flaw breaks, or what it costs if nothing breaks
 };
 
 FlawCard card_of(const explore::Flaw& flaw, const render::Catalog& catalog);

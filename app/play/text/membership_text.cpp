@@ -8,6 +8,7 @@
 namespace app {
 namespace {
 
+// Says which new servers the leader is waiting for. Returns "" if there are none.
 std::string catch_up_text(const raft::Node& leader, const render::Catalog& catalog) {
     raft::NodeSet behind;
     for (const raft::CatchUp& catch_up : leader.catching_up) {
@@ -37,7 +38,8 @@ std::string pending_change_text(const sim::World& world, const render::Catalog& 
     const raft::Node& node = world.servers[*leader].node;
     const raft::Configuration& configuration = node.configuration;
     // A new leader may not know yet that the last change was committed long ago.
-    if (node.configuration_index > std::max(node.commit_index, world.committed.index)) {
+    const bool is_change_uncommitted = node.configuration_index > std::max(node.commit_index, world.committed.index);
+    if (is_change_uncommitted) {
         return catalog.fill(
             configuration.is_joint() ? "members.waits_for_majorities" : "members.waits_for_majority",
             {{"old", spaced_names(configuration.old_members)}, {"nodes", spaced_names(configuration.members)}});

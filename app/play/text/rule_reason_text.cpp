@@ -119,7 +119,8 @@ std::string other_majority_clause(const raft::Judgement& judgement, const Catalo
     const bool is_new_majority = value_of(judgement, Fact::NewMembers).has_value();
     const bool rule_needs_majority =
         judgement.rule == raft::Rule::CommitOnlyCurrentTerm || judgement.rule == raft::Rule::LeadWithMajority;
-    if (!rule_needs_majority || !judgement.held || is_old_majority == is_new_majority) return {};
+    const bool names_one_of_two_majorities = is_old_majority != is_new_majority;
+    if (!rule_needs_majority || !judgement.held || !names_one_of_two_majorities) return {};
     // The facts describe the majority that is harder to reach. With a rule disabled, it may not have been reached.
     const std::uint64_t agreeing =
         value_of(judgement, Fact::Stored).value_or(value_of(judgement, Fact::Votes).value_or(0));
@@ -160,7 +161,8 @@ std::string judgement_text(const raft::Judgement& judgement, raft::NodeSet holde
     std::string text = fill_facts(std::string(pattern), judgement, holders, nodes, catalog);
     text += other_majority_clause(judgement, catalog);
     // An event of an imported trace may name the rule without all the facts that the text needs.
-    if (text.find('{') == std::string::npos) return text;
+    const bool has_unfilled_placeholder = text.find('{') != std::string::npos;
+    if (!has_unfilled_placeholder) return text;
     return std::string(catalog.get(catalog.contains("trace." + key) ? "trace." + key : "why.not_told"));
 }
 

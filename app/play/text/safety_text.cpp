@@ -50,7 +50,8 @@ std::string_view leaders_log_key(const raft::Node& leader, raft::Index length_wh
     return "safety.see.log_grew";
 }
 
-// The log that the leader had when it was elected is a prefix of its current log (Leader Append-Only).
+// Describes how the leader's log has grown since its election (Leader Append-Only). The text is empty if the log that
+// it had then is not a prefix of its current log.
 Observation observe_leaders_log(const sim::World& world, const Win& win, const Catalog& catalog) {
     if (!why::leads(world, win)) return {win_text("safety.see.leads_no_more", win, catalog)};
     const raft::Log& current_log = world.servers[win.leader].node.log;
@@ -92,7 +93,7 @@ Observation observe_applied_entry(const sim::World& world, const Catalog& catalo
     const auto applied = why::applied_entry(world);
     if (!applied) return self_explanatory(std::string(catalog.get("safety.see.nothing_applied")));
     if (applied->nodes.empty()) return {};
-    // A node may have been sent a snapshot instead.
+    // A node may have received a snapshot that covers the entry, instead of applying the entry itself.
     const bool covered = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         return applied->nodes.contains(server.node.id) && server.node.snapshot.last_index() >= applied->index;
     });
@@ -190,11 +191,12 @@ ContradictionText text_of(const check::Violation& violation, const Catalog& cata
                                                                {"expected", expected},
                                                                {"found", found}});
     };
+    const bool is_entry_missing = violation.index != 0 && violation.found.term == 0;
     std::string_view second_key = "second";
     if (violation.property == Property::LogMatching) {
         // Either two different entries at the same index, or two different entries before equal ones.
         if (violation.found.term != violation.expected.term) second_key = "second.before";
-    } else if ((violation.index != 0 && violation.found.term == 0) || was_appended_after_election(violation)) {
+    } else if (is_entry_missing || was_appended_after_election(violation)) {
         second_key = "second.nothing";
     }
     // The log of the node that first committed the entry may have changed since.

@@ -334,15 +334,15 @@ Lines entry_lines(const render::EntryTarget& target, const sim::World& world, co
 std::string title_of(const render::Target& target, const sim::World& world, const Catalog& catalog) {
     return std::visit(
         raft::Overloaded{
-            [&](const render::NodeTarget& t) {
-                return catalog.fill("facts.node_n", {{"node", node_name(t.node, catalog)}});
+            [&](const render::NodeTarget& node_target) {
+                return catalog.fill("facts.node_n", {{"node", node_name(node_target.node, catalog)}});
             },
-            [&](const render::LinkTarget& t) {
-                return catalog.fill("facts.link_n",
-                                    {{"link", node_name(t.from, catalog) + " – " + node_name(t.to, catalog)}});
+            [&](const render::LinkTarget& link_target) {
+                return catalog.fill("facts.link_n", {{"link", node_name(link_target.from, catalog) + " – " +
+                                                                  node_name(link_target.to, catalog)}});
             },
-            [&](const render::MessageTarget& t) {
-                const sim::InFlight* found = world.network.find(t.message);
+            [&](const render::MessageTarget& message_target) {
+                const sim::InFlight* found = world.network.find(message_target.message);
                 if (found == nullptr) return std::string(catalog.get("facts.message_gone"));
                 const raft::Message& message = found->message;
                 const raft::ClientId client = raft::client_of(message);
@@ -350,29 +350,34 @@ std::string title_of(const render::Target& target, const sim::World& world, cons
                        node_or_client_name(message.from, client, catalog) + " → " +
                        node_or_client_name(message.to, client, catalog);
             },
-            [&](const render::ClientTarget& t) { return client_name(t.client, catalog); },
-            [&](const render::EntryTarget& t) {
-                if (is_covered(t, world)) {
-                    return catalog.fill("facts.snapshot_n", {{"node", node_name(t.node, catalog)}});
+            [&](const render::ClientTarget& client_target) { return client_name(client_target.client, catalog); },
+            [&](const render::EntryTarget& entry_target) {
+                if (is_covered(entry_target, world)) {
+                    return catalog.fill("facts.snapshot_n", {{"node", node_name(entry_target.node, catalog)}});
                 }
-                return catalog.fill("facts.entry_n",
-                                    {{"index", std::to_string(t.index)}, {"node", node_name(t.node, catalog)}});
+                return catalog.fill("facts.entry_n", {{"index", std::to_string(entry_target.index)},
+                                                      {"node", node_name(entry_target.node, catalog)}});
             },
-            [&](const render::TimeTarget& t) { return seconds_text(t.at); },
+            [&](const render::TimeTarget& time_target) { return seconds_text(time_target.at); },
         },
         target);
 }
 
 std::vector<FactLine> facts_of(const render::Target& target, const sim::World& world, const Catalog& catalog) {
-    return std::visit(raft::Overloaded{
-                          [&](const render::NodeTarget& t) { return node_lines(t.node, world, catalog); },
-                          [&](const render::LinkTarget& t) { return link_lines(t, world, catalog); },
-                          [&](const render::MessageTarget& t) { return message_lines(t.message, world, catalog); },
-                          [&](const render::ClientTarget& t) { return client_lines(t.client, world, catalog); },
-                          [&](const render::EntryTarget& t) { return entry_lines(t, world, catalog); },
-                          [&](const render::TimeTarget&) { return Lines{}; },
-                      },
-                      target);
+    return std::visit(
+        raft::Overloaded{
+            [&](const render::NodeTarget& node_target) { return node_lines(node_target.node, world, catalog); },
+            [&](const render::LinkTarget& link_target) { return link_lines(link_target, world, catalog); },
+            [&](const render::MessageTarget& message_target) {
+                return message_lines(message_target.message, world, catalog);
+            },
+            [&](const render::ClientTarget& client_target) {
+                return client_lines(client_target.client, world, catalog);
+            },
+            [&](const render::EntryTarget& entry_target) { return entry_lines(entry_target, world, catalog); },
+            [&](const render::TimeTarget&) { return Lines{}; },
+        },
+        target);
 }
 
 std::vector<FactLine> message_facts(const sim::InFlight& message, bool is_complete, const Catalog& catalog) {
@@ -410,6 +415,7 @@ std::string entry_range(raft::Index first, raft::Index last, const Catalog& cata
 }
 
 std::string change_of_log(const raft::Log& before, const raft::Log& after, const Catalog& catalog) {
+    // An imported trace may begin in the middle of a log. The entries that it never reported do not count as new.
     const raft::Index unreported = before.last_index() == 0 ? sim::count_unreported_prefix(after) : 0;
     const raft::Index first_changed = std::max(raft::first_difference(before, after), unreported + 1);
     std::vector<std::string> changes;
@@ -480,7 +486,8 @@ void remove_unknown(const sim::World& world, raft::NodeId node, sim::Time at, st
                                   std::pair(std::string_view("nextIndex"), Detail::Next)};
     std::erase_if(lines, [&](const FactLine& line) {
         return std::ranges::any_of(kDetails, [&](const auto& field) {
-            return line.name.starts_with(field.first) && !sim::Capabilities(world).knows(field.second, node);
+            const auto& [field_name, detail] = field;
+            return line.name.starts_with(field_name) && !sim::Capabilities(world).knows(detail, node);
         });
     });
 }

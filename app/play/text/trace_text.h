@@ -32,7 +32,8 @@ std::string name_in_trace(const sim::World& world, raft::NodeId node);
 // "A = m4 (128a7dedef703705), B = …". Empty if no node has another name.
 std::string trace_names_text(const sim::World& world, const render::Catalog& catalog);
 
-// The converter's notes, or that nothing can be judged. Empty in a simulated run.
+// Returns the notes of the converter that imported the trace, with a remark if no property can be judged. Returns ""
+// for a simulated run.
 std::string trace_notes_text(const sim::World& world, const check::Verdict& verdict, const render::Catalog& catalog);
 
 } // namespace app

@@ -200,7 +200,8 @@ std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const s
     const bool timing_decides = has_default_clocks && !has_link_latencies(world) &&
                                 world.config.time_mode == sim::TimeMode::Timed &&
                                 world.config.options.is_correct_raft();
-    int members = world.node_count(); // A single member waits for no other node.
+    // Use the smallest configuration in any log, because a cluster with a single member waits for no other node.
+    int members = world.node_count();
     for (const why::MembersInLogs& view : why::members_in_logs(world))
         members = std::min(members, view.configuration.members.size());
     return timing_decides ? sim::timing_warnings(timing, members) : std::vector<sim::TimingWarning>();

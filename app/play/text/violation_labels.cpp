@@ -93,6 +93,7 @@ ViolationMarks marks_of(const why::WrongAnswer& wrong, const sim::World& world, 
     return marks;
 }
 
+// Returns the first wrong answer, followed by the most recent other wrong answers up to `now`.
 std::vector<ViolationMarks::Answer> wrong_answers(const history::History& history, const history::Answer& first,
                                                   sim::Time now) {
     std::vector<ViolationMarks::Answer> answers{{first.client, first.at}};

@@ -31,6 +31,7 @@ struct QuestionSubject {
     std::string number = {};
 };
 
+// A visitor that returns the QuestionSubject of each kind of claim.
 struct SubjectOf {
     const sim::World& world;
     const Catalog& catalog;
@@ -78,6 +79,7 @@ struct SubjectOf {
     }
 };
 
+// Fills in the catalog text "ask.<claim>.<suffix>".
 // `time` and `leader` describe the moment at which the claim becomes true.
 std::string claim_text(const why::Claim& claim, std::string_view suffix, const sim::World& world,
                        const Catalog& catalog, const std::string& time = {}, raft::NodeId leader = raft::kNobody) {
@@ -91,6 +93,7 @@ std::string claim_text(const why::Claim& claim, std::string_view suffix, const s
                          {"leader", node_name(leader, catalog)}});
 }
 
+// Returns the key suffix of the question that asks why the claim is not true.
 std::string_view question_suffix(const why::Claim& claim, const sim::World& world) {
     // A node cannot know that an uncommitted entry is committed.
     if (const auto* knows = std::get_if<why::KnowsCommitted>(&claim))

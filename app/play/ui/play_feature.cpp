@@ -1,4 +1,4 @@
-// What Play offers to the program: its place, and the items of the course that are runs.
+// Defines the feature Play: its entry in the top bar, and the items of the course that are runs.
 #include <algorithm>
 
 #include "app/framework/feature.h"

@@ -43,7 +43,8 @@ render::Camera camera_at_node(raft::NodeId node) {
     return {.from = nodes, .to = nodes, .progress = 1};
 }
 
-// A click finishes the step that is playing, so manual mode must already offer what is possible after it.
+// Returns the world whose possible next events manual mode offers. While the newest step is playing, this is the world
+// after that step, because a click first finishes the step.
 const sim::World& world_of_choices(const Session& session) {
     const StepPlayback* step = session.step();
     const bool leads_to_end = step != nullptr && step->span().max == session.history().known_until();
@@ -263,7 +264,8 @@ void RunLayout::lay_out() {
     memory_.panel_collapsible = layout.panel_collapsible;
     memory_.panel_and_request_box_fit = layout.panel_and_request_box_fit;
 
-    // The bars must know that there is a comparison, but its plan depends on their height.
+    // The bars must know that there is a comparison, but its plan depends on their height. So it starts as an empty
+    // plan.
     if (context_.data.comparison != nullptr) comparison_.emplace();
     lay_out_above();
     lay_out_below();
@@ -341,7 +343,8 @@ render::Rect RunLayout::draw_strip(const Strip& strip, float y) {
 // Returns the height of the table of logs above the side panel, or 0 if the column is too short for both. It is
 // the same for all tabs, so that a tab does not move away when it is clicked.
 float RunLayout::log_panel_height(float column_height) const {
-    // In em. The rows grow beyond the usual pitch only if the side panel keeps its preferred height.
+    // In em. The pitch is the distance from one row to the next. The rows grow beyond the usual pitch only if the side
+    // panel keeps its preferred height.
     constexpr float kMinSidePanelHeight = 12;
     constexpr float kPreferredSidePanelHeight = 25;
     constexpr float kUsualPitch = 2;
@@ -410,8 +413,9 @@ float RunLayout::draw_unusual_settings(float width) {
     if (context_.lesson_in_control()) return reserved_height;
     auto labels = unusual_settings(context_.world, style_.catalog);
     if (manual_mode_) std::erase(labels, style_.text("conditions.by_hand")); // the manual mode bar shows this
-    const bool hidden = !notice_covers_bar(style_) && plan_notice(style_, {context_.view_state, &context_}, width);
-    if (hidden) labels.clear();
+    const bool is_covered_by_notice =
+        !notice_covers_bar(style_) && plan_notice(style_, {context_.view_state, &context_}, width);
+    if (is_covered_by_notice) labels.clear();
     return std::max(reserved_height, unusual_settings_line(style_, labels, width));
 }
 

@@ -9,7 +9,7 @@
 namespace app {
 namespace {
 
-constexpr std::array kReadingSpeeds{0, 120, 160, 200, 260, 340}; // words per minute
+constexpr std::array kReadingSpeeds{0, 120, 160, 200, 260, 340}; // words per minute; with 0, the user advances manually
 
 void branch_submenus(const Style& style, const RunContext& context, Actions& actions) {
     std::vector<MenuRow> branches;

@@ -29,7 +29,8 @@ std::string reason_key(sim::Situation situation) {
     return {};
 }
 
-// A held request was meant for one side of a partition. Sent after healing, it would overwrite the other side's value.
+// A held request waits at a node until that node's side of a partition has a leader. It is discarded if the side is
+// reconnected first, because it would then overwrite the other side's value.
 void discard_requests_of_healed_sides(ViewState& view_state, const sim::Groups& before, const sim::World& world) {
     const sim::Groups after = sim::groups_of(world);
     const auto is_healed = [&](const RequestForm& form) {
@@ -140,7 +141,7 @@ LessonOptions RunScreen::lesson_options() const {
     return options;
 }
 
-// Returns the scenario's hint. The view stays valid while the program runs.
+// Returns the scenario's hint. The string_view stays valid while the program runs.
 std::string_view RunScreen::scenario_hint() const {
     const std::string& id = document_.origin().name;
     if (id.empty() || lesson() != nullptr || view_state_.hint_closed) return {};
@@ -343,21 +344,21 @@ void RunScreen::idle(double seconds) {
 }
 
 bool RunScreen::apply(const Action& action, Actions& consequences) {
-    if (const auto on_session = action.as<SessionAction>()) {
-        handle(*on_session);
+    if (const auto session_action = action.as<SessionAction>()) {
+        handle(*session_action);
     } else if (const auto* situation = action.get_if<CreateSituation>()) {
         handle(*situation);
-    } else if (const auto on_lesson = action.as<LessonAction>()) {
+    } else if (const auto lesson_action = action.as<LessonAction>()) {
         if (lesson() == nullptr) {
-            handle_after_lesson(*on_lesson, consequences);
-        } else if (lesson()->at_end() && std::holds_alternative<ContinueLesson>(*on_lesson)) {
+            handle_after_lesson(*lesson_action, consequences);
+        } else if (lesson()->at_end() && std::holds_alternative<ContinueLesson>(*lesson_action)) {
             consequences.emplace_back(OpenNextItem{});
         } else {
-            handle(*on_lesson);
+            handle(*lesson_action);
         }
     } else {
-        const auto on_view = action.as<ViewAction>();
-        const auto implied = on_view ? document_.as_lesson_action(*on_view) : std::nullopt;
+        const auto view_action = action.as<ViewAction>();
+        const auto implied = view_action ? document_.as_lesson_action(*view_action) : std::nullopt;
         if (implied) handle(*implied);
         // A click that answers a question does not select anything.
         return implied && std::holds_alternative<ChooseAnswer>(*implied);
@@ -374,7 +375,7 @@ void RunScreen::clear_view_before(const SessionAction& action) {
     } else if (!is_annotation(action)) {
         view_state_.selected_next.reset(); // the possible next events depend on the time
     }
-    // A notice speaks of the moment at which it appeared. One with a button stays, unless its action is undone.
+    // Most notices are outdated after any action. An error or a notice with a button stays, except after Undo or Redo.
     const std::optional<Notice>& old = view_state_.notice;
     const bool is_undo_or_redo = std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action);
     const bool is_transient = old && !old->key.starts_with("error.") && old->offer == Notice::Offer::None;
@@ -385,7 +386,7 @@ void RunScreen::handle(const SessionAction& action) {
     Session& session = document_.session();
     session.finish_step();
     clear_view_before(action);
-    // A held request is not in the run yet, so undoing it only takes it back.
+    // A held request is not in the run yet. If it was the user's latest action, Undo only removes it from the list.
     if (std::holds_alternative<ApplyInputs>(action)) view_state_.is_hold_newest = false;
     if (std::holds_alternative<Undo>(action) && view_state_.is_hold_newest && !view_state_.held_requests.empty()) {
         view_state_.held_requests.pop_back();

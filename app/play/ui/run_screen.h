@@ -13,7 +13,7 @@ inline constexpr std::string_view kLessonResumedKey = "lesson.goes_on";
 
 class RunScreen final : public Screen {
   public:
-    // `item` is what the document is in the course, if anything.
+    // `item` is the document's item in the course, or null if it has none.
     RunScreen(const Workspace& workspace, Document document, const CourseItem* item);
     explicit RunScreen(const Workspace& workspace)
         : RunScreen(workspace, {file::Scenario{}, {}, kDefaultSpeed}, nullptr) {}

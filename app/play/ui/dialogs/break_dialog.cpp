@@ -23,7 +23,7 @@ constexpr float kMinColumnWidth = 20;
 
 struct FlawGroup {
     std::string_view heading_key;
-    std::size_t column; // of three
+    std::size_t column; // 0, 1 or 2
     bool (*contains)(const explore::Flaw&);
 };
 

@@ -1,4 +1,4 @@
-// The dialog "Break it": six classics, the list of all flaws on request, and the search for what they break.
+// The dialog "Break it": six classic flaws, the list of all flaws on request, and the search for what they break.
 #pragma once
 
 #include <optional>

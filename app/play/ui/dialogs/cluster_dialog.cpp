@@ -29,11 +29,12 @@ bool is_narrow(const Style& style) {
     return ImGui::GetWindowWidth() < style.em * kNarrowWidth;
 }
 
+// Returns where the labels begin: to the right of the group headings, or at 0 if the headings are above their groups.
 float label_x(const Style& style) {
     return ImGui::GetWindowWidth() < style.em * kMinWidthForHeadings ? 0 : style.em * kHeadingWidth;
 }
 
-// Begins a group of rows. Beside its first row, a heading needs no height of its own.
+// Begins a group of rows. In a wide dialog, the heading is beside the first row to save height.
 void group_heading(const Style& style, std::string_view key, bool is_first = false) {
     if (!is_first) {
         // The line is closer to its neighbors than a row, so that the warnings still fit in a window of 720 pixels.
@@ -89,6 +90,7 @@ void unit_label(const Style& style, std::string_view text) {
     text_colored(text, style.theme.muted_text);
 }
 
+// Draws a button for each cluster size.
 // The digit keys also select a number, unless the user is typing in a field. Returns whether one of the buttons has the
 // keyboard focus.
 bool node_count_row(const Style& style, ClusterForm& form, bool focus) {

@@ -26,7 +26,9 @@ class ClusterDialog {
     sim::Config base_config_; // the settings without a field in the dialog
     ClusterForm form_;
     ClusterForm last_cluster_form_ = cluster_form_of({}); // the form of the most recently started cluster
-    bool shows_all_ = false; // stays set, because the next form starts with the values of this one
+    // Whether the long form with all settings is shown. It stays set, because the next form starts with the same
+    // values.
+    bool shows_all_ = false;
     bool focus_requested_ = false;
     bool choice_focused_ = false; // one of the node count buttons has the keyboard focus
 };

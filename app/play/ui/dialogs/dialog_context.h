@@ -27,7 +27,7 @@ struct DialogContext {
     // The formats that can be recorded, once the film dialog is open and the platform has named them.
     std::optional<FilmKinds> film_kinds;
     std::optional<FilmProgress> film;   // while one is being recorded
-    const LiveSearch* search = nullptr; // for a counterexample; may be null
+    const LiveSearch* search = nullptr; // the search for a counterexample; may be null
 };
 
 } // namespace app

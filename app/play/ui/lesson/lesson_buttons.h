@@ -12,7 +12,7 @@ namespace app {
 // The sizes of the three buttons at the right end of the row.
 struct LessonButtonsPlan {
     float height = 0;
-    float replay_width = 0; // as wide as high if it has only its icon
+    float replay_width = 0; // equals `height` if the button shows only its icon
     float back_width = 0;
     float next_width = 0;
     float gap = 0;

@@ -68,6 +68,7 @@ float text_size_of(const Style& style, const CardBody& body, float size) {
     return style.touch_size > 0 && !body.choices.empty() ? std::max(size, kNormalText) : size;
 }
 
+// Chooses how the card's text shows nodes: as plain text, as symbols without roles, or as symbols with their roles.
 SymbolScope card_symbols(const Style& style, const RunContext& context) {
     if (!context.lesson->lesson().lesson.has_symbols) return {style, 0};
     if (context.lesson->compiled_step().hidden.contains("roles")) return {style, context.world.node_count()};
@@ -394,6 +395,7 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
 
 } // namespace
 
+// Finds the largest text size at which the longest step fits, and caches it in `measurement_` with that step's height.
 void LessonCard::measure(const Style& style, const RunContext& context, const CardSpace& space) {
     const CardLanguages& languages = context.card_languages;
     const bool up_to_date = measurement_.em == style.em && measurement_.presenting == style.presenting &&

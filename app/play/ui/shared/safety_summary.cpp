@@ -28,10 +28,10 @@ void safety_summary(const Style& style, const RunContext& context, ImVec2 size, 
     const check::Verdict verdict = context.session.history().verdict(context.session.now());
     check::Status status = verdict.is_broken() ? Violated : Holds;
     std::string name;
-    // The loop runs backward, so that the name is that of the first violated property.
-    for (std::size_t i = check::kFigure3PropertyCount; i-- > 0;) {
+    for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
         const auto property = static_cast<check::Property>(i);
-        if (verdict.status_of(property) == Violated) name = style.text("safety." + std::string(check::id_of(property)));
+        const bool is_first_violation = name.empty() && verdict.status_of(property) == Violated;
+        if (is_first_violation) name = style.text("safety." + std::string(check::id_of(property)));
         if (verdict.status_of(property) == Unknown && status == Holds) status = Unknown;
     }
     // A client can get a wrong answer while all five properties hold.

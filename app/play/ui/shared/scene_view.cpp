@@ -62,16 +62,20 @@ using Areas = std::vector<const render::HitArea*>;
 
 std::string target_id(const render::Target& target) {
     const auto number = [](auto value) { return std::to_string(static_cast<std::uint64_t>(value)); };
-    const auto name =
-        std::visit(raft::Overloaded{
-                       [&](const render::NodeTarget& t) { return "node_" + number(t.node); },
-                       [&](const render::LinkTarget& t) { return "link_" + number(t.from) + "_" + number(t.to); },
-                       [&](const render::MessageTarget& t) { return "message_" + number(t.message); },
-                       [&](const render::ClientTarget& t) { return "client_" + number(t.client); },
-                       [&](const render::EntryTarget& t) { return "entry_" + number(t.node) + "_" + number(t.index); },
-                       [&](const render::TimeTarget& t) { return "moment_" + number(t.at); },
-                   },
-                   target);
+    const auto name = std::visit(
+        raft::Overloaded{
+            [&](const render::NodeTarget& node_target) { return "node_" + number(node_target.node); },
+            [&](const render::LinkTarget& link_target) {
+                return "link_" + number(link_target.from) + "_" + number(link_target.to);
+            },
+            [&](const render::MessageTarget& message_target) { return "message_" + number(message_target.message); },
+            [&](const render::ClientTarget& client_target) { return "client_" + number(client_target.client); },
+            [&](const render::EntryTarget& entry_target) {
+                return "entry_" + number(entry_target.node) + "_" + number(entry_target.index);
+            },
+            [&](const render::TimeTarget& time_target) { return "moment_" + number(time_target.at); },
+        },
+        target);
     return "###key_" + name;
 }
 
@@ -84,6 +88,7 @@ render::Rect rect_of(const Style& style, const render::HitArea& area, render::Po
     return {middle.x - radius, middle.y - radius, 2 * radius, 2 * radius};
 }
 
+// Returns the first hit area of each target for which `accepts` is true.
 template <class Accepts>
 Areas areas_in(const render::Scene& scene, Accepts accepts) {
     Areas areas;
@@ -112,6 +117,7 @@ void sort_for_reading(Areas& areas) {
     std::ranges::stable_sort(areas, {}, reading_rank);
 }
 
+// Adds an invisible ImGui item for each area, so that the keyboard can focus and activate it.
 template <class IsTabStop>
 KeyboardTargets add_items(const Style& style, const Areas& areas, render::Point corner, IsTabStop is_tab_stop) {
     KeyboardTargets result;

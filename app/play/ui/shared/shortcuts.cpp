@@ -66,6 +66,7 @@ bool is_captured(ImGuiKey key, const CommandState& state) {
     const bool is_remote_key = key == ImGuiKey_PageUp || key == ImGuiKey_PageDown;
     if (is_function_key || is_remote_key) return false;
     if (typing && (modifiers & ImGuiMod_Ctrl) != 0) {
+        // A text field has its own undo, redo, copy and paste.
         return key == ImGuiKey_Z || key == ImGuiKey_Y || key == ImGuiKey_C || key == ImGuiKey_V;
     }
     if (typing || (view_state.menu_open && modifiers == 0)) return true;
@@ -75,10 +76,13 @@ bool is_captured(ImGuiKey key, const CommandState& state) {
     return has_focus && (modifiers & (ImGuiMod_Ctrl | ImGuiMod_Alt)) == 0 && is_navigation_key(key);
 }
 
+// Adds the actions of the command that is bound to `key`, which is a name such as "Ctrl S".
 void handle_key(std::string key, bool repeated, CommandState state, Actions& actions) {
     const std::string pressed_key = key;
     // The command table has one entry for the digits 1 to 9.
-    const std::string_view without_modifiers = std::string_view(key).substr(key.rfind(' ') + 1);
+    const std::size_t last_space = key.rfind(' ');
+    const std::size_t modifiers_length = last_space == std::string::npos ? 0 : last_space + 1;
+    const std::string_view without_modifiers = std::string_view(key).substr(modifiers_length);
     if (is_digit(without_modifiers) && without_modifiers != "0") {
         state.digit = static_cast<std::size_t>(without_modifiers.front() - '0');
         key.replace(key.size() - 1, 1, "1 … 9");

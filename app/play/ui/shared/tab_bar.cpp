@@ -8,7 +8,8 @@
 namespace app {
 namespace {
 
-// The panel has three tabs. In the enum, each is followed by the other views that it holds.
+// Returns the tab under which the view is grouped. This relies on the order of the enum, in which each of the three
+// tabs is followed by its other views.
 Tab tab_that_holds(Tab view) {
     if (view >= Tab::Rules) return Tab::Rules;
     if (view >= Tab::Node) return Tab::Node;

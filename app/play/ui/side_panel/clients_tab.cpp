@@ -44,14 +44,15 @@ void current_request(const Style& style, const RunContext& context, const sim::C
 }
 
 void past_requests(const Style& style, const RunContext& context, const sim::Client& client) {
-    if (client.recent.past.front().request == 0) return;
+    const bool has_past_requests = client.recent.past.front().request != 0;
+    if (!has_past_requests) return;
     const TextStyle text_style(style, kSmall);
     text_colored(style.text("client.before"), style.theme.muted_text);
     constexpr ImGuiTableFlags kFlags = ImGuiTableFlags_SizingStretchProp;
     if (!ImGui::BeginTable("###past", 3, kFlags)) return;
     setup_columns({1.3F, 1.5F, 0.9F});
     for (const sim::Client::PastRequest& past : client.recent.past) {
-        if (past.request == 0) break;
+        if (past.request == 0) break; // the remaining slots are unused
         const ClientStateLabel state = client_label_of(style, context, client.id, past);
         ImGui::TableNextRow();
         ImGui::TableNextColumn();

@@ -312,7 +312,7 @@ float EventList::scroll_for_current_row(const RunContext& context, float scroll,
     const float min_scroll = past_end - available_height * (shows_later_events_ ? 1 - kMarginBelow : 1);
     const float max_scroll = row_layouts_[events.current_line].heading_y - available_height * kMarginAbove;
 
-    // Playback does not leave the newest row for an old story, from which it would soon jump back.
+    // During playback, do not scroll up to an old story, because the list would soon jump back to the newest row.
     const bool is_newest = events.current_line + 1 >= events.past_line_count;
     if (context.session.playing() && !is_newest) return min_scroll;
     return std::min(std::max(scroll, min_scroll), max_scroll);
@@ -354,6 +354,7 @@ void EventList::follow_current_row(const RunContext& context, float available_he
     if (scroll != scroll_) ImGui::SetNextWindowScroll({-1, scroll});
 }
 
+// Remembers the scroll position for the next frame, and widens the range of rows to load if necessary.
 void EventList::update_scroll_state(const EventListData& events, float available_height) {
     scroll_ = ImGui::GetScrollY();
     const RowLayout current = row_layouts_[events.current_line];
@@ -361,9 +362,11 @@ void EventList::update_scroll_state(const EventListData& events, float available
     // The user has scrolled near an end of the loaded rows: load more.
     const bool near_start = load_range_.before < kMaxRowsToFillTheList ? scroll_ < available_height
                                                                        : scroll_ == 0 && ImGui::GetScrollMaxY() > 0;
-    if (near_start && events.past_count == load_range_.before) load_range_.before *= 2;
+    const bool may_have_earlier_rows = events.past_count == load_range_.before;
+    if (near_start && may_have_earlier_rows) load_range_.before *= 2;
     const bool near_end = shows_later_events_ && scroll_ + 2 * available_height > row_layouts_.back().end_y;
-    if (near_end && events.rows.size() - events.past_count == load_range_.after) load_range_.after *= 2;
+    const bool may_have_later_rows = events.rows.size() - events.past_count == load_range_.after;
+    if (near_end && may_have_later_rows) load_range_.after *= 2;
     const auto first =
         std::ranges::find_if(row_layouts_, [&](const RowLayout& layout) { return layout.end_y > scroll_; });
     if (first == row_layouts_.end()) return;

@@ -46,7 +46,7 @@ void handle_diagram_keys(const Style& style, const ViewState& view_state, const 
     if (keys.pressed) actions.emplace_back(Select{keys.pressed});
 }
 
-// Shows a tooltip beside the token.
+// Shows a tooltip beside the hovered token, the disc that stands for a node in the role diagram.
 void show_token_tooltip(const Style& style, const RunContext& context, const render::Scene& scene, ImVec2 corner) {
     const ViewState& view_state = context.view_state;
     const bool hovered_long_enough =
@@ -378,8 +378,8 @@ RowExtent rule_row(const Style& style, const RunContext& context, raft::Rule rul
     const auto count_color = [&](sim::Time last) {
         return highlighted && last == use.last() ? theme.text : theme.muted_text;
     };
-    draw_count(style, true, use.held, end.x - em * (kCountWidth + 0.3F), middle, count_color(use.last_held));
-    draw_count(style, false, use.failed, end.x - em * 0.3F, middle, count_color(use.last_failed));
+    draw_count(style, /*held=*/true, use.held, end.x - em * (kCountWidth + 0.3F), middle, count_color(use.last_held));
+    draw_count(style, /*held=*/false, use.failed, end.x - em * 0.3F, middle, count_color(use.last_failed));
     return row;
 }
 

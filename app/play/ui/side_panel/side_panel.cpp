@@ -107,7 +107,8 @@ void side_panel(const Style& style, const RunContext& context, const SidePanelPl
     if (plan.close_button_width > 0) close_panel_button(style, plan, actions);
 
     const float bottom = ImGui::GetWindowHeight() - plan.footer_height;
-    // An answer is a card below the events that have led to it. A short panel has space only for the answer.
+    // The Why tab shows its answer on a card below the events that have led to it. A short panel has space only for the
+    // answer.
     constexpr float kMinAnswerHeight = 18; // em
     const bool has_card = plan.current_tab == Tab::Why && bottom - content_top > kMinAnswerHeight * style.em;
     const float inset = has_card ? std::round(style.em * 0.5F) : 0;

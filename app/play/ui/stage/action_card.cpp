@@ -126,7 +126,8 @@ bool is_mouse_near(const Style& style, render::Rect rect) {
            mouse.y < rect.bottom() + margin;
 }
 
-// On a phone, a node's buttons need a second row.
+// Draws a button, in a new row if it would not fit on the screen, as happens on a phone. Returns whether it was
+// pressed.
 bool card_button(const Style& style, std::string_view key) {
     const std::string label = style.imgui_label(key, key);
     const float max_width = ImGui::GetIO().DisplaySize.x - 2 * style.em;

@@ -178,8 +178,8 @@ ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison,
     const std::size_t row_count = comparison.rows.size();
     plan.visible_rows = std::min({row_count, fitting_rows, kMaxTableRows});
     // The last row that fits says how many rows are left out.
-    if (plan.visible_rows < row_count && plan.visible_rows == fitting_rows && plan.visible_rows > 0)
-        --plan.visible_rows;
+    const bool is_out_of_space = plan.visible_rows < row_count && plan.visible_rows == fitting_rows;
+    if (is_out_of_space && plan.visible_rows > 0) --plan.visible_rows;
     plan.omitted_rows = fitting_rows == 0 ? 0 : row_count - plan.visible_rows;
     return plan;
 }

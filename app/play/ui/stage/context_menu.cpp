@@ -90,7 +90,8 @@ void transferee_menu(const Style& style, const RunContext& context, raft::NodeId
     }
 }
 
-// Returns the catalog key of the membership item. The item cancels a change that the leader has not started yet.
+// Returns the catalog key of the membership item. If the node has been asked to join or leave and the leader has not
+// started that change yet, the item cancels it.
 std::string_view join_or_leave_key(const sim::World& world, raft::NodeId node) {
     const auto leader = sim::current_leader(world); // receives the request, even if its term is stale
     const raft::Configuration configuration =
@@ -286,17 +287,24 @@ void target_menu(const Style& style, const RunContext& context, const render::Ta
         menu_header(style, view_state, target, world);
     }
     menu_separator();
-    std::visit(raft::Overloaded{
-                   [&](const render::NodeTarget& t) { node_or_selection_menu(style, context, t.node, actions); },
-                   [&](const render::EntryTarget& t) { node_menu(style, context, t.node, actions); },
-                   [&](const render::LinkTarget& t) { link_menu(style, world, t, actions); },
-                   [&](const render::MessageTarget& t) { message_context_menu(style, world, t.message, actions); },
-                   [&](const render::ClientTarget& t) { client_menu(style, view_state, world, t.client, actions); },
-                   [&](const render::TimeTarget& t) {
-                       time_context_menu(style, context, t.at, view_state.menu->node, actions);
-                   },
-               },
-               target);
+    std::visit(
+        raft::Overloaded{
+            [&](const render::NodeTarget& node_target) {
+                node_or_selection_menu(style, context, node_target.node, actions);
+            },
+            [&](const render::EntryTarget& entry_target) { node_menu(style, context, entry_target.node, actions); },
+            [&](const render::LinkTarget& link_target) { link_menu(style, world, link_target, actions); },
+            [&](const render::MessageTarget& message_target) {
+                message_context_menu(style, world, message_target.message, actions);
+            },
+            [&](const render::ClientTarget& client_target) {
+                client_menu(style, view_state, world, client_target.client, actions);
+            },
+            [&](const render::TimeTarget& time_target) {
+                time_context_menu(style, context, time_target.at, view_state.menu->node, actions);
+            },
+        },
+        target);
     why_items(style, context, target, actions);
 }
 

@@ -108,7 +108,8 @@ bool corner_buttons(const Style& style, const RunContext& context, const render:
         std::optional<render::Rect> corner = free_corner(layout, left, size);
         // A very small stage has no free corner, so the button uses the clients' column until a client appears.
         const render::Rect column = layout.client_column;
-        if (!corner && text != next_title && context.world.clients.empty())
+        const bool is_short_text = text != next_title;
+        if (!corner && is_short_text && context.world.clients.empty())
             corner = {column.right() - size.x, column.y, size.x, size.y};
         if (!corner) continue;
         begin_buttons("###break_button", *corner);

@@ -65,6 +65,7 @@ std::string leader_text(const Style& style, const sim::World& world, const Reque
         key, {{"node", node_name(node, style.catalog)}, {"leader", node_name(paused.value_or(node), style.catalog)}});
 }
 
+// Describes how often the request is sent.
 // The caller chooses `key`, because the open list has space for a longer text than the closed one.
 std::string rate_text(const Style& style, int per_second, std::string_view key) {
     if (per_second == 0) return std::string(style.text("request.once"));
@@ -210,7 +211,8 @@ bool value_field(const Style& style, const RunContext& context, RequestForm& for
     const float indent = chip_text_indent(style, form, chip.rect.width);
     const float op_width = std::floor(indent + text_width(op));
 
-    // A button covers the idle field, which would open a phone's keyboard as soon as a drag begins.
+    // An invisible button covers the field until it is clicked. Otherwise the start of a drag would activate the field
+    // and open a phone's keyboard.
     const ImGuiID field = ImGui::GetID("###number");
     const bool is_editing = ImGui::GetActiveID() == field;
     const bool is_clicked = !is_editing && ImGui::InvisibleButton("###value", {chip.rect.width, chip.rect.height});
@@ -294,7 +296,7 @@ void choose_retries(const Style& style, RequestForm& form) {
     item_tooltip(style, style.text(is_load ? "help.retries_of_load" : "help.retries"));
 }
 
-// The button is dark while it hides a choice that is not the default.
+// Draws the button that opens the options, and their popup. The button is dark if an option differs from its default.
 void options_button(const Style& style, const sim::World& world, RequestForm& form, ImVec2 box_corner) {
     constexpr const char* kLabel = "•••###request_options";
     const bool is_default = form == RequestForm{.op = form.op, .number = form.number, .to = {}, .client = {}};

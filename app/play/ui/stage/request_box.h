@@ -20,7 +20,7 @@ struct RequestBoxPlan {
     std::string error;  // what is wrong with the input, and what was expected; shown in a line of its own
 };
 
-// The state of the value between frames.
+// The chip is the small box that shows the value, such as "SET 5". This is its state between frames.
 struct ValueChip {
     render::Rect rect; // on the screen; empty if the box is hidden
     bool is_pressed = false;
@@ -33,7 +33,7 @@ struct RequestBoxMemory {
     ValueChip& value;
 };
 
-// Returns the key of the remark on a value that waits at the node.
+// Returns the catalog key of the label for a request that is held at the node until there is a leader.
 std::string_view held_request_key(const sim::World& world, raft::NodeId node);
 
 // Draws the values that wait at their nodes; see HoldRequest.
