@@ -20,7 +20,7 @@ struct AnswerReview {
 
 // `given` is empty if there is no answer.
 std::string verdict_text(const std::string& given, const std::string& right, const render::Catalog& catalog);
-// It may run the engine.
+// This can be slow, because it may simulate a run to explain the answer.
 AnswerReview review_answer(const practice::Quiz& quiz, const std::string& given, const render::Catalog& catalog);
 
 } // namespace app

@@ -6,8 +6,8 @@
 
 namespace app {
 
-// The shipped challenges keep their progress when more are added. Students who share a computer each keep their
-// homework.
+// Returns the key of this work in the progress file. That of the shipped challenges is fixed, so that they keep their
+// progress when more are added. That of homework depends on the student, because students may share a computer.
 std::string AssignmentWork::key() const {
     if (is_shipped()) return "challenges";
     if (!assignment_.is_homework) return assignment_.fingerprint;

@@ -37,12 +37,14 @@ void count_answer(CaseScores& scores, lesson::QuestionKind kind, std::string_vie
 
 std::string_view next_case(const CaseScores& scores, lesson::QuestionKind kind) {
     const std::uint32_t asked = score_of(scores, kind).asked;
-    // Cases that are due for another try come first. Apart from that, the case that has waited longest does.
-    return std::ranges::min(practice::cases_of(kind), {}, [&](std::string_view id) {
-        const CaseScore score = score_of_case(scores, id);
-        const bool is_due = score.was_wrong && score.last_asked < asked;
-        return std::pair(!is_due, score.last_asked);
-    });
+    const auto is_due_for_retry = [&](const CaseScore& score) { return score.was_wrong && score.last_asked < asked; };
+    const auto comes_first = [&](std::string_view left_id, std::string_view right_id) {
+        const CaseScore left = score_of_case(scores, left_id);
+        const CaseScore right = score_of_case(scores, right_id);
+        if (is_due_for_retry(left) != is_due_for_retry(right)) return is_due_for_retry(left);
+        return left.last_asked < right.last_asked;
+    };
+    return std::ranges::min(practice::cases_of(kind), comes_first);
 }
 
 } // namespace app

@@ -11,13 +11,13 @@ class ChallengePlayback {
     // Advances the picture by this much real time. Call it in each frame, before any function that takes the player.
     void tick(const ChallengePlayer& player, double seconds, bool reduced_motion);
 
-    // Outside a replay, the picture shows this turn, or the last one for nullopt. A replay that is playing ends.
+    // Ends any replay and shows this turn, or the last one for nullopt.
     void show_turn(std::optional<std::size_t> turn);
     // Plays all turns from the first one on, after a delay.
     void start_replay(double delay_seconds = 0);
 
     const Session& session() const { return *session_; } // has the world to draw; requires a tick()
-    std::size_t turn() const { return turn_; }           // that the picture shows, or is moving to
+    std::size_t turn() const { return turn_; }           // the turn that the picture shows or moves to
     bool is_replaying() const { return replay_seconds_ && *replay_seconds_ >= 0; }
     bool is_between_turns() const { return session_ && session_->step() != nullptr; }
     bool is_moving() const { return replay_seconds_ || (session_ && session_->is_moving()); }
@@ -32,7 +32,7 @@ class ChallengePlayback {
     practice::Answer answer_;
     std::size_t turn_ = 0;
     std::optional<std::size_t> chosen_turn_;
-    std::optional<std::size_t> turn_before_click_; // while the picture plays the moves of that click
+    std::optional<std::size_t> turn_before_click_; // set while the moves of the last click are animated
     std::optional<double> replay_seconds_;         // since the replay began; negative during its delay
 };
 

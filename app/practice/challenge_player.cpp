@@ -42,6 +42,13 @@ bool is_about_commit(const history::JudgedStep& step) {
     return std::ranges::count(step.judgements, raft::Rule::CommitOnlyOnMajority, &raft::Judgement::rule) > 0;
 }
 
+// Of two turns, the one with the greater result teaches more. The criteria are in the order of their importance.
+auto instructiveness_of(const ChallengePlayer::Turn& turn) {
+    const bool was_predicted = turn.was_predicted_right.has_value();
+    const bool was_mispredicted = was_predicted && !*turn.was_predicted_right;
+    return std::tuple(was_predicted, was_mispredicted, turn.reason.is_flawed, turn.reason.is_about_commit);
+}
+
 // The first hint (the idea) is written for the start of the challenge. After a move, this note advises starting again.
 std::string idea_note(const ChallengePlayer& player, const Catalog& catalog) {
     if (player.turns().size() == 1) return {};
@@ -161,7 +168,9 @@ void ChallengePlayer::ask_or_play(Prediction click, std::optional<bool> predicte
     const raft::Message message = attempt().message_of(click.move)->message;
     const std::optional<std::size_t> crux = crux_of(click.move);
     const char* key = question_key(message, attempt().world().servers[message.to].node);
-    if (crux && key != nullptr && !predicted && !predicted_cruxes_.contains(*crux)) {
+    const bool needs_prediction =
+        crux && key != nullptr && !predicted.has_value() && !predicted_cruxes_.contains(*crux);
+    if (needs_prediction) {
         click.question = in_all_languages(*languages_, [&](const Catalog& catalog) {
             return catalog.fill(key,
                                 {{"from", render::node_name(message.from)}, {"to", render::node_name(message.to)}});
@@ -169,12 +178,12 @@ void ChallengePlayer::ask_or_play(Prediction click, std::optional<bool> predicte
         prediction_ = std::move(click);
         return;
     }
-    // A node sends its reply before anything else.
+    // A node sends its reply before anything else, so the reply will get the next message number.
     const PlayerMove reply{
         {.kind = explore::Move::Kind::Deliver, .node = message.from, .message = attempt().message_count()}};
     play(click.move);
     turns_.back().is_reply = click.is_reply;
-    if (predicted) {
+    if (predicted.has_value()) {
         const bool is_right = *predicted == has_asked_effect(message, attempt());
         turns_.back().was_predicted_right = is_right;
         if (is_right) predicted_cruxes_.insert(*crux);
@@ -245,18 +254,18 @@ void ChallengePlayer::explain_new_turns() {
 // Of a request and its reply, only the more instructive one gets its reason.
 void ChallengePlayer::explain_last_click() {
     const auto click = std::span(turns_).last(turns_.back().is_reply ? 2 : 1);
-    const Turn& main = *std::ranges::max_element(click, {}, [](const Turn& turn) {
-        return std::tuple(turn.was_predicted_right.has_value(), turn.was_predicted_right == false,
-                          turn.reason.is_flawed, turn.reason.is_about_commit);
-    });
-    reason_ = {.what = {}, .sentence = {}, .rule = main.reason.rule, .is_flawed = main.reason.is_flawed};
+    const Turn& main_turn = *std::ranges::max_element(click, {}, instructiveness_of);
+    reason_ = {.what = {}, .sentence = {}, .rule = main_turn.reason.rule, .is_flawed = main_turn.reason.is_flawed};
     for (const Language& language : languages_->all()) {
         std::string text;
-        if (main.was_predicted_right)
-            text = language.catalog.get(*main.was_predicted_right ? "practice.predicted" : "practice.mispredicted");
+        if (main_turn.was_predicted_right.has_value()) {
+            const bool was_right = *main_turn.was_predicted_right;
+            text = language.catalog.get(was_right ? "practice.predicted" : "practice.mispredicted");
+        }
         for (const Turn& turn : click) {
             if (!text.empty()) text += language.catalog.get("safety.then");
-            const bool needs_reason = &turn == &main || turn.reason.is_flawed || turn.was_predicted_right;
+            const bool needs_reason =
+                &turn == &main_turn || turn.reason.is_flawed || turn.was_predicted_right.has_value();
             text += (needs_reason ? turn.reason.sentence : turn.reason.what).in(language.code);
             reason_.is_flawed |= turn.reason.is_flawed;
         }
@@ -264,6 +273,7 @@ void ChallengePlayer::explain_last_click() {
     }
 }
 
+// Recomputes all that depends on the answer, and may begin the search for a dead end.
 void ChallengePlayer::update() {
     hint_ = Hint::None;
     hinted_move_.reset();
@@ -289,7 +299,7 @@ void ChallengePlayer::update() {
 
 bool ChallengePlayer::has_more_hints() const {
     if (attempt().is_solved() || is_reading_code() || prediction_ || turns_.back().dead_end) return false;
-    // The idea of a challenge with code gives its line away.
+    // In a challenge with code, the idea reveals the faulty line, so homework does not offer it there.
     if (is_homework_) return has_idea_ && hint_ == Hint::None && !line_;
     return hint_ == Hint::None || hint_ == Hint::Idea;
 }

@@ -31,7 +31,7 @@ class ChallengePlayer {
         std::string move = {};
         lesson::Texts text = {};
         Reason reason = {};
-        bool is_crux = false;
+        bool is_crux = false;  // the move is a key delivery, whose effect the student is asked to predict
         bool is_reply = false; // the same click has delivered its request
         std::optional<bool> was_predicted_right = {};
         std::optional<practice::DeadEnd> dead_end = {};
@@ -41,8 +41,8 @@ class ChallengePlayer {
     struct Prediction {
         practice::PlayerMove move;
         lesson::Texts question;
-        bool with_reply = false;
-        bool is_reply = false;
+        bool with_reply = false; // the same click also delivers the reply to this message
+        bool is_reply = false;   // the same click has already delivered the request
     };
 
     // Replays `answer` up to its first illegal move. Homework has no help from the explorer.
@@ -60,7 +60,8 @@ class ChallengePlayer {
     const lesson::Texts& breakage() const { return breakage_; }
     const std::optional<Prediction>& prediction() const { return prediction_; }
 
-    // The line of the code that the student has marked. Moves wait for the faulty line; homework accepts any line.
+    // The line of the code that the student has marked. No move is possible until the faulty line is marked or, in
+    // homework, any line.
     const std::optional<std::size_t>& line() const { return line_; }
     bool is_reading_code() const;
     // The mistake that the student has named, after provoking it.
@@ -80,6 +81,8 @@ class ChallengePlayer {
     // Takes back one click.
     void undo();
 
+    // Idea is the hint that the author has written. Move is a next move that the explorer has found, and NoWay means
+    // that it has found none.
     enum class Hint : std::uint8_t { None, Idea, Searching, Move, NoWay };
     Hint hint() const { return hint_; }
     bool is_homework() const { return is_homework_; }
@@ -89,7 +92,7 @@ class ChallengePlayer {
     const std::optional<practice::PlayerMove>& hinted_move() const { return hinted_move_; }
     void ask_for_hint();
 
-    // The explorer looks for a hint or for the proof of a dead end.
+    // Returns whether the explorer is looking for a hint or for the proof of a dead end.
     bool is_searching() const { return search_.has_value(); }
     // Most searches for a hint succeed within half a second. One that takes longer often finds nothing.
     bool is_search_slow() const;

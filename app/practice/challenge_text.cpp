@@ -66,18 +66,18 @@ std::string bold(const std::string& text) {
 // Puts the other notable events of a step before and after the sentences about its event at the index `explained`.
 void add_other_events(MoveReason& reason, const history::History& history, const history::JudgedStep& step,
                       std::size_t explained, const Catalog& catalog) {
-    const std::string space(catalog.get("safety.then"));
+    const std::string separator(catalog.get("safety.then"));
     for (std::size_t i = 0; i < step.events.size(); ++i) {
         if (i == explained || !is_worth_a_sentence(step.events[i].kind)) continue;
         const auto [page, record] = history.event(step.first_event + i);
         const std::string title = sentence_of(page, record, history.newest_world().node_count(), catalog).title;
         const std::string sentence = catalog.fill("story.sentence", {{"what", title}});
         if (i < explained) {
-            reason.what.insert(0, sentence + space);
-            reason.sentence.insert(0, sentence + space);
+            reason.what.insert(0, sentence + separator);
+            reason.sentence.insert(0, sentence + separator);
         } else {
-            reason.what += space + sentence;
-            reason.sentence += space + sentence;
+            reason.what += separator + sentence;
+            reason.sentence += separator + sentence;
         }
     }
 }

@@ -57,7 +57,7 @@ struct ExamReview {
     std::optional<practice::PlayedRun> run = {}; // see practice::run_of
 };
 
-// Runs the engine. `given` is empty if there is no answer.
+// This can be slow, because it simulates runs. `given` is empty if there is no answer.
 ExamReview review_exam_answer(const ExamQuestion& question, const std::string& given, const Languages& languages);
 
 // Returns whether a run shows the answer. Logs that cannot occur have none.

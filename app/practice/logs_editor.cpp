@@ -53,6 +53,7 @@ void LogsEditor::search(std::size_t effort) {
 
 // Selects the unsafe entry with the most copies, and the follower that would lose the most entries.
 void LogsEditor::select_defaults() {
+    // Each score below is a pair of values, of which the second breaks ties.
     const auto best_node = [&](const auto& score) {
         return static_cast<raft::NodeId>(std::ranges::max_element(logs(), {}, score) - logs().begin());
     };
@@ -61,7 +62,8 @@ void LogsEditor::select_defaults() {
         const auto shares_first_unsafe_entry = [&](const practice::LogRow& other) {
             return practice::common_prefix_length(row.terms, other.terms) > safe_count;
         };
-        return std::pair(std::ranges::count_if(logs(), shares_first_unsafe_entry), row.terms.size());
+        const auto copies = std::ranges::count_if(logs(), shares_first_unsafe_entry);
+        return std::pair(copies, row.terms.size());
     });
     entry_.index = std::min<raft::Index>(safe_count + 1, logs()[entry_.node].terms.size());
     repair_nodes_.leader = best_node([&](const practice::LogRow& row) { return practice::last_position(row.terms); });
@@ -87,7 +89,8 @@ void LogsEditor::select(const RepairNodes& nodes) {
 }
 
 void LogsEditor::answer_about_selection() {
-    // A loss continues the run that produces the logs, whose terms may be higher than those in them.
+    // The loss starts where the run that produces the logs ends. There, the nodes' current terms may be higher than
+    // the terms of their entries.
     const practice::Logs& start = possibility_.run ? possibility_.run->logs : logs();
     loss_ = can_start_ && entry_.index > 0 ? practice::run_that_loses(start, entry_.node, entry_.index) : std::nullopt;
     repair_ = can_start_ ? practice::repair_of(logs(), repair_nodes_.leader, repair_nodes_.follower) : std::nullopt;

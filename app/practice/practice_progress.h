@@ -62,7 +62,7 @@ class PracticeProgress {
     // The files of the homework that was begun last, the latest first.
     const std::vector<std::string>& homework() const { return homework_; }
     void set_homework(std::vector<std::string> files);
-    // Returns whether some work whose key begins like this has answers, and none is unfinished.
+    // Looks at all work whose key has this prefix. Returns whether some of it has answers and none is unfinished.
     bool is_handed_in(const std::string& key_prefix) const;
 
     const ExamTry& exam() const { return exam_; }

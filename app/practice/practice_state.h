@@ -10,7 +10,7 @@
 
 namespace app {
 
-// See ItemKind::name().
+// These name the kinds of course items, as ItemKind::name() returns them.
 inline constexpr std::string_view kChallengeKind = "challenge";
 inline constexpr std::string_view kQuestionKind = "question";
 

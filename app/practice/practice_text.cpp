@@ -16,7 +16,7 @@ using practice::Labels;
 using render::Catalog;
 using std::to_string;
 
-constexpr std::size_t kMaxQuoted = 120; // of the user's text
+constexpr std::size_t kMaxQuoted = 120; // a longer quotation of the user's text is cut off
 
 std::string_view log_obstacle_key(const practice::Obstacle& obstacle) {
     using enum practice::Obstacle::Kind;
@@ -77,6 +77,7 @@ std::string leadership_sentence(const practice::Leadership& leadership, const Ca
     const auto appended = std::ranges::count(leadership.log, leadership.term);
     const std::string_view appends_key = appended == 0 ? "exam.appends_none" : "exam.appends";
     append_sentence(text, catalog.fill(appends_key, {{"count", to_string(appended)}}), catalog);
+    // Followers that receive the same number of entries share one sentence.
     for (raft::Index length = leadership.log.size(); length > 0; --length) {
         raft::NodeSet followers;
         for (raft::NodeId node = 0; node < leadership.receives.size(); ++node) {
@@ -253,7 +254,8 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
                                   {"next", to_string(repair.kept + 1)}});
     };
     std::string text = fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up");
-    if (logs[follower].terms.size() + 1 < logs[leader].terms.size()) append_sentence(text, fill("exam.skips"), catalog);
+    const bool leader_skips_indexes = logs[follower].terms.size() + 1 < logs[leader].terms.size();
+    if (leader_skips_indexes) append_sentence(text, fill("exam.skips"), catalog);
     const bool removes_entries = repair.kept < logs[follower].terms.size();
     append_sentence(text, fill(removes_entries ? "exam.removes_from" : "exam.removes_nothing"), catalog);
     return text;

@@ -12,9 +12,11 @@ QuizPlayer::QuizPlayer(std::vector<practice::Quiz> quizzes, practice::Answer ans
     : languages_(&languages), is_homework_(is_homework), quizzes_(std::move(quizzes)), answer_(std::move(answer)) {
     answer_.resize(std::min(answer_.size(), quizzes_.size()));
     current_ = std::min(answer_.size(), quizzes_.size() - 1);
-    // Questions from cases are independent, so a student who returns to finished homework can change every answer.
+    // Generated questions, which have a case id, do not depend on each other. So a student who returns to finished
+    // homework starts at the first one, and can change every answer.
     if (is_homework_ && !quiz().case_id.empty() && answer_.size() == count()) current_ = 0;
-    // The node's state before a message gives away the answers about the earlier messages, so those are final.
+    // Homework goes back only to the first question about the current message. Answers about earlier messages are
+    // final, because the state that this question shows gives them away.
     while (is_homework_ && current_ > 0 && quizzes_[current_ - 1].message == quiz().message)
         --current_;
     update();

@@ -18,7 +18,7 @@ TermTable::Row node_row(const raft::Node& node, std::string_view note_key) {
             .configuration_index = node.configuration_index};
 }
 
-// A request names one entry of its sender's log, and says nothing about those before it.
+// A request names one entry of its sender's log. The entries before it are unknown, and get the term 0.
 TermTable::Row request_row(raft::NodeId sender, raft::Index index, raft::Term term) {
     TermTable::Row row{
         .node = sender, .terms = practice::Terms(static_cast<std::size_t>(index)), .note_key = "quiz.row_message"};

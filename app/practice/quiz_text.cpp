@@ -50,7 +50,7 @@ std::vector<std::string> leader_facts(const Quiz& quiz, const Catalog& catalog) 
     return {state, message};
 }
 
-// "C refuses its vote".
+// Says what the node does with the message, such as "C refuses its vote".
 std::string step_outcome(const Quiz& quiz, const Catalog& catalog) {
     using enum Quiz::Kind;
     const auto fill = [&](std::string_view key, raft::Index index = 0, raft::Term term = 0) {

@@ -223,17 +223,17 @@ struct LegendPainter {
         draw.AddLine(at(-0.5F, 0.5F), at(0.5F, -0.5F), to_u32(theme.trouble), line_width * 1.5F);
     }
 
-    // Fills a majority of the pips, and draws a line after them.
+    // Fills a majority of the dots, and draws a line after them.
     void draw_tally() const {
-        constexpr int kPips = 5;
-        constexpr int kMiddlePip = 2;
+        constexpr int kDots = 5;
+        constexpr int kMiddleDot = 2;
         const float pitch = radius * 0.62F;
-        for (int i = 0; i < kPips; ++i) {
-            const ImVec2 pip{center.x + pitch * static_cast<float>(i - kMiddlePip), center.y};
-            const bool is_filled = i <= kMiddlePip;
+        for (int i = 0; i < kDots; ++i) {
+            const ImVec2 dot{center.x + pitch * static_cast<float>(i - kMiddleDot), center.y};
+            const bool is_filled = i <= kMiddleDot;
             const render::Color color = is_filled ? theme.leader : theme.muted_text;
-            if (is_filled) draw.AddCircleFilled(pip, radius * 0.18F, to_u32(color), 16);
-            draw.AddCircle(pip, radius * 0.18F, to_u32(color), 16, line_width * 0.6F);
+            if (is_filled) draw.AddCircleFilled(dot, radius * 0.18F, to_u32(color), 16);
+            draw.AddCircle(dot, radius * 0.18F, to_u32(color), 16, line_width * 0.6F);
         }
         const float x = center.x + pitch * 0.5F;
         draw.AddLine({x, center.y - radius * 0.6F}, {x, center.y + radius * 0.6F}, to_u32(theme.text), line_width);

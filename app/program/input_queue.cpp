@@ -13,7 +13,7 @@ struct ActionEvents {
     Kind kind = Kind::None;
     ImGuiKey key = ImGuiKey_None;
 
-    // Returns whether the event belongs to this action. The first event that the user acts with decides its kind.
+    // Returns whether the event belongs to this action. The first key, character, button or wheel event sets `kind`.
     bool accepts(const ImGuiInputEvent& event) {
         switch (event.Type) {
             case ImGuiInputEventType_Key: return accepts_key(event.Key);

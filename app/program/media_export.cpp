@@ -33,7 +33,7 @@ std::variant<PictureBytes, std::string> encode(const PictureExport& picture_expo
 constexpr std::chrono::milliseconds kTimeBudget{60};
 
 FilmMoments moments_of(history::Run& run, const RecordFilm& film, SlowMotion slow_motion) {
-    run.at(film.to);
+    run.at(film.to); // simulates the run up to the end of the film
     return {{.from = film.from, .to = film.to, .speed = film.speed}, run, slow_motion};
 }
 

@@ -33,9 +33,9 @@ struct PictureMoment {
     const history::History& history;
     const sim::World& world;
     double speed = 0;                    // of playback; short effects depend on it
-    ViolationCache* violation = nullptr; // of a film
+    ViolationCache* violation = nullptr; // set only for a frame of a film
     render::Motion motion = {};
-    const Caption* caption = nullptr; // of a film
+    const Caption* caption = nullptr; // set only for a frame of a film with captions
 };
 struct PictureContents {
     std::string title;

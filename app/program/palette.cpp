@@ -30,9 +30,9 @@ void add_commands(const Style& style, const MenuContext& context, std::vector<Pa
     state.digit = 1; // commands of the keys 1 … 9 act as if 1 was pressed
     for (const CommandInfo& command : all_commands()) {
         const std::string key(command.menu.empty() ? command.help : command.menu);
-        const bool is_missing = command.command == Command::ShareRun && !context.window.can_share;
-        const bool is_listed = key == entries.back().id;
-        if (key.empty() || is_missing || is_listed || command.command == Command::Palette) continue;
+        const bool is_unavailable = command.command == Command::ShareRun && !context.window.can_share;
+        const bool repeats_last_entry = key == entries.back().id;
+        if (key.empty() || is_unavailable || repeats_last_entry || command.command == Command::Palette) continue;
         entries.push_back({.id = key,
                            .title = capitalized(std::string(style.text(key))),
                            .remark = std::string(style.touch_size > 0 ? "" : command.keys.front()),
@@ -52,6 +52,7 @@ void add_run_menu_rows(const Style& style, const MenuContext& context, std::vect
         const std::string prefix = group.label.empty() ? "" : group.label.substr(0, group.label.find("###")) + " ";
         for (const MenuRow& row : group.rows) {
             if (!row.enabled) continue;
+            // An ImGui label has the form "text###id".
             const std::size_t separator = row.label.find("###");
             const bool is_setting = row.action.as<SettingsAction>().has_value();
             const Outcome outcome{is_setting ? Actions{row.action} : Actions{ShowRun{}, row.action}};
@@ -83,7 +84,7 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuCont
     for (const Topic& topic : course.topics()) {
         if (!topic.sections.empty()) add(card_of(style, course, topic));
         for (const CourseItem* item : topic.items()) {
-            if (course.topic_of(item) != &topic) continue;
+            if (course.topic_of(item) != &topic) continue; // an item in several topics is listed only once
             const Card card = card_of(style, course, *item);
             std::string keywords = localized_text(topic.section_of(item)->title, style.language);
             if (const std::string key = "classic." + item->id; style.catalog.contains(key))
@@ -100,16 +101,17 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuCont
     return entries;
 }
 
+// Returns the entries in the current language, with keywords from all languages.
 std::vector<PaletteEntry> palette_entries(const Style& style, const MenuContext& context) {
     std::vector<PaletteEntry> entries = entries_in_language(style, context);
     for (PaletteEntry& entry : entries)
         entry.keywords = search_form(entry.id);
     for (const Language& language : style.languages.all()) {
-        const auto others =
+        const auto translated =
             entries_in_language({style.theme, style.languages, language.code, language.catalog, style.fonts}, context);
         for (std::size_t i = 0; i < entries.size(); ++i)
             entries[i].keywords +=
-                search_form(' ' + others[i].title + ' ' + others[i].remark + ' ' + others[i].keywords);
+                search_form(' ' + translated[i].title + ' ' + translated[i].remark + ' ' + translated[i].keywords);
     }
     return entries;
 }

@@ -225,7 +225,7 @@ void Program::draw_window(double seconds, Actions& actions) {
                                .notices = {view_state_, run ? &*run : nullptr}};
     window_.draw(style(), context, top, plan_top_bar(style(), top, can_go_back(), is_embedded_), actions);
     accessibility_.end_frame(visit());
-    // The buttons of a lesson change with its steps. The focus then goes to the one that leads on.
+    // The buttons of a lesson change with its steps. If the focused one has gone, the lesson's card gets the focus.
     const bool is_in_lesson = view_state_.keyboard_focus && !is_on_page() && document().lesson_in_control();
     if (focus_watch.release_lost_focus() && is_in_lesson && !ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup))
         view_state_.focus = ViewState::Focus::Card;
@@ -248,7 +248,8 @@ void Program::advance(double seconds) {
 
 double Program::seconds_until_change() const {
     const bool is_busy = film_ || (search_ && search_->is_running()) || course_.lacks_picture();
-    if (is_busy || text_.symbols.hovered != text_.symbols.last_hovered) return 0;
+    const bool has_hover_changed = text_.symbols.hovered != text_.symbols.last_hovered;
+    if (is_busy || has_hover_changed) return 0;
     return std::min({screen().seconds_until_change(), seconds_until_view_change(view_state_),
                      text_.glossary.seconds_until_change(), seconds_until_tooltip()});
 }
@@ -272,7 +273,7 @@ void Program::apply(const Action& action) {
         apply(consequence);
 }
 
-// Returns whether one of them has taken the action.
+// Returns whether the top screen or a feature has taken the action.
 bool Program::offer_to_screen_and_features(const Action& action, Actions& consequences) {
     Screen* const top = stack_.empty() ? nullptr : stack_.back().screen.get();
     if (top != nullptr && top->apply(action, consequences)) return true;

@@ -204,7 +204,7 @@ class Program {
     AccessibilityTree accessibility_;
     MainWindow window_;
 
-    // The control that receives the keyboard input.
+    // Identifies the control that receives the keyboard input. When it changes, input is delayed for a few frames.
     struct KeyboardTarget {
         ImGuiID field = 0;
         Dialog dialog = Dialog::None;

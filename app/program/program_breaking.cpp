@@ -50,6 +50,7 @@ void Program::begin_run(const ReplayWithRuleToggled& change) {
     file::Scenario replay = current_branch_of(document().session());
     raft::RuleSet& disabled = replay.config.options.disabled_rules;
     const bool was_disabled = disabled.contains(change.rule);
+    // The effect is always measured with the rule disabled, even if the replay then enables it.
     disabled.insert(change.rule);
     const sim::Time last_input = replay.inputs.empty() ? 0 : replay.inputs.back().at;
     const sim::Time until = std::max(document().session().now(), last_input + why::kTrialDuration);

@@ -125,7 +125,7 @@ void Program::open_run(const file::Scenario& scenario, const std::string& file, 
 }
 
 void Program::watch(const WatchRun& run) {
-    // The usual speed applies if the part then takes between about these numbers of seconds.
+    // The default speed is adjusted if necessary, so that playing the part takes roughly this long.
     constexpr double kMinSeconds = 12;
     constexpr double kMaxSeconds = 40;
     const auto [from, to] = run.part;

@@ -15,7 +15,7 @@ void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     if (added) stack_.push_back({std::move(added), ++visit_count_});
     if (stack_.size() > kMaxDepth) stack_.erase(stack_.begin());
 
-    // Play leads to the latest run of the engine, even after a lesson or a trace has been shown.
+    // The place "Play" keeps the latest simulated run, even after a lesson or an imported trace has been shown.
     if (play_.run->place() == "play") places_["play"] = play_.run;
     if (auto run = std::dynamic_pointer_cast<RunScreen>(stack_.back().screen)) play_.run = std::move(run);
     if (is_on_page()) view_state_.keyboard_focus = false;
@@ -39,7 +39,7 @@ void Program::push(std::shared_ptr<Screen> screen) {
 
 void Program::go_back() {
     if (can_go_back()) return change_stack(stack_.size() - 1, nullptr);
-    // A screen that the program started with leads up to its place.
+    // If the stack has no earlier screen, Back opens the place that this screen belongs to.
     std::shared_ptr<Screen> place = screen_of_place(screen().place());
     if (place && place.get() != &screen()) change_stack(0, std::move(place));
 }
@@ -61,7 +61,7 @@ std::shared_ptr<Screen> Program::screen_of_place(const std::string& id) {
     return places_[id];
 }
 
-// Opens what ShareLink::page names.
+// `parameter` is a ShareLink::page: "place=ID", "topic=ID", or the key of an item of the course.
 void Program::open_page(const std::string& parameter) {
     const std::string id = parameter.substr(parameter.find('=') + 1);
     if (parameter.starts_with("place=") && screen_of_place(id)) return push(screen_of_place(id));
@@ -70,7 +70,8 @@ void Program::open_page(const std::string& parameter) {
     show_error(view_state_, "error.link_part", parameter);
 }
 
-// Follows the list from which the user came, such as a lecture plan.
+// Returns the item after the current one in the list from which the user came, such as a lecture plan. That list is the
+// topmost screen that is not an item itself.
 const CourseItem* Program::next_item() const {
     const auto list = std::find_if(stack_.rbegin(), stack_.rend(),
                                    [](const Visit& earlier) { return earlier.screen->item() == nullptr; });

@@ -11,7 +11,8 @@ void Program::save() {
     const std::string path = document().replaceable_file();
     if (!path.empty() && !downloads_files_) return save(path);
     handle(ViewAction(ShowDialog{Dialog::Save}));
-    if (path.empty() && !document().saved_file().empty()) {
+    const bool has_file_changed_meanwhile = path.empty() && !document().saved_file().empty();
+    if (has_file_changed_meanwhile) {
         show_notice(view_state_, {.key = "app.changed_meanwhile", .values = {{"path", document().saved_file()}}});
     }
 }
@@ -90,7 +91,8 @@ void Program::record(const RecordFilm& film) {
     film_.emplace(std::get<std::unique_ptr<FilmWriter>>(std::move(writer)), film, std::move(run),
                   is_slowed ? SlowMotion::Everything : SlowMotion::Off);
     const double seconds = static_cast<double>(film_->progress().frame_count) / kFilmFrameRate;
-    if (film_kind(film.path) != FilmKind::Gif || seconds <= kMaxGifSeconds + 1) return;
+    const bool is_too_long = film_kind(film.path) == FilmKind::Gif && seconds > kMaxGifSeconds + 1;
+    if (!is_too_long) return;
     film_.reset(); // slow motion made it longer than the form could predict
     show_error(view_state_, "film.too_long_gif", film.path);
 }

@@ -35,7 +35,7 @@ struct Startup {
     Languages languages;
     UserFolders folders;
     Settings settings;
-    std::string file;                           // the path it was opened from; may be empty
+    std::string file;                           // the path of the scenario or lesson; may be empty
     file::Scenario scenario;                    // begins to play at once
     bool offers_last_run = true;                // false if the command line names a file
     PngPainter paint_png;                       // for PNG exports; may be empty
@@ -46,7 +46,7 @@ struct Startup {
     OpenClipboard open_clipboard = {};          // may be empty
     bool downloads_files = false;               // files are downloaded: a saved file cannot be written again
     bool has_full_screen = true;
-    bool has_reading_pages = false; // those of the shipped lessons are in the folder reading/ beside the web page
+    bool has_reading_pages = false; // the folder reading/ beside the web page has the shipped lessons as HTML
     bool is_embedded = false;       // in a frame of another web page
     std::string page = {};          // replaces the scenario and the lesson; see ShareLink::page
 

@@ -74,7 +74,7 @@ void main_menu_items(const Style& style, const MenuContext& context, const TopBa
     command_item(style, context.commands, Command::Help, actions);
 }
 
-// Leads to the page that lists the screen, and to the other items on the same subject.
+// Adds menu rows that lead to the page that lists the screen, and to the other items on the same subject.
 void course_items(const Style& style, const MenuContext& context, const Screen& screen, Actions& actions) {
     const Topic* topic = context.window.course.topic_of(screen.item());
     if (topic == nullptr) {

@@ -6,8 +6,8 @@
 
 namespace app {
 
-// If not all parts fit, the name is left out first, then the buttons, then the places. The main menu offers the same as
-// the buttons and the places.
+// If not all parts fit, the program's name is left out first, then the buttons, then the places. The main menu offers
+// the same as the buttons and the places.
 struct TopBarPlan {
     float row_height = 0;
     float height = 0; // a page in a narrow window has its places in a second row

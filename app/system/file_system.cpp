@@ -41,6 +41,7 @@ std::variant<bool, FileProblem> read_more(const os::File& file, std::string& byt
     return *count > 0;
 }
 
+// Returns `bytes` followed by the rest of the file. If the file has failed to open, errno must still hold the reason.
 std::variant<std::string, FileProblem> read_rest(const os::File& file, std::string bytes, std::size_t max_size) {
     const std::optional<os::FileStatus> status = file.is_open() ? file.status() : std::nullopt;
     if (!status) return read_error(errno);
@@ -69,15 +70,16 @@ std::variant<std::string, FileProblem> read_whole_file_or_line(const std::string
     const std::optional<os::FileStatus> status = file.is_open() ? file.status() : std::nullopt;
     const bool is_readable = status && status->kind != os::FileStatus::Kind::Directory;
     std::string bytes;
-    std::size_t end = std::string::npos;
-    while (is_readable && end == std::string::npos && bytes.size() <= kMaxFileSize) {
+    std::size_t line_end = std::string::npos;
+    while (is_readable && line_end == std::string::npos && bytes.size() <= kMaxFileSize) {
         const std::size_t searched = bytes.size();
         const auto more = read_more(file, bytes);
         if (const auto* problem = std::get_if<FileProblem>(&more)) return *problem;
         if (!std::get<bool>(more)) return bytes;
-        end = bytes.find('\n', searched);
+        line_end = bytes.find('\n', searched);
     }
-    if (end != std::string::npos && suffices(std::string_view(bytes).substr(0, end))) return bytes.substr(0, end + 1);
+    if (line_end != std::string::npos && suffices(std::string_view(bytes).substr(0, line_end)))
+        return bytes.substr(0, line_end + 1);
     return read_rest(file, std::move(bytes), kMaxFileSize);
 }
 

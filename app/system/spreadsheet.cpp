@@ -92,7 +92,9 @@ std::optional<XmlTag> take_tag(std::string_view& xml) {
     const std::string_view tag = xml.substr(begin + 1, end - begin - 1);
     const std::string_view name = tag.substr(0, tag.find_first_of(" /\r\n"));
     xml.remove_prefix(end + 1);
-    return XmlTag{.name = name.substr(name.find(':') + 1), .attributes = tag, .text = xml.substr(0, xml.find('<'))};
+    const std::size_t colon = name.find(':');
+    const std::string_view local_name = colon == std::string_view::npos ? name : name.substr(colon + 1);
+    return XmlTag{.name = local_name, .attributes = tag, .text = xml.substr(0, xml.find('<'))};
 }
 
 std::string unescaped(std::string_view xml) {
@@ -116,8 +118,9 @@ std::size_t number_or(std::string_view text, std::size_t fallback) {
 
 // Returns 28 for "AB7".
 std::size_t column_number(std::string_view reference) {
+    constexpr std::size_t kMaxColumnLetters = 3; // Excel's last column is XFD
     std::size_t number = 0;
-    for (const char c : reference.substr(0, 3)) {
+    for (const char c : reference.substr(0, kMaxColumnLetters)) {
         if (c >= 'A' && c <= 'Z') number = number * 26 + static_cast<std::size_t>(c - 'A') + 1;
     }
     return number;
@@ -170,8 +173,9 @@ Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>
             record.cells.resize(std::max(record.cells.size() + 1, column_number(tag->attribute("r"))));
             is_shared = tag->attribute("t") == "s";
         } else if ((tag->name == "v" || tag->name == "t") && !record.cells.empty()) {
-            const std::size_t index = is_shared ? number_or(tag->text, strings.size()) : strings.size();
-            const std::string text = index < strings.size() ? strings[index] : unescaped(tag->text);
+            const std::size_t index = number_or(tag->text, strings.size());
+            const bool has_shared_string = is_shared && index < strings.size();
+            const std::string text = has_shared_string ? strings[index] : unescaped(tag->text);
             record.cells.back() += text;
             bytes += text.size();
         }

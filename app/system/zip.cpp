@@ -56,8 +56,8 @@ zlib_filefunc64_def callbacks_for(ZipStream& stream) {
             .opaque = &stream};
 }
 
-// Archives do not name their code page, and not all that use UTF-8 say so. A Chinese character takes two high bytes,
-// while accented Latin letters rarely stand side by side.
+// Converts an entry's name to UTF-8. Archives do not reliably name their encoding, so it is guessed: a Chinese
+// character takes two high bytes, while accented Latin letters rarely stand side by side.
 std::string decoded_name(std::string name) {
     constexpr int kGbk = 936;
     constexpr int kWesternDos = 850;
@@ -67,7 +67,7 @@ std::string decoded_name(std::string name) {
         const std::optional<std::string> converted = os::from_code_page(name, is_chinese ? kGbk : kWesternDos);
         name = converted.value_or(file::printable(name, 3 * name.size()));
     }
-    std::ranges::replace(name, '\\', '/'); // as Windows PowerShell writes them
+    std::ranges::replace(name, '\\', '/'); // Windows PowerShell writes backslashes
     return name;
 }
 

@@ -207,13 +207,14 @@ class Adversary {
                 heal_at_ = sim::kNever;
                 apply(sim::Heal{});
             } else if (next == planned) {
-                std::visit([&](const auto& action) { apply(action); }, plan_.extract(plan_.begin()).mapped());
+                const auto due = plan_.extract(plan_.begin());
+                std::visit([&](const auto& action) { apply(action); }, due.mapped());
             }
         }
         return std::move(inputs_);
     }
 
-    // Listens to the world.
+    // The simulation calls this with each event.
     void operator()(const sim::World&, const sim::TraceEvent& event) {
         if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
             if (const auto moment = moment_of(acted->event)) react(*moment, event.node);
@@ -368,7 +369,7 @@ class Adversary {
     const std::vector<Reaction> reactions_;
     sim::World world_;
     const Time until_;
-    sim::StepChecks no_checks_{.enabled = false}; // the trial of the schedule checks the same steps
+    sim::StepChecks no_checks_{.enabled = false}; // the steps are checked later, when the schedule is replayed
     std::multimap<Time, std::variant<AimedFault, sim::Input>> plan_;
     Time heal_at_ = sim::kNever;
     std::vector<sim::MessageId> held_;
@@ -392,7 +393,8 @@ void adapt_to_focus(Dice& dice, Focus focus, sim::Config& config) {
             if (dice.chance(50)) config.timing.max_entries = 1;
             return;
         case Focus::Members:
-            // The majorities of two changes of one server each can be disjoint only if the size was even.
+            // Two configurations that each differ from the old one by one server can have disjoint majorities only if
+            // the old size is even.
             if (dice.chance(50)) options.nodes = 4;
             if (dice.chance(30)) options.initial_members = random_members(dice, options.nodes);
             return;

@@ -67,7 +67,8 @@ std::optional<raft::Index> ClientMonitor::position_of(const sim::ClientEvent& an
 }
 
 void ClientMonitor::record(const sim::World& world, const sim::ClientEvent& event) {
-    if (wrong_answer_ || answer_count_ >= kSearchedAnswers || request_count_ >= kSearchedRequests) history_.reset();
+    const bool is_too_long_to_search = answer_count_ >= kSearchedAnswers || request_count_ >= kSearchedRequests;
+    if (wrong_answer_ || is_too_long_to_search) history_.reset();
     if (!history_) return;
     // Copies of the monitor share the history until one of them adds to it.
     if (history_.use_count() > 1) history_ = std::make_shared<ClientHistory>(*history_);
@@ -84,7 +85,7 @@ bool ClientMonitor::observe(const sim::World& world, const sim::ClientEvent& eve
         client(event.client).failed = event.request;
         const raft::ClientSession* session = raft::find_session(machine_, event.client);
         if (session == nullptr || session->request != event.request) return true;
-        fits_log_order_ = false; // it has taken effect, which the next search must explain
+        fits_log_order_ = false; // the failed request has taken effect, which the next search must explain
         linearizable_until_ = std::min(linearizable_until_, world.now - 1);
     }
     if (event.kind != Kind::Done) return true;
@@ -92,7 +93,7 @@ bool ClientMonitor::observe(const sim::World& world, const sim::ClientEvent& eve
     apply_committed(world);
     const std::optional<raft::Index> position = position_of(event);
     answered_up_to_ = std::max(answered_up_to_, position.value_or(0));
-    fits_log_order_ = fits_log_order_ && position;
+    fits_log_order_ = fits_log_order_ && position.has_value();
     if (!fits_log_order_ && !wrong_answer_ && !has_given_up_) try_other_orders(world, event, position.has_value());
     return position.has_value();
 }

@@ -75,8 +75,9 @@ std::vector<Backlog> backlogs_of_former_leaders(const sim::World& world,
     return backlogs;
 }
 
-// Computes, as a least fixed point, the logs that each node can have until a node without the entry is elected. A node
-// may vote with any of its logs, although not all combinations can occur together. So no threat is missed.
+// Collects the logs that each node can have, round by round, until no new log appears or a node without the entry can
+// be elected. A node may vote with any of its logs, although not all combinations can occur together. So no threat is
+// missed.
 class PossibleLogs {
   public:
     PossibleLogs(const sim::World& world, const sim::EntryId& entry)
@@ -104,7 +105,7 @@ class PossibleLogs {
             for (NodeId node = 0; node < world_.node_count(); ++node)
                 campaign(node);
             if (!threats_.empty()) break;
-            // Delivering adds versions, which may move the vector, so it gets a copy.
+            // Delivering adds versions, which may move the vector, so deliver() gets a copy of its version.
             for (const Backlog& backlog : backlogs_) {
                 for (std::size_t i = 0, count = versions_.size(); i < count; ++i)
                     deliver(backlog, Version(versions_[i]));
@@ -150,7 +151,8 @@ class PossibleLogs {
         has_grown_ = true;
     }
 
-    // Returns the nodes that can have a log which is not more up to date, if `allowed` may happen first.
+    // Returns the nodes that can have a log which is not more up to date than the candidate's, if `allowed` may happen
+    // first.
     NodeSet voters_for(raft::LogPosition candidate, Prerequisite allowed) const {
         NodeSet voters;
         for (const Version& version : versions_) {
@@ -159,7 +161,7 @@ class PossibleLogs {
         return voters;
     }
 
-    // Returns the weakest prerequisite under which the voters make `wins` true.
+    // Returns the weakest prerequisite for which `wins` returns true.
     static std::optional<Prerequisite> min_prerequisite(const auto& wins) {
         for (const Prerequisite allowed : {Prerequisite::None, Prerequisite::Crash, Prerequisite::Overwrite}) {
             if (wins(allowed)) return allowed;
@@ -167,7 +169,8 @@ class PossibleLogs {
         return std::nullopt;
     }
 
-    // A candidate asks each node only once in its term.
+    // Counts the votes that the candidate has, and those that pending messages can still bring. No others can come,
+    // because a candidate asks each node only once in its term.
     bool can_win_current_term(const raft::Node& candidate, Prerequisite allowed) const {
         const NodeSet by_log = voters_for(candidate.log.last_position(), allowed);
         NodeSet votes = candidate.votes_granted.union_with({candidate.id});
@@ -206,7 +209,8 @@ class PossibleLogs {
         return index <= leader.commit_index || leader.configuration.quorum(replicas).is_reached();
     }
 
-    // A leader appends entries even if the others have moved on to later terms, and so gets a more up-to-date log.
+    // Adds what the node can do as the leader of its current term. It appends entries even if the others have moved on
+    // to later terms, and so gets a more up-to-date log.
     void lead_current_term(const raft::Node& node) {
         if (node.role == raft::Role::Follower) return;
         const std::optional<Prerequisite> needs = min_prerequisite([&](Prerequisite allowed) {
@@ -268,7 +272,7 @@ class PossibleLogs {
     }
 
     // Adds the logs that the node can have after it accepts some of these messages. Each is a prefix of the sender's
-    // log. As in replicate(), only a few prefixes can matter, so the number of logs does not grow with the backlog.
+    // log. Only a few prefixes can matter, so the number of logs does not grow with the backlog.
     void deliver(const Backlog& backlog, const Version& own) {
         if (own.node != backlog.receiver || backlog.term < own.min_term) return;
         Log log;                 // the node's log after it has accepted all messages that fit
@@ -364,6 +368,7 @@ std::vector<Takeover> find_loss(const sim::World& world, const sim::EntryId& ent
         states[0].logs.push_back(sim::log_of(server));
     std::set<std::vector<Index>> seen;
     const auto enqueue = [&](Cluster state) {
+        // A state is identified by its newest leader and by the last term and index of each log.
         std::vector<Index> key{state.takeovers.back().leader};
         for (const Log& log : state.logs)
             key.insert(key.end(), {log.last_term(), log.last_index()});

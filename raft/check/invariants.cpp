@@ -29,8 +29,9 @@ Entry entry_or_none(const Log& log, Index index) {
 // The number of leading entries that equal the committed ones. The first `known` are known to be equal.
 Index committed_prefix_length(const Log& log, const CommittedLog& committed, Index known) {
     const Index common_length = std::min(log.last_index(), committed.size());
-    known = std::max<Index>(
-        known, std::min<Index>(common_length, log.uniform_prefix_length())); // the trace did not report these
+    // Leading entries whose contents an imported trace did not report count as equal.
+    const Index unreported = std::min<Index>(common_length, log.uniform_prefix_length());
+    known = std::max(known, unreported);
     while (known < common_length && may_be_same(log.at(known + 1), committed.at(known + 1)))
         ++known;
     return known;
@@ -48,7 +49,8 @@ Index first_overwritten(const Log& before, const Log& after, Index from) {
 bool same_previous_term(const Log& a, const Log& b, Index index) {
     const raft::Term term_a = a.term_at(index - 1);
     const raft::Term term_b = b.term_at(index - 1);
-    return term_a == term_b || (index > 1 && (term_a == 0 || term_b == 0));
+    const bool is_unknown = index > 1 && (term_a == 0 || term_b == 0);
+    return term_a == term_b || is_unknown;
 }
 
 Entry entry_when_elected(const ElectedLeader& leader, Index index) {
@@ -149,10 +151,11 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
 
 // The larger checks are not inlined, so that observe() and check_node() stay small.
 [[gnu::noinline]] void Monitor::check_event(const sim::World& world, const sim::TraceEvent& event) {
-    if (event.number != next_step_event_ || event.cause != step_cause_) unattributed_.clear();
+    const bool continues_step = event.number == next_step_event_ && event.cause == step_cause_;
+    if (!continues_step) unattributed_.clear();
     const std::size_t before = violations_.size();
-    // The steps of an imported trace have no causes that distinguish them.
     const bool changed = check_node({world, event.at, event.number}, event.node);
+    // An imported trace has no causes that tell its steps apart, so there each change of a node begins a new step.
     if (changed && !sim::Capabilities(world).knows_all_events()) unattributed_.clear();
     if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
         acted != nullptr && acted->event.kind == raft::NodeEventKind::Applies)
@@ -237,7 +240,8 @@ bool Monitor::check_node(const Context& context, NodeId id) {
     return true;
 }
 
-// Compares only indexes that the run knows.
+// Checks that commit_index and last_applied never decrease, and that last_applied <= commit_index <= the last index.
+// Indexes that an imported trace does not report are left out.
 void Monitor::check_order(const Context& context, const Node& node, const NodeState& previous) {
     const sim::Capabilities run(context.world);
     const auto knows = [&](sim::Detail detail) { return run.knows(detail, node.id); };
@@ -289,10 +293,10 @@ void Monitor::check_configuration(const Context& context, const Node& node, Node
     if (const Index index = node.log.last_configuration_index(was_removed ? 0 : changed - 1, node.log.last_index())) {
         newest = {index, raft::configuration_of(node.log.at(index).command)};
     }
+    if (node.configuration == newest.configuration) return;
     // Without a rule of Figure 2, entries may change after a snapshot has recorded their configuration.
-    if (node.configuration == newest.configuration ||
-        !node.options.broken_rules().without(raft::kMembershipGuards).empty())
-        return;
+    const bool may_entries_change = !node.options.broken_rules().without(raft::kMembershipGuards).empty();
+    if (may_entries_change) return;
     report(context, {.property = Property::NodeInOrder,
                      .node = node.id,
                      .term = node.current_term,
@@ -311,14 +315,14 @@ void Monitor::check_vote(const Context& context, const Node& node, NodeState& pr
     if (node.current_term != previous.term) previous.erased_vote = raft::kNobody;
     if (node.current_term != previous.term || node.voted_for == previous.voted_for) return;
     const bool voted = previous.voted_for != raft::kNobody;
-    const NodeId other = voted ? previous.voted_for : previous.erased_vote;
+    const NodeId earlier_vote = voted ? previous.voted_for : previous.erased_vote;
     previous.erased_vote = raft::kNobody;
-    if (other == raft::kNobody || other == node.voted_for) return;
+    if (earlier_vote == raft::kNobody || earlier_vote == node.voted_for) return;
     const bool erased = node.voted_for == raft::kNobody;
-    if (erased) previous.erased_vote = other;
+    if (erased) previous.erased_vote = earlier_vote;
     report(context, {.property = Property::OneVotePerTerm,
                      .node = node.id,
-                     .other = other,
+                     .other = earlier_vote,
                      .term = node.current_term,
                      .erased = erased});
 }
@@ -407,6 +411,7 @@ void Monitor::check_majority(const Context& context, NodeId id) {
     if (may_be_stored_unreported(context.world, missing, committed_.at(missing), holders(missing),
                                  std::bind_front(&Monitor::is_quorum, this)))
         return;
+    // The report names the first entry that no majority stores.
     while (!is_quorum(holders(missing - 1)))
         --missing;
     report(context, {.property = Property::StoredByMajority,

@@ -94,7 +94,8 @@ class Votes {
         raft::NodeSet voters;
     };
 
-    // Searches from the end, where nearly all recent votes are.
+    // Returns the position of the ballot, or where it would be inserted. It searches from the end, where nearly all
+    // recent votes are.
     std::vector<Ballot>::iterator find(raft::Term term, raft::NodeId candidate) {
         auto position = ballots_.end();
         while (position != ballots_.begin()) {
@@ -211,10 +212,11 @@ class Monitor {
     std::vector<Violation> suspicions_;
     std::vector<Property> unjudged_;
 
-    // For the current step of a node: indexes of the violations whose exact event is not known yet, and how to
-    // recognise the next event of the step while there are any.
+    // One step of a node may emit several events. These indexes into `violations_` are the violations of the current
+    // step whose exact event is not known yet.
     std::vector<std::size_t> unattributed_;
-    std::uint64_t next_step_event_ = 0; // the number of that event
+    // An event belongs to the same step if it has this number and this cause.
+    std::uint64_t next_step_event_ = 0;
     std::uint64_t step_cause_ = 0;
 
     std::array<std::uint8_t, kPropertyIds.size()> counts_{}; // violations and suspicions of each property

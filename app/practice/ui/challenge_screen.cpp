@@ -33,7 +33,7 @@ void draw_challenge_flaws(const Style& style, const ChallengePlayer& player) {
     }
 }
 
-// Fills in the number of moves so far and the par.
+// Fills in the number of moves so far and the par, which is the number of moves to aim for.
 std::string text_with_par(const Style& style, const ChallengePlayer& player, std::string_view key) {
     return style.catalog.fill(key, {{"moves", std::to_string(player.attempt().move_count())},
                                     {"par", std::to_string(player.attempt().challenge().par)}});
@@ -43,12 +43,12 @@ void draw_rating(const Style& style, const ChallengePlayer& player, bool is_comp
     constexpr std::array kKeys{"practice.solved", "practice.without_hints", "practice.at_par"};
     const auto earned = static_cast<std::size_t>(player.rating());
     const TextStyle text_style(style, is_compact ? kNormal : kTitle, render::Weight::SemiBold);
-    const std::size_t mark_count = player.is_homework() ? 1 : kKeys.size(); // homework is only solved or not
-    for (std::size_t mark = 0; mark < mark_count; ++mark) {
-        const std::string text = (mark < earned ? "★ " : "☆ ") + std::string(style.text(kKeys[mark]));
-        if (mark > 0) ImGui::SameLine(0, style.em);
-        if (mark > 0 && ImGui::GetContentRegionAvail().x < text_width(text)) ImGui::NewLine();
-        text_colored(text, mark < earned ? style.theme.leader_text : style.theme.muted_text);
+    const std::size_t star_count = player.is_homework() ? 1 : kKeys.size(); // homework is only solved or not
+    for (std::size_t star = 0; star < star_count; ++star) {
+        const std::string text = (star < earned ? "★ " : "☆ ") + std::string(style.text(kKeys[star]));
+        if (star > 0) ImGui::SameLine(0, style.em);
+        if (star > 0 && ImGui::GetContentRegionAvail().x < text_width(text)) ImGui::NewLine();
+        text_colored(text, star < earned ? style.theme.leader_text : style.theme.muted_text);
     }
 }
 
@@ -235,7 +235,8 @@ void ChallengeScreen::draw_panel(const PageContext& context, bool is_compact) {
         section_heading(style, style.text("practice.idea_heading"));
         prose(style, context.text(exercise().task.hint), style.theme.text);
     }
-    if (is_compact || player_.can_undo() || player_.line() || player_.hint() != Hint::None) {
+    const bool caption_has_moved_on = player_.can_undo() || player_.line() || player_.hint() != Hint::None;
+    if (is_compact || caption_has_moved_on) {
         section_heading(style, style.text("practice.task"));
         prose(style, context.text(exercise().text), style.theme.muted_text);
     }

@@ -9,7 +9,7 @@
 
 namespace app {
 
-// An object lasts for one frame.
+// Create a new view in each frame, because it refers to that frame's context.
 class ChallengeView {
   public:
     ChallengeView(const PageContext& context, const ChallengePlayer& player, ChallengePlayback& playback,

@@ -12,7 +12,7 @@
 namespace app {
 namespace {
 
-// Call it after the line's item.
+// Returns a line's background. Call it after the line's ImGui item, because it asks whether that is hovered.
 render::Color code_line_fill(const render::Theme& theme, bool is_clickable, bool is_marked) {
     if (is_clickable) return is_marked || ImGui::IsItemHovered() ? theme.border : theme.sunken;
     return is_marked ? render::mixed(theme.trouble, theme.surface, 0.16F) : theme.sunken;

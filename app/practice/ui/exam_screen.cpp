@@ -79,7 +79,8 @@ std::string ExamScreen::spoken_text() const {
 // screen, while this one was lower in the stack.
 void ExamScreen::follow_try() {
     const ExamTry& exam = current_try();
-    if (std::exchange(try_number_, exam.number) != exam.number) {
+    if (try_number_ != exam.number) {
+        try_number_ = exam.number;
         questions_ = exam_questions(source_, exam.number);
         reviews_.clear();
         shows_right_answers_ = false;

@@ -47,7 +47,7 @@ class ExamScreen final : public PageScreen {
     void draw_review(const PageContext& context, std::size_t index);
 
     ExamSource source_;
-    std::uint32_t try_number_ = 0; // that the questions belong to
+    std::uint32_t try_number_ = 0; // the try that `questions_` belongs to
     std::vector<ExamQuestion> questions_;
     std::vector<ExamReview> reviews_; // one for each question, once the try is finished
     std::size_t page_ = 0;            // the index of a question; the overview follows the last one

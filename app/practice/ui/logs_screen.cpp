@@ -102,7 +102,7 @@ void draw_table(const PageContext& context, const LogsEditor& editor, bool hides
         context.actions.emplace_back(SelectLogEntry{{}, {cell.node, cell.index}});
         return;
     }
-    // A click behind the end of a log appends an entry.
+    // A click beyond the end of a log appends an entry.
     terms.push_back(terms.empty() ? 1 : terms.back());
     change_logs(context, editor, logs, {cell.node, cell.index});
 }
@@ -153,7 +153,8 @@ void draw_loss(const PageContext& context, const LogsEditor& editor) {
                                   {{"node", practice::label_of(node, editor.labels())},
                                    {"index", std::to_string(index)},
                                    {"term", std::to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}}));
-    if (index <= practice::common_prefix_length(logs[node].terms, *editor.table().safe)) {
+    const bool is_safe = index <= practice::common_prefix_length(logs[node].terms, *editor.table().safe);
+    if (is_safe) {
         draw_logs_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
         if (editor.caveats().old_leader) {
             prose(style, old_leader_text(logs, editor.caveats(), style.catalog, editor.labels()), style.theme.text,

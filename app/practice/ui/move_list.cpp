@@ -246,7 +246,7 @@ class MoveList {
             handle_move_item(move, ImGui::Selectable(style_.imgui_label(key, practice::write_move(move)).c_str(),
                                                      move == player_.hinted_move()));
         };
-        if (attempt_.challenge().moves.duplicates) item("practice.copy", {delivery.move, true});
+        if (attempt_.challenge().moves.duplicates) item("practice.copy", {delivery.move, /*keeps_message=*/true});
         item("practice.lose",
              {{.kind = explore::Move::Kind::Drop, .node = delivery.move.node, .message = delivery.move.message}});
     }
@@ -265,6 +265,7 @@ class MoveList {
 } // namespace
 
 float move_list_height(const Style& style, const practice::Attempt& attempt) {
+    // There is one row of node buttons and one row for each peer, which makes as many rows as nodes.
     const auto rows = static_cast<float>(attempt.world().node_count() + (has_local_moves(attempt) ? 1 : 0));
     return rows * (row_height(style) + row_gap(style)) + ImGui::GetTextLineHeight();
 }

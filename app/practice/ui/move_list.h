@@ -12,7 +12,7 @@ struct MoveListState {
     std::optional<practice::PlayerMove> hinted_move; // to which the list has already scrolled
 };
 
-// In pixels, without the messages that newer ones have displaced. It does not change during a challenge.
+// Returns the height in pixels without the section of other messages, so that it does not change during a challenge.
 float move_list_height(const Style& style, const practice::Attempt& attempt);
 
 void move_list(const PageContext& context, const ChallengePlayer& player, MoveListState& state);

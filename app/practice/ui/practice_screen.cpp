@@ -10,7 +10,7 @@
 
 namespace app {
 
-// The option --beat counts the challenges as the steps of their file.
+// GoToStep comes from the option --beat. Each challenge is one step of their file, so the action opens that challenge.
 bool PracticeScreen::handle(const Action& action, Actions& consequences) {
     const auto* go = action.get_if<GoToStep>();
     if (go == nullptr || go->step >= shipped_challenges(workspace()).exercises.size()) return false;

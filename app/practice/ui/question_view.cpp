@@ -58,7 +58,7 @@ void QuestionView::draw(const PageContext& context, const practice::Exercise& ex
 void QuestionView::draw_panel(const PageContext& context, const practice::Exercise& exercise, const QuizPlayer& player,
                               const Parts& parts) {
     const Style& style = context.style;
-    // The reason may bring a scrollbar, which must not wrap the text above the choices differently.
+    // Always leave space for a scrollbar. Otherwise the text would wrap differently when the feedback makes one appear.
     ImGuiWindow& window = *ImGui::GetCurrentWindow();
     if (!window.ScrollbarY) window.ContentRegionRect.Max.x -= ImGui::GetStyle().ScrollbarSize;
 

@@ -30,7 +30,7 @@ class QuestionView {
                     const Parts& parts);
     void draw_choices(const PageContext& context, const QuizPlayer& player);
 
-    std::string chosen_nodes_; // until they are checked
+    std::string chosen_nodes_; // the letters of the nodes chosen so far, until the student presses Check
 };
 
 // For screen readers: the question or, once it is answered, the verdict and its reason.

@@ -33,7 +33,8 @@ float table_height(const Style& style, std::size_t rows, const Quiz& quiz) {
 // Returns the height of the table with the rows that the answer will add, so that nothing else moves then.
 float reserved_height(const Style& style, const Quiz& quiz, const render::TermTable& table) {
     std::size_t rows = table.rows.size();
-    if (quiz.is_about_rejection()) rows = 2;
+    if (quiz.is_about_rejection()) rows = 2; // the leader's log and its next request
+    // These rows are the log before the request, the request, and the log after it.
     if (std::holds_alternative<raft::AppendEntries>(quiz.message.body)) rows = 3;
     return table_height(style, rows, quiz) + (quiz.kind == Quiz::Kind::Safe ? 1.8F * style.em : 0);
 }
@@ -110,9 +111,9 @@ float quiz_picture_height(const Style& style, const Quiz& quiz, const render::Te
 
 std::optional<std::string> quiz_choices(const Style& style, const Quiz& quiz, const QuizChoices& state) {
     const render::Theme& theme = style.theme;
-    const bool is_set = quiz.kind == Quiz::Kind::Electable;
+    const bool allows_several = quiz.kind == Quiz::Kind::Electable;
     const auto includes = [&](const std::string& answer, const std::string& choice) {
-        return is_set ? answer.find(choice) != std::string::npos : answer == choice;
+        return allows_several ? answer.find(choice) != std::string::npos : answer == choice;
     };
     const char* const padding = choice_padding(style, quiz);
     std::optional<std::string> answer;
@@ -129,7 +130,7 @@ std::optional<std::string> quiz_choices(const Style& style, const Quiz& quiz, co
         ImGui::EndDisabled();
         if (state.is_final) continue;
         if (is_pressed || is_chosen_by_digit(quiz, choice, state.digit))
-            answer = is_set ? with_letter_toggled(state.chosen, choice.front()) : choice;
+            answer = allows_several ? with_letter_toggled(state.chosen, choice.front()) : choice;
     }
     return answer;
 }

@@ -1,5 +1,5 @@
-// The code pages of system.h for Linux and macOS. The page uses the browser's tables instead of downloading those of
-// iconv.
+// Implements from_code_page() of system.h for Linux and macOS. The web version uses the browser's tables instead, so
+// that it need not download those of iconv.
 #include <iconv.h>
 
 #include "app/system/os/system.h"

@@ -29,7 +29,7 @@ HANDLE standard_handle(DWORD which) {
 File duplicate(DWORD which) {
     HANDLE copy = INVALID_HANDLE_VALUE;
     HANDLE original = standard_handle(which);
-    errno = EBADF;
+    errno = EBADF; // the error to report if the process has no such stream
     if (original == INVALID_HANDLE_VALUE) return {};
     check(DuplicateHandle(GetCurrentProcess(), original, GetCurrentProcess(), &copy, 0, FALSE, DUPLICATE_SAME_ACCESS));
     return to_file(copy);
@@ -112,10 +112,11 @@ std::wstring to_wide(std::string_view utf8) {
 }
 
 std::string to_utf8(std::wstring_view wide) {
-    std::string utf8(3 * wide.size(), 0);
+    constexpr int kMaxBytesPerWideChar = 3;
+    std::string utf8(kMaxBytesPerWideChar * wide.size(), 0);
     const auto size = static_cast<int>(wide.size());
-    utf8.resize(static_cast<std::size_t>(
-        WideCharToMultiByte(CP_UTF8, 0, wide.data(), size, utf8.data(), 3 * size, nullptr, nullptr)));
+    utf8.resize(static_cast<std::size_t>(WideCharToMultiByte(CP_UTF8, 0, wide.data(), size, utf8.data(),
+                                                             kMaxBytesPerWideChar * size, nullptr, nullptr)));
     return utf8;
 }
 
@@ -163,7 +164,7 @@ bool check(bool succeeded) {
 }
 
 File open_file(const std::string& path, DWORD access, DWORD disposition) {
-    // Without this flag, a folder cannot be opened to learn that it is one.
+    // Without FILE_FLAG_BACKUP_SEMANTICS, a folder cannot be opened to learn that it is one.
     File file =
         to_file(CreateFileW(to_wide_path(path).c_str(), access, FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE,
                             nullptr, disposition, FILE_FLAG_BACKUP_SEMANTICS, nullptr));
@@ -179,7 +180,7 @@ std::vector<std::string> start_program(int argc, char** argv) {
     wchar_t** wide = nullptr;
     wchar_t** environment = nullptr;
     int startup_info = 0;
-    if (__wgetmainargs(&count, &wide, &environment, 1, &startup_info) != 0) return {argv, argv + argc};
+    if (__wgetmainargs(&count, &wide, &environment, /*expands=*/1, &startup_info) != 0) return {argv, argv + argc};
     std::vector<std::string> arguments;
     for (const wchar_t* argument : std::span(wide, static_cast<std::size_t>(count)))
         append_expanded(to_utf8(argument), arguments);

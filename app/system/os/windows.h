@@ -21,7 +21,7 @@ std::string to_utf8(std::wstring_view wide);
 // Like to_wide, but gives a long path the prefix without which Windows refuses it.
 std::wstring to_wide_path(const std::string& path);
 
-// Translates GetLastError() into errno unless `succeeded`, which it returns.
+// Returns `succeeded`. If that is false, it also sets errno from GetLastError().
 bool check(bool succeeded);
 
 // Other programs may read, write, rename and delete the file meanwhile.

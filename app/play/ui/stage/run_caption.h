@@ -13,8 +13,8 @@ struct RunCaptionPlan {
     float height = 0;       // what the caption takes from the stage below the controls; 0 if it is beside them
 };
 
-// A short stage has no space for the note. If it is wide, the caption goes beside the request box, and leaves
-// `controls` space for one hint at a time.
+// The caption goes below the controls if it fits there with its note. Otherwise it goes beside the request box, which
+// narrows the hint area of `controls` to one hint. If that fails too, it goes below the controls without its note.
 RunCaptionPlan plan_run_caption(const Style& style, ImVec2 stage_size, StageControlsPlan& controls);
 
 // Draws in the current ImGui window, which is the stage.

@@ -80,8 +80,8 @@ void handle_stage_keys(const KeyboardTargets& keys, const RunContext& context, A
     if (!is_answer) actions.emplace_back(OpenMenu{*keys.pressed});
 }
 
-// Returns what a click is meant for. Heartbeats pass all the time, so they yield to their link unless they hardly move
-// and are hit directly.
+// Returns what a click is meant for. Heartbeats cross the links all the time, so a click on one counts for the link
+// below it, unless the heartbeat hardly moves and is hit directly.
 std::optional<render::Target> stage_target_at(const Style& style, const RunContext& context, const render::Scene& scene,
                                               render::Point mouse) {
     const auto target = render::hit_test(scene, mouse, style.touch_size);
@@ -150,7 +150,7 @@ void begin_gesture(const render::Scene& scene, const sim::World& world, const Po
     }
 }
 
-// In manual mode, a click on a message delivers it.
+// In manual mode, a click on a message delivers it. Returns whether this click did.
 bool deliver_clicked(const std::optional<render::Target>& target, const ManualMode* manual, const ViewState& view_state,
                      Actions& actions) {
     if (manual == nullptr || !target || !std::holds_alternative<render::MessageTarget>(*target)) return false;
@@ -223,7 +223,8 @@ void zoom_with_wheel(const render::Scene& scene, render::Point mouse, const View
     for (const render::HitArea& area : scene.hits) {
         const auto* node = std::get_if<render::NodeTarget>(&area.target);
         const float node_distance = render::distance(area.a, mouse);
-        if (node == nullptr || area.rect || (nearest && node_distance >= nearest_distance)) continue;
+        const bool is_node_disc = node != nullptr && !area.rect;
+        if (!is_node_disc || (nearest && node_distance >= nearest_distance)) continue;
         nearest = node->node;
         nearest_distance = node_distance;
     }

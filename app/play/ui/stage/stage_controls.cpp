@@ -14,7 +14,7 @@
 namespace app {
 namespace {
 
-// In em. A shorter stage gives a line to the membership controls only while there is something to do.
+// All are in em. On a stage below the first height, the members bar appears only while there is something to do in it.
 constexpr float kMinHeightForExtraLine = 26;
 constexpr float kHintIconWidth = 1.9F;
 constexpr float kHintGap = 1;
@@ -59,7 +59,7 @@ std::optional<ImVec2> fit_hint_text(std::string_view text, float icon_width, con
     return std::nullopt;
 }
 
-// A hint that does not fit appears when an earlier one has gone.
+// Draws a hint for each gesture that the user has not used yet. Those that do not fit into `area` are left out.
 void draw_hints(const Style& style, const Settings& settings, render::Rect area, ImVec2 corner) {
     const float icon_width = std::round(kHintIconWidth * style.em);
     const TextStyle text_style(style, style.touch_size > 0 ? kSmall : kNormal);

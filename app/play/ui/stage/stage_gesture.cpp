@@ -113,16 +113,16 @@ void StageGesture::begin_on_link(const render::Scene& scene, const sim::World& w
     constexpr float kEndFraction = 0.28F;
     begin(Kind::Partition, at);
     const auto toggle = toggle_link(world, link.from, link.to);
-    click_ =
-        needs_double_click ? Click{.once = std::nullopt, .twice = toggle, .at = at} : Click{.once = toggle, .at = at};
+    click_ = needs_double_click ? Click{.on_single_click = std::nullopt, .on_double_click = toggle, .at = at}
+                                : Click{.on_single_click = toggle, .at = at};
     const float fraction = render::fraction_along_link(scene, link, at);
-    if (fraction < kEndFraction) click_->twice = toggle_link_one_way(world, link.from, link.to);
-    if (fraction > 1 - kEndFraction) click_->twice = toggle_link_one_way(world, link.to, link.from);
+    if (fraction < kEndFraction) click_->on_double_click = toggle_link_one_way(world, link.from, link.to);
+    if (fraction > 1 - kEndFraction) click_->on_double_click = toggle_link_one_way(world, link.to, link.from);
 }
 
 void StageGesture::begin_on_heal_button(Point at) {
     begin(Kind::Partition, at);
-    click_ = Click{.once = sim::Heal{}, .at = at};
+    click_ = Click{.on_single_click = sim::Heal{}, .at = at};
 }
 
 // Decides whether the last click was a single or a double click, as soon as that is known.
@@ -133,11 +133,11 @@ void StageGesture::update_last_click(const Style& style, Point mouse, Actions& a
     if (in_time && !ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return;
     const float max_distance = std::max(style.em / 2, ImGui::GetIO().MouseDoubleClickMaxDist);
     const bool is_double = in_time && render::distance(mouse, last_click_->at) < max_distance;
-    const std::optional<sim::Input>& input = is_double ? last_click_->twice : last_click_->once;
+    const std::optional<sim::Input>& input = is_double ? last_click_->on_double_click : last_click_->on_single_click;
     // A click that is not pending was applied when the button was released.
     if (has_pending_click() && input) actions.emplace_back(ApplyInputs{*input});
     last_click_.reset();
-    // The second press is used up, so that it does not undo the first.
+    // Beginning a gesture here keeps the second press from counting as a new click, which would undo the first.
     if (is_double) begin(Kind::Partition, mouse);
 }
 
@@ -163,8 +163,8 @@ void StageGesture::update(const Style& style, const sim::World& world, Point mou
         if (kind_ == Kind::Lasso) update_lasso(style, released, scene, actions);
         if (kind_ == Kind::Partition) update_partition(style, world, released, scene, actions);
     } else if (released && click_) {
-        if (!click_->twice) actions.emplace_back(ApplyInputs{*click_->once});
-        if (click_->once && std::holds_alternative<sim::Cut>(*click_->once))
+        if (!click_->on_double_click) actions.emplace_back(ApplyInputs{*click_->on_single_click});
+        if (click_->on_single_click && std::holds_alternative<sim::Cut>(*click_->on_single_click))
             actions.emplace_back(RememberGesture{Gesture::Cut});
         last_click_ = click_;
         last_click_->time = ImGui::GetTime();
@@ -217,9 +217,9 @@ void StageGesture::update_slash(const Style& style, const sim::World& world, boo
     std::vector<sim::Input> inputs;
     for (const render::LinkTarget& link : links) {
         if (restoring) {
-            inputs.emplace_back(sim::RestoreLink{link.from, link.to, true});
+            inputs.emplace_back(sim::RestoreLink{link.from, link.to, /*both=*/true});
         } else {
-            inputs.emplace_back(sim::Cut{link.from, link.to, true});
+            inputs.emplace_back(sim::Cut{link.from, link.to, /*both=*/true});
         }
     }
     actions.emplace_back(ApplyInputs{std::move(inputs)});

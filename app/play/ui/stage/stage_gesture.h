@@ -28,7 +28,7 @@ class StageGesture {
     static Kind kind_of(LineTool tool);
 
     bool active() const { return kind_ != Kind::None; }
-    bool has_pending_click() const { return last_click_ && last_click_->twice; }
+    bool has_pending_click() const { return last_click_ && last_click_->on_double_click; }
 
     // If `restores` is set, the line restores links even without Shift.
     void begin(Kind kind, render::Point at, bool restores = false);
@@ -44,10 +44,10 @@ class StageGesture {
 
   private:
     struct Click {
-        std::optional<sim::Input> once; // what a single click does
-        // What a double click does instead. If it is set, `once` waits until no second click can follow, so that the
-        // run records only one of them.
-        std::optional<sim::Input> twice = {};
+        std::optional<sim::Input> on_single_click;
+        // If this is set, `on_single_click` waits until no second click can follow, so that the run records only one
+        // of the two inputs.
+        std::optional<sim::Input> on_double_click = {};
         render::Point at;
         double time = 0;
     };

@@ -15,7 +15,7 @@ struct OverviewKey {
     history::Identity branch;
     sim::Time end = 0; // rounded to less than a pixel, like `known_until`
     sim::Time known_until = 0;
-    std::size_t marks = 0; // including commits
+    std::size_t marks = 0; // the number of marks and commits
     render::Rect rect;
     bool dark = false;
     const render::Catalog* catalog = nullptr;

@@ -58,6 +58,7 @@ constexpr std::array<std::pair<StepKind, std::string_view>, 5> kStepKinds{{{Step
                                                                            {StepKind::Fault, "fault"},
                                                                            {StepKind::Message, "message"}}};
 
+// Draws the two buttons that go to the previous and to the next event of this kind.
 void step_buttons(const Style& style, const RunContext& context, StepKind kind, const std::string& id,
                   Actions& actions) {
     const ImVec2 size{ImGui::GetFrameHeight() * 1.2F, ImGui::GetFrameHeight()};
@@ -160,7 +161,7 @@ void time_bar(const Style& style, const RunContext& context, const TimeBarPlan& 
     const float y = std::round((plan.height - ImGui::GetFrameHeight()) / 2);
     ImGui::SetCursorPos({2 * gap, y});
     playback_buttons(style, context, gap, actions);
-    // The widths do not follow the texts, so that nothing moves while the run plays.
+    // The speed and the time get space for a long sample text, so that nothing moves while the run plays.
     const float left = ImGui::GetCursorPosX() + menu_button_width(style, "1/100×");
     speed_menu_button(style, context, actions);
 

@@ -16,7 +16,7 @@ TimeBarPlan plan_time_bar(const Style& style, bool offers_timeline, bool shows_t
 // Fills the current ImGui window.
 void time_bar(const Style& style, const RunContext& context, const TimeBarPlan& plan,
               render::PaintCache<OverviewKey>& cache, Actions& actions);
-// Adds the rows of the menu under the speed.
+// Adds the rows of the menu that the speed button opens.
 void playback_items(const Style& style, const RunContext& context, Actions& actions);
 
 } // namespace app

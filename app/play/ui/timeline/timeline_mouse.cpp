@@ -12,7 +12,7 @@ namespace app {
 namespace {
 
 constexpr double kZoomStep = 1.25;
-constexpr double kPanStep = 0.12;
+constexpr double kPanStep = 0.12; // the fraction of the visible range that one notch of the wheel scrolls
 
 void pan(const ViewState& view_state, double fraction, Actions& actions) {
     const sim::Time span = view_state.visible_to - view_state.visible_from;
@@ -27,7 +27,8 @@ void zoom(const RunContext& context, sim::Time pivot, float wheel, Actions& acti
     const sim::Time old_span = view_state.visible_to - view_state.visible_from;
     sim::Time from = pivot - fraction_of(pivot - view_state.visible_from, factor);
     sim::Time span = fraction_of(old_span, factor);
-    if (factor > 1) {
+    const bool zooms_out = factor > 1;
+    if (zooms_out) {
         const ShowTimeRange full_range = full_time_range(context.session);
         span = std::min(span, std::max(old_span, full_range.to));
         const sim::Time end =

@@ -117,6 +117,7 @@ std::optional<render::TimelineItem> mark_at(std::span<const render::TimelineItem
     const auto* time_target = std::get_if<render::TimeTarget>(&target);
     if (time_target == nullptr) return std::nullopt;
     const auto found = std::ranges::find_if(items, [&](const render::TimelineItemArea& item_area) {
+        // The kinds from Commit on are Commit, Mark and Bookmark.
         const bool is_mark = item_area.item.kind >= render::TimelineItem::Kind::Commit;
         return is_mark && item_area.item.at == time_target->at;
     });
@@ -268,7 +269,9 @@ void timeline(const Style& style, const RunContext& context, TimelineState& stat
     const Session& session = context.session;
     draw_timeline(style, context, {session.position().branch, context.data.timeline, "###times", Picture::Stage}, size,
                   state, actions);
-    if (context.data.events->past_count == 0 && last_known_in_view(session, context.view_state) <= session.now()) {
+    const bool is_empty =
+        context.data.events->past_count == 0 && last_known_in_view(session, context.view_state) <= session.now();
+    if (is_empty) {
         draw_empty_hint(style, context, render::lanes_area({0, 0, size.x, size.y}, style.em), corner);
     }
 }
