@@ -143,6 +143,7 @@ class ManualPlayer {
     void run_fault_phase(int steps) {
         for (int i = 0; i < steps; ++i) {
             std::vector<sim::Choice> next = sim::choices(world_);
+            // The choices that complete something in progress, such as a message, come first.
             const auto in_flight_end = std::ranges::partition_point(next, sim::is_in_progress);
             const bool arrives = in_flight_end != next.begin() && dice_.chance(75);
             if (arrives) next.erase(in_flight_end, next.end());
@@ -163,8 +164,10 @@ class ManualPlayer {
         const int nodes = world_.node_count();
         // With Pre-Vote or DisregardCandidates, timeouts have no effect until all nodes have given up on their old
         // leader.
-        for (int node = 0; node < 2 * nodes || (node < 4 * nodes && !all_know_leader()); ++node) {
-            apply_input(sim::FireTimer{static_cast<NodeId>(node % world_.node_count())});
+        const int min_timeouts = 2 * nodes;
+        const int max_timeouts = 4 * nodes;
+        for (int fired = 0; fired < min_timeouts || (fired < max_timeouts && !all_know_leader()); ++fired) {
+            apply_input(sim::FireTimer{static_cast<NodeId>(fired % world_.node_count())});
             deliver_all();
         }
         schedule_.stable_from = world_.now;
@@ -200,7 +203,7 @@ class ManualPlayer {
         sim::apply(world_, input, unchecked);
     }
 
-    // Limited, because with disabled rules nodes may exchange messages forever.
+    // The number of deliveries is limited, because with disabled rules nodes may exchange messages forever.
     void deliver_all() {
         for (int i = 0; i < kMaxDeliveries; ++i) {
             const std::vector<sim::Choice> next = sim::choices(world_);

@@ -58,6 +58,7 @@ bool is_from_leadership(const sim::LogReport* report, raft::Term term) {
     return report != nullptr && report->term == term && report->role != raft::Role::Follower;
 }
 
+// Weighs the finding that a leader lacks a committed entry.
 Evidence weigh_missing_entry(const Violation& violation, const LogReports& reports) {
     for (const sim::LogReport* report : {reports.previous, reports.next}) {
         if (is_from_leadership(report, violation.term))
@@ -87,15 +88,15 @@ bool can_judge(Property property, const sim::Config& config) {
     int logs = 0;
     for (NodeId node = 0; node < config.options.nodes; ++node)
         logs += run.knows_log(node) ? 1 : 0;
-    const int pair = std::min<int>(2, config.options.nodes); // enough nodes to compare
+    const int enough_to_compare = std::min<int>(2, config.options.nodes);
     const bool commits = run.knows(sim::Detail::Commit);
     const bool votes = run.knows(sim::Detail::VotedFor);
     switch (property) {
-        case Property::ElectionSafety: return has_leader && with_term.size() >= pair;
+        case Property::ElectionSafety: return has_leader && with_term.size() >= enough_to_compare;
         case Property::LeaderAppendOnly: return has_leader && logs > 0;
-        case Property::LogMatching: return logs >= pair;
-        case Property::LeaderCompleteness: return has_leader && commits && logs >= pair;
-        case Property::StateMachineSafety: return commits && logs >= pair;
+        case Property::LogMatching: return logs >= enough_to_compare;
+        case Property::LeaderCompleteness: return has_leader && commits && logs >= enough_to_compare;
+        case Property::StateMachineSafety: return commits && logs >= enough_to_compare;
         case Property::OneVotePerTerm: return votes && !with_term.empty();
         case Property::TermsOnlyGrow: return !with_term.empty();
         case Property::ElectedByMajority: return has_leader && (votes || run.knows(sim::Detail::Votes));

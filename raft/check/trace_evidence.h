@@ -1,4 +1,4 @@
-// What an imported trace is evidence for. It may omit facts or report them late, and neither must count as a violation.
+// Decides what an imported trace proves. It may omit facts or report them late, and neither is a violation.
 #pragma once
 
 #include <functional>

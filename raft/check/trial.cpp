@@ -16,6 +16,11 @@ namespace {
 constexpr int kMaxElectionsInCalm = 26;
 constexpr std::uint64_t kMessagesPerRequest = 36;
 
+constexpr std::string_view kUnansweredFinding = kLivenessFindings[0];
+constexpr std::string_view kTooManyElectionsFinding = kLivenessFindings[1];
+constexpr std::string_view kTooManyMessagesFinding = kLivenessFindings[2];
+constexpr std::string_view kNodesDisagreeFinding = kLivenessFindings[3];
+
 // Counts the elections and messages after the last fault.
 void count_activity(const Schedule& schedule, const sim::TraceEvent& event, Trial& trial) {
     if (event.at < schedule.calm_from) return;
@@ -64,6 +69,7 @@ bool has_applied_final_request(const sim::World& world) {
     });
 }
 
+// Returns how many messages the stable phase may have: the heartbeats, their replies, and those for one request.
 std::uint64_t max_messages(const Schedule& schedule) {
     const sim::Time interval = sim::Timing{}.heartbeat; // the calm restores the default timing
     const auto heartbeats = static_cast<std::uint64_t>((schedule.until - schedule.stable_from) / interval) + 2;
@@ -128,19 +134,19 @@ std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial
     if (!has_final_request(schedule)) return std::nullopt; // a partial schedule, without liveness requirements
 
     const sim::Client* client = sim::find_client(trial.end, kCalmClient);
-    if (client == nullptr || client->state != sim::Client::State::Done) return at_end(kLivenessFindings[0]);
+    if (client == nullptr || client->state != sim::Client::State::Done) return at_end(kUnansweredFinding);
     if (schedule.config.time_mode == sim::TimeMode::Manual) return std::nullopt;
     if (!schedule.down.empty()) {
         // Other clients may still be trying the stopped nodes.
-        if (trial.elections_when_stable > 0) return at_end(kLivenessFindings[1]);
-        return has_applied_final_request(trial.end) ? std::nullopt : std::optional(at_end(kLivenessFindings[3]));
+        if (trial.elections_when_stable > 0) return at_end(kTooManyElectionsFinding);
+        return has_applied_final_request(trial.end) ? std::nullopt : std::optional(at_end(kNodesDisagreeFinding));
     }
-    if (!trial.waiting_clients.empty()) return at_end(kLivenessFindings[0]);
+    if (!trial.waiting_clients.empty()) return at_end(kUnansweredFinding);
     if (trial.elections_when_stable > 0 || trial.elections_in_calm > kMaxElectionsInCalm) {
-        return at_end(kLivenessFindings[1]);
+        return at_end(kTooManyElectionsFinding);
     }
-    if (trial.messages_when_stable > max_messages(schedule)) return at_end(kLivenessFindings[2]);
-    if (!nodes_agree(trial.end)) return at_end(kLivenessFindings[3]);
+    if (trial.messages_when_stable > max_messages(schedule)) return at_end(kTooManyMessagesFinding);
+    if (!nodes_agree(trial.end)) return at_end(kNodesDisagreeFinding);
     return std::nullopt;
 }
 

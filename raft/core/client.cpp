@@ -98,8 +98,8 @@ void handle(Node& node, const Message&, const ClientRequest& request, Effects& o
     const Index unapplied_index = applied ? 0 : find_unapplied(node, request.client, request.request);
     const Index pending_index =
         unapplied_index != 0 && node.log.term_at(unapplied_index) == node.current_term ? unapplied_index : 0;
-    if (is_transferring(node) && refuses_during_transfer(node, request, !applied && pending_index == 0, out))
-        [[unlikely]] {
+    const bool is_new_request = !applied && pending_index == 0;
+    if (is_transferring(node) && refuses_during_transfer(node, request, is_new_request, out)) [[unlikely]] {
         out.emit(NodeEventKind::RefusesRequest, node.current_term);
         return reply_to_client(node,
                                {.client = request.client,
@@ -115,7 +115,7 @@ void handle(Node& node, const Message&, const ClientRequest& request, Effects& o
     } else if (pending_index != 0) {
         duplicate_fact = FactValue(Fact::EntryIndex, pending_index);
     }
-    if (out.judge(Rule::AppendRequestOnce, !applied && pending_index == 0,
+    if (out.judge(Rule::AppendRequestOnce, is_new_request,
                   {{Fact::Client, request.client},
                    {Fact::Request, request.request},
                    {Fact::CurrentTerm, node.current_term},
@@ -211,6 +211,7 @@ bool is_replication_request(const Message& message) {
     return std::holds_alternative<AppendEntries>(message.body) || std::holds_alternative<InstallSnapshot>(message.body);
 }
 
+// Returns whether the reply rejects a request because the request's term was stale.
 bool refuses_term(const Message& reply) {
     if (const auto* entries = std::get_if<AppendEntriesReply>(&reply.body)) return entries->refuses_term();
     const auto& snapshot = std::get<InstallSnapshotReply>(reply.body);
@@ -269,6 +270,7 @@ void answer_reads(Node& node, Effects& out) {
     node.reads.waiting = std::move(remaining);
 }
 
+// Gives the leader's outgoing requests the number of a new round, and a reply the round of its request.
 void assign_rounds(Node& node, const Event& event, Effects& out) {
     if (node.role == Role::Leader && std::ranges::any_of(out.messages, is_replication_request)) ++node.reads.round;
     const auto* received = std::get_if<Received>(&event);

@@ -67,6 +67,7 @@ bool is_term_up_to_date(const Node& node, const Message& message, Effects& out) 
                      {{Fact::MessageTerm, message.term}, {Fact::CurrentTerm, node.current_term}});
 }
 
+// Compares two logs in the wrong way of Mistake::LengthBeforeTerm.
 bool wins_by_length(LogPosition candidate, LogPosition own) {
     return std::tie(candidate.index, candidate.term) >= std::tie(own.index, own.term);
 }

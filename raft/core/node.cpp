@@ -130,7 +130,9 @@ void step(Node& node, const Event& event, Effects& out) {
     } else {
         std::visit([&](const auto& other) { on_event(node, other, out); }, event);
     }
-    if (node.role == Role::Leader && (node.configuration_index != 0 || !node.target_members.empty())) [[unlikely]] {
+    const bool may_be_changing_members =
+        node.role == Role::Leader && (node.configuration_index != 0 || !node.target_members.empty());
+    if (may_be_changing_members) [[unlikely]] {
         continue_membership_change(node, out);
     }
     if (node.options.slow_disk && node.options.extensions.contains(Rule::SendWhileWriting)) [[unlikely]] {

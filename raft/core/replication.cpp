@@ -85,6 +85,7 @@ bool previous_matches(const Node& node, const AppendEntries& request, Effects& o
 // appends the new ones.
 void merge_entries(Node& node, const Message& message, const AppendEntries& request, Effects& out) {
     const EntryRange entries = request.entries.entries();
+    // `entries[next]` belongs at `index`. Both first skip the entries that the snapshot or the log already has.
     Index index = request.prev_log_index + 1;
     std::size_t next = 0;
     if (const Index covered = node.snapshot.last_index(); covered >= index) [[unlikely]] {
@@ -345,8 +346,9 @@ void handle(Node& node, const Message& message, const AppendEntriesReply& reply,
     const Index match = node.match_index[message.from];
 
     // Only the reply to the latest probe counts: a late or duplicated one must not move next_index again.
-    if (out.judge(Rule::BackUpOnMismatch,
-                  !reply.success && reply.prev_log_index + 1 == next && reply.prev_log_index > match,
+    const bool rejects_latest_probe =
+        !reply.success && reply.prev_log_index + 1 == next && reply.prev_log_index > match;
+    if (out.judge(Rule::BackUpOnMismatch, rejects_latest_probe,
                   {{Fact::PrevIndex, reply.prev_log_index}, {Fact::LastIndex, reply.last_log_index}})) {
         next = std::max(match + 1, next_to_try(node, reply));
         out.emit(NodeEventKind::BacksUp, node.current_term, message.from, next);

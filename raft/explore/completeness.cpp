@@ -8,8 +8,9 @@ namespace {
 
 using raft::Rule;
 
-// Without these rules, a node still writes each index at most once in a term, and the entries that it applies stay in
-// its log until the end of the step. The search relies on that to tell entries apart.
+// A proof is still possible if these rules are disabled. A node then still writes each index at most once in a term,
+// and the entries that it applies stay in its log until the end of the step. The search relies on that to tell entries
+// apart.
 constexpr raft::RuleSet kCoveredRules{// clang-format off
     Rule::StepDownOnHigherTerm, Rule::ApplyWhatIsCommitted, Rule::StartElectionOnTimeout, Rule::VoteOnlyInCurrentTerm,
     Rule::VoteOncePerTerm, Rule::VoteOnlyIfUpToDate, Rule::LeadWithMajority, Rule::FollowLeaderOfThisTerm,

@@ -122,8 +122,9 @@ void Explorer::choose_narrowest_bounds() {
         narrowest_.log = std::max(narrowest_.log, server.node.log.last_index());
     }
     // This flaw does harm only after two changes of the members, each of which is an entry after the leader's no-op.
-    if (request_.flaws == Flaws{raft::Rule::FollowLeaderOfThisTerm} && !request_.goal && !request_.from &&
-        narrowest_.nodes == kMinClusterSize && !request_.terms && !request_.log) {
+    const bool has_default_scope =
+        !request_.goal && !request_.from && narrowest_.nodes == kMinClusterSize && !request_.terms && !request_.log;
+    if (request_.flaws == Flaws{raft::Rule::FollowLeaderOfThisTerm} && has_default_scope) {
         narrowest_.changes = true;
         request_.terms = 1;
         request_.log = 3;
@@ -164,7 +165,8 @@ std::vector<Bounds> Explorer::neighbors(const Bounds& bounds, int direction) con
     const auto vary = [&]<class Value>(Value Bounds::*field, bool is_given, std::int64_t max) {
         const auto value = static_cast<std::int64_t>(bounds.*field) + direction;
         if (is_given || value < static_cast<std::int64_t>(narrowest_.*field) || value > max) return;
-        result.emplace_back(bounds).*field = static_cast<Value>(value);
+        Bounds& neighbor = result.emplace_back(bounds);
+        neighbor.*field = static_cast<Value>(value);
     };
     const auto limit = [](std::uint64_t first) { return static_cast<std::int64_t>(first + Processes::kMaxGrowth); };
     const bool logs_grow =
@@ -194,6 +196,7 @@ Explorer::Stage* Explorer::next_stage() {
         const int imbalance = std::max({0, log - terms - entries_for_changes, terms - 3 * log - 1});
         // Changes of members need a server to spare.
         const int extra_nodes = std::max(0, bounds.nodes - narrowest_.nodes - (bounds.changes ? 1 : 0));
+        // Each doubling of the cost halves the stage's share of the turns.
         const int doublings = (stage.model == NetworkModel::Complete ? 3 : 0) +
                               (bounds.crashes != narrowest_.crashes ? 4 : 0) + 2 * imbalance + 3 * extra_nodes;
         return stage.work << static_cast<unsigned>(std::min(doublings, 20));
@@ -218,6 +221,7 @@ void Explorer::widen(Bounds bounds, NetworkModel model) {
     }
 }
 
+// Makes the stage's moves the finding if a replay confirms them, and then finishes or looks for a shorter run.
 void Explorer::on_found(Stage& stage) {
     Finding finding{
         .scenario = {}, .moves = stage.search->moves(), .bounds = stage.bounds, .is_shortest = stage.proves};
@@ -267,6 +271,7 @@ void Explorer::take_turn(Stage& stage, std::uint64_t work) {
     widen(stage.bounds, stage.model);
 }
 
+// Gives up the largest search if all searches together use too much memory.
 void Explorer::limit_memory() {
     const auto bytes = [](const Stage& stage) { return stage.search ? stage.search->bytes() : 0; };
     std::size_t total = 0;
@@ -289,11 +294,12 @@ void Explorer::advance_stall_search(std::uint64_t work) {
 
 void Explorer::finish() {
     const auto any_stage = [&](auto predicate) { return std::ranges::any_of(stages_, predicate); };
+    const auto proves_widest_bounds = [&](const Stage& stage) {
+        return stage.proves && stage.state == Stage::State::Exhausted && neighbors(stage.bounds, +1).empty();
+    };
     if (finding_) {
         status_ = Status::Found;
-    } else if (any_stage([&](const Stage& stage) {
-                   return stage.proves && stage.state == Stage::State::Exhausted && neighbors(stage.bounds, +1).empty();
-               })) {
+    } else if (any_stage(proves_widest_bounds)) {
         status_ = Status::Proved;
     } else {
         const bool lacks_memory =

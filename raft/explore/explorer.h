@@ -90,6 +90,7 @@ class Explorer {
     bool was_broken() const { return past_.is_broken && stages_.empty(); }
 
   private:
+    // One search, with its own bounds and network model.
     struct Stage {
         Bounds bounds;
         NetworkModel model = NetworkModel::Complete;

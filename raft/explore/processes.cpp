@@ -22,6 +22,7 @@ std::uint64_t hash_of_end(const raft::Log& log) {
     return hash;
 }
 
+// Returns a hash that does not depend on the names of the nodes.
 std::uint64_t signature_of(const raft::Node& node) {
     raft::Index matched = 0;
     for (NodeId peer = 0; peer < node.options.nodes; ++peer)
@@ -42,6 +43,7 @@ void simplify(raft::Node& node, bool tracks_clients) {
         catch_up = {.server = catch_up.server, .round_end = catch_up.round_end};
 }
 
+// Replaces each node id in a value by its new name.
 struct Rename {
     const Permutation& names;
 
@@ -88,6 +90,7 @@ struct Rename {
         auto* request = std::get_if<raft::AppendEntries>(&message.body);
         if (request == nullptr || request->entries.empty()) return;
         raft::Log log;
+        // A slice keeps the indexes of its log, so placeholders must precede the entries.
         while (log.last_index() < request->prev_log_index)
             log.append({});
         append(log, request->entries.entries());
@@ -176,6 +179,7 @@ MessageKey Processes::add(raft::Message message) {
 }
 
 raft::ClientId Processes::client_for(const raft::Node& node, std::uint32_t variant) {
+    // From the lowest bit up, the id's offset holds 12 bits of the last index, 12 bits of the term, and the variant.
     const auto position = static_cast<std::uint32_t>(node.current_term % 4096 << 12U | node.log.last_index() % 4096);
     return kReader + 1 + (variant << 24U | position);
 }
@@ -216,6 +220,7 @@ void Processes::apply(const Move& move, std::uint32_t variant) {
     }
 }
 
+// Empties the network, and records in `result` what the node has sent to other nodes and answered to clients.
 void Processes::collect_messages(Transition& result) {
     while (!world_.network.in_flight().empty()) {
         sim::InFlight in_flight = *world_.network.take(world_.network.in_flight().front()->id);
@@ -229,9 +234,12 @@ void Processes::collect_messages(Transition& result) {
     world_.clients.clear();
 }
 
+// Returns what `act` does to the process. The result is cached under `id` and `code`, which identifies the action:
+// deliveries have even codes, and other moves odd ones.
 template <class Act>
 const Transition& Processes::transition(ProcessId id, std::uint32_t code, Act act) {
-    return *transition_pointers_[transition_ids_.get(std::uint64_t{id} << 32U | code, [&] {
+    const std::uint64_t cache_key = std::uint64_t{id} << 32U | code;
+    const auto position = transition_ids_.get(cache_key, [&] {
         const Process& before = process(id);
         sim::Server& server = world_.servers[before.node.id];
         server.node = before.node;
@@ -253,7 +261,8 @@ const Transition& Processes::transition(ProcessId id, std::uint32_t code, Act ac
                             (node.role == raft::Role::Leader && before.node.role != raft::Role::Leader);
         transition_pointers_.push_back(&result);
         return static_cast<std::uint32_t>(transitions_.size() - 1);
-    })];
+    });
+    return *transition_pointers_[position];
 }
 
 const Transition& Processes::deliver(ProcessId id, MessageKey key) {
@@ -262,7 +271,7 @@ const Transition& Processes::deliver(ProcessId id, MessageKey key) {
 
 const Transition& Processes::make(ProcessId id, const Move& move, std::uint32_t variant) {
     Move key = move;
-    key.message = variant;
+    key.message = variant; // only deliveries and drops use this field, so it is free to tell variants apart
     const std::uint64_t hash = std::uint64_t{static_cast<std::uint8_t>(move.kind)} | move.node << 4U |
                                static_cast<unsigned>(move.fault) << 8U | variant << 10U |
                                std::uint64_t{move.members.bits()} << 16U;

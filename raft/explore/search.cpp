@@ -9,6 +9,7 @@ namespace explore {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
+// Visits a goal and all its parts, and adds what they need to `traits`.
 struct CollectTraits {
     GoalTraits& traits;
     bool& negates_command;
@@ -52,7 +53,7 @@ struct CollectTraits {
 void Past::operator()(const sim::World& world, const sim::TraceEvent& event) {
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     if (acted != nullptr && acted->event.kind == raft::NodeEventKind::BecomesLeader) {
-        // No node can act in a term below all disks.
+        // No node can return to a term below the lowest one on any disk, so older leaders no longer matter.
         const auto term_of = [](const sim::Server& server) { return server.disk.current_term; };
         const raft::Term lowest = term_of(*std::ranges::min_element(world.servers, {}, term_of));
         std::erase_if(elected, [&](const raft::Node& leader) { return leader.current_term + 1 < lowest; });

@@ -50,7 +50,8 @@ std::vector<std::vector<std::size_t>> steps_of(std::span<const Move> moves, std:
     const auto causes = [&](std::size_t earlier, std::size_t later) {
         const bool sent_it = concerns_message(moves[later]) && moves[later].message >= played[earlier].first_sent &&
                              moves[later].message < played[earlier].end_sent;
-        return !reorders || later + 1 == moves.size() || sent_it || moves[earlier].node == moves[later].node;
+        const bool is_final_move = later + 1 == moves.size(); // its step takes all remaining moves
+        return !reorders || is_final_move || sent_it || moves[earlier].node == moves[later].node;
     };
     std::vector<std::vector<std::size_t>> steps;
     std::vector<bool> has_step(moves.size());
@@ -85,14 +86,17 @@ std::vector<std::vector<std::size_t>> steps_of(std::span<const Move> moves, std:
 MovePlayer stage(const sim::World& start, std::span<const Move> moves, Ending ending) {
     const std::vector<PlayedMove> played = play_in_order(start, moves);
     MovePlayer player(start);
+    // Reordering the moves changes the numbers of their messages. This maps the search's numbers to the player's.
     std::vector<std::uint32_t> new_numbers(played.empty() ? player.message_count() : played.back().end_sent);
-    const auto note_messages = [&](std::uint32_t first, std::uint32_t end, bool loses_unused) {
+    // Records the new numbers of the messages just sent. With `loses_unused`, it drops those that no move refers to.
+    const auto renumber_messages = [&](std::uint32_t first, std::uint32_t end, bool loses_unused) {
         bool has_waited = false;
         for (std::uint32_t number = first; number < end; ++number) {
             new_numbers[number] = player.message_count() - (end - number);
             const auto uses = [&](const Move& move) { return concerns_message(move) && move.message == number; };
             if (!loses_unused || std::ranges::any_of(moves, uses)) continue;
-            if (!std::exchange(has_waited, true)) player.wait(kTimeBetweenMoves / 2);
+            if (!has_waited) player.wait(kTimeBetweenMoves / 2);
+            has_waited = true;
             player.play({.kind = Move::Kind::Drop, .message = new_numbers[number]});
         }
     };
@@ -101,7 +105,7 @@ MovePlayer stage(const sim::World& start, std::span<const Move> moves, Ending en
     };
     const bool is_verbatim = ending == Ending::Verbatim;
     sim::Time last_move = start.now;
-    note_messages(0, player.message_count(), !is_verbatim && (!moves.empty() || ending == Ending::WithoutMessages));
+    renumber_messages(0, player.message_count(), !is_verbatim && (!moves.empty() || ending == Ending::WithoutMessages));
     const std::vector<std::vector<std::size_t>> steps = steps_of(moves, played, !is_verbatim);
     for (const std::vector<std::size_t>& step : steps) {
         for (const std::size_t i : step) {
@@ -112,7 +116,7 @@ MovePlayer stage(const sim::World& start, std::span<const Move> moves, Ending en
             if (concerns_message(move) && move.message < new_numbers.size()) move.message = new_numbers[move.message];
             player.play(move, {}, is_delivered_again(moves, i));
             const bool is_last = i == steps.back().back() && ending == Ending::AtLastMove;
-            note_messages(played[i].first_sent, played[i].end_sent, !is_verbatim && !is_last);
+            renumber_messages(played[i].first_sent, played[i].end_sent, !is_verbatim && !is_last);
         }
     }
     return player;

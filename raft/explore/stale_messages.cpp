@@ -20,11 +20,13 @@ StaleMessages::StaleMessages(const SearchTask& task, Processes& processes)
     refuses_old_candidates_ = !broken.contains(VoteOnlyInCurrentTerm);
     relies_on_votes_ = !may_win_by_refusal_ && !broken.has_any({VoteOncePerTerm, LeadWithMajority}) &&
                        !may_suffer(sim::StorageFault::LostVote);
-    keeps_every_vote_ = task.allowed.duplicates && task.start.now == 0 && task.start.config.disks.empty() &&
-                        task.start.network.next_id() == 1;
+    const bool is_new_cluster =
+        task.start.now == 0 && task.start.config.disks.empty() && task.start.network.next_id() == 1;
+    keeps_every_vote_ = task.allowed.duplicates && is_new_cluster;
     relies_on_progress_ = !broken.contains(MatchWhatIsAcknowledged) && !task.bounds.changes;
 }
 
+// Summarizes the first message that has no summary yet.
 void StaleMessages::add_summary() {
     const raft::Message& message = processes_.message(static_cast<MessageKey>(summaries_.size()));
     Summary summary{.term = message.term, .from = message.from, .to = message.to};
@@ -54,11 +56,13 @@ MessageKey StaleMessages::simplest(MessageKey key, std::span<const raft::Node* c
     const Summary& message = summary_of(key);
     const raft::Node& receiver = *nodes[message.to];
     const bool is_current = message.term == receiver.current_term;
+    // The reply to a stale request can only raise the sender's term, which is impossible once that is at its bound.
     const auto as_stale_request = [&] { return nodes[message.from]->current_term < max_term_ ? message.stale : kDead; };
     const auto awaits = [&](raft::Role role) { return is_current && receiver.role == role; };
     switch (message.kind) {
         case Kind::VoteRequest:
             if (!refuses_old_candidates_) return key;
+            // Once the receiver has voted in this term, the request cannot win a new vote.
             if (is_current && relies_on_votes_ && receiver.voted_for != raft::kNobody &&
                 (receiver.voted_for != message.from || keeps_every_vote_)) {
                 return as_stale_request();
@@ -75,10 +79,9 @@ MessageKey StaleMessages::simplest(MessageKey key, std::span<const raft::Node* c
             return awaits(raft::Role::Candidate) ? key : kDead;
         case Kind::Acknowledgment:
         case Kind::Mismatch:
-            return awaits(raft::Role::Leader) &&
-                           !(relies_on_progress_ && message.index <= receiver.match_index[message.from])
-                       ? key
-                       : kDead;
+            if (!awaits(raft::Role::Leader)) return kDead;
+            if (relies_on_progress_ && message.index <= receiver.match_index[message.from]) return kDead;
+            return key;
         case Kind::Other: break;
     }
     return key;

@@ -50,6 +50,7 @@ std::optional<Stall> stall_of(const sim::Config& config, std::span<const sim::Ti
     return std::ranges::any_of(world.servers, lags) ? std::optional(Stall::NodeLagsBehind) : std::nullopt;
 }
 
+// There are three rounds, each with a list of fault combinations. The first begins with the empty combination.
 StallSearch::StallSearch(file::Scenario opening, const SearchTask& task)
     : opening_(std::move(opening)), start_(task.start), states_(task), rounds_{{{}}, {}, {}} {
     const raft::NodeSet members = sim::configuration_of(start_).members;
@@ -80,10 +81,11 @@ bool StallSearch::try_next() {
         const raft::Command command{raft::Op::Set, 9};
         player.apply(sim::Request{sim::free_client(player.world()), std::nullopt, command});
         found_ = continued(opening_, player);
-        if (!stall_of(found_.config, found_.inputs) || !stays_stuck(found_, player.world()) ||
-            stall_of(with_flaws(found_.config, {}), found_.inputs)) {
-            continue;
-        }
+        const bool flawed_cluster_stalls =
+            stall_of(found_.config, found_.inputs) && stays_stuck(found_, player.world());
+        if (!flawed_cluster_stalls) continue;
+        const bool correct_cluster_stalls = stall_of(with_flaws(found_.config, {}), found_.inputs).has_value();
+        if (correct_cluster_stalls) continue;
         found_.until = player.world().now + kStallDuration;
         move_count_ = moves.size() + faults.size();
         return true;

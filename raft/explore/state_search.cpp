@@ -51,8 +51,10 @@ void insert_sorted(StateSet::Words& words, std::size_t first, std::uint32_t word
     std::size_t i = words.size();
     while (i > first && words[i - 1] > word)
         --i;
-    if (i == words.size() && (i == first || words[i - 1] != word)) return words.push_back(word);
-    if (i == first || words[i - 1] != word) words.insert(words.begin() + static_cast<std::ptrdiff_t>(i), word);
+    const bool is_present = i != first && words[i - 1] == word;
+    if (is_present) return;
+    if (i == words.size()) return words.push_back(word);
+    words.insert(words.begin() + static_cast<std::ptrdiff_t>(i), word);
 }
 
 } // namespace
@@ -73,6 +75,8 @@ StateSearch::StateSearch(SearchTask task)
     if (is_goal(start, nullptr)) status_ = Status::Found;
 }
 
+// Builds the first state, and appends the keys of its messages, before simplification, to `in_flight`. In every state,
+// `state[0]` is the id of the safety record, `state[1 + node]` is the node's process, and the messages follow.
 StateSearch::State StateSearch::initial_state(std::vector<MessageKey>& in_flight) {
     const SafetyRecord record = task_.goal ? SafetyRecord() : SafetyRecord(task_.start, task_.past);
     State state{records_.add(record, record.hash())};
@@ -106,6 +110,7 @@ std::uint32_t StateSearch::free_variant(const State& state, NodeId writer) const
     }
 }
 
+// Returns the id of the safety record after the transition. The record forgets terms to which no node can return.
 std::uint32_t StateSearch::next_record(const State& state, const Transition& transition) {
     std::uint32_t id = state[0];
     if (task_.goal) return id;
@@ -125,7 +130,8 @@ std::uint32_t StateSearch::next_record(const State& state, const Transition& tra
     for (std::size_t node = 0; node < nodes_; ++node) {
         if (node != after.node.id) lowest = std::min(lowest, processes_.process(state[1 + node]).disk.current_term);
     }
-    return record_without_old_terms_.get(lowest << 24U ^ id, [&] {
+    const auto cache_key = (lowest << 24U) ^ id;
+    return record_without_old_terms_.get(cache_key, [&] {
         SafetyRecord record = records_[id];
         record.forget_below(lowest);
         return records_.add(record, record.hash());
@@ -159,8 +165,10 @@ bool StateSearch::build_successor(const State& state, const Step& step) {
         if (key != StaleMessages::kDead) insert_sorted(successor_, 1 + nodes_, key);
     };
     const bool consumes = is_delivery && (is_restricted || !task_.allowed.duplicates);
-    for (const MessageKey message : loses_all ? messages.first(0) : messages) {
-        if (!consumes || message != step.move.message) add(message);
+    if (!loses_all) {
+        for (const MessageKey message : messages) {
+            if (!consumes || message != step.move.message) add(message);
+        }
     }
     std::ranges::for_each(transition.sent, add);
     present_nodes_[node] = before;
@@ -199,14 +207,18 @@ void StateSearch::for_each_successor(const State& state, bool only_deliveries, V
         const Transition& transition = processes_.make(state[1 + move.node], move, variant);
         // A change that has to wait can usually be requested later instead.
         const bool only_waits = move.kind == Move::Kind::ChangeMembers && !transition.changes_log;
-        if (!(only_waits && task_.model == NetworkModel::Restricted) && try_step({move, transition})) return;
+        if (only_waits && task_.model == NetworkModel::Restricted) continue;
+        if (try_step({move, transition})) return;
     }
 }
 
+// Returns whether the state meets the task's goal or, without one, violates safety. `last` is the transition that led
+// to the state, or nullptr at the start.
 bool StateSearch::is_goal(const State& state, const Transition* last) {
     if (task_.goal) {
         for (std::size_t node = 0; node < nodes_; ++node) {
-            if (std::exchange(processes_in_goal_world_[node], state[1 + node]) == state[1 + node]) continue;
+            if (processes_in_goal_world_[node] == state[1 + node]) continue;
+            processes_in_goal_world_[node] = state[1 + node];
             const Process& process = processes_.process(state[1 + node]);
             sim::Server& server = goal_world_.servers[node];
             server.node = process.node;
@@ -249,7 +261,10 @@ Search::Status StateSearch::advance(std::uint64_t work) {
             ++depth_;
             last_of_depth_ = states_.newest();
         }
-        if (next_ == states_.newest()) return status_ = Status::Exhausted;
+        if (next_ == states_.newest()) {
+            status_ = Status::Exhausted;
+            break;
+        }
         next_ = states_.after(next_);
     }
     return status_;
@@ -262,6 +277,7 @@ std::span<const std::uint32_t> StateSearch::sorting_permutations(const State& st
     std::array<std::uint32_t, kMaxSymmetricNodes> signatures{};
     for (std::size_t node = 0; node < nodes_; ++node)
         signatures[node] = processes_.signature(state[1 + node]);
+    // The result depends only on how the signatures compare, so it is cached under one bit for each pair of nodes.
     std::uint64_t order = 0;
     for (std::size_t a = 0; a < nodes_; ++a) {
         for (std::size_t b = 0; b < nodes_; ++b)
@@ -280,12 +296,16 @@ std::span<const std::uint32_t> StateSearch::sorting_permutations(const State& st
 }
 
 void StateSearch::rename(const State& state, std::uint32_t permutation, State& renamed) {
+    constexpr std::uint64_t kRecordIdKind = 0;
+    constexpr std::uint64_t kProcessIdKind = 1;
+    constexpr std::uint64_t kMessageIdKind = 2;
     const Permutation& names = permutations_[permutation];
+    // Records, processes and messages share one cache, whose key packs the id, the permutation and the kind of id.
     const auto remember = [&](std::uint64_t kind, std::uint32_t id, auto compute) {
         return renamed_.get(std::uint64_t{id} << 16U | permutation << 2U | kind, compute);
     };
     renamed.resize(1 + nodes_);
-    renamed[0] = remember(0, state[0], [&] {
+    renamed[0] = remember(kRecordIdKind, state[0], [&] {
         SafetyRecord record = records_[state[0]];
         for (SafetyRecord::Election& election : record.elections)
             election.leader = names[election.leader];
@@ -293,10 +313,12 @@ void StateSearch::rename(const State& state, std::uint32_t permutation, State& r
     });
     for (std::size_t node = 0; node < nodes_; ++node) {
         const ProcessId id = state[1 + node];
-        renamed[1 + names[node]] = remember(1, id, [&] { return processes_.renamed_process(id, names); });
+        renamed[1 + names[node]] = remember(kProcessIdKind, id, [&] { return processes_.renamed_process(id, names); });
     }
-    for (const MessageKey key : messages_in(state))
-        insert_sorted(renamed, 1 + nodes_, remember(2, key, [&] { return processes_.renamed_message(key, names); }));
+    for (const MessageKey key : messages_in(state)) {
+        const auto renamed_key = remember(kMessageIdKind, key, [&] { return processes_.renamed_message(key, names); });
+        insert_sorted(renamed, 1 + nodes_, renamed_key);
+    }
 }
 
 // Returns the same state for all states that differ only in the names of the nodes.
@@ -304,7 +326,7 @@ const StateSearch::State& StateSearch::canonical(const State& state) {
     if (permutations_.empty()) return state;
     const State* best = nullptr;
     for (const std::uint32_t permutation : sorting_permutations(state)) {
-        if (permutation == 0) { // always the first
+        if (permutation == 0) { // the identity, which comes first if it is in the list
             best = &state;
             continue;
         }

@@ -10,6 +10,7 @@ namespace explore {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
+// Returns whether the scenario ends like one that shows a stall: with a request and a long wait.
 bool ends_with_running_time(const file::Scenario& scenario) {
     return !scenario.inputs.empty() && std::holds_alternative<sim::Request>(scenario.inputs.back().input) &&
            scenario.until >= scenario.inputs.back().at + kStallDuration;
@@ -43,6 +44,7 @@ Story story_of(const file::Scenario& scenario) {
     sim::Time previous = story.begin;
     for (const sim::TimedInput& input : scenario.inputs) {
         if (input.at <= story.begin) continue;
+        // A long pause begins a new step. The inputs before the first such pause are not part of the story.
         if (input.at >= previous + kTimeBetweenSteps) story.step_ends.push_back(input.at);
         previous = input.at;
         if (story.step_ends.empty()) {
@@ -68,7 +70,8 @@ std::optional<sim::Time> first_departure(const Story& story, const history::Hist
     const history::History& flawed = story.run.history(0);
     sim::Time checked = story.begin;
     for (const auto& [page, record] : flawed.events(story.begin + 1, flawed.known_until())) {
-        if (std::exchange(checked, record.at) == record.at) continue;
+        if (record.at == checked) continue;
+        checked = record.at;
         if (actions_at(flawed, record.at) != actions_at(correct, record.at)) return record.at;
     }
     return std::nullopt;

@@ -9,27 +9,32 @@ namespace history {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-// Ranks the events of a step; the greatest is its main effect. An event that breaks a rule outranks all others.
-std::pair<bool, int> rank_in_step(const raft::NodeEvent& event) {
+// Returns a higher number for an event that says more about its step. Only the order of the numbers matters.
+int importance_in_step(const raft::NodeEvent& event) {
     using enum raft::NodeEventKind;
-    const bool is_flawed = !event.ignored.empty();
     switch (event.kind) {
         case Applies:
         case IgnoresRule:
         case TakesSnapshot:
-        case SendsWhileWriting: return {is_flawed, 0};
-        case AdoptsTerm: return {is_flawed, 1};
+        case SendsWhileWriting: return 0;
+        case AdoptsTerm: return 1;
         case AcceptsHeartbeat:
         case MatchAdvances:
-        case ChangesMembers: return {is_flawed, 2};
+        case ChangesMembers: return 2;
         case StepsDown:
-        case KeepsUncommitted: return {is_flawed, 3};
+        case KeepsUncommitted: return 3;
         case LearnsCommit:
-        case Commits: return {is_flawed, 5};
+        case Commits: return 5;
         case RemovesConflict:
-        case BecomesLeader: return {is_flawed, 6};
-        default: return {is_flawed, 4};
+        case BecomesLeader: return 6;
+        default: return 4;
     }
+}
+
+// Ranks the events of a step; the greatest is its main effect. An event that breaks a rule outranks all others.
+std::pair<bool, int> rank_in_step(const raft::NodeEvent& event) {
+    const bool breaks_rule = !event.ignored.empty();
+    return {breaks_rule, importance_in_step(event)};
 }
 
 // An event carries the last judgement before it, which is not always the one that a reader asks about.
@@ -56,7 +61,7 @@ raft::RuleSet conditions_before(const raft::Judgement& judgement) {
     }
 }
 
-// Replaces the decision's judgement by that of the rule, if the step has one.
+// Replaces the decision's judgement by that of the rule, if the step has one, and updates its conditions.
 void select_rule(Decision& decision, raft::Rule rule, std::span<const raft::Judgement> judgements) {
     const auto found = std::ranges::find(judgements, rule, &raft::Judgement::rule);
     if (rule != decision.judgement.rule && found != judgements.end()) decision.judgement = *found;

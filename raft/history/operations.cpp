@@ -6,7 +6,8 @@ namespace history {
 RAFTARIUM_ABI_BEGIN
 
 void LogOrder::add(const sim::World& world, const sim::ClientEvent& event) {
-    if (!monitor_.observe(world, event)) mismatches_.push_back({event.client, event.command, event.result, world.now});
+    const bool fits_log_order = monitor_.observe(world, event);
+    if (!fits_log_order) mismatches_.push_back({event.client, event.command, event.result, world.now});
 }
 
 bool LogOrder::is_wrong(raft::ClientId client, sim::Time at) const {

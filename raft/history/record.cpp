@@ -102,7 +102,7 @@ bool is_awaited_snapshot(const sim::World& world, const raft::Node& leader, cons
 std::uint8_t state_of(const sim::Server& server) {
     // A stopped node shows what is on its disk.
     const auto role = static_cast<std::uint8_t>(server.up ? server.node.role : raft::Role::Follower);
-    return static_cast<std::uint8_t>(role | (server.up * Record::kUp) | (server.paused * Record::kPaused));
+    return static_cast<std::uint8_t>(role | (server.up ? Record::kUp : 0) | (server.paused ? Record::kPaused : 0));
 }
 
 void Page::write(const sim::World& world, const sim::TraceEvent& event) {
@@ -254,6 +254,7 @@ raft::NodeEvent Page::node_event_of(const Record& record) const {
         event.mistakes = raft::MistakeSet(static_cast<std::uint32_t>(words_[word++]));
     }
     if (!is_about_entry(record)) return event;
+    // The words are in the order of write_entry().
     event.entry.term = words_[word];
     event.entry.client = static_cast<raft::ClientId>(words_[word + 1] >> 32U);
     event.entry.request = static_cast<raft::RequestNumber>(words_[word + 1]);

@@ -83,7 +83,7 @@ struct Record {
     // The state of the node after the event, or of a message's sender when it was sent.
     std::uint8_t state = 0;
 
-    // Bits of `flags`.
+    // Bits of `flags`. Their meaning depends on the record's kind, so several names share a value.
     static constexpr std::uint8_t kHeld = 1;       // NodeEvent: the rule's condition was true
     static constexpr std::uint8_t kSameAction = 1; // Input: part of the same user action as the previous input
     static constexpr std::uint8_t kPassed = 2;     // NodeEvent: the conditions of other rules were true before it

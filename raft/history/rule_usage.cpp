@@ -15,13 +15,15 @@ JudgedRules judged_rules_of(NodeEventKind kind, Rule rule, bool held, RuleSet pa
     if (kind == NodeEventKind::ChangesMembers || kind == NodeEventKind::TransfersLeadership) return {};
     JudgedRules judged{.held = passed, .failed = {}, .ignored = ignored};
     // One judgement makes a node adopt a term and step down, and the first of the two events counts it.
-    if (kind != NodeEventKind::StepsDown || rule != Rule::StepDownOnHigherTerm) {
+    const bool is_already_counted = kind == NodeEventKind::StepsDown && rule == Rule::StepDownOnHigherTerm;
+    if (!is_already_counted) {
         if (held) {
             judged.held.insert(rule);
         } else {
             judged.failed.insert(rule);
         }
     }
+    // Each pass takes the rule of the lowest set bit, and then clears that bit.
     for (std::uint64_t remaining = ignored.bits(); remaining != 0; remaining &= remaining - 1) {
         const auto other = static_cast<Rule>(std::countr_zero(remaining));
         // A guard that was ignored would have stopped the node, an ignored trigger would have made it act.
@@ -59,6 +61,7 @@ JudgedRules judged_rules(const Page& page, const Record& record) {
 
 void RuleUses::add(raft::NodeId node, sim::Time at, const JudgedRules& judged) {
     const std::size_t first = static_cast<std::size_t>(node) * raft::kAllRules.size();
+    // Each pass takes the rule of the lowest set bit, and then clears that bit.
     for (std::uint64_t remaining = judged.all().bits(); remaining != 0; remaining &= remaining - 1) {
         const auto rule = static_cast<raft::Rule>(std::countr_zero(remaining));
         RuleUse& use = uses_[first + static_cast<std::size_t>(rule)];

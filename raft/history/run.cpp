@@ -8,7 +8,7 @@ namespace history {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-constexpr std::size_t kAll = ~std::size_t{0};
+constexpr std::size_t kAllInputsOfBranch = ~std::size_t{0};
 
 // Returns those of a branch's first `count` inputs that are not inherited.
 std::span<const sim::TimedInput> own_inputs_among_first(std::size_t count, const Run::Branch& branch) {
@@ -59,7 +59,7 @@ Run Run::with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) c
     const sim::InputSequence sequence(root.inputs);
     root.history = diverges_at > 0 ? history(branch).fork(diverges_at - 1, sequence) : History(config_);
     root.history->identity_ = root.identity;
-    root.history->extend(sequence, root.history->known_until(), 1); // inputs at the time at which it starts
+    root.history->extend(sequence, root.history->known_until(), 1); // applies the inputs at its start
     return other;
 }
 
@@ -79,7 +79,7 @@ void Run::add_server(raft::NodeId neighbor) {
         }
     }
     for (const BranchTime position : known)
-        at(position);
+        at(position); // plays the branch again
 }
 
 BranchId Run::add(Branch branch) {
@@ -131,7 +131,7 @@ bool Run::drop_newest(BranchId branch) {
 
 sim::InputSequence Run::inputs(BranchId id) const {
     std::vector<std::span<const sim::TimedInput>> segments; // the newest first
-    std::size_t count = kAll;
+    std::size_t count = kAllInputsOfBranch;
     for (std::optional<BranchId> current = id; current && count > 0; current = branches_[*current]->parent) {
         const Branch& branch = *branches_[*current];
         segments.push_back(own_inputs_among_first(count, branch));
@@ -145,7 +145,7 @@ sim::InputSequence Run::inputs(BranchId id) const {
 
 // Searches from the end, where the position nearly always is, and so avoids building the whole input sequence.
 std::size_t Run::inputs_until(BranchTime position) const {
-    std::size_t count = kAll;
+    std::size_t count = kAllInputsOfBranch;
     for (std::optional<BranchId> current = position.branch; current && count > 0;
          current = branches_[*current]->parent) {
         const Branch& branch = *branches_[*current];
@@ -204,7 +204,7 @@ sim::Time Run::common_until(BranchId a, BranchId b) const {
 }
 
 BranchId Run::record(BranchTime position, const sim::Input& input, bool same_action) {
-    at(position);
+    at(position); // plays the branch up to the position
     const auto forks_later = [&](const std::unique_ptr<Branch>& other) {
         return other->parent == position.branch && other->forked_at >= position.at;
     };
@@ -221,7 +221,7 @@ BranchId Run::record(BranchTime position, const sim::Input& input, bool same_act
 History& Run::ensure_history(BranchId id) {
     Branch& branch = *branches_[id];
     if (branch.history) return *branch.history;
-    // The parent nearly always knows the whole shared past.
+    // The source is the branch that knows most of the shared past. That is nearly always the parent.
     std::optional<BranchId> source = branch.parent;
     sim::Time known = -1;
     const auto consider = [&](BranchId other) {
@@ -235,7 +235,7 @@ History& Run::ensure_history(BranchId id) {
         consider(other);
     branch.history = known < 0 ? History(config_) : branches_[*source]->history->fork(known, inputs(id));
     branch.history->identity_ = branch.identity;
-    branch.history->extend(inputs(id), branch.history->known_until(), 1); // inputs at the time at which it starts
+    branch.history->extend(inputs(id), branch.history->known_until(), 1); // applies the inputs at its start
     return *branch.history;
 }
 
@@ -273,6 +273,7 @@ bool Run::play_towards(BranchTime position, std::uint64_t max_events) {
 const sim::World& Run::at(BranchTime position) {
     assert(position.at >= 0 && position.branch < branches_.size());
     while (!play_towards(position, ~std::uint64_t{0}) && !full()) {
+        // Each call plays further, until the position is known or the run is full.
     }
     const History& branch_history = history(position.branch);
     if (position.at >= branch_history.known_until()) return branch_history.newest_world();

@@ -65,7 +65,7 @@ class ExperimentReader {
                          "conclusion",   "caveat",     "fixed",     "yes",    "no",       "world",        "begin",
                          "inputs",       "measure",    "settings",  "trials", "sliders",  "more_sliders", "sweep",
                          "sweep_values", "setups",     "formula",   "predict"});
-        root["raftarium"].integer(1, 1);
+        root["raftarium"].integer(1, 1); // records a problem unless the format's version is 1
         read_id(root["experiment"]);
         read_wording(root);
         const Field world = root["world"];

@@ -11,8 +11,8 @@ namespace lab {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-Amount chance_of_at_least(std::int64_t successes, std::int64_t attempts, double p) {
-    const std::vector<double> terms = binomial_distribution(static_cast<std::size_t>(attempts), p);
+Amount chance_of_at_least(std::int64_t successes, std::int64_t attempts, double success_chance) {
+    const std::vector<double> terms = binomial_distribution(static_cast<std::size_t>(attempts), success_chance);
     const auto first =
         terms.begin() + static_cast<std::ptrdiff_t>(std::clamp<std::int64_t>(successes, 0, attempts + 1));
     return std::llround(std::accumulate(first, terms.end(), 0.0) * kHundredPercent);
@@ -49,6 +49,7 @@ Amount majority_uptime(const Settings& settings) {
     return chance_of_at_least(settings[Nodes] / 2 + 1, settings[Nodes] - settings[Down], up);
 }
 
+// Returns the time from a client's request to its answer, or nullopt if the settings break an assumption.
 std::optional<Amount> request_time(const Settings& settings, bool uses_log) {
     using enum Setting;
     const detail::Topology topology(settings);
@@ -68,7 +69,7 @@ std::optional<Amount> request_time(const Settings& settings, bool uses_log) {
     const sim::Time majority_trip = trips[followers_needed];
     const bool is_leader_stable = majority_trip + 2 * settings[Disk] + settings[Heartbeat] < settings.get(Election).min;
     if (!is_leader_stable) return std::nullopt;
-    // A leader has one renewal in flight at a time.
+    // A leader has only one renewal of its lease in flight at a time, so the lease must outlast two round trips.
     const bool may_lose_lease =
         2 * majority_trip + settings[Heartbeat] >= sim::lease_duration({.election = settings.get(Election)});
     if (!uses_log) {

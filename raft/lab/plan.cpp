@@ -81,6 +81,7 @@ void read_scenario_parts(const Fields& root, Plan& plan) {
     plan.measure = read_measure(root["measure"], nodes);
 }
 
+// Returns the lowest client id, from 1, that no input uses. If all are used, it returns the highest id.
 raft::ClientId unused_client(const Plan& plan) {
     std::vector<bool> is_used(sim::kMaxClientId + 1);
     for (const auto* inputs : {&plan.preparation, &plan.inputs}) {

@@ -9,10 +9,10 @@ RAFTARIUM_ABI_BEGIN
 
 struct Measure {
     enum class Kind : std::uint8_t {
-        TimeUntil, // `until` holds
-        Whether,   // `condition` holds when `until` does
+        TimeUntil, // the time until `until` holds
+        Whether,   // whether `condition` holds when `until` does
         TimeWhile, // the share of the duration in which `condition` holds
-        Count,     // of the events that `condition` describes, within the duration
+        Count,     // the number of events that `condition` describes, within the duration
         Requests,  // the share of the duration in which a client's `command` is answered within the deadline
     };
     Kind kind = Kind::TimeUntil;
@@ -31,7 +31,7 @@ struct Plan {
     Settings settings;
     sim::Config config;
     bool elects_leader = false;               // a leader is elected before the measurement
-    bool has_different_logs = false;          // the leader must not repair them before the measurement
+    bool has_different_logs = false;          // the logs differ, and must stay so until the measurement
     raft::NodeSet running;                    // the nodes that are not down all the time
     std::vector<sim::TimedInput> preparation; // sorted by time
     std::optional<lesson::Condition> begin;   // the measurement waits for it

@@ -111,6 +111,7 @@ std::optional<std::int64_t> parse_amount(const SettingInfo& setting, std::string
             in_seconds = true;
         }
     }
+    // parse_milliseconds() returns the number times 1000, so it also serves for counts and percentages.
     const auto parsed = file::parse_milliseconds(file::normalize_text(text));
     const auto* thousandths = std::get_if<sim::Time>(&parsed);
     if (thousandths == nullptr || *thousandths > sim::kLatest) return std::nullopt;

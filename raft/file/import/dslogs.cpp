@@ -109,12 +109,12 @@ std::optional<DslogsLine> read_dslogs_line(std::string_view line) {
 
 namespace {
 
-// The text of a log line in lower case, for searching keywords and numbers.
+// The text of a log line in lower case and without articles, for searching keywords and numbers.
 class LineText {
   public:
     explicit LineText(std::string_view text) : text_(text) {
         std::ranges::transform(text_, text_.begin(),
-                               [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+                               [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
         for (const std::string_view article : {" a ", " the "}) {
             for (std::size_t at = text_.find(article); at != std::string::npos; at = text_.find(article, at))
                 text_.erase(at, article.size() - 1);
@@ -219,7 +219,7 @@ std::vector<TimedLine> in_order_of_time(const std::vector<DslogsLine>& lines) {
     return timed;
 }
 
-// What the lines so far say about a server. Lines in other words are skipped, so any of it may be out of date, and a
+// What the lines so far say about a server. Unknown phrases are skipped, so any of it may be out of date, and a
 // line that contradicts it is evidence only if it is complete in itself.
 struct LoggedServer {
     std::optional<std::int64_t> term; // nullopt: not reported since it last changed
@@ -245,8 +245,9 @@ class DslogsConverter {
         std::size_t nodes = 0;
         for (const DslogsLine& line : test.lines) {
             const auto peer = LineText(line.text).number_after("s");
-            nodes = std::max({nodes, line.server, line.server + 1,
-                              peer && *peer >= 0 && *peer < raft::kMaxNodes ? static_cast<std::size_t>(*peer + 1) : 0});
+            const bool has_peer = peer && *peer >= 0 && *peer < raft::kMaxNodes;
+            nodes = std::max(nodes, line.server + 1);
+            if (has_peer) nodes = std::max(nodes, static_cast<std::size_t>(*peer + 1));
         }
         if (nodes > raft::kMaxNodes) {
             return Problem{"line 1", "there is a server S" + std::to_string(nodes - 1) + ", expected S0 to S8"};
@@ -411,6 +412,7 @@ class DslogsConverter {
                std::ranges::none_of(kQualifiers, [&](const char* word) { return text.contains(word + phrase); });
     }
 
+    // Returns the role that the line's server takes, or an empty string if the line reports none.
     static std::string_view role_in(const LineText& text, const DslogsLine& line) {
         const auto subject = text.number_after("s");
         if (subject && std::cmp_not_equal(*subject, line.server)) {

@@ -89,7 +89,10 @@ class EtcdConverter {
         for (const EtcdEvent& event : events) {
             const Members members = members_of(event);
             if (members.voters.empty()) continue;
-            if (members.voters != initial.voters) head["members"] = initial.voters = members.voters;
+            if (members.voters != initial.voters) {
+                initial.voters = members.voters;
+                head["members"] = members.voters;
+            }
             break;
         }
         for (const std::string& name : names_)
@@ -251,10 +254,11 @@ class EtcdConverter {
         add_members(node, event, line);
         if (snapshot_) line["snapshot"] = *std::exchange(snapshot_, std::nullopt);
         add_log(node, event.last_index, node.leader_term == event.term ? event.term : 0, first_changed, line);
-        state["commit"] = node.commit = event.commit;
+        node.commit = event.commit;
+        state["commit"] = node.commit;
         if (!node.last_state.contains("commit") || node.last_state["commit"] != state["commit"])
             line["commit"] = state["commit"];
-        const std::size_t base_keys = at_.is_null() ? 1 : 2;
+        const std::size_t base_keys = at_.is_null() ? 1 : 2; // "node", and "at" if the trace has times
         if (line.size() > base_keys) write(line);
         node.last_state = std::move(state);
         node.leader_term = is_leader ? event.term : 0;
@@ -379,8 +383,9 @@ class EtcdConverter {
     std::map<std::string, EtcdNode> nodes_;
     std::map<std::string, std::deque<SentMessage>> in_flight_; // keyed by the full text of the message
     std::uint64_t message_count_ = 0;
+    // The last index of a restored snapshot that has not been written yet.
     std::optional<std::uint64_t> snapshot_;
-    Json at_;
+    Json at_; // the time of the current event in ms; null if the trace has no times
     Conversion result_;
 };
 

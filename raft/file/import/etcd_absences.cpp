@@ -51,8 +51,10 @@ struct ObservedMember {
         return last_until(lines, first_after(starts, time) - 1);
     }
 
+    // Returns whether the member starts an election after `time` and before its next restart.
     bool campaigns_after(Time time) const { return first_after(campaigns, time) < first_after(starts, time); }
 
+    // Returns whether a shutdown may begin at `time`: the process writes its last line soon, and starts no election.
     bool may_stop_at(Time time) const {
         const auto end = end_of_process(time);
         return end && *end <= time + kMaxShutdown && !campaigns_after(time);

@@ -18,7 +18,8 @@ using RaftLines = std::vector<RaftLine>;
 
 // --- The order of one member's lines ---
 
-// Within a term, a member is a candidate before it leads, and it names the leader last.
+// Returns the line's term and its rank in that term: a member is a candidate before it leads, and names the leader
+// last.
 std::pair<raft::Term, int> position_in_terms(const EtcdServerLine& line) {
     switch (line.kind) {
         case Kind::BecomesCandidate: return {line.term, 0};
@@ -44,7 +45,10 @@ void sort_by_terms(std::span<RaftLine> tie) {
     }
     if (std::ranges::is_sorted(terms)) return;
     std::ranges::stable_sort(tie, {}, [&](const RaftLine& next) {
-        return std::tuple(!has_term(next), position_in_terms(next.line), next.line.kind != Kind::BecomesFollower);
+        // Lines without a term come last. Among lines of the same position, "became follower" comes first.
+        const bool lacks_term = !has_term(next);
+        const bool loses_tie = next.line.kind != Kind::BecomesFollower;
+        return std::tuple(lacks_term, position_in_terms(next.line), loses_tie);
     });
 }
 
@@ -149,7 +153,8 @@ RaftLines lasting_lines(RaftLines lines, std::size_t& undone) {
             replayed.reset();
         } else if (next.line.kind == Kind::UsesMembers) {
             if (next.line.voters.empty() || (!kept.empty() && kept.back().line == next.line)) continue;
-            const bool continues_replay = replayed && next.time - kept.begin()[*replayed].time <= sim::kSecond;
+            const bool continues_replay =
+                replayed && next.time - kept[static_cast<std::size_t>(*replayed)].time <= sim::kSecond;
             if (continues_replay) kept.erase(kept.begin() + *replayed);
             // A member that joins gets the configurations only once it hears from the leader.
             const bool begins_replay =

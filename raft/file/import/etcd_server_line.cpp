@@ -72,6 +72,7 @@ bool consume_number(std::string_view& text, std::uint64_t& number, int base = 10
     return error == std::errc{};
 }
 
+// Reads an id that is written in `base`, and stores it in hexadecimal.
 bool consume_id(std::string_view& text, std::string& id, int base = 16) {
     std::uint64_t number = 0;
     if (!consume_number(text, number, base)) return false;
@@ -106,7 +107,7 @@ bool consume_placeholder(std::string_view& text, char placeholder, EtcdServerLin
     }
 }
 
-// "(1 2 3)&&(1 2) learners=(4)", in decimal.
+// Reads a configuration such as "(1 2 3)&&(1 2) learners=(4)", whose ids are decimal.
 bool consume_configuration(std::string_view text, EtcdServerLine& line) {
     if (!consume_prefix(text, "(") || !consume_ids(text, line.voters, 10)) return false;
     if (consume_prefix(text, "&&(") && !consume_ids(text, line.old_voters, 10)) return false;

@@ -39,6 +39,7 @@ bool is_answer(const EtcdServerLine& line) {
     return line.kind == Kind::GrantsVote || line.kind == Kind::RefusesVote || line.kind == Kind::IgnoresVote;
 }
 
+// Returns the line's rank within its term. A pre-vote has the same stages as an election, counted from NextElection.
 int stage_of(const EtcdServerLine& line) {
     enum Stage { Requesting, Answering, Counting, Announcing, NextElection };
     const int first = line.is_pre_vote ? NextElection : Requesting;
@@ -54,6 +55,7 @@ int stage_of(const EtcdServerLine& line) {
     }
 }
 
+// Returns the lines of all members, sorted by time and then by TermProgress.
 std::vector<Record> merged_lines(const detail::MemberLogs& logs) {
     // The key is the request's time, its candidate, and whether it is for a pre-vote.
     std::map<std::tuple<sim::Time, std::string, bool>, raft::Term> request_terms;
@@ -138,7 +140,7 @@ class ServerLogConverter {
         bool is_follower = true;
         std::string leader;                         // the last one that it knew
         std::size_t absence = 0;                    // the number of the event that began its present absence; 0: none
-        std::optional<EtcdServerLine> announcement; // of its next change of role
+        std::optional<EtcdServerLine> announcement; // the line that explains its next change of role
         std::vector<std::string> learners;
     };
 
@@ -210,6 +212,7 @@ class ServerLogConverter {
         if (!omitted.empty()) result_.note_omitted_nodes(raft::join(omitted, ", "));
     }
 
+    // Returns the ids without those of the members that are left out of the trace.
     std::vector<std::string> known(std::vector<std::string> ids) const {
         std::erase_if(ids, [this](const std::string& id) { return !names_.contains(id); });
         return ids;

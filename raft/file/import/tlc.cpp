@@ -198,7 +198,7 @@ struct TlcState {
 
 // Returns the action in "State 2: <Timeout(n1) line 182 …>" or "2: <Timeout …>", or nullopt for other lines.
 std::optional<std::string> read_state_line(std::string_view line) {
-    if (line.starts_with("State ")) line.remove_prefix(6);
+    if (line.starts_with("State ")) line.remove_prefix(std::string_view("State ").size());
     const std::size_t colon = line.find(": ");
     const bool numbered = colon != std::string_view::npos && colon > 0 &&
                           line.substr(0, colon).find_first_not_of("0123456789") == std::string_view::npos;
@@ -224,7 +224,7 @@ TlcTrace read_states(std::string_view text) {
         if (line.starts_with("Error: ")) {
             variable = nullptr;
             if (trace.states.empty() && line.find("violated") != std::string_view::npos)
-                trace.violation = line.substr(7);
+                trace.violation = line.substr(std::string_view("Error: ").size());
         }
         if (auto action = read_state_line(line)) {
             trace.states.push_back({.line = number, .action = std::move(*action)});
@@ -264,9 +264,9 @@ class TlcConverter {
                 if (value) {
                     state.variables.emplace(name, std::move(*value));
                 } else {
-                    skipped_lines += static_cast<std::size_t>(
-                                         std::ranges::count(text.substr(0, text.find_last_not_of('\n')), '\n')) +
-                                     1;
+                    const auto inner_line_breaks =
+                        std::ranges::count(text.substr(0, text.find_last_not_of('\n')), '\n');
+                    skipped_lines += static_cast<std::size_t>(inner_line_breaks) + 1;
                 }
             }
         }
@@ -326,7 +326,8 @@ class TlcConverter {
             }
             if (restarts) highest_commits_[node] = 0;
             keep_highest_commit(highest_commits_[node], line);
-            if (line.size() > 2) write(line);
+            const bool has_changes = line.size() > 2; // more than "at" and "node"
+            if (has_changes) write(line);
             previous_states_[node] = current;
         }
         for (const Json& message : sent)
@@ -355,6 +356,8 @@ class TlcConverter {
         return state.action_has({"Restart"}) || (forgets_commit && after.value("role", "") == "follower");
     }
 
+    // Returns whether a message that left the network in this step was lost. Unless the action's name decides, it was
+    // lost if the step neither `sends` a message nor changes the receiver.
     bool is_lost(const TlcState& state, const std::string& receiver, bool sends) const {
         if (state.action_has({"Drop", "Lose"})) return true;
         if (sends || state.action_has({"Receive", "Recv", "Handle", "Deliver"})) return false;
@@ -408,6 +411,7 @@ class TlcConverter {
         with_variable({"currentTerm", "current_term", "term"},
                       [&](const TlaValue& value) { object["term"] = number_json(value); });
         with_variable({"state", "role", "leadershipState"}, [&](const TlaValue& value) {
+            // The first letter is left out, because it may be in either case.
             const bool is_leader = value.text.find("eader") != std::string::npos;
             const bool is_candidate = value.text.find("andidate") != std::string::npos;
             object["role"] = "follower";
@@ -435,9 +439,14 @@ class TlcConverter {
         return object;
     }
 
+    // Writes an event for each message that has left the network, and appends the new messages to `sent`.
     // `messages` is either a bag (each message with its count) or a set.
     void diff_messages(const TlaValue& messages, const TlcState& state, std::vector<Json>& sent) {
-        std::map<std::string, std::pair<const TlaValue*, std::size_t>> current;
+        struct CountedMessage {
+            const TlaValue* value;
+            std::size_t copies;
+        };
+        std::map<std::string, CountedMessage> current; // keyed by the message's text
         const bool is_bag = !messages.keys.empty();
         for (std::size_t i = 0; i < messages.values.size(); ++i) {
             const TlaValue& message = is_bag ? messages.keys[i] : messages.values[i];
@@ -445,12 +454,12 @@ class TlcConverter {
             current[message.text] = {&message, copies.is_number() ? copies.get<std::size_t>() : 0};
         }
         const bool sends = std::ranges::any_of(current, [this](const auto& message) {
-            return std::min(message.second.second, kMaxCopies) > in_flight_[message.first].size();
+            return std::min(message.second.copies, kMaxCopies) > in_flight_[message.first].size();
         });
         const bool is_copied = state.action_has({"Duplicate"});
         for (auto& [text, waiting] : in_flight_) {
             const auto found = current.find(text);
-            const std::size_t remaining = found == current.end() ? 0 : found->second.second;
+            const std::size_t remaining = found == current.end() ? 0 : found->second.copies;
             while (waiting.size() > remaining) {
                 Json end_event = std::move(waiting.front());
                 waiting.pop_front();
@@ -464,8 +473,8 @@ class TlcConverter {
         }
         for (const auto& [text, message] : current) {
             std::deque<Json>& waiting = in_flight_[text];
-            while (waiting.size() < std::min<std::size_t>(message.second, kMaxCopies)) {
-                Json line = message_json(*message.first);
+            while (waiting.size() < std::min<std::size_t>(message.copies, kMaxCopies)) {
+                Json line = message_json(*message.value);
                 if (!line.is_null()) line["message"] = ++message_count_;
                 waiting.push_back(line);
                 if (line.is_null() || is_copied) continue;

@@ -66,6 +66,7 @@ bool fields_agree(const JsonValue& sent, const JsonValue& end) {
 // The maximum number of messages in flight of one type between two nodes. Beyond it, the oldest are assumed to be lost.
 constexpr std::size_t kMaxInFlight = 1000;
 
+// Returns an empty body of the alternative that has the index `kind` in raft::Body.
 template <std::size_t Index = 0>
 raft::Body body_of_kind(std::size_t kind) {
     if constexpr (Index < std::variant_size_v<raft::Body>) {
@@ -241,7 +242,8 @@ sim::ImportedSend TraceMessages::read_send(const Fields& line, raft::NodeId node
     is_complete_.push_back(false);
     const bool has_id = line["message"].present();
     Queue& waiting = in_flight_[key_of(line, cluster.names)];
-    waiting.push_back({is_complete_.size(), event_index, has_id ? JsonValue() : *line.as_field().value()});
+    const sim::MessageId number = is_complete_.size(); // messages are numbered from 1
+    waiting.push_back({number, event_index, has_id ? JsonValue() : *line.as_field().value()});
     if (waiting.size() > kMaxInFlight) waiting.pop_front();
     return {.message = read_message(line, node, nodes, cluster)};
 }

@@ -25,6 +25,17 @@ std::string normalize_number(const std::string& name) {
     return digits != nullptr ? *digits : name;
 }
 
+// Returns the field's value if it is an integer from 1 to 9.
+std::optional<int> node_count_in(const Field& field) {
+    const auto number = field.present() ? number_in(*field.value()) : std::nullopt;
+    const auto integer = scaled_integer(number.value_or(""), /*scale=*/0, /*max_digits=*/1);
+    const auto* digits = std::get_if<std::string>(&integer);
+    if (digits == nullptr) return std::nullopt;
+    const int count = std::stoi(*digits);
+    if (count < 1) return std::nullopt;
+    return count;
+}
+
 constexpr const char* kNamesHint = "; the first line may name them: \"nodes\": [1, 2, 3]";
 
 } // namespace
@@ -33,12 +44,10 @@ void TraceNames::read(const Field& nodes) {
     constexpr std::string_view kExpected = "the number of nodes, from 1 to 9, or a list of their names";
     const bool is_list = nodes.present() && std::holds_alternative<JsonValue::List>(nodes.value()->value);
     if (!is_list) {
-        const auto number = nodes.present() ? number_in(*nodes.value()) : std::nullopt;
-        const auto scaled = scaled_integer(number.value_or(""), 0, 1);
-        const auto* digit = std::get_if<std::string>(&scaled);
-        if (digit == nullptr || *digit < "1") return nodes.reject(kExpected);
+        const std::optional<int> node_count = node_count_in(nodes);
+        if (!node_count) return nodes.reject(kExpected);
         has_default_names_ = true;
-        for (int node = 0; node < digit->front() - '0'; ++node)
+        for (int node = 0; node < *node_count; ++node)
             names_.emplace_back(1, raft::name_of(static_cast<raft::NodeId>(node)));
         return;
     }

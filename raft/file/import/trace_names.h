@@ -27,8 +27,10 @@ class TraceNames {
     // Reads the voting members: like nodes(), but requires at least one.
     raft::NodeSet members(const Field& field) const;
 
+    // Returns the node with this name, or nullopt. It records no problem.
     std::optional<raft::NodeId> find(const JsonValue& value) const;
-    std::string expected() const; // "one of n1, n2, n3"
+    // Describes the valid names for an error message: "one of the nodes n1, n2, n3".
+    std::string expected() const;
 
   private:
     std::vector<std::string> names_;

@@ -245,6 +245,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
                                                                     const std::vector<TraceNode>& nodes,
                                                                     TraceCluster& cluster) {
     std::vector<sim::ImportedStep::ReportedEvent> node_events;
+    // Events are inferred from how `node_` differs from `before`. A change that needs no such event is made to both.
     raft::Node before = node_;
     read_term(line, kind);
     if (kind) {
@@ -272,19 +273,18 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
     if (event_changes_log) before.log = node_.log;
     if (snapshot_index_ > old_snapshot_index) {
         apply_snapshot(snapshot_index_, before.commit_index, before.log, line.as_field(), cluster.budget);
-        node_events
-            .emplace_back(
-                sim::ImportedStep::ReportedEvent{raft::NodeEvent(TakesSnapshot, node_.current_term, {}), false})
-            .event.index = snapshot_index_;
+        raft::NodeEvent snapshot_event(TakesSnapshot, node_.current_term, {});
+        snapshot_event.index = snapshot_index_;
+        node_events.push_back({snapshot_event, false});
     }
-    const bool is_new = before.log.last_index() == 0;
+    const bool log_was_empty = before.log.last_index() == 0;
     // A log that is not reported only seems to grow with the commit index.
     if (!cluster.nodes_with_log.contains(node_.id)) before.log = node_.log;
     infer_node_events(before, node_, node_events);
     // The unknown prefix of a long log predates the trace, so it produces no events.
-    const raft::Index unknown_prefix = is_new ? sim::count_unreported_prefix(node_.log) : 0;
+    const raft::Index unknown_prefix = log_was_empty ? sim::count_unreported_prefix(node_.log) : 0;
     std::erase_if(node_events, [&](const sim::ImportedStep::ReportedEvent& node_event) {
-        return is_new && node_event.event.first > 0 && node_event.event.first <= unknown_prefix;
+        return log_was_empty && node_event.event.first > 0 && node_event.event.first <= unknown_prefix;
     });
     return node_events;
 }
@@ -448,7 +448,8 @@ void TraceNode::read_log(const Fields& line, TraceCluster& cluster) {
     const Field list = line["log"];
     raft::Index first = line["first"].present() ? read_index(line["first"]) : snapshot_index_ + 1;
     const bool is_number = number_in(*list.value()).has_value();
-    if (first == 0 && !is_number) {
+    const bool starts_with_dummy_entry = first == 0 && !is_number; // it stands for the snapshot's last entry
+    if (starts_with_dummy_entry) {
         if (!line["snapshot"].present()) {
             const raft::Index commit = line["commit"].present() ? read_index(line["commit"]) : 0;
             const raft::Index found = infer_snapshot_index(list, node_.log, snapshot_index_, commit, cluster.budget);

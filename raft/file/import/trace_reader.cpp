@@ -86,7 +86,7 @@ struct Election {
     raft::NodeSet non_voters;          // voted for another node, or had still not voted after the leader won
 };
 
-using Elections = std::map<std::pair<raft::Term, raft::NodeId>, Election>;
+using Elections = std::map<std::pair<raft::Term, raft::NodeId>, Election>; // keyed by term and leader
 
 class VoteCounter {
   public:
@@ -154,7 +154,8 @@ std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace&
     for (const auto& [key, election] : VoteCounter(trace, nodes_reporting_votes).elections()) {
         const raft::NodeSet may_have_voted = all.without(election.non_voters.without(election.voters));
         if (election.configuration.quorum(may_have_voted).is_reached()) continue;
-        found.push_back({key.first, key.second, static_cast<std::uint8_t>(election.voters.size())});
+        const auto& [term, leader] = key;
+        found.push_back({term, leader, static_cast<std::uint8_t>(election.voters.size())});
     }
     return found;
 }
@@ -209,7 +210,8 @@ sim::Time read_timestamp(const Field& field) {
     std::string text = number_in(*field.value()).value_or("");
     const std::size_t point = text.find('.');
     const bool is_plain = text.find_first_of("eE") == std::string::npos;
-    if (point != std::string::npos && is_plain) text.resize(std::min(text.size(), point + 4));
+    constexpr std::size_t kKeptDecimals = 3;
+    if (point != std::string::npos && is_plain) text.resize(std::min(text.size(), point + 1 + kKeptDecimals));
     const auto time = parse_milliseconds(text);
     if (const auto* parsed = std::get_if<sim::Time>(&time)) return *parsed;
     field.reject("a number of ms, or a time such as \"2024-03-02T10:00:01.5Z\"");
@@ -301,6 +303,7 @@ void TraceReader::read_send(const Fields& line) {
     }
     if (stopped_.at(node)) add_input(sim::Restart{node}, line);
     set_silent(node, false, line);
+    // The inferred step is added before the send, so the send's index is one higher.
     sim::ImportedSend send = messages_.read_send(line, node, trace_.events.size() + 1, nodes_, cluster_);
     if (!line.as_field().problem().found()) add_step(node, line, nodes_[node].infer_from(send.message));
     add(node, line, std::move(send));

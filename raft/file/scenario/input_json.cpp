@@ -34,18 +34,18 @@ struct ParsedInput {
 
 // Assigns the nodes named by one element of "groups" to group `number`. A node that is already in a group is a problem.
 void read_group(const Field& field, int nodes, std::uint8_t number, sim::Partition& partition,
-                std::uint16_t& assigned) {
+                raft::NodeSet& assigned) {
     const std::string expected = "the names of one group's nodes, such as \"AB\"";
     const std::string names = field.name(expected);
     if (names.empty()) return field.reject(expected);
     for (const char name : names) {
         const auto node = node_named(std::string_view(&name, 1), nodes);
         if (!node) return field.reject("only nodes, " + node_names(nodes));
-        if ((assigned >> *node & 1U) != 0) {
+        if (assigned.contains(*node)) {
             return field.problem().add(
                 field.path(), raft::name_of(*node) + std::string(" appears twice, expected each node in one group"));
         }
-        assigned = static_cast<std::uint16_t>(assigned | 1U << *node);
+        assigned.insert(*node);
         partition.group[*node] = number;
     }
 }
@@ -63,18 +63,19 @@ void renumber_groups(sim::Partition& partition, int nodes) {
 
 // Reads the groups of a partition. Each node that is not listed forms its own group.
 void read_groups(const Field& field, int nodes, sim::Partition& partition) {
-    std::uint16_t assigned = 0;
+    raft::NodeSet assigned;
     constexpr std::string_view kExpected = "a list of groups such as [\"AB\", \"CDE\"]";
     const std::size_t count = field.list(kExpected).size();
     std::uint8_t number = 1;
     for (std::size_t i = 0; i < count && !field.problem().found(); ++i)
         read_group(field.element(i), nodes, number++, partition, assigned);
     for (std::size_t node = 0; node < static_cast<std::size_t>(nodes); ++node) {
-        if ((assigned >> node & 1U) == 0) partition.group[node] = number++;
+        if (!assigned.contains(static_cast<NodeId>(node))) partition.group[node] = number++;
     }
     renumber_groups(partition, nodes);
 }
 
+// Reads one field of an input. The field's C++ type selects its syntax and its limits.
 struct ReadField {
     const Fields& fields;
     int nodes;
@@ -305,6 +306,7 @@ bool set_timing(const sim::Latency& input, sim::Timing& current_timing) {
     return true;
 }
 
+// Fills in the settings that each "timing" input omits, from the timing in effect before it.
 void complete_timings(std::vector<ParsedInput>& inputs, sim::Timing& timing) {
     for (ParsedInput& parsed : inputs) {
         if (auto* input = std::get_if<sim::SetTiming>(&parsed.input.input))

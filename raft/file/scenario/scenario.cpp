@@ -44,13 +44,14 @@ Problem unknown_file_problem() {
 
 // The version is read first, so that a newer file is reported as newer rather than for its unknown keys.
 int read_format(const Field& format, FirstProblem& problem) {
-    static_assert(kNewestFormat == 9);
+    static_assert(kNewestFormat == 9); // the check for one digit and the messages below rely on this
     const std::string number = format.present() ? number_in(*format.value()).value_or("") : "";
     const auto version = scaled_integer(number, 0, std::numeric_limits<std::uint32_t>::digits10);
     const auto* digits = std::get_if<std::string>(&version);
     const bool is_one_digit = digits != nullptr && digits->size() == 1;
     if (is_one_digit && *digits >= "1" && *digits <= "9") return digits->front() - '0';
-    if (digits != nullptr && *digits != "0" && !digits->starts_with('-')) {
+    const bool is_newer = digits != nullptr && *digits != "0" && !digits->starts_with('-');
+    if (is_newer) {
         problem.add(format.path(),
                     "is " + printable(number) + ", a newer format than this program knows, expected 1 to 9");
     } else {

@@ -122,7 +122,8 @@ sim::Range Field::range(sim::Time min, sim::Time max) const {
     constexpr std::string_view kExpected = "a list of two numbers of ms, the minimum and the maximum";
     const JsonValue::List& bounds = list(kExpected);
     if (bounds.size() != 2) {
-        if (&bounds != &kEmptyList) {
+        const bool is_list = &bounds != &kEmptyList; // otherwise list() has recorded the problem
+        if (is_list) {
             problem_->add(path_,
                           "has " + raft::pluralize(bounds.size(), "element") + ", expected " + std::string(kExpected));
         }
@@ -153,6 +154,7 @@ void Fields::allow_only(std::span<const std::string_view> keys) const {
     const std::string prefix = object_.path().empty() ? "" : object_.path() + '.';
     for (const JsonMember& member : *members_) {
         if (std::ranges::find(keys, member.key) != keys.end()) continue;
+        // A key in another letter case is allowed, unless another member has the same key.
         const auto known = find_name(keys, member.key);
         if (known != keys.end() && find(*known) == &member) continue;
         if (known != keys.end()) {
@@ -186,6 +188,7 @@ std::optional<std::string> number_in(const JsonValue& value) {
     const auto* text = std::get_if<std::string>(&value.value);
     if (text == nullptr) return std::nullopt;
     std::string number = normalize_text(*text);
+    // This call only checks the syntax, so a fraction or too many digits are no error here.
     const auto scaled = scaled_integer(number, 0, 0);
     const auto* error = std::get_if<DecimalError>(&scaled);
     if (error != nullptr && *error == DecimalError::NotANumber) return std::nullopt;

@@ -78,7 +78,7 @@ bool in_range(unsigned byte, unsigned first, unsigned last) {
 }
 
 bool is_ascii_letter(unsigned byte) {
-    return in_range(byte | 0x20U, 'a', 'z');
+    return in_range(byte, 'a', 'z') || in_range(byte, 'A', 'Z');
 }
 
 // A position in a byte string.
@@ -128,8 +128,9 @@ std::size_t western_length(const ByteCursor& cursor) {
     const unsigned byte = cursor.byte();
     const bool is_letter = byte >= 0xC0 && !contains_byte(kTurkishLetters, byte);
     const bool is_alone = cursor.byte(-1) < kFirstNonAscii && cursor.byte(1) < kFirstNonAscii;
-    return is_punctuation(byte) || (is_letter && cursor.in_latin_word()) || (is_alone && !cursor.in_latin_word()) ? 1
-                                                                                                                  : 0;
+    if (is_punctuation(byte)) return 1;
+    const bool is_common = cursor.in_latin_word() ? is_letter : is_alone;
+    return is_common ? 1 : 0;
 }
 
 std::size_t central_european_length(const ByteCursor& cursor) {
@@ -386,7 +387,8 @@ std::variant<std::string, Problem> decode_text(std::string bytes) {
 std::string guess_encodings(std::string_view bytes) {
     // A few lines are enough.
     constexpr std::size_t kSampleSize = 4096;
-    const std::size_t first_invalid_line = bytes.rfind('\n', first_invalid_byte(bytes)) + 1; // npos + 1 is 0
+    const std::size_t line_break = bytes.rfind('\n', first_invalid_byte(bytes));
+    const std::size_t first_invalid_line = line_break == std::string_view::npos ? 0 : line_break + 1;
     return likely_encodings(bytes.substr(first_invalid_line, kSampleSize));
 }
 
