@@ -9,9 +9,9 @@ RAFTARIUM_ABI_BEGIN
 namespace {
 
 constexpr double kTailProbability = 0.025; // on each side of a 95 % interval
-constexpr double kNormalQuantile = 1.96;   // the same in standard deviations
+constexpr double kNormalQuantile = 1.96;   // half the width of that interval, in standard deviations
 
-// Returns how many of these probabilities fit into a tail.
+// Returns how many leading probabilities add up to at most kTailProbability.
 template <class Iterator>
 std::size_t tail_length(Iterator probability) {
     std::size_t length = 0;
@@ -98,15 +98,16 @@ std::optional<Estimate> Summary::mean() const {
         const double deviation = static_cast<double>(outcome.value) - average;
         squares += deviation * deviation;
     }
-    // If nearly all trials have the same percentage, their variance says little about the rare others. No percentage
-    // varies more than one that is 0 or 100, so the interval of a share is then the safe one.
-    constexpr std::ptrdiff_t kMinOthers = 10;
-    const auto others = std::ssize(sorted_) - std::ranges::count(sorted_, median().value, &Outcome::value);
-    if (unit_ == Unit::YesOrNo || (unit_ == Unit::Percent && others < kMinOthers))
+    // If few trials differ from the median, the variance is unreliable. A percentage then gets the interval of a
+    // yes-or-no result, which is safe because no percentage varies more than one that is either 0 or 100.
+    constexpr std::ptrdiff_t kMinDiffering = 10;
+    const auto differing_trials = std::ssize(sorted_) - std::ranges::count(sorted_, median().value, &Outcome::value);
+    if (unit_ == Unit::YesOrNo || (unit_ == Unit::Percent && differing_trials < kMinDiffering))
         return estimate_of_share(average / kHundredPercent, n);
     double radius = kNormalQuantile * std::sqrt(squares / (n - 1) / n);
-    // A count has no upper limit, so this can only allow for unseen trials that differ by one.
-    if (unit_ == Unit::Count && others < kMinOthers) radius += kNormalQuantile * kNormalQuantile * kOne / n;
+    // A count has no such worst case. Its interval is widened to allow for rare trials whose count differs by one.
+    if (unit_ == Unit::Count && differing_trials < kMinDiffering)
+        radius += kNormalQuantile * kNormalQuantile * kOne / n;
     const Amount max = unit_ == Unit::Percent ? kHundredPercent : kUnfinished;
     return Estimate{std::llround(average), std::max<Amount>(0, std::llround(average - radius)),
                     std::min<Amount>(max, std::llround(average + radius))};

@@ -251,7 +251,8 @@ void Trial::apply_due_inputs() {
     if (next_probe_time() <= world_.now) probe();
 }
 
-// The times are exponential. Whole milliseconds hide the last bit of the logarithm, in which C libraries may differ.
+// Draws the time of the next crash or restart from an exponential distribution. It is rounded to whole milliseconds,
+// because C libraries may differ in the last bit of a logarithm.
 void Trial::schedule_change(Machine& machine) const {
     const auto mean = static_cast<double>(plan_->settings[machine.is_up ? Setting::Uptime : Setting::Downtime]);
     const auto length = static_cast<sim::Time>(-std::log(random_fraction(machine.random)) * mean / sim::kMillisecond);
@@ -266,6 +267,7 @@ sim::Time Trial::next_probe_time() const {
     return *begin_ + plan_->settings[Setting::Duration] * (2 * probes_ + 1) / (sim::Time{2} * kProbes);
 }
 
+// Tests whether the cluster answers now. If the client is still waiting, the probe shares the result of that request.
 void Trial::probe() {
     const sim::Client* client = sim::find_client(world_, plan_->client);
     if (client == nullptr || client->state != sim::Client::State::Waiting) {

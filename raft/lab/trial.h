@@ -37,7 +37,7 @@ class Trial {
     // The plan must outlive the trial. Unless the trial `records`, it keeps nothing of its past.
     Trial(const Plan& plan, TrialNumber number, bool records = false);
 
-    // Plays about this many events. Returns whether the trial is over. The outcome does not depend on the slices.
+    // Plays about this many events. Returns whether the trial is over. The outcome does not depend on `max_events`.
     bool play(std::uint64_t max_events = kMaxTrialEvents);
 
     // These two require that the trial is over. recording() also requires that the trial records.
@@ -102,7 +102,7 @@ class Trial {
     std::vector<sim::TimedInput> recorded_;
 
     Phase phase_ = Phase::Electing;
-    sim::Time phase_end_ = 0;          // at the latest
+    sim::Time phase_end_ = 0;          // the latest time at which the current phase ends
     sim::Time ready_by_ = 0;           // the end of all waiting for Plan::begin
     std::optional<sim::Time> begin_;   // of the measurement
     std::size_t next_preparation_ = 0; // indexes into the plan's inputs

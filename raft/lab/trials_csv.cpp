@@ -89,6 +89,7 @@ class CsvReader {
     }
 
     // Returns thousandths, or -1 if the cell is no number.
+    // parse_milliseconds suits every unit, because it just multiplies a decimal number by 1000.
     Amount number(std::string_view column) const {
         const auto parsed = file::parse_milliseconds(cell(column));
         return std::holds_alternative<Amount>(parsed) ? std::get<Amount>(parsed) : -1;

@@ -288,7 +288,7 @@ class ChapterCompiler {
         const sim::Time start = player.world().now;
         if (until.time) return player.play(start + *until.time);
         // A condition that holds from the start gives the step nothing to wait for, which is a defect.
-        stuck_ = true;
+        stuck_ = true; // until both checks have passed
         if (holds(*until.condition, player.progress())) {
             return report_defect("is true when the step begins, expected a condition to wait for");
         }
@@ -407,8 +407,8 @@ CompiledLesson compile(Lesson lesson) {
 namespace {
 
 std::size_t count_characters(std::string_view text) {
-    return static_cast<std::size_t>(
-        std::ranges::count_if(text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80; }));
+    const auto begins_utf8_character = [](char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80; };
+    return static_cast<std::size_t>(std::ranges::count_if(text, begins_utf8_character));
 }
 
 std::size_t count_bold_markers(std::string_view text) {

@@ -100,7 +100,9 @@ struct Evaluate {
         };
         for (raft::NodeId from = 0; from < nodes; ++from) {
             for (raft::NodeId to = 0; to < nodes; ++to) {
-                if (from != to && progress.world.network.link(from, to).cut == in_one_group(from, to)) return false;
+                if (from == to) continue;
+                const bool should_be_cut = !in_one_group(from, to);
+                if (progress.world.network.link(from, to).cut != should_be_cut) return false;
             }
         }
         return true;

@@ -137,7 +137,8 @@ class EventCounter {
     // The number of matching events; 0 if listen_for was not called with this condition.
     int count(const Happened& pattern) const;
 
-    // All counts, each limited to the first number from which its condition no longer changes.
+    // Returns all counts, each capped at one more than its pattern's `count` (at 1 if that is unset). Further events
+    // cannot change whether the condition holds.
     std::vector<int> capped_counts() const;
 
   private:

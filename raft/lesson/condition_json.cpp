@@ -243,16 +243,21 @@ constexpr std::array kConditionKinds{
     ConditionKind{"nodes", read_nodes_are},
 };
 
+// Returns an arbitrary condition, which stands in for one that could not be read.
+Condition placeholder_condition() {
+    return Not{{RoleCount{}}};
+}
+
 } // namespace
 
 Condition read_condition(const Field& field, int nodes) {
     const Fields fields(field);
-    if (field.problem().found()) return Not{{RoleCount{}}};
+    if (field.problem().found()) return placeholder_condition();
     const auto kind = std::ranges::find_if(
         kConditionKinds, [&](const ConditionKind& candidate) { return fields[candidate.key].present(); });
     if (kind != kConditionKinds.end()) return kind->read(fields, nodes);
     field.reject("a condition, with one of " + raft::join(kConditionKinds, ", ", &ConditionKind::key));
-    return Not{{RoleCount{}}};
+    return placeholder_condition();
 }
 
 std::variant<Condition, file::Problem> read_condition(std::string_view json_text, int nodes) {

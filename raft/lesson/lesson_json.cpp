@@ -478,7 +478,7 @@ std::optional<file::Problem> add_translation(Lesson& lesson, std::string_view js
     FirstProblem problem;
     const Fields fields(Field(&std::get<file::JsonValue>(parsed), "", problem));
     fields.allow_only({"raftarium", "language", "title", "about", "misconceptions", "chapters"});
-    fields["raftarium"].integer(1, 1);
+    fields["raftarium"].integer(1, 1); // reports a problem unless the format is 1
     const std::string language = read_language(fields["language"]);
     if (std::ranges::find(lesson.languages, language) != lesson.languages.end()) {
         fields["language"].reject("a language that the lesson does not have yet");

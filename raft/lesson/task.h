@@ -21,7 +21,7 @@ struct Challenge {
         Texts text;
         friend bool operator==(const Goal&, const Goal&) = default;
     };
-    // The last one solves the challenge; the others are milestones on the way. If empty, anything that breaks does.
+    // The last one solves the challenge; the others are milestones on the way. If empty, any violation solves it.
     std::vector<Goal> goals;
 
     // Delivering and losing messages, and a leader's heartbeats, are always allowed.

@@ -82,8 +82,9 @@ Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std:
     std::ranges::transform(kMoveKeys, keys.begin(), [](const auto& key) { return key.first; });
     for_each_element(fields["moves"], "a list of moves", [&](const Field& element) {
         const std::string name = read_name(element, keys);
-        for (const auto& [key, allowed] : kMoveKeys)
-            challenge.moves.*allowed |= key == name;
+        for (const auto& [key, allowed] : kMoveKeys) {
+            if (key == name) challenge.moves.*allowed = true;
+        }
     });
     challenge.par = static_cast<std::size_t>(fields["par"].integer(1, kMaxPar));
     for_each_element(fields["suspects"], "a list of mistakes", [&](const Field& element) {
@@ -119,6 +120,7 @@ raft::Message read_request(const Field& field, raft::NodeId to, int nodes) {
     const raft::Index previous = number(fields["prev_log_index"]);
     raft::AppendEntries request{
         previous, term_of_entry(fields["prev_log_term"], previous, message.term), number(fields["leader_commit"]), {}};
+    // A message holds its entries as a slice of a log, so this builds a log with filler entries before them.
     raft::Log log;
     while (log.last_index() < request.prev_log_index)
         log.append(raft::entry_of_term(request.prev_log_term));

@@ -88,15 +88,17 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
     const bool has_digests = lesson.is_homework && !lesson.source.empty();
     nlohmann::json source = has_digests ? nlohmann::json::parse(lesson.source) : nlohmann::json();
     std::uint64_t hash = hash_of_text(0, lesson.title.in({}));
-    for (std::size_t c = 0; c < lesson.chapters.size(); ++c) {
-        const lesson::Chapter& chapter = lesson.chapters[c];
-        for (std::size_t s = 0; s < chapter.steps.size(); ++s) {
-            const lesson::Step& step = chapter.steps[s];
-            const std::string location = lesson::name_of_step(lesson, c, s) + ": task";
+    for (std::size_t chapter_index = 0; chapter_index < lesson.chapters.size(); ++chapter_index) {
+        const lesson::Chapter& chapter = lesson.chapters[chapter_index];
+        for (std::size_t step_index = 0; step_index < chapter.steps.size(); ++step_index) {
+            const lesson::Step& step = chapter.steps[step_index];
+            const std::string location = lesson::name_of_step(lesson, chapter_index, step_index) + ": task";
             if (!step.task) return file::Problem{location, "is missing, expected one in every step or in none"};
             if (auto problem = unknown_case(*step.task, location)) return std::move(*problem);
-            const auto episode = std::ranges::upper_bound(chapter.episodes, s, {}, &lesson::Episode::first_step);
-            Exercise exercise{step.id, *step.task, step.text, std::prev(episode)->setup, {}};
+            const auto next_episode =
+                std::ranges::upper_bound(chapter.episodes, step_index, {}, &lesson::Episode::first_step);
+            const auto episode = std::prev(next_episode);
+            Exercise exercise{step.id, *step.task, step.text, episode->setup, {}};
             if (const auto* reference = std::get_if<lesson::ShippedTask>(&step.task->what)) {
                 const auto found = std::ranges::find(shipped, reference->id, &Exercise::id);
                 if (found == shipped.end()) {
@@ -111,7 +113,7 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
             exercise.points = step.points;
             if (has_digests) {
                 exercise.digest =
-                    digest_of(step, definition_of(source["chapters"][c], s, std::prev(episode)->first_step));
+                    digest_of(step, definition_of(source["chapters"][chapter_index], step_index, episode->first_step));
             }
             hash = hash_of_text(hash, step.id);
             for (const std::string& id : step.task->cases)

@@ -19,8 +19,8 @@ bool may_differ_only_in_title(const Assignment& assignment, const HandIn& hand_i
     const auto is_known = [&](const auto& answer) {
         return std::ranges::count(assignment.exercises, answer.first, &Exercise::id) > 0;
     };
-    const bool is_computed = hand_in.fingerprint.find_first_not_of("0123456789") == std::string::npos;
-    return assignment.settings.id.empty() && is_computed && !hand_in.answers.empty() &&
+    const bool is_fingerprint_a_hash = hand_in.fingerprint.find_first_not_of("0123456789") == std::string::npos;
+    return assignment.settings.id.empty() && is_fingerprint_a_hash && !hand_in.answers.empty() &&
            std::ranges::all_of(hand_in.answers, is_known);
 }
 
@@ -53,6 +53,8 @@ void compare_own_rows(std::span<HandInRow* const> rows) {
     }
 }
 
+// If the rows belong to several students, flags each row that names no other file yet, and names another student's
+// file.
 template <HandInFlag kFlag>
 void flag_if_several_students(std::span<HandInRow* const> rows) {
     const HandInRow& first = *rows.front();

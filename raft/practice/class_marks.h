@@ -21,15 +21,15 @@ struct Account {
     std::string key() const { return platform + ' ' + id; }
 };
 
-// The first eight are those of MarkRow::Status.
+// The first eight values must match MarkRow::Status in hand_in.h, because mark_all casts between the two.
 enum class HandInStatus : std::uint8_t {
     Marked,
     IllegalMove,
     Resubmitted,
     Duplicate,
-    Foreign,
+    Foreign, // it is for another assignment
     Damaged,
-    Archive, // or a document, of a kind that is not read
+    Archive, // the file is an archive or a document in a format that is not read
     NoAnswers,
     TaskChanged, // a task that is worth points has changed; the others are marked
     Unreadable,
@@ -42,7 +42,7 @@ inline constexpr std::array<std::string_view, 13> kHandInStatusNames{
     "marked",     "illegal_move", "resubmitted", "duplicate", "foreign", "damaged",   "archive",
     "no_answers", "task_changed", "unreadable",  "too_large", "missing", "superseded"};
 
-// A flag costs no points.
+// Something about a hand-in that the teacher should look at. A flag costs no points.
 enum class HandInFlag : std::uint8_t {
     Alike,     // another account has handed in the same name and answers
     SameName,  // another account has handed in the same name, with other answers

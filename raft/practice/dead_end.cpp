@@ -185,7 +185,7 @@ std::optional<DeadEnd> evident_dead_end(const Attempt& attempt) {
 std::optional<explore::Request> dead_end_request(const Attempt& attempt) {
     if (attempt.is_solved() || can_add_entries(attempt)) return std::nullopt;
     explore::Request request = attempt.search_request();
-    // Only a search with duplicates proves, and it includes the runs without them.
+    // A proof must cover duplicated messages. Such a search also covers all runs without duplicates.
     request.allowed.duplicates = true;
     request.log = request.terms = 0; // the explorer raises them to those of the start
     if (!request.allowed.timeouts) return request;

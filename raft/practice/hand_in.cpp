@@ -95,7 +95,7 @@ std::optional<std::string> checked_json(std::string base64) {
     base64.resize(std::min(base64.size(), kMaxLineBytes));
     base64.append(4 - base64.size() % 4, 'A'); // completes the last group with zero bits
     const std::string bytes = file::decode_base64url(base64).value_or("");
-    // Only the name can have a brace before the last one.
+    // Each closing brace may be the end. Only the student's name can contain others, so its length limits the tries.
     std::size_t end = bytes.find('}', kChecksumDigits);
     for (std::size_t tries = 0; tries <= kMaxNameBytes && end != std::string::npos; ++tries) {
         std::string json = bytes.substr(kChecksumDigits, end + 1 - kChecksumDigits);

@@ -10,20 +10,23 @@ namespace {
 constexpr std::size_t kMaxLogLength = 6; // the choices then fit one row on a phone
 constexpr std::size_t kSearchEffort = 3000;
 
-std::ptrdiff_t conflicts_with(const Logs& logs, const Terms& terms) {
+std::ptrdiff_t count_conflicting_logs(const Logs& logs, const Terms& terms) {
     return std::ranges::count_if(logs, [&](const LogRow& row) { return has_conflict(row.terms, terms); });
 }
 
 bool has_conflicts(const Logs& logs) {
-    return std::ranges::any_of(logs, [&](const LogRow& row) { return conflicts_with(logs, row.terms) > 0; });
+    return std::ranges::any_of(logs, [&](const LogRow& row) { return count_conflicting_logs(logs, row.terms) > 0; });
 }
 
-// All nodes are in the highest term; otherwise leaders without entries would make nearly any logs possible.
-std::optional<Quiz> possible_quiz(Logs logs, std::optional<Obstacle> known = {}) {
+// Asks whether the logs can occur. A known obstacle proves that they cannot, which saves the search.
+std::optional<Quiz> possible_quiz(Logs logs, std::optional<Obstacle> known_obstacle = {}) {
+    // The question puts every node into the highest term of any entry. If later terms were allowed, their leaders could
+    // overwrite entries without appending any, and nearly all logs could occur.
     const Term term = highest_term(logs);
     for (LogRow& row : logs)
         row.current_term = term;
-    Possibility possibility = known ? Possibility{std::nullopt, known} : possibility_for_quiz(logs, kSearchEffort);
+    Possibility possibility =
+        known_obstacle ? Possibility{std::nullopt, known_obstacle} : possibility_for_quiz(logs, kSearchEffort);
     const auto appends_nothing = [](const Leadership& leadership) {
         return last_position(leadership.log).term != leadership.term;
     };
@@ -36,7 +39,8 @@ std::optional<Quiz> possible_quiz(Logs logs, std::optional<Obstacle> known = {})
                 .possibility = std::move(possibility)};
 }
 
-// Impossible logs differ from possible ones in one entry, and both have conflicts, so they look alike.
+// Asks whether conflicting logs can occur. For the answer "no", it changes one entry of possible logs to create an
+// obstacle of this kind, so that the questions look alike for both answers.
 std::optional<Quiz> obstacle_quiz(Draws& draws, const Wanted& wanted, std::size_t nodes, Obstacle::Kind kind) {
     Logs logs = reachable_logs(draws, nodes);
     if (!has_conflicts(logs)) return std::nullopt;
@@ -65,12 +69,14 @@ bool has_longest_loser(const Logs& logs) {
 
 std::optional<Quiz> electable_quiz(const Logs& logs) {
     Quiz quiz{.kind = Quiz::Kind::Electable, .correct = raft::names_of(electable_nodes(logs)), .logs = logs};
-    if (quiz.correct.size() == logs.size()) return std::nullopt;
+    const bool is_every_node_electable = quiz.correct.size() == logs.size();
+    if (is_every_node_electable) return std::nullopt;
     for (NodeId node = 0; node < logs.size(); ++node)
         quiz.choices.emplace_back(1, raft::name_of(node));
     return quiz;
 }
 
+// Returns whether a majority of the logs agree up to and including this index.
 bool majority_stores(const Logs& logs, Index index) {
     return std::ranges::any_of(logs, [&](const LogRow& row) {
         const auto has_it = [&](const LogRow& other) { return common_prefix_length(row.terms, other.terms) >= index; };
@@ -85,12 +91,16 @@ std::optional<Quiz> safe_quiz(const Logs& logs, const Wanted& wanted) {
     Index shared = kMaxLogLength;
     for (const LogRow& row : electable)
         shared = std::min(shared, common_prefix_length(row.terms, electable.front().terms));
-    if (shared != wanted.number() || shared == longest(electable) || safe_entry_count(logs) != shared)
-        return std::nullopt;
+    if (shared != wanted.number()) return std::nullopt;
+    const bool all_electable_logs_are_equal = shared == longest(electable);
+    if (all_electable_logs_are_equal) return std::nullopt;
+    const bool shared_entries_are_the_safe_ones = safe_entry_count(logs) == shared;
+    if (!shared_entries_are_the_safe_ones) return std::nullopt;
     return Quiz{Quiz::Kind::Safe, numbers_up_to(longest(logs)), std::to_string(shared), logs};
 }
 
-// `fits` gets the leader's and the follower's entries after those that they share.
+// Asks how many entries a follower keeps. `fits` decides whether a follower suits the case: it receives the leader's
+// and the follower's entries after their common prefix.
 std::optional<Quiz> repair_quiz(Draws& draws, const Wanted& wanted, const auto& fits) {
     const Logs logs = reachable_logs(draws);
     const NodeId leader = draws.node_of(electable_nodes(logs));
@@ -152,7 +162,9 @@ std::optional<Quiz> election(Draws& draws, const Wanted& wanted) {
         if (std::ranges::none_of(logs, has_term)) return std::nullopt;
     }
     const Terms& terms = logs[node].terms;
-    if (conflicts_with(logs, terms) < 2) return std::nullopt;
+    // Whatever the answer, several nodes must look as if they could have refused their votes.
+    constexpr std::ptrdiff_t kMinConflictingLogs = 2;
+    if (count_conflicting_logs(logs, terms) < kMinConflictingLogs) return std::nullopt;
     if (wanted.is_yes()) return possible_quiz(logs);
     // This needs no search. After a vote in the last term, a node gets entries only from that term's leader, so a node
     // with a more up-to-date log already had it in the election.

@@ -110,18 +110,18 @@ class Script {
     explore::MovePlayer player_;
 };
 
-// Logs, a node that sends to the student, and a third node.
+// Random logs, and two random nodes other than the student's: the sender of the message, and a third node.
 struct Peers {
     explicit Peers(Draws& draws)
         : logs(reachable_logs(draws)),
           sender(draws.node_of(kSenders)),
           third(draws.node_of(kSenders.without({sender}))) {}
 
-    const Terms& own() const { return logs[kReceiver].terms; }
-    const Terms& other() const { return logs[sender].terms; }
-    Index shared() const { return common_prefix_length(own(), other()); }
-    bool is_up_to_date(NodeId node) const { return gets_vote(logs[node].terms, own()); }
-    bool can_lead() const { return other().size() < kLongestLog && is_majority(logs, voters_of(logs, sender)); }
+    const Terms& student_log() const { return logs[kReceiver].terms; }
+    const Terms& sender_log() const { return logs[sender].terms; }
+    Index shared() const { return common_prefix_length(student_log(), sender_log()); }
+    bool is_up_to_date(NodeId node) const { return gets_vote(logs[node].terms, student_log()); }
+    bool can_lead() const { return sender_log().size() < kLongestLog && is_majority(logs, voters_of(logs, sender)); }
 
     Logs logs;
     NodeId sender;
@@ -151,7 +151,8 @@ MessageNumber probe_at(Script& script, const Peers& peers, Index index) {
     return script.send(peers.sender, kReceiver);
 }
 
-// A leader may send any part of its log. The engine never chooses this one, so the question has no run.
+// Asks about an AppendEntries with the entries after `previous`, up to `last`. Raft allows any such slice, but the
+// simulated leader never sends this one, so the question has no run.
 Quiz ask_about_slice(Quiz::Kind kind, const Script& script, const Peers& peers, Index previous, Index last) {
     const raft::Node& leader = script.node(peers.sender);
     const raft::AppendEntries request{previous, leader.log.term_at(previous), leader.commit_index,
@@ -159,7 +160,8 @@ Quiz ask_about_slice(Quiz::Kind kind, const Script& script, const Peers& peers, 
     return quiz_about(kind, script.node(kReceiver), {leader.id, kReceiver, 0, leader.current_term, request});
 }
 
-// The follower's log is so long that the engine backs up by one entry, as Figure 2 does.
+// Asks what the leader does after a rejection. It uses only follower logs that are long enough for the simulated leader
+// to back up by exactly one entry, as in Figure 2.
 std::optional<Quiz> rejection_quiz(Draws& draws, const Wanted& wanted, Quiz::Kind kind) {
     const Logs logs = reachable_logs(draws);
     const NodeId follower = draws.node_of(kFollowers);
@@ -209,7 +211,8 @@ void elect_again(Script& script) {
     script.elect(kLeader);
 }
 
-// The leader appends entries up to `last`. A follower acknowledges one state of that log, and one reply is late.
+// The leader appends entries up to `last`, and the followers acknowledge random prefixes of its log. One reply arrives
+// late, and the question asks for the commit index after it.
 std::optional<Quiz> commit_quiz(Draws& draws, const Wanted& wanted, Script& script, std::size_t last) {
     const auto first = static_cast<std::size_t>(script.node(kLeader).log.last_index());
     const NodeId late = draws.node_of(kFollowers);
@@ -290,13 +293,13 @@ std::optional<Quiz> vote_once(Draws& draws, const Wanted& wanted) {
 
 std::optional<Quiz> vote_length(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
-    return peers.own().back() == peers.other().back() ? vote_by_logs(peers, wanted) : std::nullopt;
+    return peers.student_log().back() == peers.sender_log().back() ? vote_by_logs(peers, wanted) : std::nullopt;
 }
 
 // The lengths alone would give the wrong answer.
 std::optional<Quiz> vote_last_term(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
-    const bool is_shorter = peers.other().size() < peers.own().size();
+    const bool is_shorter = peers.sender_log().size() < peers.student_log().size();
     if (is_shorter != wanted.is_yes()) return std::nullopt;
     return vote_by_logs(peers, wanted);
 }
@@ -305,7 +308,7 @@ std::optional<Quiz> vote_last_term(Draws& draws, const Wanted& wanted) {
 
 std::optional<Quiz> append_term(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
-    if (!peers.can_lead() || peers.own() != peers.other()) return std::nullopt;
+    if (!peers.can_lead() || peers.student_log() != peers.sender_log()) return std::nullopt;
     Script script = led_by_sender(peers, kAllEntries, draws.between(1, 2));
     script.deliver(script.send(peers.third, kReceiver, draws.between(1, 2)));
     return script.ask(Quiz::Kind::Accept, script.send(peers.sender, kReceiver), wanted);
@@ -313,7 +316,7 @@ std::optional<Quiz> append_term(Draws& draws, const Wanted& wanted) {
 
 std::optional<Quiz> append_gap(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
-    if (!peers.can_lead() || peers.shared() < peers.own().size()) return std::nullopt;
+    if (!peers.can_lead() || peers.shared() < peers.student_log().size()) return std::nullopt;
     Script script = led_by_sender(peers, kAllEntries);
     const Index max_previous = wanted.is_yes() ? peers.shared() : kMaxEntries;
     return script.ask(Quiz::Kind::Accept, probe_at(script, peers, max_previous), wanted);
@@ -321,7 +324,7 @@ std::optional<Quiz> append_gap(Draws& draws, const Wanted& wanted) {
 
 std::optional<Quiz> append_match(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
-    if (!peers.can_lead() || !has_conflict(peers.own(), peers.other())) return std::nullopt;
+    if (!peers.can_lead() || !has_conflict(peers.student_log(), peers.sender_log())) return std::nullopt;
     Script script = led_by_sender(peers, 2);
     const Index previous = wanted.is_yes() ? peers.shared() : peers.shared() + 1;
     return script.ask(Quiz::Kind::Accept, probe_at(script, peers, previous), wanted);
@@ -331,7 +334,7 @@ std::optional<Quiz> append_match(Draws& draws, const Wanted& wanted) {
 std::optional<Quiz> remove_conflict(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const bool is_rejected = wanted.number() == 0;
-    if (!peers.can_lead() || !has_conflict(peers.own(), peers.other())) return std::nullopt;
+    if (!peers.can_lead() || !has_conflict(peers.student_log(), peers.sender_log())) return std::nullopt;
     if (!is_rejected && peers.shared() + 1 != wanted.number()) return std::nullopt;
     Script script = led_by_sender(peers, 2);
     const Index previous = is_rejected ? peers.shared() + 1 : peers.shared();
@@ -343,10 +346,10 @@ std::optional<Quiz> remove_overlap(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const Index shared = peers.shared();
     const bool conflicts = wanted.number() > 0;
-    if (!peers.can_lead() || shared < 2 || shared == peers.own().size()) return std::nullopt;
+    if (!peers.can_lead() || shared < 2 || shared == peers.student_log().size()) return std::nullopt;
     if (conflicts && shared + 1 != wanted.number()) return std::nullopt;
     const Index previous = draws.between(1, static_cast<std::size_t>(shared) - 1);
-    const Index last = conflicts ? peers.other().size() + 1 : shared;
+    const Index last = conflicts ? peers.sender_log().size() + 1 : shared;
     return ask_about_slice(Quiz::Kind::Truncate, led_by_sender(peers, kAllEntries), peers, previous, last);
 }
 
@@ -356,8 +359,8 @@ std::optional<Quiz> remove_late(Draws& draws, const Wanted& wanted) {
     const Index end = peers.shared() + 1;
     // No conflict can shorten a log to the greatest length, so that answer needs a late message.
     const bool is_late = wanted.has_trap || wanted.number() == kLongestLog;
-    const bool fits = is_late ? peers.other().size() + 1 == wanted.number() && end < wanted.number()
-                              : end == wanted.number() && end < peers.own().size();
+    const bool fits = is_late ? peers.sender_log().size() + 1 == wanted.number() && end < wanted.number()
+                              : end == wanted.number() && end < peers.student_log().size();
     if (!fits || !peers.can_lead()) return std::nullopt;
     Script script = led_by_sender(peers, 1);
     const MessageNumber request = probe_at(script, peers, peers.shared());
@@ -369,9 +372,9 @@ std::optional<Quiz> remove_late(Draws& draws, const Wanted& wanted) {
 std::optional<Quiz> follow_commit(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const bool is_rejected = wanted.number() == 0;
-    const Index limit = (wanted.has_trap ? peers.shared() : peers.other().size()) + 1;
+    const Index limit = (wanted.has_trap ? peers.shared() : peers.sender_log().size()) + 1;
     if (!peers.can_lead() || (!is_rejected && limit != wanted.number())) return std::nullopt;
-    if ((is_rejected || wanted.has_trap) && peers.shared() == peers.other().size()) return std::nullopt;
+    if ((is_rejected || wanted.has_trap) && peers.shared() == peers.sender_log().size()) return std::nullopt;
     Script script = led_by_sender(peers, wanted.has_trap ? 1 : kAllEntries);
     script.replicate(kSenders.without({peers.third}), peers.sender);
     if (!wanted.has_trap) script.play(MoveKind::Write, peers.sender);
@@ -382,7 +385,7 @@ std::optional<Quiz> follow_commit(Draws& draws, const Wanted& wanted) {
 std::optional<Quiz> follow_heartbeat(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const Index shared = peers.shared();
-    if (shared != wanted.number() || shared == peers.own().size() || !peers.can_lead()) return std::nullopt;
+    if (shared != wanted.number() || shared == peers.student_log().size() || !peers.can_lead()) return std::nullopt;
     Script script = led_by_sender(peers, kAllEntries);
     script.replicate(kSenders.without({peers.third}), peers.sender);
     return ask_about_slice(Quiz::Kind::Commit, script, peers, wanted.has_trap ? shared - 1 : shared, shared);

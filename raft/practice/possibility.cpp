@@ -25,8 +25,18 @@ class LogSet {
     bool empty() const {
         return std::apply([](auto... words) { return (words | ...) == 0; }, words_);
     }
-    LogSet intersection_with(const LogSet& other) const { return combined(other, 0); }
-    LogSet without(const LogSet& other) const { return combined(other, ~std::uint64_t{0}); }
+    LogSet intersection_with(const LogSet& other) const {
+        LogSet result;
+        for (std::size_t i = 0; i < words_.size(); ++i)
+            result.words_[i] = words_[i] & other.words_[i];
+        return result;
+    }
+    LogSet without(const LogSet& other) const {
+        LogSet result;
+        for (std::size_t i = 0; i < words_.size(); ++i)
+            result.words_[i] = words_[i] & ~other.words_[i];
+        return result;
+    }
     std::uint64_t hash() const {
         return std::apply([](auto... words) { return explore::hash_of(words...); }, words_);
     }
@@ -41,18 +51,13 @@ class LogSet {
     friend bool operator==(const LogSet& a, const LogSet& b) { return a.without(b).empty() && b.without(a).empty(); }
 
   private:
-    LogSet combined(const LogSet& other, std::uint64_t flip) const {
-        LogSet result;
-        for (std::size_t i = 0; i < words_.size(); ++i)
-            result.words_[i] = words_[i] & (other.words_[i] ^ flip);
-        return result;
-    }
-
-    std::array<std::uint64_t, (2 * (raft::kMaxNodes * kMaxEntries + 1) + 63) / 64> words_{};
+    // There are two ids for each prefix of a given log: one for the prefix, and one for its unknown continuations.
+    static constexpr std::size_t kMaxLogIds = 2 * (raft::kMaxNodes * kMaxEntries + 1);
+    std::array<std::uint64_t, (kMaxLogIds + 63) / 64> words_{}; // one bit for each id
 };
 
-// Every prefix of the given logs. Each also has a hidden extension, which stands for all logs that continue it with
-// entries that no log has any more.
+// Holds every prefix of the given logs; these are the visible logs. Each has a hidden log as a child, which stands for
+// all its continuations with entries that were overwritten later. The child's id is the parent's plus visible_count().
 class LogTree {
   public:
     struct Log {
@@ -144,8 +149,8 @@ class LogTree {
 class LeaderSearch {
   public:
     enum class Result : std::uint8_t { Found, Impossible, GaveUp };
-    // An extra leader is one of a term that no log shows. With this limit on their number, they may also append hidden
-    // entries. The search then covers more than Raft can do, so only Impossible means anything.
+    // An extra leader is the leader of a term that no log shows. If their number is kUnlimited, the search is relaxed:
+    // they may also append hidden entries. That covers more than Raft can do, so only Impossible is then reliable.
     static constexpr int kUnlimited = 1000;
 
     // With `limits_hidden_terms`, a hidden log gets no vote from a log of a later term. That proves more, in more
@@ -168,7 +173,7 @@ class LeaderSearch {
     // The number of terms with entries for which some sequence has a leader.
     std::size_t elected_count() const { return elected_count_; }
 
-    // After Found. Goes back from the given logs, and lets each node receive entries as early as it must.
+    // Requires Result::Found. Goes back from the given logs, and lets each node receive entries as early as it must.
     std::vector<Leadership> leaderships() const {
         std::vector<LogId> present;
         for (NodeId node = 0; node < logs_.size(); ++node)
@@ -211,6 +216,7 @@ class LeaderSearch {
         LogSet voting_logs = {}; // the logs that grant the leader a vote
     };
 
+    // Returns whether the node can have been in this term, given its current term.
     bool reaches(NodeId node, Term term) const { return logs_[node].current_term.value_or(term) >= term; }
 
     // Returns false if some node can no longer get its final log.
@@ -237,6 +243,7 @@ class LeaderSearch {
         return true;
     }
 
+    // Searches depth first. Returns whether the given logs can be reached; path_ then holds the elections.
     bool visit(const State& state) {
         if (path_.size() >= kMaxDepth) effort_left_ = 0;
         if (effort_left_ == 0) return false;
@@ -331,6 +338,7 @@ class LeaderSearch {
         after.logs[node] = tree_.after_replication(step.before[node], step.log);
     }
 
+    // Continues the search with each way to choose the `missing` voters among `candidates`.
     bool try_voters(const State& after, const Step& step, std::span<const NodeId> candidates, int missing) {
         if (missing == 0) {
             path_.push_back(step);

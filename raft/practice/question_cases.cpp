@@ -60,7 +60,8 @@ constexpr auto kCases = std::to_array<QuestionCase>({
     {QuestionKind::Lead, "joint-change", detail::joint_change, kYesOrNo},
 });
 
-// Consecutive seeds go through the case's answers, first without the trap and then with it.
+// Consecutive seeds go through the case's answers, first without `has_trap` and then with it. That flag chooses between
+// two situations of the case that look alike.
 detail::Wanted wanted_for(const QuestionCase& row, std::uint64_t seed) {
     const char answer = row.answers[static_cast<std::size_t>(seed % row.answers.size())];
     const std::uint64_t round = seed / row.answers.size();

@@ -20,8 +20,9 @@ constexpr std::size_t kEffort = 3000;
 
 // --- What a node does with a message ---
 
-// A step may decide several things. Returns the rule for the one that is asked, unless that is the main one.
-std::optional<raft::Rule> part_of(QuizKind kind) {
+// A node may decide several things about one message. Returns the rule that this kind of question is about, or nullopt
+// if it is about the node's main decision.
+std::optional<raft::Rule> rule_asked_about(QuizKind kind) {
     switch (kind) {
         case QuizKind::Accept: return raft::Rule::AppendOnlyIfPreviousMatches;
         case QuizKind::Truncate:
@@ -64,6 +65,7 @@ void set_answer(Quiz& quiz, const raft::Effects& effects) {
     }
 }
 
+// Adds the questions about the message, and advances `node` to its state after the message.
 void add_quizzes(raft::Node& node, const raft::Message& message, std::vector<Quiz>& quizzes) {
     const auto add = [&](QuizKind kind) { quizzes.push_back(detail::quiz_about(kind, node, message)); };
     const auto* request = std::get_if<raft::AppendEntries>(&message.body);
@@ -74,7 +76,7 @@ void add_quizzes(raft::Node& node, const raft::Message& message, std::vector<Qui
     node = quizzes.back().after;
 }
 
-// --- The questions of a task without cases. Stored hand-ins depend on every draw. ---
+// --- The questions of a task without cases. Changing any random draw would invalidate stored hand-ins. ---
 
 class Generator : public detail::Draws {
   public:
@@ -121,7 +123,7 @@ Candidate possible_question(Generator& generator, bool wants_yes) {
     for (LogRow& row : logs)
         row.current_term = term;
     const auto forks = [&](const LogRow& row) { return has_conflict(row.terms, terms); };
-    // At first sight, two other logs could have kept the node from winning.
+    // The question is worth a search only if at least two nodes look as if they could have refused their votes.
     Possibility possibility =
         std::ranges::count_if(logs, forks) < 2 ? Possibility{} : detail::possibility_for_quiz(logs, kEffort);
     const std::optional<bool> answer = possibility.is_possible();
@@ -211,6 +213,7 @@ std::vector<Quiz> quizzes_of(const lesson::Decisions& decisions, raft::Node node
 
 std::vector<Quiz> generate_quizzes(lesson::QuestionKind kind, std::uint64_t seed) {
     Generator generator(seed);
+    // Some kinds have two variants. The coin is tossed once, so that retries do not favor either.
     const bool coin = generator.below(2) == 0;
     Candidate candidate;
     for (int tries = 0; candidate.quizzes.empty() || (tries < kMaxTries && !candidate.is_hard); ++tries) {
@@ -289,7 +292,7 @@ Quiz quiz_about(QuizKind kind, const raft::Node& node, const raft::Message& mess
     Quiz quiz{.kind = kind, .node = node, .message = message, .after = node};
     raft::Effects effects(raft::TraceLevel::Judgements);
     raft::step(quiz.after, raft::Received{message}, effects);
-    const std::optional<history::Decision> decision = history::decision_about(node, message, part_of(kind));
+    const std::optional<history::Decision> decision = history::decision_about(node, message, rule_asked_about(kind));
     // If the step has no event, its last judgement explains it.
     quiz.decision = decision.value_or(history::Decision{.event = {}, .judgement = effects.judgements.back()});
     quiz.reason = quiz.decision.judgement;

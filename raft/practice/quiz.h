@@ -45,10 +45,11 @@ struct Quiz {
 
     raft::Node node = {}; // before the message
     raft::Message message = {};
-    raft::Judgement reason = {}; // the judgement of `decision`
+    raft::Judgement reason = {}; // the rule that decides the answer, and its facts; a copy of decision.judgement
     raft::Node after = {};
     std::optional<raft::AppendEntries> retry = {}; // what a leader sends after a rejection
-    std::optional<file::Scenario> scenario = {};   // a run that delivers only the message after its `now`
+    // A run that shows the answer. It opens just before `message` arrives, and delivers no other message afterwards.
+    std::optional<file::Scenario> scenario = {};
 
     std::string_view case_id = {};   // see question_cases.h; empty if the question has no case
     history::Decision decision = {}; // for a question about a message: what decides the answer
@@ -61,12 +62,13 @@ struct Quiz {
 // Returns the questions about each message in turn. The node takes each real step, whatever the student answers.
 std::vector<Quiz> quizzes_of(const lesson::Decisions& decisions, raft::Node node);
 
-// For a task without cases. Returns one question that needs thought or, for Reply, those about one message. Marking
-// derives them again from the seed, so the same seed must give the same questions in every version.
+// Generates the questions of a task that names no cases (see question_cases.h). The result is one question, except that
+// QuestionKind::Reply gives up to three about the same message. Marking generates them again, so the same seed must
+// give the same questions in every version.
 std::vector<Quiz> generate_quizzes(lesson::QuestionKind kind, std::uint64_t seed);
 
-// Returns a node with the entry that looks safest without being so: of those that follow `safe`, it has the most
-// copies.
+// `safe` holds the entries that can no longer be lost. Logs may continue them with different entries. Returns a node
+// whose next entry has the most copies, or nullopt if no log continues them.
 std::optional<NodeId> holder_of_next_entry(const Logs& logs, const Terms& safe);
 
 // For a question about logs, returns the run that shows its answer, if there is one.

@@ -174,7 +174,7 @@ struct HasEffect {
     bool operator()(const SetSnapshotEvery& input) const { return world.config.options.snapshot_every != input.count; }
 };
 
-// Returns the rules that relied on the lost data; none if there was nothing to lose.
+// Applies the fault to the disk. Returns the rules that relied on the lost data; none if there was nothing to lose.
 raft::RuleSet damage(raft::Disk& disk, StorageFault fault) {
     const raft::Disk before = disk;
     if (fault == StorageFault::EmptyDisk) disk = {};
@@ -329,6 +329,7 @@ struct Apply {
     }
     void operator()(const ChangeMembers& input, const Input& variant) const {
         const NodeId leader = *current_leader(world);
+        // The spare servers have the highest ids. Their number shrinks until none of the new members is among them.
         while (!input.members.without(raft::NodeSet::first(world.node_count() - world.config.spare_servers)).empty())
             --world.config.spare_servers;
         emit_input(variant);

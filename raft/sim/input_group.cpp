@@ -120,7 +120,8 @@ bool is_split(Inputs inputs, const Groups& groups_after) {
     });
 }
 
-// The name of a group counts its links or clients, so each input must stand for one of its own.
+// A group is described by a count, as in "four links cut". That count would be wrong if two inputs were for the same
+// client, or if isolated nodes were mixed with single links.
 bool can_be_counted(Inputs inputs) {
     std::set<raft::ClientId> clients;
     for (const Input& input : inputs) {

@@ -113,8 +113,8 @@ struct TraitsOf {
     using enum ActsOn;
 
     constexpr Traits operator()(const Kill&) const { return {Fault, Process, Kind::Kill}; }
-    constexpr Traits operator()(const Restart& i) const {
-        return {Repair, Process, i.fault == StorageFault::None ? Kind::RestartAndResume : Kind::Single};
+    constexpr Traits operator()(const Restart& input) const {
+        return {Repair, Process, input.fault == StorageFault::None ? Kind::RestartAndResume : Kind::Single};
     }
     constexpr Traits operator()(const Pause&) const { return {Fault, Process, Kind::Pause}; }
     constexpr Traits operator()(const Resume&) const { return {Repair, Process, Kind::RestartAndResume}; }
@@ -124,17 +124,19 @@ struct TraitsOf {
     constexpr Traits operator()(const Partition&) const { return {Fault, Links}; }
     constexpr Traits operator()(const Isolate&) const { return {Fault, Links, Kind::CutLinks}; }
     constexpr Traits operator()(const Heal&) const { return {Repair, Links}; }
-    constexpr Traits operator()(const Loss& i) const { return {i.percent == 0 ? Setting : Fault, Network}; }
+    constexpr Traits operator()(const Loss& input) const { return {input.percent == 0 ? Setting : Fault, Network}; }
     constexpr Traits operator()(const Latency&) const { return {Fault, Timing}; }
-    constexpr Traits operator()(const Duplicate& i) const { return {i.percent == 0 ? Setting : Disturbance, Network}; }
+    constexpr Traits operator()(const Duplicate& input) const {
+        return {input.percent == 0 ? Setting : Disturbance, Network};
+    }
     constexpr Traits operator()(const Deliver&) const { return {Trigger, Message, Kind::Deliver}; }
     constexpr Traits operator()(const Drop&) const { return {Fault, Message, Kind::Drop}; }
     constexpr Traits operator()(const Delay&) const { return {Disturbance, Message, Kind::Delay}; }
     constexpr Traits operator()(const Copy&) const { return {Disturbance, Message, Kind::Copy}; }
     constexpr Traits operator()(const Request&) const { return {ClientRequest, Client}; }
     constexpr Traits operator()(const Retry&) const { return {Trigger, Client}; }
-    constexpr Traits operator()(const Load& i) const {
-        return {ClientRequest, Client, i.per_second > 0 ? Kind::StartLoads : Kind::StopLoads};
+    constexpr Traits operator()(const Load& input) const {
+        return {ClientRequest, Client, input.per_second > 0 ? Kind::StartLoads : Kind::StopLoads};
     }
     constexpr Traits operator()(const SetTiming&) const { return {Setting, Timing}; }
     constexpr Traits operator()(const EndWrite&) const { return {Trigger, Disk}; }
@@ -142,7 +144,7 @@ struct TraitsOf {
     constexpr Traits operator()(const TakeSnapshot&) const { return {Maintenance, Disk, Kind::TakeSnapshots}; }
     constexpr Traits operator()(const ChangeMembers&) const { return {Setting, Members}; }
     constexpr Traits operator()(const TransferLeadership&) const { return {Setting, Leadership}; }
-    constexpr Traits operator()(const SetClock& i) const { return {i.percent == 100 ? Repair : Fault, Clock}; }
+    constexpr Traits operator()(const SetClock& input) const { return {input.percent == 100 ? Repair : Fault, Clock}; }
     constexpr Traits operator()(const SetSnapshotEvery&) const { return {Setting, Disk}; }
 };
 

@@ -61,10 +61,11 @@ Commitment Commitments::status_of(raft::NodeId node, raft::Index index) const {
         const bool has_committed = index <= other.node.commit_index || contains_entry(log_of(other), world_.committed);
         return has_committed && index <= log_of(other).last_index() && agrees(log_of(other));
     };
-    const bool committed =
-        in_committed_range && (agrees(*committed_) || (!Capabilities(world_).knows_all_entries() &&
-                                                       std::ranges::any_of(world_.servers, confirms)));
-    return committed ? Commitment::NotKnownHere : Commitment::NotCommitted;
+    if (!in_committed_range) return Commitment::NotCommitted;
+    if (agrees(*committed_)) return Commitment::NotKnownHere;
+    const bool is_confirmed_by_another_log =
+        !Capabilities(world_).knows_all_entries() && std::ranges::any_of(world_.servers, confirms);
+    return is_confirmed_by_another_log ? Commitment::NotKnownHere : Commitment::NotCommitted;
 }
 
 // If every log agrees with the longest one, all logs agree.

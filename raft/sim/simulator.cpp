@@ -91,7 +91,8 @@ RecentElection election_won_by(const raft::Event& event, NodeId node, RecentElec
 
 } // namespace
 
-// A log that has lost entries no longer has its last entry, so most calls compare at most that one.
+// Records which entries of `before` the server's log has lost. A log loses entries only from its end, so most calls
+// compare at most the last entry.
 void Simulator::record_removal(Server& server, const raft::Log& before, raft::Index commit_index) {
     const raft::Log& log = server.node.log;
     if (shared_until(log, before) == before.last_index()) return;
@@ -145,6 +146,7 @@ UnsavedState Simulator::stop(NodeId node) {
 }
 
 void Simulator::set_loss_cause(NodeId node) {
+    // A stopped node has no timer, so this field holds the cause of the messages that are lost at it.
     world_.servers[node].timer_cause = cause_;
 }
 
@@ -177,11 +179,11 @@ raft::Received Simulator::make_received(NodeId node, const raft::Message& messag
 }
 
 void Simulator::fire_timer(NodeId node) {
-    fire_timer(node, false, world_.servers[node].timer_cause);
+    fire_timer(node, /*manual=*/false, world_.servers[node].timer_cause);
 }
 
 void Simulator::fire_timer_manually(NodeId node) {
-    fire_timer(node, true, cause_);
+    fire_timer(node, /*manual=*/true, cause_);
 }
 
 void Simulator::take_snapshot(NodeId node) {
@@ -399,6 +401,7 @@ Time Simulator::latency_of(const Route& route) {
     Time due = kNever;
     if (world_.config.time_mode == TimeMode::Timed) {
         const Time latency = latency_of(route);
+        // A lost message disappears halfway.
         due = world_.now + (lost ? latency / 2 : latency);
     } else if (lost) {
         due = world_.now;

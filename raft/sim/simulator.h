@@ -145,6 +145,7 @@ class Simulator {
     void send_with_faults(raft::Message&& message, Route route);
     Draw draw(DrawPurpose purpose, DrawSubject subject, std::uint32_t count);
     Draw draw(DrawPurpose purpose, const Route& route) {
+        // Originals get even counts and duplicates odd ones, so that their draws are independent.
         return draw(purpose, route.subject, 2 * route.earlier_count + (route.duplicate ? 1 : 0));
     }
     void transmit(raft::Message&& message, const Route& route);

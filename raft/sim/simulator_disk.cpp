@@ -40,6 +40,7 @@ raft::Options options_of(const World& world, NodeId node) {
     return options;
 }
 
+// Queues a write of the node's persistent state. If a write already waits behind the one in progress, it is updated.
 void Simulator::queue_write(const Server& server) {
     const raft::Node& node = server.node;
     const auto in_progress = first_unwritten(world_.writes, node.id);

@@ -60,9 +60,10 @@ std::optional<raft::NodeEvent> reported_refusal(const World& world, NodeId voter
     using enum raft::NodeEventKind;
     if (!world.config.imported) return std::nullopt;
     const auto& events = world.config.imported->events;
-    const raft::Node& asking = world.servers[candidate].node;
-    const bool has_state = Capabilities(world).knows_term(candidate);
-    if (has_state && asking.role == raft::Role::Follower && !is_pre_candidate(asking)) return std::nullopt;
+    const raft::Node& candidate_state = world.servers[candidate].node;
+    const bool knows_candidate_term = Capabilities(world).knows_term(candidate);
+    if (knows_candidate_term && candidate_state.role == raft::Role::Follower && !is_pre_candidate(candidate_state))
+        return std::nullopt;
     // Goes back from the present to the start of the candidate's election.
     for (auto event = std::make_reverse_iterator(first_pending_event(world)); event != events.rend(); ++event) {
         const auto* step = std::get_if<ImportedStep>(&event->payload);
@@ -71,7 +72,7 @@ std::optional<raft::NodeEvent> reported_refusal(const World& world, NodeId voter
             if (event->node == candidate && (answer.kind == StartsElection || answer.kind == RequestsPreVotes))
                 return std::nullopt;
             if (event->node != voter) continue;
-            if (!has_state && answer.term < world.servers[voter].node.current_term) return std::nullopt;
+            if (!knows_candidate_term && answer.term < world.servers[voter].node.current_term) return std::nullopt;
             if (answer.peer != candidate) continue;
             if (answer.kind == GrantsVote || answer.kind == GrantsPreVote) return std::nullopt;
             const bool refuses =

@@ -124,6 +124,7 @@ void split_chains(Grid& grid) {
 
 // --- One notation ---
 
+// Returns a problem for the first cell that is not written like `model`, or is not separated like its neighbors.
 std::optional<LogsProblem> find_other_notation(const Grid& grid, const Cell& model) {
     for (std::size_t row = 0; row < grid.size(); ++row) {
         const std::vector<Cell>& cells = grid[row];
@@ -257,11 +258,11 @@ std::optional<Token> prefixed_term(const Token& word) {
 
 Reading read_cells(std::span<const Tokens> rows, Tokens indexes) {
     // Brackets around a whole row enclose its log, unless some row shows that they enclose entries: "(1,1) (2,1)".
-    const bool brackets_entries = std::ranges::any_of(
+    const bool brackets_enclose_entries = std::ranges::any_of(
         rows, [](Tokens row) { return group_size(row) > 0 && peek(row, group_size(row)).is(Open); });
     Grid grid;
     for (const Tokens row : rows) {
-        const bool is_list = !brackets_entries && !row.empty() && group_size(row) == row.size();
+        const bool is_list = !brackets_enclose_entries && !row.empty() && group_size(row) == row.size();
         auto cells = cells_of(is_list ? row.subspan(1, row.size() - 2) : row, grid.size() + 1);
         if (const auto* problem = std::get_if<LogsProblem>(&cells)) return *problem;
         grid.push_back(std::get<std::vector<Cell>>(std::move(cells)));

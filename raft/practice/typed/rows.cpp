@@ -40,7 +40,8 @@ std::vector<Token> take(std::vector<Token>& tokens, std::size_t begin, std::size
 
 // --- The parts of a row ---
 
-// A pattern that repeats within a row is the notation of the cells. No row then takes it for a label or a remark.
+// How the cells are written. If a pattern occurs twice in one row, it belongs to the cells, and is not read as a label
+// or a remark in any row.
 struct CellStyle {
     bool names_terms = false;    // "term 1, term 2"
     bool prefixes_terms = false; // "T1 T2"
@@ -197,6 +198,7 @@ void take_ending(TypedRow& row, const CellStyle& style) {
     }
 }
 
+// Divides a row into its label, its cells and its remarks.
 TypedRow divide(const std::vector<Token>& tokens, const CellStyle& style, bool all_have_dashes) {
     TypedRow row{.tokens = tokens, .cells = tokens};
     take_state(row, style);
@@ -252,7 +254,7 @@ std::optional<LogsProblem> take_label_numbers(Rows& rows) {
     return std::nullopt;
 }
 
-// "Figure", "Q3" or "图7".
+// Returns whether the word is one such as "Figure", "Q3" or "图7".
 bool begins_caption(const Token& word) {
     const Token stem{.text = word.text.substr(0, word.text.find_first_of("0123456789"))};
     return stem.is(kCaptionWords) || (stem.is("q") && word.text.size() > 1);
@@ -269,7 +271,7 @@ bool names_node(const TypedRow& row) {
     return !row.label[1].is(kIndexWords);
 }
 
-// "S1, S2" or "S3-S5".
+// Returns whether the label is a list or a range, such as "S1, S2" or "S3-S5".
 bool names_several_nodes(Tokens label) {
     const auto is_range = [](const Token& word) {
         const std::size_t dash = word.text.find('-');

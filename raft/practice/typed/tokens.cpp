@@ -226,7 +226,7 @@ bool Token::is(std::string_view words) const {
 }
 
 std::uint64_t Token::value() const {
-    std::uint64_t number = ~std::uint64_t{0};
+    std::uint64_t number = ~std::uint64_t{0}; // from_chars keeps this maximum if the number is too large
     std::from_chars(text.data(), text.data() + text.size(), number);
     return number;
 }

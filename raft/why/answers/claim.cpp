@@ -88,19 +88,19 @@ struct IsTrue {
             voter.current_term >= candidate.current_term || !sim::Capabilities(world).knows_state(claim.candidate);
         if (voter.voted_for == claim.candidate && in_its_term) return true;
         // The voter may have moved on to a later term or stopped, but its earlier reply still counts.
-        const bool counts = server(claim.candidate).up && candidate.role != raft::Role::Follower;
+        const bool is_candidate_or_leader = server(claim.candidate).up && candidate.role != raft::Role::Follower;
         const sim::RecentVoteRequest& request = server(claim.node).recent.vote_requests[candidate.id];
         const bool is_granted = request.term == candidate.current_term && request.answered && !request.refused_by;
         // A node whose disk has lost its term can hold a second election in that term, where the old reply does not
         // count.
         const bool may_lose_term = !world.config.options.undermined_rules.empty() ||
                                    world.config.options.mistakes.has(raft::MistakeInfo::WritesNoTerm);
-        if (counts && is_granted && !may_lose_term) return true;
+        if (is_candidate_or_leader && is_granted && !may_lose_term) return true;
         const bool only_current_votes =
             !world.config.options.broken_rules().contains(raft::Rule::CountOnlyCurrentVotes);
         const bool leads = candidate.role == raft::Role::Leader;
         const raft::NodeSet counted = leads ? server(claim.candidate).recent.election.granted : candidate.votes_granted;
-        return counts &&
+        return is_candidate_or_leader &&
                ((only_current_votes && counted.contains(claim.node)) || is_vote_pending(world, candidate, claim.node));
     }
     bool operator()(const HasLeadersLog& claim) const {

@@ -1,6 +1,8 @@
 // Why there is no leader, why a node is not or still is one, and why a vote is missing.
 #include <algorithm>
+#include <functional>
 #include <tuple>
+#include <vector>
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
@@ -12,6 +14,33 @@
 
 namespace why {
 RAFTARIUM_ABI_BEGIN
+
+namespace {
+
+// Ranks elections by how well they explain a delay. Earlier members weigh more, and a future election ranks lowest.
+struct ElectionDelayRank {
+    bool has_started = false;
+    bool is_won = false;
+    raft::Term term = 0;
+    int votes = 0;
+
+    auto sort_key() const { return std::tuple(has_started, is_won, term, votes); }
+    bool operator<(const ElectionDelayRank& other) const { return sort_key() < other.sort_key(); }
+};
+
+// Ranks elections by how far they get. Earlier members weigh more.
+struct ElectionProgressRank {
+    bool ends_in_defeat = false;
+    bool hears_majority = false;
+    bool is_past_pre_vote = false;
+    int votes = 0;
+    int nodes_heard = 0;
+
+    auto sort_key() const { return std::tuple(ends_in_defeat, hears_majority, is_past_pre_vote, votes, nodes_heard); }
+    bool operator<(const ElectionProgressRank& other) const { return sort_key() < other.sort_key(); }
+};
+
+} // namespace
 
 // --- One election ---
 
@@ -43,33 +72,35 @@ raft::NodeSet Reasons::heard_in(const Election& election) const {
     return heard;
 }
 
-// If the claim becomes true, the present or next election explains the delay. Otherwise the election that gets furthest
-// shows the permanent obstacle.
+// Chooses an election of the candidate, or of any running node if none is given. If the claim becomes true, the present
+// or next election explains the delay. Otherwise the election that gets furthest shows the permanent obstacle.
 const Election* Reasons::election_to_quote(std::optional<NodeId> candidate) const {
-    const auto rank = [&](const Election& election) {
-        const bool is_present = !is_future(election.started);
-        if (played_.reached() || !played_.has_future()) {
-            const int votes = is_present ? election.counted.size() : 0;
-            return std::tuple(is_present, is_present && election.won, is_present ? election.term : 0, votes);
-        }
-        const raft::NodeSet heard = heard_in(election);
-        const bool is_decided = election.ended != sim::kNever && !election.won;
-        return std::tuple(is_decided, election.configuration.quorum(heard).is_reached(),
-                          raft::Term{election.is_pre_vote ? 0U : 1U},
-                          election.counted.size() * raft::kMaxNodes + heard.size());
-    };
-    const Election* best = nullptr;
-    decltype(rank(*best)) best_rank;
+    std::vector<const Election*> relevant;
     for (const Election& election : played_.elections()) {
-        if (!matters(election.started, election.ended) || election.candidate != candidate.value_or(election.candidate))
-            continue;
-        if (!candidate && !is_running(server(election.candidate))) continue;
-        const auto its_rank = rank(election);
-        if (best != nullptr && its_rank <= best_rank) continue;
-        best = &election;
-        best_rank = its_rank;
+        if (!matters(election.started, election.ended)) continue;
+        const bool has_wanted_candidate =
+            candidate ? election.candidate == *candidate : is_running(server(election.candidate));
+        if (has_wanted_candidate) relevant.push_back(&election);
     }
-    return best;
+    if (relevant.empty()) return nullptr;
+
+    const auto delay_rank = [&](const Election* election) {
+        if (is_future(election->started)) return ElectionDelayRank{};
+        return ElectionDelayRank{
+            .has_started = true, .is_won = election->won, .term = election->term, .votes = election->counted.size()};
+    };
+    if (claim_becomes_true() || !played_.has_future())
+        return *std::ranges::max_element(relevant, std::less<>(), delay_rank);
+
+    const auto progress_rank = [&](const Election* election) {
+        const raft::NodeSet heard = heard_in(*election);
+        return ElectionProgressRank{.ends_in_defeat = election->ended != sim::kNever && !election->won,
+                                    .hears_majority = election->configuration.quorum(heard).is_reached(),
+                                    .is_past_pre_vote = !election->is_pre_vote,
+                                    .votes = election->counted.size(),
+                                    .nodes_heard = heard.size()};
+    };
+    return *std::ranges::max_element(relevant, std::less<>(), progress_rank);
 }
 
 void Reasons::add_start(const Election& election) {
@@ -98,6 +129,7 @@ void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
     add(*obstacle);
 }
 
+// Says why the candidate lacks this voter's vote.
 void Reasons::add_voter(const Election& election, NodeId voter) {
     if (const auto refusal = refusal_of(world_, voter, election.candidate)) return add(*refusal);
     const std::size_t before = statements_.size();
@@ -105,7 +137,7 @@ void Reasons::add_voter(const Election& election, NodeId voter) {
         add_fate(*exchange);
         // A voter reports only its first reason to refuse, which may hide a permanent one.
         const auto& refusal = exchange->request.refusal;
-        const bool hides_log = refusal && refusal->rule != raft::Rule::VoteOnlyIfUpToDate && !played_.reached();
+        const bool hides_log = refusal && refusal->rule != raft::Rule::VoteOnlyIfUpToDate && !claim_becomes_true();
         if (hides_log) {
             const raft::Log& log = server(election.candidate).node.log;
             const sim::VoteRequest request{election.term, sim::EntryId{log.last_index(), log.last_term()}};
@@ -132,6 +164,7 @@ bool Reasons::is_split(const Election& election) const {
            std::ranges::find(leaderships, election.term, &Leadership::term) == leaderships.end();
 }
 
+// Adds the election's count of votes, and the reason for each missing vote.
 void Reasons::add_election(const Election& election) {
     add_start(election);
     if (election.won && is_future(election.started)) return;
@@ -182,7 +215,7 @@ void Reasons::no_leader() {
         for (NodeId node = 0; node < world_.node_count(); ++node)
             omissions(node, {raft::Rule::StartElectionOnTimeout});
     }
-    if (election != nullptr && !is_future(election->started) && (played_.reached() || !played_.has_future()))
+    if (election != nullptr && !is_future(election->started) && (claim_becomes_true() || !played_.has_future()))
         return add_election(*election);
 
     const auto last = std::ranges::max_element(played_.leaderships(), {}, [&](const Leadership& leadership) {
@@ -201,7 +234,9 @@ void Reasons::no_leader() {
         add_stopped(*silent, server(*silent).node.current_term);
     }
     if (election != nullptr) {
-        if (played_.leaderships().empty() || !is_future(played_.leaderships().back().started)) add_who_is_heard();
+        const bool elects_leader_later =
+            !played_.leaderships().empty() && is_future(played_.leaderships().back().started);
+        if (!elects_leader_later) add_who_is_heard();
         return add_election(*election);
     }
     add({.kind = Kind::NoCandidate});
@@ -215,15 +250,15 @@ void Reasons::no_leader() {
 // Says why the node starts no election.
 void Reasons::add_timer(NodeId node) {
     if (!can_start_election(world_, node)) return add({.kind = Kind::NoTimer, .nodes = {node}});
-    NodeId sender = 0;
+    NodeId sender = 0; // the node whose messages reset the timer most often
     for (NodeId other = 0; other < world_.node_count(); ++other) {
         if (played_.timer_resets(node, other) > played_.timer_resets(node, sender)) sender = other;
     }
-    const bool is_reset = played_.timer_resets(node, sender) > 1;
+    const bool is_reset_repeatedly = played_.timer_resets(node, sender) > 1;
     const Leadership* leadership = leadership_to_quote([&](const Leadership& other) { return other.leader == sender; });
-    if (is_reset && leadership != nullptr) add_if_elected_later(*leadership);
+    if (is_reset_repeatedly && leadership != nullptr) add_if_elected_later(*leadership);
     omissions(node, {raft::Rule::StartElectionOnTimeout}, sender);
-    if (is_reset) {
+    if (is_reset_repeatedly) {
         add({.kind = Kind::TimerReset, .node = node, .peer = sender});
     } else {
         add({.kind = Kind::NotCandidate, .node = node});
@@ -241,15 +276,15 @@ void Reasons::not_leader(NodeId node) {
     if (transferor != nullptr) {
         add({.kind = Kind::Transferring, .node = transferor->leader, .peer = node});
         const auto& all = played_.exchanges();
-        const auto order = std::find_if(all.rbegin(), all.rend(), [&](const Exchange& exchange) {
+        const auto timeout_now = std::find_if(all.rbegin(), all.rend(), [&](const Exchange& exchange) {
             return exchange.type == "TimeoutNow" && exchange.to == node && exchange.term == transferor->term;
         });
         const raft::Index last = transferor->log.last_index();
         const auto has_all = [last](const Exchange& exchange) { return exchange.last_index >= last; };
-        if (order != all.rend()) {
-            add_fate(*order);
+        if (timeout_now != all.rend()) {
+            add_fate(*timeout_now);
         } else {
-            add_messages(*transferor, node, played_.reached().has_value(), has_all);
+            add_messages(*transferor, node, claim_becomes_true(), has_all);
         }
     }
     const Election* election = election_to_quote(node);
@@ -324,8 +359,9 @@ void Reasons::still_leader(NodeId node) {
         ahead.insert(other.node.id);
         add({.kind = Kind::LaterTerm, .nodes = {other.node.id}, .term = other.node.current_term});
     }
-    for_each_node(ahead,
-                  [&](NodeId other) { add_messages(leadership, other, false, [](const Exchange&) { return true; }); });
+    for_each_node(ahead, [&](NodeId other) {
+        add_messages(leadership, other, /*succeeds=*/false, [](const Exchange&) { return true; });
+    });
     if (!world_.config.options.extensions.contains(raft::Rule::CheckQuorum)) add({.kind = Kind::NoQuorumCheck});
 }
 

@@ -83,6 +83,7 @@ const Leadership* Reasons::add_leader() {
 }
 
 // Quotes a leader's count of replies, and the messages of the members that it lacks.
+// `counted_now` is the count at the time of the question, and `counted` is the count that the leader finally reaches.
 void Reasons::add_replies(const Leadership& leadership, Statement tally, raft::NodeSet counted_now,
                           raft::NodeSet counted, const IsRelevant& is_relevant) {
     const NodeId leader = leadership.leader;
@@ -109,6 +110,7 @@ void Reasons::add_replies(const Leadership& leadership, Statement tally, raft::N
 
 // --- Commitment ---
 
+// Says which copies of the entry the leader has counted, and why the others are missing.
 void Reasons::add_copies(const Leadership& leadership, raft::Index index) {
     const raft::Node& leader = server(leadership.leader).node;
     const raft::NodeSet counted_now = nodes_at(leader.match_index, index);
@@ -130,6 +132,7 @@ void Reasons::add_copies(const Leadership& leadership, raft::Index index) {
         add({.kind = Kind::EntryNotSent, .node = leader.id, .nodes = unexplained, .index = index});
 }
 
+// Says why this leader has not committed the entry: it is of an earlier term, or has too few copies.
 void Reasons::add_count(const Leadership& leadership, const sim::EntryId& entry) {
     raft::Index index = entry.index;
     const bool counts_own_term = !world_.config.options.disabled_rules.contains(raft::Rule::CommitOnlyCurrentTerm);
@@ -158,6 +161,7 @@ void Reasons::add_holders(const sim::EntryId& entry) {
     }
 }
 
+// Says why the entry is not committed. It prefers to quote a leader that commits it later, then one that stores it.
 void Reasons::add_commit(const sim::EntryId& entry) {
     const auto stores_it = [&](const Leadership& leadership) { return has_entry(leadership.log, entry); };
     const Leadership* leadership = leadership_to_quote(
@@ -179,7 +183,7 @@ void Reasons::add_commit(const sim::EntryId& entry) {
 bool Reasons::add_displacement(NodeId node, raft::Index index) {
     const sim::World& end = played_.end();
     const raft::Log* committed = sim::Commitments(end).log();
-    if (committed == nullptr || played_.reached()) return false;
+    if (committed == nullptr || claim_becomes_true()) return false;
     const raft::Log& log = sim::log_of(server(node));
     const raft::Index last = std::min(end.committed.index, committed->last_index());
     const raft::Index differs = first_known_difference(log, *committed);
@@ -213,19 +217,19 @@ void Reasons::not_committed(NodeId node, raft::Index index) {
 
 // --- Followers ---
 
-// A message shows only the first obstacle, so the facts about a follower that is down come with it.
+// Says why the leader's messages have not updated the follower. The caller has already said whether it is down.
 void Reasons::add_follower(const Leadership& leadership, NodeId follower, const IsRelevant& is_relevant) {
     if (follower == leadership.leader) return;
     const raft::Node& leader = server(leadership.leader).node;
     const bool is_left_out =
-        !played_.reached() && !replicates_to(leader, follower) && !leadership.configuration.contains(follower);
+        !claim_becomes_true() && !replicates_to(leader, follower) && !leadership.configuration.contains(follower);
     if (is_left_out) return add({.kind = Kind::NotMember, .node = leader.id, .nodes = {follower}});
     if (!is_running(server(follower))) {
         add_if_disconnected(leader.id, follower);
         return;
     }
-    if (!played_.reached() || !is_future(leadership.started))
-        add_messages(leadership, follower, played_.reached().has_value(), is_relevant);
+    if (!claim_becomes_true() || !is_future(leadership.started))
+        add_messages(leadership, follower, claim_becomes_true(), is_relevant);
 }
 
 void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
@@ -234,7 +238,8 @@ void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
     const bool is_own_entry = has_entry(sim::log_of(server(node)), entry);
     if (is_own_entry && sim::Commitments(world_).status_of(node, entry.index) == sim::Commitment::NotCommitted) {
         add({.kind = Kind::NotCommitted});
-        if (played_.reached() || played_.end().committed.index < entry.index) return not_committed(node, entry.index);
+        if (claim_becomes_true() || played_.end().committed.index < entry.index)
+            return not_committed(node, entry.index);
         if (add_displacement(node, entry.index)) return;
     }
     if (!sim::Capabilities(world_).knows_all_events()) {
@@ -245,7 +250,7 @@ void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
     }
     const Leadership* leadership = add_leader();
     if (leadership == nullptr) return;
-    if (!played_.reached() && sim::Capabilities(world_).knows_all_events() && !has_entry(leadership->log, entry)) {
+    if (!claim_becomes_true() && sim::Capabilities(world_).knows_all_events() && !has_entry(leadership->log, entry)) {
         const bool is_committed =
             !is_own_entry || sim::Commitments(world_).status_of(node, entry.index) != sim::Commitment::NotCommitted;
         return add({.kind = is_committed ? Kind::LeaderLacksCommitted : Kind::LeaderLacks,
@@ -254,7 +259,7 @@ void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
                     .index = entry.index});
     }
     const bool knows_now = server(leadership->leader).node.commit_index >= entry.index;
-    if (knows_now || (!played_.reached() && leadership->commit_index >= entry.index)) {
+    if (knows_now || (!claim_becomes_true() && leadership->commit_index >= entry.index)) {
         omissions(node, {raft::Rule::CommitWhatLeaderCommitted});
         return add_follower(*leadership, node, [&](const Exchange& exchange) {
             return std::min(exchange.commit_index, exchange.last_index) >= entry.index ||
@@ -295,7 +300,7 @@ void Reasons::not_joined(NodeId node) {
     if (add_if_down(leader) || present == nullptr) return;
     const Leadership& leadership = *present;
     const auto& reason =
-        played_.reached() && leadership.postponed_now ? leadership.postponed_now : leadership.postponed;
+        claim_becomes_true() && leadership.postponed_now ? leadership.postponed_now : leadership.postponed;
     if (!reason) {
         add_if_down(node);
         return;
@@ -304,8 +309,8 @@ void Reasons::not_joined(NodeId node) {
     const auto awaited = value_of(*reason, raft::Fact::Server);
     if (awaited) {
         const auto server = static_cast<NodeId>(*awaited);
-        add_messages(leadership, server, played_.reached().has_value(), [](const Exchange&) { return true; });
-        if (!played_.reached() && leadership.ended != sim::kNever)
+        add_messages(leadership, server, claim_becomes_true(), [](const Exchange&) { return true; });
+        if (!claim_becomes_true() && leadership.ended != sim::kNever)
             add({.kind = Kind::StepsDown, .node = leader, .time = leadership.ended});
     } else if (const raft::Index index =
                    std::max(value_of(*reason, raft::Fact::EntryIndex).value_or(0), first_of_own_term(leadership));
@@ -316,6 +321,7 @@ void Reasons::not_joined(NodeId node) {
 
 // --- Clients ---
 
+// Says what a read waits for after a leader has accepted it.
 void Reasons::add_read(const Exchange& attempt) {
     const Leadership* leadership = leadership_to_quote(
         [&](const Leadership& other) { return other.leader == attempt.to && other.term == attempt.entry.term; });
@@ -327,7 +333,8 @@ void Reasons::add_read(const Exchange& attempt) {
     omissions(attempt.to, {raft::Rule::ApplyWhatIsCommitted});
     const bool is_present = !is_future(leadership->started);
     const raft::Index own = first_of_own_term(*leadership);
-    const raft::Index commit_index = played_.reached() && is_present ? leader.commit_index : leadership->commit_index;
+    const raft::Index commit_index =
+        claim_becomes_true() && is_present ? leader.commit_index : leadership->commit_index;
     if (own != 0 && commit_index < own) {
         add({.kind = Kind::ReadNeedsOwnTerm, .node = attempt.to, .term = leadership->term});
         return add_copies(*leadership, own);
@@ -350,8 +357,11 @@ void Reasons::no_answer(raft::ClientId id) {
         const bool is_taken = attempt.request.was_handled() && !attempt.request.refusal;
         int progress = is_taken ? 1 : 0;
         if (attempt.outcome == raft::Outcome::Done) progress = 2;
-        const sim::Time since = attempt.request.created - world_.now;
-        return std::tuple(played_.reached() ? 0 : progress, since <= 0, since <= 0 ? since : -since);
+        const bool has_begun = !is_future(attempt.request.created);
+        const sim::Time distance_from_now =
+            has_begun ? world_.now - attempt.request.created : attempt.request.created - world_.now;
+        // Among attempts with equal progress, one that has begun wins, and then the one closest to the present.
+        return std::tuple(claim_becomes_true() ? 0 : progress, has_begun, -distance_from_now);
     };
     const auto is_attempt = [&](const Exchange& exchange) {
         return exchange.client == id && exchange.number == client.request;
@@ -372,16 +382,16 @@ void Reasons::no_answer(raft::ClientId id) {
         }
         const Exchange* end = played_.exchanges().data() + played_.exchanges().size();
         const Exchange* retry = std::find_if(attempt + 1, end, is_attempt);
-        if (played_.reached() && retry != end) add_progress(*retry);
+        if (claim_becomes_true() && retry != end) add_progress(*retry);
     };
     const bool is_decided = !is_future(attempt->reply.created) || attempt->outcome == raft::Outcome::Done;
     if (attempt->has_failed()) {
         add_failure(*attempt);
-        if (attempt->request.has_failed() || played_.reached()) add_retry();
+        if (attempt->request.has_failed() || claim_becomes_true()) add_retry();
     } else if (attempt->outcome == raft::Outcome::Lost && is_decided) {
         add({.kind = Kind::EntryRemoved, .node = attempt->to, .client = id});
     } else if (!is_future(attempt->reply.created) || attempt->entry.term == 0 ||
-               (played_.reached() && is_future(attempt->request.ended))) {
+               (claim_becomes_true() && is_future(attempt->request.ended))) {
         add_progress(*attempt);
     } else if (attempt->entry.index == 0) {
         add_read(*attempt);
@@ -392,7 +402,7 @@ void Reasons::no_answer(raft::ClientId id) {
              .index = attempt->entry.index,
              .time = attempt->request.ended});
         if (add_if_down(attempt->to)) {
-            if (played_.reached()) add_retry();
+            if (claim_becomes_true()) add_retry();
             return;
         }
         omissions(attempt->to, {raft::Rule::ApplyWhatIsCommitted});

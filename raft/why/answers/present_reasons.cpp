@@ -100,8 +100,9 @@ struct AddPresentReasons {
         return true;
     }
 
-    // A tally lists nodes outside its group too, so that the word "only" in its sentence is true. The exception is a
-    // leader's count of copies: it counts only the group, which need not include itself (thesis 4.2.2).
+    // Adds the tally if its nodes are not a majority. It also lists nodes that are not members, because the sentence
+    // says "only these nodes". The exception is a leader's count of copies: it has only the members, which need not
+    // include the leader (thesis 4.2.2).
     bool add_if_too_few(Statement tally, const raft::Configuration& configuration) {
         if (set_quorum(tally, configuration, world.config.options)) return false;
         Statement listed = tally;
@@ -157,7 +158,8 @@ struct AddPresentReasons {
                               candidate.configuration);
     }
 
-    // After Pre-Vote or a leadership transfer, the first candidate need not have timed out first.
+    // Returns whether the leader's timeout began its term. After Pre-Vote or a leadership transfer, the first candidate
+    // need not have timed out first.
     bool timed_out_first(NodeId leader) const {
         const history::History& history = run.history(position.branch);
         const auto& marks = history.outline().marks();
@@ -210,6 +212,7 @@ struct AddPresentReasons {
         const bool is_stuck =
             world.config.options.is_correct_raft() && known.trusts_nodes() && failures_survived(world) < 0;
         if (is_stuck && add_if_too_few({.kind = Kind::FewRunning, .nodes = running}, deciding_members(world))) return;
+        // The most promising node is a running candidate with the highest term and, within that term, the most votes.
         const auto rank = [&](const sim::Server& server) {
             return std::tuple(is_running(server) && campaigns(server.node.id), server.node.current_term,
                               server.node.votes_granted.size());

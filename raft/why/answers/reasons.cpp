@@ -54,7 +54,7 @@ bool Reasons::add_if_disconnected(NodeId node, NodeId other) {
 }
 
 void Reasons::omissions(NodeId node, raft::RuleSet rules, NodeId sender) {
-    if (played_.reached() || !server(node).up) return;
+    if (claim_becomes_true() || !server(node).up) return;
     for (const Omission& omission : played_.omissions()) {
         const bool is_about_other =
             sender != raft::kNobody && omission.sender != raft::kNobody && omission.sender != sender;
@@ -74,7 +74,7 @@ void Reasons::add_tally(Statement tally, const raft::Configuration& configuratio
     if (tally.kind != Kind::Stores || !tally.nodes.empty()) add(tally);
 }
 
-// --- Fates ---
+// --- What becomes of a request and its reply ---
 
 // A refusal and the loss of its reply are both quoted, because the sender then does not learn of the refusal.
 void Reasons::add_failure(const Exchange& exchange) {
@@ -149,8 +149,8 @@ void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool s
     }
     if (next != nullptr && (succeeds || !played_.has_future())) {
         // The reply is not needed before the request has arrived.
-        const bool is_ahead = succeeds && !next->request.has_failed() && is_future(next->request.ended);
-        if (is_ahead) return add_progress(*next);
+        const bool will_arrive_later = succeeds && !next->request.has_failed() && is_future(next->request.ended);
+        if (will_arrive_later) return add_progress(*next);
         return add_fate(*next);
     }
     if (last_failure != nullptr && !succeeds) {
@@ -165,7 +165,7 @@ void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool s
         return;
     }
     if (add_if_down(follower) || add_if_disconnected(leadership.leader, follower)) return;
-    if (played_.has_future() && !played_.reached() && !sends_more && leadership.ended == sim::kNever &&
+    if (played_.has_future() && !claim_becomes_true() && !sends_more && leadership.ended == sim::kNever &&
         is_running(server(leadership.leader)))
         add({.kind = Kind::NothingSent, .node = leadership.leader, .nodes = {follower}});
 }

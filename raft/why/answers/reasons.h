@@ -57,7 +57,7 @@ class Reasons {
   private:
     using IsRelevant = std::function<bool(const Exchange&)>;
 
-    // Facts and fates: reasons.cpp.
+    // Facts about nodes and links, and what becomes of messages: reasons.cpp.
     void add(const Statement& statement) { statements_.push_back(statement); }
     bool add_if_down(NodeId node);
     bool add_if_disconnected(NodeId node, NodeId other);
@@ -96,6 +96,8 @@ class Reasons {
 
     const sim::Server& server(NodeId node) const { return world_.servers[node]; }
     bool is_future(sim::Time time) const { return time > world_.now; }
+    // Returns whether the claim that the user asked about becomes true when the run is played on.
+    bool claim_becomes_true() const { return played_.reached().has_value(); }
     // Returns whether the period overlaps the time from the question until the claim becomes true.
     bool matters(sim::Time started, sim::Time ended) const {
         return is_future(ended) && started <= played_.reached().value_or(sim::kNever);

@@ -35,13 +35,16 @@ std::vector<raft::NodeEventKind> trigger_kinds(const PastEvent& sending) {
 template <class Matches>
 PastEvent just_before(const Collector& c, Matches matches) {
     return c.past.newest(
-        c.event.number, [&](const PastEvent& e) { return e.at == c.event.at && e.node == c.event.node && matches(e); },
-        [&](const PastEvent& e) { return e.at < c.event.at; });
+        c.event.number,
+        [&](const PastEvent& earlier) {
+            return earlier.at == c.event.at && earlier.node == c.event.node && matches(earlier);
+        },
+        [&](const PastEvent& earlier) { return earlier.at < c.event.at; });
 }
 
 // A resumed node immediately catches up on what it missed. Adds the resumption if the event was part of that.
 void add_resumption(Collector& c) {
-    const PastEvent resume = just_before(c, [](const PastEvent& e) { return e.is_input<sim::Resume>(); });
+    const PastEvent resume = just_before(c, [](const PastEvent& earlier) { return earlier.is_input<sim::Resume>(); });
     if (c.event.cause < resume.number) c.add(resume);
 }
 
@@ -50,8 +53,8 @@ bool blocked_message(const Past& past, const PastEvent& delivery, const Outage& 
     if (outage.end <= since) return false;
     // A stopped node sends nothing, while a cut link records lost messages.
     if (outage.begin < since && stopped_by(past.find(outage.begin).input()) != raft::kNobody) return true;
-    return static_cast<bool>(past.oldest(outage.begin, outage.end, [&](const PastEvent& e) {
-        return e.is_loss() && e.node == delivery.node && e.peer == delivery.peer;
+    return static_cast<bool>(past.oldest(outage.begin, outage.end, [&](const PastEvent& earlier) {
+        return earlier.is_loss() && earlier.node == delivery.node && earlier.peer == delivery.peer;
     }));
 }
 
@@ -103,13 +106,16 @@ void add_message_reasons(Collector& c) {
             c.add(trigger);
         }
         if (trigger && trigger.at < event.at) { // The message waited for the disk.
-            c.add(just_before(c, [](const PastEvent& e) { return e.kind == PastEvent::Kind::Disk; }), kNoEntry);
+            c.add(just_before(c, [](const PastEvent& earlier) { return earlier.kind == PastEvent::Kind::Disk; }),
+                  kNoEntry);
         }
     } else if (event.is_loss()) {
         c.add(c.past.cause_of(event), kNoEntry);
         if (event.is_lost_by(sim::LostBy::Chance)) c.add(last_loss_rate(c.past, event.cause, event.peer, event.node));
     } else {
         c.add(c.past.cause_of(event));
+        // Adds each input that delayed the message. Returning true ends the backward search, once it passes the
+        // sending.
         c.past.newest_input(event.number, [&](const history::Mark& mark) {
             if (mark.number < event.cause) return true;
             const auto* delay = std::get_if<sim::Delay>(&mark.input);
@@ -191,15 +197,16 @@ PastEvent trigger_of(const Past& past, const PastEvent& sending) {
     const std::vector<raft::NodeEventKind> kinds = trigger_kinds(sending);
     auto best = kinds.end();
     PastEvent trigger = past.cause_of(sending);
-    past.newest(sending.number, [&](const PastEvent& e) {
-        if (!e.is_by(sending.node) || e.cause != sending.cause) return e.number <= sending.cause;
-        const bool is_for_other = e.is_any(Applies, AppliesWithoutEffect, AnswersRead)
-                                      ? e.node_event().entry.client != sending.client
-                                      : e.is(SendsSnapshot) && e.peer != sending.peer;
-        const auto rank = std::ranges::find(kinds, static_cast<raft::NodeEventKind>(e.subkind));
+    // The search goes backwards through the events of the step. Returning true ends it, at the step's cause.
+    past.newest(sending.number, [&](const PastEvent& earlier) {
+        if (!earlier.is_by(sending.node) || earlier.cause != sending.cause) return earlier.number <= sending.cause;
+        const bool is_for_other = earlier.is_any(Applies, AppliesWithoutEffect, AnswersRead)
+                                      ? earlier.node_event().entry.client != sending.client
+                                      : earlier.is(SendsSnapshot) && earlier.peer != sending.peer;
+        const auto rank = std::ranges::find(kinds, static_cast<raft::NodeEventKind>(earlier.subkind));
         if (!is_for_other && rank < best) {
             best = rank;
-            trigger = e;
+            trigger = earlier;
         }
         return false;
     });
