@@ -17,6 +17,7 @@ constexpr float kVerticalMargin = 0.35F; // margin above and below all lines
 constexpr float kBendRadius = 0.45F;     // radius of the bend where a line forks from its parent
 constexpr float kBranchLabelGap = 0.45F; // distance between text and lines or dots
 
+// Holds what the drawing functions share, and converts rows and times to coordinates.
 struct BranchStrip {
     Scene& scene;
     const Theme& theme;
@@ -49,6 +50,7 @@ void draw_connection(const BranchStrip& strip, std::size_t i, const BranchLine& 
     const float x = strip.x(line.fork_time);
     const float y = strip.y(i);
     const float bend = strip.em * kBendRadius;
+    // These points form a quarter circle of radius 1, in steps of 30 degrees.
     constexpr std::array<Point, 4> kArc{{{0, 1}, {0.134F, 0.5F}, {0.5F, 0.134F}, {1, 0}}};
     std::vector<Point> path{{x, strip.y(*line.parent)}};
     for (const Point offset : kArc)

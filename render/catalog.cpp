@@ -38,8 +38,9 @@ std::vector<std::string> words_after_articles(const Catalog::Texts& texts) {
     std::vector<std::string> words;
     const auto add = [&](std::string_view rest) { words.emplace_back(rest.substr(0, rest.find_first_of("{*.,:\n"))); };
     const auto add_articles_of = [&](std::string_view text) {
-        if (text.starts_with("a ")) add(text.substr(1)); // a caption capitalizes a reason
-        // A few texts about shipped scenarios name the node themselves.
+        // A leading "a" counts too, because captions capitalize the first letter of a text.
+        if (text.starts_with("a ")) add(text.substr(1));
+        // In a few texts about shipped scenarios, "A" is the name of a node, so each one is checked.
         for (std::size_t at = text.find("A "); at != std::string_view::npos; at = text.find("A ", at + 1)) {
             if (reads_as_article(text, at)) add(text.substr(at + 1));
         }
@@ -61,8 +62,9 @@ std::string pluralize(std::string_view text, PluralForm form) {
     std::string result;
     for (std::size_t close = text.find(']'); close != std::string_view::npos; close = text.find(']')) {
         const std::size_t open = text.rfind('[', close);
-        const std::size_t bar = text.find('|', open); // npos if `open` is
-        if (bar < close) {
+        const std::size_t bar = text.find('|', open); // npos if there is no opening bracket
+        const bool has_two_forms = bar < close;
+        if (has_two_forms) {
             const std::string_view singular = text.substr(open + 1, bar - open - 1);
             const std::string_view plural = text.substr(bar + 1, close - bar - 1);
             result += text.substr(0, open);

@@ -38,16 +38,15 @@ class Catalog {
     std::string_view get(std::string_view key) const;
 
     // The text of a key with each {name} replaced by its value. The value "count" also chooses between the plural
-    // forms,
-    // as in "{count} [entry|entries]". The text need not show that number: "{nodes} [is|are] paused".
+    // forms, as in "{count} [entry|entries]". The text need not show that number: "{nodes} [is|are] paused".
     std::string fill(std::string_view key,
                      std::initializer_list<std::pair<std::string_view, std::string_view>> values) const;
 
     bool contains(std::string_view key) const { return find(key) != nullptr; }
     const Texts& all() const { return *texts_; }
 
-    // Returns whether the "A" before `rest` is the English article. It is if one of the catalog's texts has it in its
-    // own words, followed by the same ones. An "A" that replaces a placeholder is the name of a node.
+    // Returns whether an "A" that is followed by `rest` is the English article, and not the name of node A. It is the
+    // article if a text of the catalog has an article before the same words.
     bool has_article_before(std::string_view rest) const;
 
   private:

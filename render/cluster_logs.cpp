@@ -15,7 +15,7 @@ namespace {
 // In em.
 constexpr float kLegendHeight = 1.4F;
 constexpr float kMaxStagePitch = 3.9F; // the largest distance between two rows
-constexpr float kMinRoomyPitch = 1.9F; // the legend and the kept pictures give way before the rows get tighter
+constexpr float kMinRoomyPitch = 1.9F; // the legend and the kept pictures are left out if rows would be closer
 constexpr float kKeptLabelHeight = 1.6F;
 constexpr float kKeptCellSize = 1.3F;
 constexpr float kKeptPadding = 0.35F; // inside the frame of a kept picture, and between two frames
@@ -60,8 +60,8 @@ void add_remark(const StageCanvas& canvas, LogRow& row) {
     } else if (row.last == 0 && canvas.is_highlighted(node, NodePart::Log)) {
         row.remark = {std::string(canvas.catalog.get("stage.empty_log")), canvas.theme.text};
     } else {
-        row.remark = {replica_count_text(canvas, node, false), canvas.theme.leader_text};
-        row.brief_remark = replica_count_text(canvas, node, true);
+        row.remark = {replica_count_text(canvas, node, /*is_brief=*/false), canvas.theme.leader_text};
+        row.brief_remark = replica_count_text(canvas, node, /*is_brief=*/true);
     }
 }
 
@@ -202,7 +202,8 @@ void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
     const float legend_height = has_legend ? kLegendHeight * em : 0;
     std::vector<LogRow> rows = cluster_log_rows(canvas, leader);
     // Long logs that a lesson begins with are there for their terms, so their commands would only distract.
-    const bool has_commands = !view.step || world.config.disks.empty() || newest_index(world) <= kMaxShortLog;
+    const bool starts_with_empty_logs = world.config.disks.empty();
+    const bool has_commands = !view.step || starts_with_empty_logs || newest_index(world) <= kMaxShortLog;
     const LogTableOptions options{.area = {area.x, table_area.y, area.width, table_area.height - legend_height},
                                   .from = view.logs_from,
                                   .large = table_area.height > cluster_logs_height(nodes, kRowPitch, em) + 1,

@@ -41,11 +41,11 @@ std::string members_text(const raft::Command& command) {
 } // namespace
 
 std::string short_number(std::int64_t number) {
-    return abbreviate_number(number, 6, 2);
+    return abbreviate_number(number, /*max_digits=*/6, /*decimals=*/2);
 }
 
 std::string brief_number(std::int64_t number) {
-    return abbreviate_number(number, 4, 0);
+    return abbreviate_number(number, /*max_digits=*/4, /*decimals=*/0);
 }
 
 std::string short_command(const raft::Command& command) {
@@ -69,8 +69,9 @@ std::string covered_text(raft::Index last) {
 }
 
 std::string seconds(sim::Time time, int decimals) {
-    sim::Time unit = 1;
-    for (int i = decimals; i < 6; ++i)
+    constexpr int kMicrosecondDecimals = 6;
+    sim::Time unit = 1; // the microseconds that the last printed digit stands for
+    for (int i = decimals; i < kMicrosecondDecimals; ++i)
         unit *= 10;
     const sim::Time rounded = (time + unit / 2) / unit;
     std::string digits = std::to_string(rounded);
@@ -83,7 +84,9 @@ std::string seconds(sim::Time time, int decimals) {
 namespace {
 
 std::string milliseconds_without_unit(sim::Time time) {
-    return seconds(time * 1000, time % sim::kMillisecond == 0 ? 0 : 1);
+    const int decimals = time % sim::kMillisecond == 0 ? 0 : 1;
+    // A time has as many milliseconds as 1000 times that time has seconds.
+    return seconds(time * 1000, decimals);
 }
 
 } // namespace

@@ -102,7 +102,7 @@ class ColumnLayout {
             }
             if (index <= row.snapshot.last || index > row.last) continue;
             LogCell cell = row.cell_at(index);
-            slot.need = std::clamp(cell.need, slot.need, max_need_);
+            slot.need = std::min(std::max(slot.need, cell.need), max_need_);
             if (measured && measured->term == cell.entry.term && measured->command == cell.entry.command) continue;
             slot.full_width = std::max(slot.full_width, entry_width(cell.entry, canvas_.height, canvas_.text_size));
             slot.width = std::max(slot.width, entry_width({cell.entry.term}, canvas_.height, canvas_.text_size));
@@ -150,19 +150,21 @@ class ColumnLayout {
         }
     }
 
+    // Fills the window from `index` on. If it reaches the newest entry, earlier entries take the remaining space.
     void start_window_at(raft::Index index) {
         slots_ = {measure(std::clamp(index, first_index_, newest_index_))};
         Slot& first = slots_.front();
-        // Entries are hidden anyway, so the newest keeps its command, unless logs are being compared.
-        if (commands_ == Commands::Newest && rows_.front().focus == 0 &&
-            first.full_width - first.width <= spare_width())
-            first.show_command();
+        // Not all entries fit in any case, so this one shows its command. A log with a focused index is being compared
+        // with others, and uses the space for more entries instead.
+        const bool wants_command = commands_ == Commands::Newest && rows_.front().focus == 0;
+        if (wants_command && first.full_width - first.width <= spare_width()) first.show_command();
         // The first column is always shown. It shrinks if it is too wide even on its own.
         first.width = std::max(first.width + std::min(spare_width(), 0.0F), canvas_.text_size);
         extend_window(WindowSide::After);
         if (slots_.back().index == newest_index_) extend_window(WindowSide::Before);
     }
 
+    // Starts the window at `from`. If that is 0, shows the newest entries, unless that would hide the focused one.
     void choose_window(raft::Index from) {
         start_window_at(from > 0 ? from : newest_index_);
         const raft::Index focus = rows_.front().focus;

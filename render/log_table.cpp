@@ -106,15 +106,15 @@ class TablePainter {
     // lost several entries or one in the middle, or there is no space.
     float removed_width_aside(const LogRow& row) const {
         const LogRow::Removed& removed = row.removed;
-        if (removed.last == 0 || removed.first != removed.last || columns_.columns.back().index != removed.last)
-            return 0;
+        const bool is_single_entry = removed.last != 0 && removed.first == removed.last;
+        if (!is_single_entry || columns_.columns.back().index != removed.last) return 0;
         const float width = entry_width(removed.entry_at(removed.last), height_aside(), canvas_.text_size);
         return entries_x_ + columns_.width + width <= fields_x_ ? width : 0;
     }
 
     float height_aside() const { return std::min(kMaxRemovedHeight * em_, canvas_.height); }
 
-    // `bottom` is where the next row begins.
+    // Returns where the row's lost entries are drawn. `bottom` is where the next row begins.
     RemovedStrip removed_strip(const LogRow& row, float bottom) const {
         if (const float width = removed_width_aside(row); width > 0)
             return {.top = bottom - height_aside() - 1, .height = height_aside(), .overhang = width, .is_aside = true};
@@ -166,7 +166,7 @@ class TablePainter {
         return std::min({entries.width + 1, kMaxReservedWidth * em_, limit});
     }
 
-    // The entries come first. Fields and remarks get, in this order, the space that they leave.
+    // Divides the width of the table. The entries are served first, then the fields, and then the remarks.
     void share_width() {
         const bool has_stars = options_.fills_area && options_.area.width >= kMinWidthForStars * em_;
         star_width_ = has_stars ? kStarWidth * em_ : 0;
@@ -332,7 +332,7 @@ class TablePainter {
         }
     }
 
-    // Writes the remark after the columns if it fits. Returns the x from which the row has no space for empty cells.
+    // Writes the remark after the columns if it fits. Returns the x coordinate up to which empty cells may be drawn.
     float draw_remark(const LogRow& row, float y) {
         const float end = entries_x_ + columns_.width;
         const float x = end + removed_width_aside(row);

@@ -61,14 +61,16 @@ bool may_be_article(std::string_view after) {
 
     const bool is_node_name = word.size() == 1 && word[0] >= 'B' && word[0] <= 'I';
     const bool starts_with_vowel = word.find_first_of("aeio") == 0; // the article would be "An"
+    const bool is_lowercase = word[0] >= 'a';
     const bool is_third_person_verb =
-        word[0] >= 'a' && word.ends_with('s') && !word.ends_with("ss") && !word.ends_with("us");
+        is_lowercase && word.ends_with('s') && !word.ends_with("ss") && !word.ends_with("us");
     if (is_node_name || starts_with_vowel || is_third_person_verb || contains_words(kAfterSubject, word)) return false;
 
     const bool is_past_form = word.ends_with("ed") || word == "lost" || word == "sent";
     if (!is_past_form) return true;
     // Such a word is either a verb or an adjective, and the next word tells which.
     const std::string_view next = take_word(after);
+    // Numbers and commands such as "SET" have no lowercase letters.
     const bool is_number_or_command = std::ranges::none_of(next, [](char c) { return c >= 'a'; });
     return !is_number_or_command && !contains_words(kAfterVerb, next);
 }
@@ -93,6 +95,7 @@ bool is_node(std::string_view text, std::size_t at, int nodes, const Catalog* ca
     return !is_article;
 }
 
+// Returns the mention that begins at this offset. Its kind is None if there is none.
 Mention mention_at(std::string_view text, std::size_t at, int nodes, const Catalog* catalog) {
     for (const auto& [word, kind] : kWordsBeforeNumbers) {
         if (text[at] != word[0] || !text.substr(at).starts_with(word)) continue;

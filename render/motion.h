@@ -29,8 +29,8 @@ struct Pause {
 // The real seconds for which new messages glide at the beginning of a pause.
 inline constexpr double kGlideSeconds = 0.4;
 
-// In manual mode nothing is ever due. A message leaves its sender during kDepartureTime and then waits. It flies on
-// during kApproachTime, before the input that delivers it. Together they fit between two inputs of the user.
+// In manual mode, messages have no arrival time. A message leaves its sender during kDepartureTime and then waits. It
+// flies on during kApproachTime, before the input that delivers it. Both times fit between two of the user's inputs.
 inline constexpr sim::Time kDepartureTime = 4 * sim::kMillisecond;
 inline constexpr sim::Time kApproachTime = 6 * sim::kMillisecond;
 

@@ -30,7 +30,8 @@ Scene heading(sim::Time at, std::string_view name, const View& view, Rect area) 
     const float available_width = area.width - 3.6F * em - text_width(time, size, Weight::SemiBold);
     const float width = text_width(name, size, Weight::Bold);
     const float scale = std::min(1.0F, available_width / std::max(width, 1.0F));
-    if (scale < 0.35F) return scene;
+    constexpr float kMinReadableScale = 0.35F;
+    if (scale < kMinReadableScale) return scene;
     write(scene, {area.x + 1.2F * em, baseline}, std::string(name),
           {size * scale, Weight::Bold, Align::Left, theme.text});
     return scene;

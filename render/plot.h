@@ -49,8 +49,8 @@ struct Plot {
         bool is_selected = false;
     };
 
-    // True: the curves have few vertices, which are marked, and the dots lie behind them. False: the curves rise to the
-    // right, and the dots lie in a strip below the x axis, to which their y refers.
+    // If true, the curves have a few marked vertices, and the dots lie behind them. If false, the curves are cumulative
+    // distributions, the dots lie in a strip below the x axis, and a dot's y is relative to that strip.
     bool has_columns = false;
     std::string x_title;
     std::string y_title;

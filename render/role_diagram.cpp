@@ -70,7 +70,8 @@ struct Diagram {
             const float height = em(kStoppedHeight);
             return {options.area.x, options.area.bottom() - height, options.area.width, height};
         }
-        const float x = options.area.x + static_cast<float>(state) * (columns.width + columns.gap);
+        const auto column = static_cast<float>(state); // follower, candidate and leader are 0, 1 and 2
+        const float x = options.area.x + column * (columns.width + columns.gap);
         return {x, options.area.y + em(kDiagramTopMargin), columns.width, state_height(columns, em())};
     }
     const history::RoleChange* highlighted_change() const {
@@ -83,6 +84,7 @@ struct Diagram {
     }
 };
 
+// DisplayedRole and RoleState list the same states in the same order.
 history::RoleState displayed_state(const sim::Server& server) {
     return static_cast<history::RoleState>(displayed_role_of(server));
 }

@@ -142,7 +142,8 @@ class ShapeWriter {
     }
 
     void operator()(const Arc& arc) {
-        if (arc.to - arc.from >= 0.9999F) {
+        const bool is_full_circle = arc.to - arc.from >= 0.9999F;
+        if (is_full_circle) {
             (*this)(Circle{.center = arc.center, .radius = arc.radius, .fill = kNone, .stroke = arc.stroke});
             return;
         }
@@ -158,7 +159,9 @@ class ShapeWriter {
         add(from.x, from.y);
         path += " A";
         add(arc.radius, arc.radius);
-        path += arc.to - arc.from > 0.5F ? " 0 1 1 " : " 0 0 1 ";
+        // The three numbers are SVG's rotation, large-arc flag and sweep flag (1: clockwise).
+        const bool is_large_arc = arc.to - arc.from > 0.5F;
+        path += is_large_arc ? " 0 1 1 " : " 0 0 1 ";
         add(to.x, to.y);
         svg_.open("path").attribute("d", path).attribute("fill", "none");
         write_stroke(svg_, arc.stroke);

@@ -26,8 +26,11 @@ fonts::Face face_of(Weight weight) {
 } // namespace
 
 bool is_chinese(char32_t code) {
-    return (code >= 0x2E80 && code <= 0x9FFF) || (code >= 0xF900 && code <= 0xFAFF) ||
-           (code >= 0xFF00 && code <= 0xFFEF) || (code >= 0x20000 && code <= 0x3FFFF);
+    const bool is_common = code >= 0x2E80 && code <= 0x9FFF; // radicals, punctuation and ideographs
+    const bool is_compatibility_ideograph = code >= 0xF900 && code <= 0xFAFF;
+    const bool is_full_width_form = code >= 0xFF00 && code <= 0xFFEF;
+    const bool is_rare_ideograph = code >= 0x20000 && code <= 0x3FFFF;
+    return is_common || is_compatibility_ideograph || is_full_width_form || is_rare_ideograph;
 }
 
 float text_width(std::string_view utf8, float size, Weight weight) {
@@ -110,6 +113,7 @@ TextRun take_first(TextRun& run) {
     return first;
 }
 
+// Returns one view of both texts. `next` must directly follow `text` in memory.
 std::string_view joined_views(std::string_view text, std::string_view next) {
     return {text.data(), text.size() + next.size()};
 }

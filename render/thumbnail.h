@@ -8,7 +8,7 @@
 namespace render {
 
 // Returns how much the picture of this world differs from that of an idle cluster, from 0 up. The moment with the
-// highest value stands for its run.
+// highest value is used for the thumbnail of a run.
 int thumbnail_interest(const sim::World& world);
 
 // All sizes follow from the height of `area`, which should be about three quarters of its width.

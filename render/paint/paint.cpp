@@ -97,7 +97,8 @@ class Painter {
         if (!is_visible(arc.stroke) || arc.to <= arc.from) return;
         const std::vector<Point> path = arc_points(arc.center, arc.radius, arc.from, arc.to);
         stroke_path(path, arc.stroke, false);
-        if (arc.to - arc.from >= 0.9999F) return;
+        const bool is_full_circle = arc.to - arc.from >= 0.9999F;
+        if (is_full_circle) return;
         // Draw round ends.
         const float half = width_of(arc.stroke) / 2;
         for (const Point end : {path.front(), path.back()}) {
@@ -250,7 +251,8 @@ void paint(const Scene& scene, ImDrawList& draw_list, const PaintFonts& fonts, P
         std::visit(painter, shape);
 }
 
-// Messages come and go in the middle of a scene. The shapes after them must keep their slots, and thus their triangles.
+// Makes one slot for each shape. When a message appears or disappears in the middle of a scene, the shapes after it
+// keep their slots, and thus their triangles.
 void ScenePainter::fit_slots_to(std::span<const Shape> shapes) {
     if (slots_.size() == shapes.size()) return;
     // The tail consists of the unchanged shapes at the end. The slots before it, the head, keep their positions.

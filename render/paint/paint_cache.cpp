@@ -22,7 +22,7 @@ void Triangles::copy_from(const ImDrawList& list, int first_vertex, int first_in
         index -= base;
 }
 
-// The space must be reserved. The caller writes the vertices.
+// Appends the indexes to the list. The caller must reserve the space first, and write the vertices afterwards.
 void Triangles::write_indexes(ImDrawList& list) const {
     const ImDrawIdx base = list._VtxCurrentIdx;
     list._IdxWritePtr =

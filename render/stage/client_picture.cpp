@@ -4,7 +4,6 @@
 #include <cmath>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <utility>
 
 #include "raft/sim/logs.h"
@@ -51,19 +50,32 @@ std::vector<const sim::Client*> visible_clients(const sim::World& world, const V
     return clients;
 }
 
+// The most important clients come first.
+enum class ClientPriority { Focused, Waiting, SteadyLoad, Idle };
+
+ClientPriority client_priority(const sim::Client& client, const View& view) {
+    const Target target = ClientTarget{client.id};
+    if (view.selected == target || is_highlighted(view, target)) return ClientPriority::Focused;
+    if (client.load.is_active()) return ClientPriority::SteadyLoad;
+    return client.state == sim::Client::State::Waiting ? ClientPriority::Waiting : ClientPriority::Idle;
+}
+
 // Returns the `capacity` clients with the highest priority. Clients with a steady load alternate quickly between
 // waiting and not waiting, so their order does not depend on their state.
 std::vector<const sim::Client*> highest_priority(std::vector<const sim::Client*> clients, const View& view,
                                                  std::size_t capacity) {
     if (clients.size() <= capacity) return clients;
-    const auto rank = [&](const sim::Client* client) {
-        const Target target = ClientTarget{client->id};
-        const bool focused = view.selected == target || is_highlighted(view, target);
-        const bool is_waiting = client->state == sim::Client::State::Waiting;
-        const int group = focused ? 0 : client->load.is_active() ? 2 : is_waiting ? 1 : 3;
-        return std::tuple(group, client->load.is_active() ? 0 : -std::max(client->since, client->ended), client->id);
+    const auto last_event_time = [](const sim::Client* client) -> sim::Time {
+        return client->load.is_active() ? 0 : std::max(client->since, client->ended);
     };
-    std::sort(clients.begin(), clients.end(), [&](const auto* a, const auto* b) { return rank(a) < rank(b); });
+    const auto is_more_important = [&](const sim::Client* a, const sim::Client* b) {
+        const ClientPriority priority_a = client_priority(*a, view);
+        const ClientPriority priority_b = client_priority(*b, view);
+        if (priority_a != priority_b) return priority_a < priority_b;
+        if (last_event_time(a) != last_event_time(b)) return last_event_time(a) > last_event_time(b);
+        return a->id < b->id;
+    };
+    std::sort(clients.begin(), clients.end(), is_more_important);
     clients.resize(capacity);
     return clients;
 }
@@ -103,7 +115,7 @@ bool is_in_any_log(const sim::World& world, const sim::Client& client) {
     if (session != nullptr && session->request >= client.request) return true;
     return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
         const raft::Log& log = sim::log_of(server);
-        // The sessions stand for the applied entries, which may be millions.
+        // Skip the applied entries, which may be millions. The check of the session above has covered them.
         const raft::Index applied = std::min(newest.last_applied, raft::first_difference(log, newest.log) - 1);
         for (raft::Index index = applied + 1; index <= log.last_index(); ++index) {
             if (log.at(index).client == client.id && log.at(index).request == client.request) return true;
@@ -112,8 +124,8 @@ bool is_in_any_log(const sim::World& world, const sim::Client& client) {
     });
 }
 
-// The client cannot know what became of its write. A write is sent without retries in order to see just that, so the
-// stage shows what the client does not know.
+// Returns the label for a request whose outcome the client does not know. Users send a write without retries to see
+// what becomes of it, so the label says if such a write is in no log.
 StateLabel unknown_label(const StageCanvas& canvas, const sim::Client& client) {
     const bool is_gone = !client.retries && client.command.op != raft::Op::Get && !is_in_any_log(canvas.world, client);
     return {std::string(canvas.catalog.get(is_gone ? "stage.in_no_log" : "stage.unknown")), canvas.theme.trouble_text};

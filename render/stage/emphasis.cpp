@@ -68,6 +68,7 @@ std::vector<Target> ends_of(const sim::World& world, const Target* target) {
     return {end(in_flight->message.from), end(in_flight->message.to)};
 }
 
+// Returns whether the message is needed to understand what is highlighted (the "subject").
 bool is_message_part_of_subject(const View& view, const sim::World& world, const Target& message) {
     for (const Target& end : ends_of(world, &message)) {
         if (std::holds_alternative<ClientTarget>(end) && is_highlighted(view, end)) return true;
@@ -75,7 +76,7 @@ bool is_message_part_of_subject(const View& view, const sim::World& world, const
     const bool highlights_messages = std::ranges::any_of(view.highlighted, [](const sim::TextTarget& highlighted) {
         return std::get_if<MessageTarget>(std::get_if<Target>(&highlighted)) != nullptr;
     });
-    // While a step plays, all its messages show how the subject comes about, unless it points at particular ones.
+    // While a lesson's step plays, all messages matter, unless the step highlights particular ones.
     const bool is_playing = view.step && world.now < view.step->end;
     return is_playing && !highlights_messages;
 }
@@ -101,6 +102,7 @@ bool is_part_of_subject(const View& view, const sim::World& world, const Target&
     return is_node_of_step || is_end_of_highlighted(view, world, target);
 }
 
+// A visitor that returns whether a target exists in the world and is drawn on the stage.
 class IsVisible {
   public:
     IsVisible(const VisibleParts& visible, const sim::World& world) : visible_(visible), world_(world) {}

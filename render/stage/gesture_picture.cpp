@@ -44,8 +44,10 @@ bool is_within(Point p, std::span<const Point> polygon) {
     for (std::size_t i = 0; i < polygon.size(); ++i) {
         const Point a = polygon[i];
         const Point b = polygon[(i + 1) % polygon.size()];
-        if ((a.y > p.y) == (b.y > p.y)) continue;
-        if (p.x < a.x + (b.x - a.x) * (p.y - a.y) / (b.y - a.y)) inside = !inside;
+        const bool spans_ray = (a.y > p.y) != (b.y > p.y);
+        if (!spans_ray) continue;
+        const float crossing_x = a.x + (b.x - a.x) * (p.y - a.y) / (b.y - a.y);
+        if (p.x < crossing_x) inside = !inside;
     }
     return inside;
 }
@@ -215,7 +217,7 @@ void draw_cut_help(Scene& scene, const Theme& theme, Rect area, float em) {
     const FourNodes nodes(scene, theme, area, em);
     const Point from = point_in_sketch(area, 0.58F, -0.06F);
     const Point to = point_in_sketch(area, 0.41F, 0.79F);
-    draw_slash(scene, {theme, em}, from, to, links_crossed(scene, from, to), false);
+    draw_slash(scene, {theme, em}, from, to, links_crossed(scene, from, to), /*restores=*/false);
     draw_pointer(scene, theme, to, em);
 }
 
@@ -306,21 +308,24 @@ void draw_write_help(Scene& scene, const Theme& theme, Rect area, float em) {
     scene.shapes.emplace_back(Box{value, 0.3F * em, theme.surface, {theme.client, kLineWidth * em}});
     write(scene, value.center() + Point{0, 0.35F * em}, "SET 5", {em, Weight::Bold, Align::Center, theme.client_text});
     draw_example_node(scene, theme, 0, node, em, DisplayedRole::Leader);
-    sketch_arrow(scene, theme, {value.right(), value.y}, node + Point{-1.2F, 0.5F} * em, em, false);
+    sketch_arrow(scene, theme, {value.right(), value.y}, node + Point{-1.2F, 0.5F} * em, em, /*two_heads=*/false);
     draw_pointer(scene, theme, node + Point{0.3F, 0.3F} * em, em);
 }
 
 void draw_scrub_help(Scene& scene, const Theme& theme, Rect area, float em) {
     sketch_lanes(scene, theme, area, em);
     sketch_playhead(scene, theme, area, point_in_sketch(area, 0.62F, 0).x, em);
-    sketch_arrow(scene, theme, point_in_sketch(area, 0.58F, 0.05F), point_in_sketch(area, 0.2F, 0.05F), em, false);
+    sketch_arrow(scene, theme, point_in_sketch(area, 0.58F, 0.05F), point_in_sketch(area, 0.2F, 0.05F), em,
+                 /*two_heads=*/false);
     draw_pointer(scene, theme, point_in_sketch(area, 0.62F, 0.3F), em);
 }
 
 void draw_zoom_help(Scene& scene, const Theme& theme, Rect area, float em) {
     sketch_lanes(scene, theme, area, em);
-    sketch_arrow(scene, theme, point_in_sketch(area, 0.45F, 0.05F), point_in_sketch(area, 0.08F, 0.05F), em, false);
-    sketch_arrow(scene, theme, point_in_sketch(area, 0.55F, 0.05F), point_in_sketch(area, 0.92F, 0.05F), em, false);
+    sketch_arrow(scene, theme, point_in_sketch(area, 0.45F, 0.05F), point_in_sketch(area, 0.08F, 0.05F), em,
+                 /*two_heads=*/false);
+    sketch_arrow(scene, theme, point_in_sketch(area, 0.55F, 0.05F), point_in_sketch(area, 0.92F, 0.05F), em,
+                 /*two_heads=*/false);
     draw_pointer(scene, theme, point_in_sketch(area, 0.5F, 0.3F), em);
 }
 
@@ -328,7 +333,7 @@ void draw_zoom_help(Scene& scene, const Theme& theme, Rect area, float em) {
 void draw_fit_help(Scene& scene, const Theme& theme, Rect area, float em) {
     sketch_lanes(scene, theme, area, em);
     const float y = point_in_sketch(area, 0, 0.05F).y;
-    sketch_arrow(scene, theme, {area.x, y}, {area.right(), y}, em, true);
+    sketch_arrow(scene, theme, {area.x, y}, {area.right(), y}, em, /*two_heads=*/true);
     for (const float x : {area.x, area.right()})
         scene.shapes.emplace_back(Line{{x, y - em * 0.5F}, {x, y + em * 0.5F}, {theme.text, em * 0.14F}});
     draw_pointer(scene, theme, point_in_sketch(area, 0.5F, 0.3F), em);
@@ -359,7 +364,8 @@ void draw_lane_filter_help(Scene& scene, const Theme& theme, Rect area, float em
 
 void draw_pan_help(Scene& scene, const Theme& theme, Rect area, float em) {
     sketch_lanes(scene, theme, area, em);
-    sketch_arrow(scene, theme, point_in_sketch(area, 0.2F, 0.05F), point_in_sketch(area, 0.8F, 0.05F), em, true);
+    sketch_arrow(scene, theme, point_in_sketch(area, 0.2F, 0.05F), point_in_sketch(area, 0.8F, 0.05F), em,
+                 /*two_heads=*/true);
     draw_pointer(scene, theme, point_in_sketch(area, 0.5F, 0.3F), em);
 }
 
@@ -379,7 +385,7 @@ void draw_drop_file_help(Scene& scene, const Theme& theme, Rect area, float em) 
         .stroke = {theme.text, em * 0.14F}});
     const Point from{right + em * 0.3F, page.y + em * 1.2F};
     const Point to{window.x + em * 2.4F, from.y};
-    sketch_arrow(scene, theme, from, to, em, false);
+    sketch_arrow(scene, theme, from, to, em, /*two_heads=*/false);
     draw_pointer(scene, theme, to + Point{0.2F, 0} * em, em);
 }
 
@@ -423,16 +429,16 @@ constexpr std::array kHelps{
     GestureHelp{"help.gesture_partition", draw_cut_help, Press::Drag},
     GestureHelp{"help.gesture_write", draw_write_help, Press::Drag},
     GestureHelp{"help.gesture_select", draw_select_help},
-    GestureHelp{"help.gesture_select_also", draw_add_to_selection_help, Press::Click, false, true},
-    GestureHelp{"help.gesture_lasso", draw_lasso_help, Press::Drag, false, true},
-    GestureHelp{"help.gesture_closer", draw_zoom_to_node_help, Press::Wheel, true},
-    GestureHelp{"help.gesture_cut", draw_cut_help, Press::Drag, true},
+    GestureHelp{"help.gesture_select_also", draw_add_to_selection_help, Press::Click, /*ctrl=*/false, /*shift=*/true},
+    GestureHelp{"help.gesture_lasso", draw_lasso_help, Press::Drag, /*ctrl=*/false, /*shift=*/true},
+    GestureHelp{"help.gesture_closer", draw_zoom_to_node_help, Press::Wheel, /*ctrl=*/true},
+    GestureHelp{"help.gesture_cut", draw_cut_help, Press::Drag, /*ctrl=*/true},
     GestureHelp{"help.gesture_menu", draw_menu_help, Press::RightClick},
     GestureHelp{"help.gesture_scrub", draw_scrub_help, Press::Drag},
     GestureHelp{"help.gesture_zoom", draw_zoom_help, Press::Wheel},
     GestureHelp{"help.gesture_pan", draw_pan_help, Press::RightDrag},
     GestureHelp{"help.gesture_fit", draw_fit_help, Press::DoubleClick},
-    GestureHelp{"help.gesture_one_lane", draw_lane_filter_help, Press::Click, true},
+    GestureHelp{"help.gesture_one_lane", draw_lane_filter_help, Press::Click, /*ctrl=*/true},
     GestureHelp{"help.gesture_explain", draw_tooltip_help, Press::None},
     GestureHelp{"help.gesture_drop", draw_drop_file_help, Press::Drag},
 };

@@ -150,6 +150,7 @@ CutPositions::CutPositions(const StageLayout& layout, const Groups& groups,
             if (groups.by_node[a] == groups.by_node[b]) continue;
             const std::optional<float> fraction = partition_crossing(link_ends(layout, a, b), partition_lines);
             if (!fraction) continue;
+            // Keep the position away from the nodes at both ends.
             fractions_[a][b] = std::clamp(*fraction, 0.12F, 0.88F);
             fractions_[b][a] = 1 - fractions_[a][b];
         }

@@ -26,7 +26,7 @@ float distance_to_label(const Rect& label, Point p) {
     return std::hypot(x, y);
 }
 
-// A quick check, which is enough for most links.
+// Returns whether the straight path misses all other nodes. This quick check is enough for most links.
 bool is_straight_clear(const LinkPath& path, raft::NodeId from, raft::NodeId to, const StageLayout& layout) {
     const Point along = direction(path.from, path.to);
     const float length = distance(path.from, path.to);
@@ -129,7 +129,7 @@ Point on_circle(Point center, float radius, int step, int steps) {
     return center + Point{std::cos(angle), std::sin(angle)} * radius;
 }
 
-float distance_to_line_through(Point a, Point b, Point p) {
+float distance_to_path_segment(Point a, Point b, Point p) {
     const Point along = b - a;
     const float length_squared = std::max(along.x * along.x + along.y * along.y, 1e-6F);
     const float fraction = std::clamp(((p.x - a.x) * along.x + (p.y - a.y) * along.y) / length_squared, 0.0F, 1.0F);
@@ -145,9 +145,11 @@ struct Obstacles {
     bool is_clear(Point a, Point b) const {
         return std::none_of(boxes.begin(), boxes.end(), [&](const Rect& box) { return line_touches(box, a, b); }) &&
                std::none_of(discs.begin(), discs.end(), [&](const Disc& disc) {
-                   return distance_to_line_through(a, b, disc.center) < disc.radius;
+                   return distance_to_path_segment(a, b, disc.center) < disc.radius;
                });
     }
+
+    bool covers(Point point) const { return !is_clear(point, point); }
 
     void add(Rect box, float clearance) {
         box = {box.x - clearance, box.y - clearance, box.width + 2 * clearance, box.height + 2 * clearance};
@@ -161,6 +163,7 @@ struct Obstacles {
     void add(Disc disc) {
         constexpr int kCorners = 8;
         discs.push_back(disc);
+        // The corners form an octagon. Its edges miss the disc, because 1.09 is more than 1 / cos(22.5 degrees).
         for (int i = 0; i < kCorners; ++i)
             corners.push_back(on_circle(disc.center, 1.09F * disc.radius + 1, i, kCorners));
     }
@@ -175,8 +178,11 @@ Obstacles obstacles_for(Point client, raft::NodeId node, const Surroundings& sur
         obstacles.add(layout.nodes[i].label, clearance);
         const bool is_target = i == node;
         // The path ends at the ring of its node and must not cross the node itself.
-        if (is_target) obstacles.discs.push_back({layout.nodes[i].center, layout.outer_radius()});
-        if (!is_target) obstacles.add(Disc{layout.nodes[i].center, layout.outer_radius() + clearance});
+        if (is_target) {
+            obstacles.discs.push_back({layout.nodes[i].center, layout.outer_radius()});
+        } else {
+            obstacles.add(Disc{layout.nodes[i].center, layout.outer_radius() + clearance});
+        }
     }
     for (const ClientPosition& position : clients) {
         const Rect box = client_box(layout, position.center);
@@ -188,7 +194,7 @@ Obstacles obstacles_for(Point client, raft::NodeId node, const Surroundings& sur
     const float margin = 0.5F * layout.em;
     std::erase_if(obstacles.corners, [&](Point p) {
         return p.x < area.x + margin || p.y < area.y + margin || p.x > area.right() - margin ||
-               p.y > area.bottom() - margin || !obstacles.is_clear(p, p);
+               p.y > area.bottom() - margin || obstacles.covers(p);
     });
     return obstacles;
 }
@@ -198,22 +204,23 @@ std::vector<Point> shortest_path(const std::vector<Point>& points, std::size_t g
                                  const Obstacles& obstacles) {
     constexpr float kInfinity = std::numeric_limits<float>::max();
     std::vector<float> cost(points.size(), kInfinity);
-    std::vector<std::size_t> previous(points.size(), points.size());
+    const std::size_t no_point = points.size();
+    std::vector<std::size_t> previous(points.size(), no_point);
     std::vector<bool> done(points.size(), false);
     cost.back() = 0;
     while (true) {
-        std::size_t current = points.size();
+        std::size_t current = no_point;
         float best_estimate = kInfinity;
         for (std::size_t i = 0; i < points.size(); ++i) {
             if (done[i] || cost[i] == kInfinity || cost[i] + distance(points[i], goal) >= best_estimate) continue;
             best_estimate = cost[i] + distance(points[i], goal);
             current = i;
         }
-        if (current == points.size()) return {};
+        if (current == no_point) return {};
         done[current] = true;
         if (current < goal_count) {
             std::vector<Point> path;
-            for (std::size_t at = current; at < points.size(); at = previous[at])
+            for (std::size_t at = current; at != no_point; at = previous[at])
                 path.push_back(points[at]);
             std::reverse(path.begin(), path.end());
             return path;
@@ -261,7 +268,7 @@ ClientPath client_path_to(Point client, raft::NodeId node, const Surroundings& s
         std::vector<Point> points;
         for (int i = 0; i < kGoalPoints; ++i) {
             const Point p = on_circle(center, end_radius, i, kGoalPoints);
-            if (obstacles.is_clear(p, p)) points.push_back(p);
+            if (!obstacles.covers(p)) points.push_back(p);
         }
         const std::size_t goal_count = points.size();
         points.insert(points.end(), obstacles.corners.begin(), obstacles.corners.end());

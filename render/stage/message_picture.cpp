@@ -104,6 +104,7 @@ class MessageLabelPlacer {
         };
         std::ranges::stable_sort(candidates, is_before);
         candidates.resize(std::min(candidates.size(), kMaxLabels));
+        // Messages of the same priority and type are "similar", and are placed together.
         for (auto similar = candidates.begin(); similar != candidates.end();) {
             const auto next = std::upper_bound(similar, candidates.end(), *similar, is_before);
             place_similar({similar, next});
@@ -125,7 +126,7 @@ class MessageLabelPlacer {
     }
 
     // True if the label cannot be mistaken for that of another message. Messages in the same colour need more
-    // distance, unless they are less important: a heartbeat must not silence a message that travels with it.
+    // distance, unless they are less important: a heartbeat must not hide the label of a message beside it.
     bool is_unambiguous(const Rect& box, const LabeledMessage& message) const {
         const auto gap = [&](const LabeledMessage& candidate) {
             const Point at = candidate.position->at;
@@ -155,6 +156,7 @@ class MessageLabelPlacer {
         return false;
     }
 
+    // Returns the label at the first position around its message that is free and unambiguous, if there is one.
     std::optional<MessageLabel> find_position(const FreeSpace& space, const LabeledMessage& message, Form form) const {
         const std::string& text = text_of(message, form);
         const float width = text_width(text, size_, Weight::SemiBold);
@@ -433,7 +435,7 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         canvas.space.occupy(bounds);
         if (position.just_lost) continue;
         add_message_target(themed, position, bounds);
-        // Stepping stops when a rare message is sent, so that one has its label from the start.
+        // Stepping pauses at the moment when a rare message is sent, so such a message needs its label at once.
         const bool is_early =
             position.progress < kLabelStart && !position.is_waiting && texts.priority != MessagePriority::Rare;
         const bool is_in_background = canvas.view.dim_rest && !is_emphasized(canvas.view, canvas.world, target);

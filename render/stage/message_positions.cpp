@@ -28,7 +28,8 @@ float progress_of(const sim::InFlight& message, sim::Time now) {
     return static_cast<float>(static_cast<double>(progress.elapsed) / static_cast<double>(duration));
 }
 
-// The result does not change when manual mode ends, so a message that is in flight then does not jump.
+// Returns whether the message was frozen at the start of its path. This stays true when manual mode ends, so that the
+// message does not jump then.
 bool is_sent_in_manual_mode(const sim::InFlight& message) {
     return message.progress.elapsed == 0 && (message.due == sim::kNever || message.progress.remaining > 0);
 }
@@ -84,6 +85,7 @@ void space_out(std::span<WaitingMessage*> on_path, float em) {
     const float gaps = std::max(count - 1, 1.0F);
     const float end_gap = std::min(kEndGap * em, length / 2);
     const float pitch = std::min(kPitch * em, (length - 2 * end_gap) / gaps);
+    // Push the messages apart towards the end of the path, and then push back those that went too far.
     float min_distance = end_gap;
     for (WaitingMessage* message : on_path) {
         message->offset = std::max(message->offset, min_distance);

@@ -351,7 +351,7 @@ std::vector<LayoutCandidate> candidates_for(Rect area, const VisibleParts& visib
         candidates.assign(std::begin(kCandidatesBesideTable), std::end(kCandidatesBesideTable));
     const bool is_upright = area.width < 1.4F * area.height;
     for (const LayoutCandidate& candidate : kCandidates) {
-        // A table that is asked for is never squeezed beside the ring of an upright stage.
+        // If the view asks for a table, skip the layouts without one, and those that put it beside a narrow ring.
         const bool is_squeezed = candidate.logs == kTableBeside && visible.log_space && is_upright;
         const bool has_good_table = candidate.logs != kInLabels && !is_squeezed;
         if (!visible.log_table || has_good_table) candidates.push_back(candidate);

@@ -65,7 +65,7 @@ void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
 std::string status_text(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Server& server = canvas.world.servers[node];
     const Catalog& catalog = canvas.catalog;
-    if (!server.up && !sim::Capabilities(canvas.world).knows_all_events()) return {}; // no trace reports disks
+    if (!server.up && !sim::Capabilities(canvas.world).knows_all_events()) return {}; // an imported trace has no disks
     if (!server.up) return std::string(catalog.get("stage.on_disk"));
     if (server.paused && server.backlog.empty()) return std::string(catalog.get("stage.paused"));
     if (server.paused) {
@@ -280,8 +280,8 @@ std::string_view role_label_key(const sim::World& world, raft::NodeId node) {
     if (role != DisplayedRole::Follower || membership == sim::Membership::Member) return role_key(role);
     // A server learns that it is joining from the leader's messages. A trace may not report whom a server follows, so
     // there the label does not wait for that.
-    const bool is_reached = server.node.leader != raft::kNobody || !sim::Capabilities(world).can_simulate();
-    return membership == sim::Membership::Learner && is_reached ? "role.learner" : "role.no_member";
+    const bool has_heard_from_leader = server.node.leader != raft::kNobody || !sim::Capabilities(world).can_simulate();
+    return membership == sim::Membership::Learner && has_heard_from_leader ? "role.learner" : "role.no_member";
 }
 
 void draw_node(const StageCanvas& base_canvas, raft::NodeId node) {

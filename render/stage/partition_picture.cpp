@@ -251,7 +251,7 @@ std::vector<Curve> partition_lines_of(const StageLayout& layout, const Groups& g
 
 Rect draw_partition(const StageCanvas& base_canvas, const Groups& groups, const std::vector<Curve>& partition_lines) {
     if (partition_lines.empty()) return {};
-    // A partition explains whatever a lesson points at, so only a comparison dims it.
+    // A partition matters to every step of a lesson, so it is dimmed only if the compared world has the same one.
     const sim::World* other = base_canvas.view.compared_with;
     const bool is_dimmed = other != nullptr && sim::groups_of(*other) == groups;
     const StageCanvas canvas =

@@ -81,11 +81,11 @@ bool counts_votes(const StageCanvas& canvas, const sim::Server& server) {
 bool fits_step(const StageCanvas& canvas, const raft::Node& leader, raft::Index index) {
     const View& view = canvas.view;
     if (!view.step) return true;
-    // Unless the step is about this entry, its count could be taken for one of votes.
+    // Unless the step is about this entry, its count could be mistaken for a count of votes.
     if (!highlights_logs(view) || !is_emphasized(view, canvas.world, EntryTarget{leader.id, index})) return false;
     const bool is_playing = canvas.world.now < view.step->end;
     if (is_playing || view.step->marks.replica_count) return true;
-    // The text counts the copies that exist, and the leader only those that it knows of. They must not disagree.
+    // The lesson's text counts all copies, but the tally only those that the leader knows of. Hide it if they differ.
     const auto has_uncounted_copy = [&](const sim::Server& server) {
         return index <= sim::log_of(server).last_index() && sim::log_of(server).at(index) == leader.log.at(index) &&
                server.node.id != leader.id && leader.match_index[server.node.id] < index;
@@ -106,7 +106,7 @@ float ballot_text_size(const StageCanvas& canvas) {
     return crisp_size(std::max(small_text_size(canvas), 0.22F * canvas.layout.body_radius()));
 }
 
-// The plate lies as low as it can without leaving the circle.
+// Draws the empty plate as low as it fits inside the node's circle, and returns its rectangle.
 Rect draw_ballot_plate(const StageCanvas& canvas, raft::NodeId node, Point size, float min_top, Color border) {
     const Point center = canvas.layout_of(node).center;
     // The plate has round ends. Their centres must stay within `reach` of the node's centre.

@@ -131,7 +131,7 @@ Point draw_outline(Scene& scene, const View& view, const HitArea& item) {
         scene.shapes.emplace_back(Box{.rect = rect, .rounding = 0.4F * em, .fill = kNone, .stroke = stroke});
         return position_beside(scene, rect, em);
     }
-    // Only the client that got a wrong answer looks wrong, and it has an outline of its own.
+    // Clients get no outline here: the one that received a wrong answer already has one.
     if (std::holds_alternative<ClientTarget>(item.target)) return item.a + Point{item.radius + 0.8F * em, 0};
     scene.shapes.emplace_back(Circle{item.a, item.radius + 0.1F * em, kNone, stroke});
     return item.a + Point{0.3F, -0.95F} * (item.radius + 0.2F * em); // the diagonals are for a node's icons

@@ -25,23 +25,24 @@ namespace {
 enum class MessageCategory : std::uint8_t { Vote, Client, Entries, Heartbeat };
 constexpr std::size_t kMessageCategories = 4;
 
+// Returns the index of `Alternative` among the types of a variant.
 template <class Alternative, class... Bodies>
 constexpr std::size_t index_of(std::type_identity<std::variant<Bodies...>>) {
-    std::size_t index = 0;
-    static_cast<void>((... && (!std::is_same_v<Alternative, Bodies> && ++index > 0)));
-    return index;
+    constexpr std::array<bool, sizeof...(Bodies)> kMatches{std::is_same_v<Alternative, Bodies>...};
+    return static_cast<std::size_t>(std::find(kMatches.begin(), kMatches.end(), true) - kMatches.begin());
 }
 
 template <class Alternative>
 bool is(const MessageArrow& arrow) {
-    return arrow.body == index_of<Alternative>(std::type_identity<raft::Body>());
+    constexpr std::size_t kBodyIndex = index_of<Alternative>(std::type_identity<raft::Body>());
+    return arrow.body == kBodyIndex;
 }
 
 bool is_refusal(const MessageArrow& arrow) {
     return is<raft::AppendEntriesReply>(arrow) && !arrow.positive;
 }
 
-// The minimum distance between two rounds, in em.
+// Returns the minimum distance in em between two rounds. A round is all the messages that a node sends at one time.
 float min_round_gap(MessageCategory category) {
     switch (category) {
         case MessageCategory::Vote: return 0.15F;
@@ -223,19 +224,19 @@ struct SentCounts {
 // The intensity of a band, quantised so that parts with nearly the same intensity become one band.
 struct Level {
     bool sent = false;
-    int entries = 0; // from 0 to kArrowSteps
+    int entries = 0; // from 0 to kBandIntensitySteps
     int lost = 0;
 
     friend bool operator==(const Level&, const Level&) = default;
 };
-constexpr int kArrowSteps = 8;
+constexpr int kBandIntensitySteps = 8;
 
 // Returns the intensity step for `count` messages in `intervals` heartbeat intervals. Any message gives at least step
 // 1, and doubling the rate adds one step.
 int step_of(std::uint64_t count, double intervals) {
     if (count == 0) return 0;
     const double steps = 3 + std::log2(static_cast<double>(count) / std::max(intervals, 1.0));
-    return static_cast<int>(std::lround(std::clamp(steps, 1.0, static_cast<double>(kArrowSteps))));
+    return static_cast<int>(std::lround(std::clamp(steps, 1.0, static_cast<double>(kBandIntensitySteps))));
 }
 
 // Draws the band of one lane from left to right and joins parts of the same level.
@@ -268,7 +269,7 @@ class Band {
     }
 
   private:
-    static float fraction_of(int steps) { return static_cast<float>(steps) / kArrowSteps; }
+    static float fraction_of(int steps) { return static_cast<float>(steps) / kBandIntensitySteps; }
     void draw_around(const TimelineCanvas& canvas, float y, float half, Color color) const {
         draw_message_bar(canvas, left_, right_, y - half, y + half, color);
     }
@@ -296,6 +297,7 @@ void draw_density(const TimelineCanvas& canvas) {
     std::array<Band, raft::kMaxNodes> bands{};
     const auto after = std::ranges::upper_bound(traffic, canvas.from, {}, &history::Traffic::from);
     std::size_t first = static_cast<std::size_t>(after - traffic.begin());
+    // Go back to the bucket that contains `canvas.from`, and from there to the first bucket of its group.
     first = (first > 0 ? first - 1 : 0) / step * step;
     for (; first < traffic.size() && traffic[first].from <= end; first += step) {
         const std::size_t next = std::min(first + step, traffic.size());

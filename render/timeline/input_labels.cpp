@@ -33,13 +33,19 @@ class InputLabeler {
         return with_link(input.both ? "timeline.mend" : "timeline.mend_one_way", input.from, input.to);
     }
     std::string operator()(const sim::Partition& input) const {
+        // Renumber the groups from 0, in the order of their first nodes.
         Groups groups;
         groups.count = 0;
         for (int node = 0; node < nodes_; ++node) {
             const auto index = static_cast<std::size_t>(node);
             const auto* const same = std::find(input.group.begin(), input.group.begin() + node, input.group[index]);
-            const auto first = static_cast<std::size_t>(same - input.group.begin());
-            groups.by_node[index] = first < index ? groups.by_node[first] : groups.count++;
+            const auto first_member = static_cast<std::size_t>(same - input.group.begin());
+            if (first_member < index) {
+                groups.by_node[index] = groups.by_node[first_member];
+            } else {
+                groups.by_node[index] = groups.count;
+                ++groups.count;
+            }
         }
         return catalog_.fill("timeline.partition", {{"groups", group_names(groups, nodes_)}});
     }

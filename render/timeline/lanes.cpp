@@ -108,7 +108,7 @@ void draw_lane(const TimelineCanvas& canvas, const history::SharedList<history::
 Ticks round_ticks(sim::Time span, float width, float min_gap) {
     const double max_ticks = static_cast<double>(std::max(width, 1.0F)) / static_cast<double>(std::max(min_gap, 1.0F));
     sim::Time power = 1;
-    int decimals = 6;
+    int decimals = 6; // the first step is one microsecond
     while (true) {
         for (const sim::Time factor : std::array<sim::Time, 3>{1, 2, 5}) {
             const sim::Time step = factor * power;
@@ -134,8 +134,8 @@ void draw_axis(const TimelineCanvas& canvas) {
         const float half = text_width(label, size, Weight::Regular) / 2;
         const float left = canvas.lanes.x + half; // the corner above the node names is reserved for a button
         const float middle = std::clamp(x, left, std::max(left, area.right() - half));
-        if (std::abs(middle - canvas.x_of(canvas.now)) < canvas.em(1.6F))
-            continue; // covered by the current-time marker
+        const bool is_under_playhead = std::abs(middle - canvas.x_of(canvas.now)) < canvas.em(1.6F);
+        if (is_under_playhead) continue;
         write(canvas.scene, {middle, canvas.lanes.y - canvas.em(0.4F)}, std::move(label),
               {size, Weight::Regular, Align::Center, canvas.theme.muted_text});
     }

@@ -141,14 +141,14 @@ std::optional<std::size_t> LabelPlacer::add(float x, float width) {
 
 // --- Marks ---
 
-// Alarms are more important than all other marks.
-constexpr int kAlarmRank = 6;
+// The importance of a mark, from the lowest to the highest.
+enum class MarkRank { NewTerm, MergedRequests, Leader, Request, Input, BookmarkOrLease, Alarm };
 
 // How a mark is drawn: as a line through all lanes or a tick on some of them, with a label at the top. Marks with a
 // higher rank get their labels placed first.
 struct MarkStyle {
     sim::Time at = 0;
-    int rank = 0;
+    MarkRank rank = MarkRank::NewTerm;
     bool spans_all_lanes = true;
     raft::NodeSet nodes; // lanes with a tick, if `spans_all_lanes` is false
     Color line;
@@ -191,16 +191,16 @@ Target target_of(raft::NodeSet nodes, sim::Time at) {
     return TimeTarget{at};
 }
 
-// The user's inputs come first. Several requests merged into one mark are less important than a single one.
-int rank_of(const MarkGroup& group) {
+MarkRank rank_of(const MarkGroup& group) {
+    const bool is_merged = group.merged_count > 0 && !group.unlabeled;
     switch (group.kind) {
-        case MarkGroup::Kind::Input: return 4;
+        case MarkGroup::Kind::Input: return MarkRank::Input;
         case MarkGroup::Kind::Manual:
-        case MarkGroup::Kind::Request: return group.merged_count > 0 && !group.unlabeled ? 1 : 3;
-        case MarkGroup::Kind::Leader: return 2;
-        case MarkGroup::Kind::NewTerm: return 0;
+        case MarkGroup::Kind::Request: return is_merged ? MarkRank::MergedRequests : MarkRank::Request;
+        case MarkGroup::Kind::Leader: return MarkRank::Leader;
+        case MarkGroup::Kind::NewTerm: break;
     }
-    return 0;
+    return MarkRank::NewTerm;
 }
 
 MarkStyle input_style(const TimelineCanvas& canvas, const MarkGroup& group) {
@@ -260,7 +260,7 @@ MarkStyle term_style(const TimelineCanvas& canvas, const MarkGroup& group) {
 
 MarkStyle bookmark_style(const TimelineCanvas& canvas, const sim::Bookmark& bookmark) {
     return {.at = bookmark.at,
-            .rank = 5,
+            .rank = MarkRank::BookmarkOrLease,
             .line = canvas.theme.accent,
             .text_color = canvas.theme.text,
             .label = bookmark.name,
@@ -275,7 +275,7 @@ MarkStyle bookmark_style(const TimelineCanvas& canvas, const sim::Bookmark& book
 MarkStyle alarm_style(const TimelineCanvas& canvas, const Alarm& alarm) {
     const bool after_now = alarm.at > canvas.now;
     return {.at = alarm.at,
-            .rank = kAlarmRank,
+            .rank = MarkRank::Alarm,
             .line = faded(canvas.theme.trouble, after_now ? 0.35F : 1),
             .text_color = after_now ? canvas.theme.muted_text : canvas.theme.trouble_text,
             .label = alarm.label,
@@ -283,7 +283,7 @@ MarkStyle alarm_style(const TimelineCanvas& canvas, const Alarm& alarm) {
             .item = {.at = alarm.at, .ended = alarm.at, .target = TimeTarget{alarm.at}}};
 }
 
-// Names the red band that draw_lease_bands() draws from the election of a later leader to the end of a lease.
+// Adds a mark wherever a later leader is elected while this node's lease still lasts.
 void add_lease_overlaps(const TimelineCanvas& canvas, raft::NodeId node, std::vector<MarkStyle>& styles) {
     const history::SharedList<history::LeaseSpan>& leases = canvas.timeline.outline->leases(node);
     auto lease = std::ranges::upper_bound(leases, canvas.from, {}, &history::LeaseSpan::to);
@@ -291,7 +291,7 @@ void add_lease_overlaps(const TimelineCanvas& canvas, raft::NodeId node, std::ve
         const sim::Time at = lease->succeeded_at;
         if (at >= lease->to || at < canvas.from || !canvas.is_visible(at)) continue;
         styles.push_back({.at = at,
-                          .rank = 5,
+                          .rank = MarkRank::BookmarkOrLease,
                           .spans_all_lanes = false,
                           .nodes = set_of(node),
                           .line = canvas.theme.trouble,
@@ -371,7 +371,7 @@ void add_to_nearest(std::vector<MarkStyle>& styles) {
         if (style.label.empty() || style.box || style.in_client_row) continue;
         MarkStyle* nearest = nullptr;
         for (MarkStyle& other : styles) {
-            if (!other.box || other.rank == kAlarmRank) continue;
+            if (!other.box || other.rank == MarkRank::Alarm) continue;
             const auto distance_to = [&](const MarkStyle& candidate) { return std::abs(candidate.at - style.at); };
             if (nearest == nullptr || distance_to(other) < distance_to(*nearest)) nearest = &other;
         }
@@ -477,7 +477,7 @@ std::vector<Rect> draw_marks(const TimelineCanvas& canvas) {
     }
     for (const bool is_alarm_pass : {false, true}) {
         for (const MarkStyle& style : styles) {
-            if ((style.rank == kAlarmRank) == is_alarm_pass) draw_mark(canvas, style, labels);
+            if ((style.rank == MarkRank::Alarm) == is_alarm_pass) draw_mark(canvas, style, labels);
         }
     }
     return labels;

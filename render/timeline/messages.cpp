@@ -25,6 +25,7 @@ constexpr float kHalfway = 0.5F;
 float loss_fraction(const sim::Groups& groups, raft::NodeId from, raft::NodeId to) {
     if (from >= groups.by_node.size() || to >= groups.by_node.size() || from == to) return kHalfway;
     const int lanes = std::abs(int{to} - int{from});
+    // Returns the fraction of the path at the middle of a gap between lanes. Gap 0 is next to the sender's lane.
     const auto in_gap = [lanes](int gap) { return (static_cast<float>(gap) + kHalfway) / static_cast<float>(lanes); };
     const int step = to > from ? 1 : -1;
     const bool partitioned = groups.by_node[from] != groups.by_node[to];

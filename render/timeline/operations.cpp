@@ -61,7 +61,7 @@ class OperationPainter {
 
     void draw(const history::ClientOperations& client) const {
         draw_bars(client.client, client.all);
-        draw_incidents(client);
+        draw_short_failures(client);
     }
 
   private:
@@ -158,7 +158,7 @@ class OperationPainter {
     }
 
     // Emphasises failed and possibly failed operations that are too short for their own bars.
-    void draw_incidents(const history::ClientOperations& client) const {
+    void draw_short_failures(const history::ClientOperations& client) const {
         const auto requested_before = [&](std::uint32_t index, sim::Time at) { return client.all[index].started < at; };
         float last_x = -1e9F;
         auto next =
@@ -233,8 +233,9 @@ float height_of_operations(const TimelineCanvas& canvas) {
     if (clients == 0) return 0;
     const float height = canvas.em(kTopMargin + (clients == 1 ? 1 : 2) * kRowHeight);
     const auto lanes = static_cast<float>(std::max<std::size_t>(canvas.timeline.outline->node_count(), 1));
-    return (canvas.lanes.height - height) / lanes >= std::max(canvas.em(kMinLanePitch), canvas.min_pitch()) ? height
-                                                                                                            : 0;
+    const float lane_pitch = (canvas.lanes.height - height) / lanes;
+    const bool lanes_fit = lane_pitch >= std::max(canvas.em(kMinLanePitch), canvas.min_pitch());
+    return lanes_fit ? height : 0;
 }
 
 void draw_operations(const TimelineCanvas& canvas) {

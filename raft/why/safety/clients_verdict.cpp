@@ -8,10 +8,12 @@ RAFTARIUM_ABI_BEGIN
 ClientsVerdict judge_clients(const history::Operations& requests, const sim::Config&, sim::Time now) {
     ClientsVerdict verdict;
     for (const history::ClientOperations& client : requests.clients()) {
-        const auto ended =
+        const auto ended_count =
             std::ranges::upper_bound(client.all, now, {}, &history::Operation::ended) - client.all.begin();
-        const auto unsuccessful = std::ranges::lower_bound(client.unsuccessful, ended) - client.unsuccessful.begin();
-        verdict.answer_count += static_cast<std::size_t>(ended - unsuccessful);
+        // `unsuccessful` holds sorted indexes into `all`, so the requests at indexes below `ended_count` have ended.
+        const auto unsuccessful_count =
+            std::ranges::lower_bound(client.unsuccessful, ended_count) - client.unsuccessful.begin();
+        verdict.answer_count += static_cast<std::size_t>(ended_count - unsuccessful_count);
     }
     if (const auto& wrong = requests.log_order().monitor().wrong_answer(); wrong && wrong->at <= now)
         verdict.first_inconsistent = {wrong->answer.client, wrong->answer.command, wrong->answer.result, wrong->at};

@@ -1,4 +1,4 @@
-// What check::ClientMonitor has found up to a moment, with the number of answers on which that rests.
+// Reports whether the answers that clients have received so far are consistent, according to check::ClientMonitor.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +12,8 @@ RAFTARIUM_ABI_BEGIN
 
 struct ClientsVerdict {
     std::size_t answer_count = 0;
-    std::optional<history::Answer> first_inconsistent; // the answer after which no order fits; nullopt if all fit
+    // The first answer that no order of the requests can explain, or nullopt if there is none.
+    std::optional<history::Answer> first_inconsistent;
     friend bool operator==(const ClientsVerdict&, const ClientsVerdict&) = default;
 };
 

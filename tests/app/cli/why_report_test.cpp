@@ -130,7 +130,8 @@ TEST(WhyReport, names_the_partition_and_the_missed_write_as_causes_of_a_stale_re
     EXPECT_EQ(event_text(why_in("stale-read", 320, {}).event.value()).find("SET"), std::string::npos);
 }
 
-// A lecturer can read an answer aloud. Asks what the window offers, in the middle and at the end.
+// Answers must be short enough to read aloud. The test asks the questions that the window offers, in the middle and at
+// the end of each scenario.
 TEST(WhyReport, answers_in_the_shipped_scenarios_are_short) {
     const app::Language& english = app_tests::languages().get("en");
     std::vector<std::size_t> word_counts;
@@ -159,7 +160,8 @@ TEST(WhyReport, answers_in_the_shipped_scenarios_are_short) {
         }
     }
     std::ranges::sort(word_counts);
-    EXPECT_LE(word_counts.at(word_counts.size() / 2), 60U);
+    const std::size_t median_word_count = word_counts.at(word_counts.size() / 2);
+    EXPECT_LE(median_word_count, 60U);
 }
 
 TEST(WhyReport, names_only_the_settings_that_changed) {

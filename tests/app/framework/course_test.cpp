@@ -1,4 +1,4 @@
-// The course: everything that comes with the program has a place in it, leads on, and is remembered.
+// Tests that every shipped item is in the course, that each offers a next item, and that progress is saved.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -11,7 +11,7 @@
 namespace app_tests {
 namespace {
 
-std::string open_item(Interface& ui) {
+std::string key_of_open_item(Interface& ui) {
     const app::CourseItem* item = ui.program().screen().item();
     return item == nullptr ? "" : item->key();
 }
@@ -53,7 +53,7 @@ TEST(Course, everything_shipped_is_in_a_topic_and_opens_from_its_card_or_from_th
             } else {
                 ui.choose({"course.counterexamples", "all_flaws", "break_" + item->id});
             }
-            EXPECT_EQ(missing.erase(open_item(ui)), 1U) << item->key();
+            EXPECT_EQ(missing.erase(key_of_open_item(ui)), 1U) << item->key();
             EXPECT_GT(item->minutes, 0) << item->key();
             ui.program().return_to(topic_page);
             ui.run_frames();
@@ -63,13 +63,13 @@ TEST(Course, everything_shipped_is_in_a_topic_and_opens_from_its_card_or_from_th
         }
         ui.click("back");
     }
-    // These have successors whose numbers come from a seed. They stay for stored links and assignments.
+    // The course has seeded tasks in place of these challenges. Stored links and assignments still open the old ones.
     ASSERT_THAT(missing,
                 testing::ElementsAre("challenge=does-it-match", "challenge=how-far-to-commit", "challenge=one-vote",
                                      "challenge=what-to-remove", "challenge=whose-log-is-newer"));
     for (const std::string& key : missing) {
         ui.apply(app::OpenLink{"#" + key});
-        EXPECT_EQ(open_item(ui), key);
+        EXPECT_EQ(key_of_open_item(ui), key);
     }
 }
 
@@ -109,17 +109,17 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
         Interface ui({.folder = folder.path(), .page = "lesson=old-term-commit"});
         finish_lesson(ui);
         ui.click("lesson_next");
-        ASSERT_EQ(open_item(ui), "question=safe");
+        ASSERT_EQ(key_of_open_item(ui), "question=safe");
         ui.choose({"title_menu", "related", "scenario=figure-8"});
         EXPECT_FALSE(ui.exists("next_item"));
         ui.press("End");
         ui.click("next_item");
-        ASSERT_EQ(open_item(ui), "lesson=answered-then-cut-off");
+        ASSERT_EQ(key_of_open_item(ui), "lesson=answered-then-cut-off");
         ui.apply(app::GoBack{});
         ui.choose({"title_menu", "related", "breaks=commit_only_current_term"});
         finish_lesson(ui);
         ui.click("lesson_next");
-        EXPECT_EQ(open_item(ui), "lesson=answered-then-cut-off");
+        EXPECT_EQ(key_of_open_item(ui), "lesson=answered-then-cut-off");
 
         for (const char* link :
              {"#challenge=figure-8", "#breaks=commit_scan_stops", "#question=possible", "#question=safe"})
@@ -128,7 +128,7 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
             ui.apply(app::GiveAnswer{{}, practice_helpers::quiz_of(ui).quiz().correct});
             ui.click("practice.next");
         }
-        EXPECT_EQ(open_item(ui), "lesson=what-must-be-on-disk");
+        EXPECT_EQ(key_of_open_item(ui), "lesson=what-must-be-on-disk");
         ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
         ui.choose({"timeout A", "deliver 1", "deliver 2"});
         ui.run_frames(60); // the deciding vote lands
@@ -142,7 +142,7 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
     for (const char* key : {"challenge=figure-8", "breaks=commit_scan_stops", "question=possible"})
         EXPECT_FALSE(course.is_done(*course.find(key))) << key;
     ui.click("continue_path");
-    EXPECT_EQ(open_item(ui), "lesson=terms-are-a-clock");
+    EXPECT_EQ(key_of_open_item(ui), "lesson=terms-are-a-clock");
 }
 
 TEST(Course, a_lecture_plan_leads_on_in_its_own_order) {
@@ -151,9 +151,9 @@ TEST(Course, a_lecture_plan_leads_on_in_its_own_order) {
     finish_lesson(ui);
     ui.press("PgDn");
     ui.press("PgDn");
-    EXPECT_EQ(open_item(ui), "lesson=vote-refused");
+    EXPECT_EQ(key_of_open_item(ui), "lesson=vote-refused");
     ui.apply(app::OpenNextItem{});
-    EXPECT_EQ(open_item(ui), "challenge=make-e-the-leader");
+    EXPECT_EQ(key_of_open_item(ui), "challenge=make-e-the-leader");
 }
 
 TEST(Course, continues_a_lesson_from_an_older_progress_file) {
@@ -201,7 +201,7 @@ TEST(Course, a_file_without_core_items_leads_through_all_its_topics_and_still_ha
 
 TEST(Course, leaves_out_the_items_of_a_missing_feature_only_if_their_kind_is_optional) {
     const TempFolder folder;
-    for (const std::string kind : {"video", "vidoe"}) {
+    for (const std::string kind : {"video", "vidoe"}) { // the misspelled kind is not optional
         std::ofstream(folder.path() / "course.json") << R"({"optional_kinds": ["video"], "topics": [
             {"id": "log", "place": "learn", "sections": [{"id": "repair", "items": [{")" +
                                                             kind + R"(": "a"}]}]}]})";

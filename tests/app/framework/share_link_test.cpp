@@ -20,7 +20,7 @@ using app::ShareLink;
 using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
-// Packs the text as the web page does.
+// Compresses the text with zlib and encodes it as base64url, as the web page does.
 std::string packed(const std::string& text) {
     uLongf size = compressBound(text.size());
     std::string bytes(size, '\0');
@@ -30,13 +30,13 @@ std::string packed(const std::string& text) {
     constexpr std::string_view kAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     std::string encoded;
     unsigned bits = 0;
-    int count = 0;
+    int pending_bits = 0; // the number of low bits of `bits` that are not encoded yet
     for (std::size_t i = 0; i < size; ++i) {
         bits = bits << 8U | static_cast<unsigned char>(bytes[i]);
-        for (count += 8; count >= 6; count -= 6)
-            encoded += kAlphabet[bits >> static_cast<unsigned>(count - 6) & 63U];
+        for (pending_bits += 8; pending_bits >= 6; pending_bits -= 6)
+            encoded += kAlphabet[bits >> static_cast<unsigned>(pending_bits - 6) & 63U];
     }
-    if (count > 0) encoded += kAlphabet[bits << static_cast<unsigned>(6 - count) & 63U];
+    if (pending_bits > 0) encoded += kAlphabet[bits << static_cast<unsigned>(6 - pending_bits) & 63U];
     return encoded;
 }
 
@@ -121,7 +121,7 @@ TEST(ShareLink, carries_the_question) {
 }
 
 TEST(ShareLink, oversized_run_is_rejected) {
-    EXPECT_EQ(problem_with("#run=" + packed(std::string(std::size_t{40} << 20U, ' '))), "link: run");
+    EXPECT_EQ(problem_with("#run=" + packed(std::string(std::size_t{40} * 1024 * 1024, ' '))), "link: run");
 }
 
 // Random corruption must never crash the parser.
@@ -134,7 +134,7 @@ TEST(ShareLink, damaged_link_opens_or_is_rejected) {
         for (auto changes = random.between(1, 4); changes > 0; --changes) {
             const auto index = static_cast<std::size_t>(random.between(0, static_cast<std::int64_t>(text.size()) - 1));
             if (random.chance(20)) text.resize(index + 1);
-            text[std::min(index, text.size() - 1)] = static_cast<char>(random.between(32, 126));
+            text[std::min(index, text.size() - 1)] = static_cast<char>(random.between(32, 126)); // printable ASCII
         }
         const auto parsed = app::read_link(text, app::features());
         if (const auto* link = std::get_if<ShareLink>(&parsed)) {

@@ -17,7 +17,7 @@ std::vector<std::string> list_in_user_file(std::string_view bytes) {
 
 TEST(UserJson, a_file_that_was_edited_means_what_a_clean_one_means) {
     const std::string edited = "{\r\n // mine\r\n \"list\": [\"a\", 2, \"b\",],\r\n}";
-    std::string utf16 = "\xFF\xFE";
+    std::string utf16 = "\xFF\xFE"; // the byte order mark of little-endian UTF-16
     for (const char c : edited)
         utf16 += {c, '\0'};
     EXPECT_THAT(list_in_user_file(edited), testing::ElementsAre("a", "b"));

@@ -75,15 +75,16 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
         save_as(teacher, "teacher.save_students", folder.path() / "students.json");
     }
     std::vector<std::string> dropped{assignment.string()};
+    // A spreadsheet could misread each of these names. The students solve 0, 1 and 2 tasks, in this order.
     const std::array names{"=1+1", "007", "学生"};
-    for (std::size_t effort = 0; effort < names.size(); ++effort) {
+    for (std::size_t solved_tasks = 0; solved_tasks < names.size(); ++solved_tasks) {
         Interface student;
         student.apply(app::OpenScenario{(folder.path() / "students.json").string()});
         EXPECT_FALSE(student.exists("task_safe-with-conflicts"));
-        sign_in(student, names[effort]);
+        sign_in(student, names[solved_tasks]);
         student.click("task_elect-a-leader");
         student.choose({"timeout A", "deliver 0"});
-        if (effort > 0) {
+        if (solved_tasks > 0) {
             student.click("deliver 2");
         } else {
             student.choose({"more 2", "drop 2"});
@@ -93,11 +94,11 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
         const std::string right = quiz_of(student).quiz().correct;
         student.click("choice_" + std::string(right == "0" ? "1" : "0"));
         EXPECT_TRUE(quiz_of(student).reason().empty());
-        if (effort > 1) student.click("choice_" + right);
+        if (solved_tasks > 1) student.click("choice_" + right);
         student.click("practice.next");
-        dropped.push_back((folder.path() / (std::to_string(effort) + ".txt")).string());
-        if (effort == 0) student.click("practice.save_answers");
-        save_as(student, effort == 0 ? "practice.hand_in_anyway" : "practice.save_answers", dropped.back());
+        dropped.push_back((folder.path() / (std::to_string(solved_tasks) + ".txt")).string());
+        if (solved_tasks == 0) student.click("practice.save_answers");
+        save_as(student, solved_tasks == 0 ? "practice.hand_in_anyway" : "practice.save_answers", dropped.back());
     }
     Interface teacher;
     teacher.apply(app::OpenDropped{dropped});
@@ -176,6 +177,7 @@ TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
 TEST(Homework, keeps_its_hand_ins_when_the_editor_changes_title_order_and_points) {
     for (const std::string folder : {"practice", "assignment-id"}) {
         const practice::Assignment before = assignment_in(stored_file(folder + "/assignment.json"));
+        // Totals are in hundredths of a point. The edits below remove exercise 1 and add a point to exercise 2.
         const int expected = practice::max_points(before) - 100 * before.exercises[1].points + 100;
         Interface ui;
         ui.apply(app::OpenDropped{{stored_file(folder + "/assignment.json"), stored_file(folder + "/hand-ins")}});
@@ -279,7 +281,8 @@ TEST(Homework, resumes_from_a_hand_in_on_another_computer_and_shows_no_points) {
     const practice::Assignment assignment = assignment_in(teacher_copy());
     const practice::HandIn hand_in = perfect_hand_in(assignment, "Student 1");
     std::array files{app::student_copy(assignment), practice::write_hand_in(hand_in)};
-    for (int order = 0; order < 2; ++order, std::swap(files[0], files[1])) {
+    for (int order = 0; order < 2; ++order) {
+        if (order == 1) std::swap(files[0], files[1]);
         Interface ui;
         open_as_file(ui, "first", files[0]);
         open_as_file(ui, "second", files[1]);
@@ -323,8 +326,10 @@ Cost grade_class(const practice::Assignment& assignment, int size) {
     app::Marking marking;
     marking.set_assignment(assignment);
     marking.add(app::DownloadReader(paths));
-    for (; marking.is_busy(); count_step())
+    while (marking.is_busy()) {
         marking.step();
+        count_step();
+    }
     EXPECT_EQ(marking.rows().at(marking.results().attention_first.at(0)).status, app::MarkStatus::Missing);
 
     const app::Sheet filled = app::read_csv(marking.filled_gradebook("en"));
@@ -333,6 +338,7 @@ Cost grade_class(const practice::Assignment& assignment, int size) {
         const app::ExportedText page = app::feedback_page(marking, i, languages().get("en"));
         const std::size_t student = std::stoul(page.file_name.substr(page.file_name.find('_') + 1));
         students.insert(student);
+        // In the sample class, every tenth student hands in nothing, and those with odd numbers lose two points.
         EXPECT_EQ(filled.records.at(student)[2], student % 10 == 0 ? "" : student % 2 == 1 ? "75.00" : "100.00");
         EXPECT_THAT(page.text, HasSubstr(student % 10 == 0 ? "No hand-in" : student % 2 == 1 ? "6 of 8" : "8 of 8"));
     }

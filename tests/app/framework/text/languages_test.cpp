@@ -47,8 +47,10 @@ std::set<std::string> keys_in_sources(const render::Catalog& catalog) {
             if (entry.path().extension() != ".cpp" && entry.path().extension() != ".h") continue;
             const std::string text = read_source_file(entry.path());
             for (std::sregex_iterator it(text.begin(), text.end(), literal), end; it != end; ++it) {
-                const bool file_name = (*it)[2] == "json" || (*it)[2] == "h" || (*it)[2] == "png";
-                if (prefixes.contains((*it)[1]) && !file_name) keys.insert((*it)[1].str() + "." + (*it)[2].str());
+                const std::string prefix = it->str(1);
+                const std::string suffix = it->str(2);
+                const bool is_file_name = suffix == "json" || suffix == "h" || suffix == "png";
+                if (prefixes.contains(prefix) && !is_file_name) keys.insert(it->format("$1.$2"));
             }
         }
     }
