@@ -53,6 +53,12 @@ std::string lesson_path(const std::string& name) {
     return (app_tests::assets() / "lessons" / (name + ".json")).string();
 }
 
+void queue_modifier_events(ImGuiKeyChord modifiers, bool down) {
+    for (const ImGuiKey modifier : {ImGuiMod_Ctrl, ImGuiMod_Shift, ImGuiMod_Alt}) {
+        if ((modifiers & modifier) != 0) ImGui::GetIO().AddKeyEvent(modifier, down);
+    }
+}
+
 std::string id_of_label(std::string_view label) {
     const auto mark = label.find("###");
     return std::string(mark == std::string_view::npos ? label : label.substr(mark + 3));
@@ -366,29 +372,21 @@ render::Point Interface::on_stage(const render::Target& target) {
 void Interface::key(ImGuiKey key, ImGuiKeyChord modifiers) {
     ImGui::SetCurrentContext(imgui_);
     ImGuiIO& io = ImGui::GetIO();
-    const auto set_modifiers = [&](bool down) {
-        for (const ImGuiKey modifier : {ImGuiMod_Ctrl, ImGuiMod_Shift, ImGuiMod_Alt}) {
-            if ((modifiers & modifier) != 0) io.AddKeyEvent(modifier, down);
-        }
-    };
-    set_modifiers(true);
+    queue_modifier_events(modifiers, true);
     io.AddKeyEvent(key, true);
     run_frames(2);
     io.AddKeyEvent(key, false);
-    set_modifiers(false);
+    queue_modifier_events(modifiers, false);
     run_frames_after_input(2);
 }
 
 void Interface::queue(ImGuiKey key, ImGuiKeyChord modifiers) {
     ImGui::SetCurrentContext(imgui_);
     ImGuiIO& io = ImGui::GetIO();
-    for (const bool down : {true, false}) {
-        if (!down) io.AddKeyEvent(key, false);
-        for (const ImGuiKey modifier : {ImGuiMod_Ctrl, ImGuiMod_Shift, ImGuiMod_Alt}) {
-            if ((modifiers & modifier) != 0) io.AddKeyEvent(modifier, down);
-        }
-        if (down) io.AddKeyEvent(key, true);
-    }
+    queue_modifier_events(modifiers, true);
+    io.AddKeyEvent(key, true);
+    io.AddKeyEvent(key, false);
+    queue_modifier_events(modifiers, false);
 }
 
 void Interface::queue(std::string_view text) {
@@ -410,7 +408,7 @@ void Interface::type(std::string_view text) {
 }
 
 void Interface::press(std::string_view key_name) {
-    constexpr std::string_view kDigits = "1 … 9"; // stands for any digit
+    constexpr std::string_view kDigits = "1 … 9"; // stands for any digit, of which "1" is pressed
     if (key_name.ends_with(kDigits)) key_name.remove_suffix(kDigits.size() - 1);
     ImGuiKeyChord modifiers = 0;
     for (const auto& [name, modifier] : {std::pair(std::string_view("Ctrl "), ImGuiMod_Ctrl),
@@ -433,6 +431,7 @@ void Interface::press(std::string_view key_name) {
                                                                             {"+", ImGuiKey_Equal},
                                                                             {"−", ImGuiKey_Minus}}};
     const auto named = std::ranges::find(kNamed, key_name, &std::pair<std::string_view, ImGuiKey>::first);
+    // A key that is not in the table is looked up by the name that ImGui gives it.
     int found = named == kNamed.end() ? ImGuiKey_NamedKey_BEGIN : named->second;
     while (named == kNamed.end() && found < ImGuiKey_NamedKey_END && key_name != ImGui::GetKeyName(ImGuiKey(found)))
         ++found;

@@ -60,7 +60,7 @@ std::vector<std::string> shipped_names(const std::string& folder);
 // Replaces the characters that are not allowed in a test name.
 std::string test_name(std::string name);
 
-// Five nodes, a leader from about 0.2 s on, no inputs.
+// Returns a scenario without inputs. With five nodes, it has a leader from about 0.2 s on.
 file::Scenario quiet_scenario(int nodes = 5);
 std::filesystem::path assets();
 
@@ -152,7 +152,8 @@ class Interface {
   private:
     const Item* find(std::string_view id) const;
     void run_frame();
-    // Skips to the end of a step that the input has begun. A test that watches a step uses queue() instead.
+    // Draws frames, and skips to the end of any step animation that the input has begun. A test that watches the
+    // animation uses queue() instead.
     void run_frames_after_input(int count);
     void pretend_to_upload_textures();
 

@@ -1,5 +1,5 @@
 // A file that any version of the program has written or accepted plays the same for ever. worlds.txt in each folder
-// says what the worlds of its files are; README.md says how such a table comes to be.
+// lists fingerprints of the worlds that its files lead to; README.md says how to create that list.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
@@ -20,16 +20,16 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// " 250:9c1d…": a moment in milliseconds, and the world at that moment.
+// Returns the time in milliseconds and the fingerprint of the world at that time, such as " 250:9c1d…".
 std::string world_at(const sim::Config& config, const std::vector<sim::TimedInput>& inputs, sim::Time at) {
     sim::Cursor cursor(config);
     cursor.play(sim::InputSequence(inputs), at);
     return fmt::format(" {}:{:016x}", file::write_milliseconds(at), file::fingerprint(cursor.world()));
 }
 
-// A line for each future: 0 is the scenario itself, 1 its first branch.
+// Returns a line for each branch: 0 is the scenario itself, 1 its first branch.
 std::string worlds_of(const std::string& name, file::Scenario scenario) {
-    constexpr int kMoments = 8; // a calm one says little of what came before
+    constexpr int kMoments = 8; // several, because a world that has settled shows little of what came before
     const sim::Time end = scenario.until.value_or(sim::kSecond);
     std::string text;
     for (scenario.current_branch = 0; scenario.current_branch <= scenario.branches.size(); ++scenario.current_branch) {
@@ -41,7 +41,7 @@ std::string worlds_of(const std::string& name, file::Scenario scenario) {
     return text;
 }
 
-// A line for each beat: the world at its end, where all that it expects is true.
+// Returns a line for each step of the lesson, with the world at the end of that step.
 std::string worlds_of(const std::string& name, const lesson::CompiledLesson& lesson) {
     std::string text;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
@@ -59,7 +59,7 @@ std::string worlds_of(const std::string& name, const app::OpenedFile& opened) {
     return {};
 }
 
-// A line for each link: what it asks for, and the world that it shows where it brings a run of its own.
+// Returns a line for each link, with its parameters. If the link embeds a run, the line also has the world it opens at.
 std::string worlds_of_links(const std::string& name, const std::string& links) {
     const fs::path assets = tests::source_folder() / "assets";
     const auto languages = app::Languages::load(assets);

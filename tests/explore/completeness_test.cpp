@@ -12,14 +12,18 @@ namespace {
 class RandomWalk {
   public:
     explicit RandomWalk(std::uint64_t seed) : random_(sim::mix_bits(seed)), config_(random_config()) {
-        while (inputs_.size() < 150 && !is_broken() && (inputs_.size() < 6 || !flaws_.empty() || !random_.chance(3)))
+        while (inputs_.size() < 150 && !is_broken()) {
+            const bool may_stop_early = inputs_.size() >= 6 && flaws_.empty();
+            if (may_stop_early && random_.chance(3)) break;
             play(random_input());
+        }
     }
 
     bool is_broken() const { return judge_.verdict().is_broken(); }
     file::Scenario scenario() const { return {.config = config_, .inputs = inputs_}; }
 
-    // Asks for the end of the run from a few inputs before it, within the narrowest bounds that those inputs need.
+    // Returns a request to search for the run's violation or final state, starting a few inputs before the end. Its
+    // bounds are the narrowest that allow those inputs.
     Request question() {
         std::size_t first = inputs_.size();
         for (auto count = random_.between(2, 7); count > 0 && first > 0 && is_assumed_possible(first - 1); --count)
@@ -115,7 +119,7 @@ class RandomWalk {
         worlds_.push_back(std::move(next));
     }
 
-    // Returns false for the inputs that every verdict says it leaves out.
+    // Returns false if input `i` is of a kind that the explorer does not search, as its verdicts state.
     bool is_assumed_possible(std::size_t i) const {
         const sim::Input& input = inputs_[i].input;
         const auto* change = std::get_if<sim::ChangeMembers>(&input);
@@ -175,8 +179,9 @@ class RandomWalk {
 
 TEST(Completeness, a_run_that_was_played_is_never_proved_impossible) {
     const std::uint64_t runs = sim::testing::run_count(2000);
-    std::uint64_t violations = 0; // which a search found that could have given a proof
-    std::uint64_t goals = 0;      // the same
+    // These count the findings of only those searches that could have ended with a proof.
+    std::uint64_t violations = 0;
+    std::uint64_t goals = 0;
     for (std::uint64_t seed = 1, run = 0; run < runs; ++seed) {
         RandomWalk walk(seed);
         if (run % 4 == 0 && !walk.is_broken()) continue; // violations are rare
@@ -190,8 +195,13 @@ TEST(Completeness, a_run_that_was_played_is_never_proved_impossible) {
             << "seed " << seed << ", from " << request.from->at << " µs of\n"
             << file::write_scenario(walk.scenario());
         EXPECT_TRUE(may_prove || explorer.coverage().empty()) << "seed " << seed;
-        if (may_prove && explorer.finding() && explorer.finding()->move_count > 0)
-            ++(request.goal ? goals : violations);
+        if (may_prove && explorer.finding() && explorer.finding()->move_count > 0) {
+            if (request.goal) {
+                ++goals;
+            } else {
+                ++violations;
+            }
+        }
     }
     RecordProperty("violations", std::to_string(violations));
     RecordProperty("goals", std::to_string(goals));

@@ -17,6 +17,7 @@ namespace {
 using namespace render;
 
 constexpr float kOverhangTolerance = 0.75F; // in pixels; a smaller overlap is invisible
+constexpr double kMinTextContrast = 4.5;    // the ratio that WCAG level AA requires
 
 bool overlap_visibly(const Rect& a, const Rect& b) {
     return a.x + kOverhangTolerance < b.right() && b.x + kOverhangTolerance < a.right() &&
@@ -81,6 +82,7 @@ float message_radius_at(const Scene& scene, Point middle) {
     return 0;
 }
 
+// Returns whether a message is centered at `middle`, and a link passes close enough to carry it over `bounds`.
 bool follows_link(const Scene& scene, const Rect& bounds, Point middle) {
     const float radius = message_radius_at(scene, middle);
     return radius > 0 && is_on_link(scene, bounds, radius);
@@ -200,7 +202,7 @@ void expect_contrast(const Scene& scene, std::size_t index, const Theme& theme) 
     const auto& text = std::get<Text>(scene.shapes[index]);
     for (const Color base : {theme.background, theme.surface}) {
         const Color background = background_of(scene, index, base);
-        EXPECT_GE(contrast(blended(text.color, background), background), 4.5)
+        EXPECT_GE(contrast(blended(text.color, background), background), kMinTextContrast)
             << "\"" << text.text << "\" has too little contrast with its background";
     }
 }

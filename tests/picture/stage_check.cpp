@@ -92,12 +92,13 @@ int count_snapshot_icons(const Scene& scene) {
     return count;
 }
 
-// The visible entries of each log are consecutive, and the hidden ones are counted.
+// Expects that the visible entries of each log are consecutive, and that a label counts the hidden ones.
 void expect_logs(const Scene& scene, const HitAreas& hits, const sim::World& world, const View& view) {
     const auto has_snapshot = [](const sim::Server& server) { return static_cast<bool>(snapshot_of(server)); };
     EXPECT_GE(count_snapshot_icons(scene), std::ranges::count_if(world.servers, has_snapshot))
         << "a snapshot is not drawn";
-    std::map<std::string, int> hidden_logs; // by the count that stands for all their entries
+    // A log with no visible entry is drawn as a label such as "+3". This counts the logs that need each label.
+    std::map<std::string, int> hidden_logs;
     for (std::size_t i = 0; i < world.servers.size(); ++i) {
         const auto node = static_cast<raft::NodeId>(i);
         const raft::Index last = log_of(world.servers[i]).last_index();

@@ -111,7 +111,7 @@ TEST(HandIn, survives_mail_and_web_pages_but_not_a_changed_character) {
     const std::string line = write_hand_in(original);
     EXPECT_EQ(read_hand_ins("<p>Here it is: " + line.substr(0, 50) + "<wbr>\r\n> " + line.substr(50) + " Thanks.</p>"),
               std::vector{std::optional(original)});
-    // The last character has bits to spare.
+    // The last encoded character is left alone, because it has unused bits in which a change has no effect.
     for (std::size_t at = line.find(':') + 1; at + 2 < line.size(); ++at) {
         std::string changed = line;
         changed[at] = changed[at] == 'A' ? 'B' : 'A';

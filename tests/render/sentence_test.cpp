@@ -11,7 +11,7 @@
 namespace render {
 namespace {
 
-// The parameter has brackets around what it mentions in a cluster of five.
+// The parameter is a sentence about five nodes, with brackets around each node, entry and term that must be found.
 class Mentions : public testing::TestWithParam<const char*> {};
 
 TEST_P(Mentions, are_found_without_markup) {

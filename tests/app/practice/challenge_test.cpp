@@ -1,4 +1,4 @@
-// Challenges need thought, and say why.
+// Tests that challenges cannot be won by clicking blindly, and that they explain each move.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -43,7 +43,8 @@ Attempt start_of(const practice::Exercise& exercise) {
     return {std::get<lesson::Challenge>(exercise.task.what), exercise.setup};
 }
 
-// Translates the notation of hints.txt.
+// Turns a script in the notation of hints.txt into an answer. Commas separate the moves. "A>B" delivers the newest
+// message from A to B, "A>B oldest" the oldest one, and "A>B twice" copies the message first.
 practice::Answer answer_of(const practice::Exercise& exercise, const std::string& script) {
     Attempt attempt = start_of(exercise);
     practice::Answer answer;
@@ -54,15 +55,15 @@ practice::Answer answer_of(const practice::Exercise& exercise, const std::string
     };
     std::istringstream words(script);
     for (std::string word; std::getline(words >> std::ws, word, ',');) {
-        std::string number;
+        std::string message_id;
         for (const PlayerMove& move : attempt.possible_moves()) {
-            if (!app::is_about_message(move) || (word.ends_with("oldest") && !number.empty())) continue;
+            if (!app::is_about_message(move) || (word.ends_with("oldest") && !message_id.empty())) continue;
             const raft::Message& message = attempt.message_of(move)->message;
             if (word.starts_with(std::string{raft::name_of(message.from), '>', raft::name_of(message.to)}))
-                number = std::to_string(move.move.message);
+                message_id = std::to_string(move.move.message);
         }
-        if (word.ends_with("twice")) play("copy " + number);
-        play(number.empty() ? word : "deliver " + number);
+        if (word.ends_with("twice")) play("copy " + message_id);
+        play(message_id.empty() ? word : "deliver " + message_id);
     }
     return answer;
 }
@@ -148,15 +149,15 @@ TEST(Challenges, after_the_first_three_are_not_won_without_thought) {
             return message == clicks.end() ? clicks.front() : *message;
         }));
         sim::Random random(1);
-        int at_par = 0;
-        for (int game = 0; game < 100; ++game)
-            at_par +=
-                wins_within(start.challenge().par, start,
-                            [&](const std::vector<Click>& clicks) { return clicks[random.next() % clicks.size()]; })
-                    ? 1
-                    : 0;
-        EXPECT_LE(at_par, 5);
-        RecordProperty(exercise.id, at_par);
+        const auto click_at_random = [&](const std::vector<Click>& clicks) {
+            return clicks[random.next() % clicks.size()];
+        };
+        int wins_at_par = 0;
+        for (int game = 0; game < 100; ++game) {
+            if (wins_within(start.challenge().par, start, click_at_random)) ++wins_at_par;
+        }
+        EXPECT_LE(wins_at_par, 5);
+        RecordProperty(exercise.id, wins_at_par);
     }
 }
 
@@ -292,7 +293,7 @@ TEST(Challenges, a_dead_end_that_a_search_proves_replaces_the_idea) {
 }
 
 TEST(Challenges, a_long_search_for_a_hint_soon_suggests_starting_again) {
-    // Both followers now store both entries, so no leader can lack one. Nothing proves that.
+    // Both followers now store both entries, so no leader can lack one. The search cannot prove that.
     const practice::Exercise& exercise = challenge_named("code-3");
     ChallengePlayer player(exercise, answer_of(exercise, "A>B, A>C"), false, languages());
     player.ask_for_hint();

@@ -21,7 +21,7 @@ const app::QuizPlayer& question_in(Interface& ui) {
     return practice_helpers::quiz_of(ui);
 }
 
-// Returns the case of the question.
+// Gives the right or a wrong answer, and returns the id of the case from which the question was generated.
 std::string_view answer_question(Interface& ui, bool rightly) {
     const Quiz quiz = question_in(ui).quiz();
     ui.apply(app::GiveAnswer{{}, rightly ? quiz.correct : quiz.choices[quiz.choices[0] == quiz.correct ? 1 : 0]});
@@ -56,8 +56,11 @@ TEST(ShippedQuestions, are_never_solved_by_the_first_choice_and_rarely_by_chance
 TEST(Questions, a_second_try_has_other_answers_and_a_reload_resumes_it) {
     const TempFolder folder;
     const auto solve = [](Interface& ui) {
-        for (answer_question(ui, true); question_in(ui).number() < question_in(ui).count(); answer_question(ui, true))
+        answer_question(ui, true);
+        while (question_in(ui).number() < question_in(ui).count()) {
             ui.click("practice.next");
+            answer_question(ui, true);
+        }
         return question_in(ui).answer();
     };
     {

@@ -81,7 +81,8 @@ TEST_P(AccessibilityIn, every_control_of_every_screen_and_its_menus_has_a_name) 
             ASSERT_FALSE(ui.view_state().notice && ui.view_state().notice->is_error) << page;
             expect_named_controls(ui, page);
             for (const AccessibleNode& node : nodes_of(ui)) {
-                if (node.is_expanded != false) continue;
+                const bool is_collapsed = node.is_expanded.has_value() && !*node.is_expanded;
+                if (!is_collapsed) continue;
                 ui.program().accessibility().request({Kind::Press, node.key});
                 expect_named_controls(ui, page + ", " + node.name);
             }

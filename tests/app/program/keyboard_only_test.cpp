@@ -101,11 +101,17 @@ void play_hinted_move(Interface& ui) {
 
 // Does the next thing that the open lesson, challenge or question asks for. At its end, that is to press Next.
 void go_on(Interface& ui) {
-    if (!ui.program().is_on_page()) return ui.key(ImGuiKey_PageDown);
-    if (!is_on<app::ChallengeScreen>(ui))
-        return quiz_of(ui).given() == nullptr ? answer_correctly(ui) : enter(ui, "practice.next");
-    if (!challenge_of(ui).is_finished()) return play_hinted_move(ui);
-    enter(ui, "practice.next");
+    const bool is_lesson = !ui.program().is_on_page();
+    const bool is_challenge = is_on<app::ChallengeScreen>(ui);
+    if (is_lesson) {
+        ui.key(ImGuiKey_PageDown);
+    } else if (is_challenge && !challenge_of(ui).is_finished()) {
+        play_hinted_move(ui);
+    } else if (!is_challenge && quiz_of(ui).given() == nullptr) {
+        answer_correctly(ui);
+    } else {
+        enter(ui, "practice.next");
+    }
 }
 
 TEST(KeyboardOnly, next_leads_from_the_home_page_along_the_whole_core_path_and_through_the_exam) {

@@ -19,13 +19,14 @@ namespace {
 using raft::NodeId;
 using raft::Role;
 
-// Decides a claim about `asked` in another world, which may be of another branch.
+// Decides whether a claim holds in `world`. The question was put in `asked`, which may belong to another branch.
 struct Holds {
     const sim::World& asked;
     const sim::World& world;
 
     const raft::Node& node(NodeId id) const { return world.servers[id].node; }
     bool leads(NodeId id) const { return world.servers[id].up && node(id).role == Role::Leader; }
+    // Returns whether the node's log has the entry at or before `up_to`. `index` is the entry's index in `asked`.
     // In another branch, a client's entry may have another index. But if one of the two rules below is disabled, it may
     // be at several indexes, and then its index must match too.
     bool has(NodeId id, raft::Index up_to, const raft::Entry& entry, raft::Index index) const {
@@ -115,6 +116,7 @@ bool holds(const Context& context, const sim::World& world) {
     return std::visit(Holds{context.world, world}, context.detail<Asked>().claim);
 }
 
+// Returns whether the message of an Arrives claim will be delivered. Returns true for any other claim.
 bool is_delivered(const Context& context) {
     const auto* arrives = std::get_if<why::Arrives>(&context.detail<Asked>().claim);
     return arrives == nullptr || std::ranges::any_of(context.moment.future().events, [&](const Event& event) {
@@ -130,7 +132,8 @@ bool held_in_past(const Context& context) {
            });
 }
 
-// Plays the branch of the outcome up to its time. A role may end again at the same time.
+// Returns whether the claim holds at the stated time in the branch of the outcome. It tests after each event of that
+// time, because a node may gain a role and lose it again in the same instant.
 bool comes_true(const Phrase& said, const Context& context) {
     const auto& asked = context.detail<Asked>();
     bool held = false;
@@ -220,16 +223,20 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
 void check_answers(Moment& moment) {
     std::vector<why::Claim> claims = why_tests::all_claims(moment.world());
     sim::Random random(moment.seed());
-    std::map<std::pair<std::size_t, bool>, why::Claim> chosen;
-    std::map<std::pair<std::size_t, bool>, int> seen;
+    using TypeAndTruth = std::pair<std::size_t, bool>; // the index in the variant why::Claim, and whether it is true
+    std::map<TypeAndTruth, why::Claim> chosen;
+    std::map<TypeAndTruth, int> seen;
     for (const why::Claim& claim : claims) {
-        const std::pair kind(claim.index(), why::is_true(claim, moment.world()));
+        const TypeAndTruth kind(claim.index(), why::is_true(claim, moment.world()));
         // Reservoir sampling gives each claim of a kind the same chance.
         if (random.between(0, seen[kind]) == 0) chosen.insert_or_assign(kind, claim);
         ++seen[kind];
     }
-    for (const auto& [kind, claim] : chosen)
-        check_answer(moment, claim, (moment.seed() + kind.first) % std::variant_size_v<why::Claim> == 0);
+    for (const auto& [kind, claim] : chosen) {
+        // Each seed searches for helpful changes for only one type of claim.
+        const bool with_findings = (moment.seed() + kind.first) % std::variant_size_v<why::Claim> == 0;
+        check_answer(moment, claim, with_findings);
+    }
     for (const sim::Server& server : moment.world().servers) {
         if (server.node.role != Role::Candidate) continue;
         const auto missing = why::missing_votes(moment.session().run(), moment.session().position(), server.node.id);
@@ -244,7 +251,8 @@ void check_idle_inputs(Moment& moment) {
     sim::Cursor cursor(moment.run().config);
     for (std::size_t i = 0; i < inputs.size(); ++i) {
         cursor.play(inputs.first(i), inputs[i].at);
-        if (inputs[i].same_action || inputs.count_until(inputs[i].at) != i + 1) continue;
+        const bool is_last_of_its_time = inputs.count_until(inputs[i].at) == i + 1;
+        if (inputs[i].same_action || !is_last_of_its_time) continue;
         if (const auto idle = why::newest_input_if_idle(moment.session().run(), {0, inputs[i].at}))
             moment.check(app::idle_input_text(*idle, Moment::catalog()),
                          {.world = &cursor.world(), .detail = inputs[i].input});
@@ -379,7 +387,7 @@ bool elects_after_failures(const sim::World& world, int failures) {
     const auto works = [&](NodeId a, NodeId b) {
         return a == b || (!world.network.link(a, b).cut && world.network.link(a, b).loss_percent < 100);
     };
-    const auto end_of = [](const sim::Server& server) {
+    const auto last_term_and_index = [](const sim::Server& server) {
         return std::pair(server.node.log.last_term(), server.node.log.last_index());
     };
     for (unsigned bits = 0; bits < 1U << world.node_count(); ++bits) {
@@ -392,7 +400,8 @@ bool elects_after_failures(const sim::World& world, int failures) {
             for (const sim::Server& voter : world.servers) {
                 const bool is_linked =
                     works(candidate.node.id, voter.node.id) && works(voter.node.id, candidate.node.id);
-                if (runs(voter) && is_linked && end_of(voter) <= end_of(candidate)) votes.insert(voter.node.id);
+                if (runs(voter) && is_linked && last_term_and_index(voter) <= last_term_and_index(candidate))
+                    votes.insert(voter.node.id);
             }
             return runs(candidate) && sim::has_timer(candidate) &&
                    candidate.node.configuration.quorum(votes).is_reached();

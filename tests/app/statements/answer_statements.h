@@ -11,11 +11,11 @@ namespace app_tests::statements {
 struct Asked {
     why::Claim claim;
     std::vector<sim::TimedInput> inputs = {}; // of the branch in which the claim is said to become true
-    sim::Time reached = 0;                    // when it does
-    bool has_other_past = false;
-    const Recording* branch = nullptr; // the future that the sentence quotes, if it is not the undisturbed one
+    sim::Time reached = 0;                    // the time at which the claim is said to become true
+    bool has_other_past = false;              // that branch may differ before the time of the question
+    const Recording* branch = nullptr;        // the future that the sentence quotes, if it is not the undisturbed one
 
-    // The entry that the claim names, or else the newest committed one.
+    // Returns the entry that the claim names, or else the newest committed one.
     sim::EntryId entry(const sim::World& world) const;
 };
 

@@ -19,6 +19,7 @@ practice::PlayerMove random_player_move(const std::vector<practice::PlayerMove>&
     return moves[random.next() % moves.size()];
 }
 
+// Plays random moves in a challenge that allows all kinds of moves, and checks the text and the reason of each.
 void check_moves(Moment& moment) {
     if (moment.seed() % 4 != 0) return;
     sim::Random random(moment.seed());
@@ -48,9 +49,9 @@ void check_moves(Moment& moment) {
     played.at(*scenario.until);
     const std::vector<history::JudgedStep> steps = history::judged_steps(played, 0, *scenario.until);
     for (const auto& [text, at] : texts) {
-        const std::span own(std::ranges::lower_bound(steps, at, {}, &history::JudgedStep::at),
-                            std::ranges::upper_bound(steps, at, {}, &history::JudgedStep::at));
-        const app::MoveReason reason = app::move_reason(played.history(0), at, own, Moment::catalog());
+        const std::span steps_of_move(std::ranges::lower_bound(steps, at, {}, &history::JudgedStep::at),
+                                      std::ranges::upper_bound(steps, at, {}, &history::JudgedStep::at));
+        const app::MoveReason reason = app::move_reason(played.history(0), at, steps_of_move, Moment::catalog());
         moment.check_example(text + reason.sentence + reason.rule, {.run = &run, .period = {at, at}});
     }
     moment.check_example(app::node_state_text(attempt.world().servers[0], Moment::catalog()), {.run = &run});
@@ -86,7 +87,7 @@ const raft::Message& moved_message(const Context& context) {
     return std::get<Applied>(context.detail<Example>().events().front().payload).message.value();
 }
 
-// The move's first input names a message like this.
+// Registers statements about the message of a move. They are true if its sender and receiver fit, and its body matches.
 template <class Body>
 void add_delivery(Registry& registry, Keys keys, bool (*matches)(const Phrase&, const Body&)) {
     registry.statements(keys, [matches](const Phrase& said, const Context& context) {
@@ -96,7 +97,7 @@ void add_delivery(Registry& registry, Keys keys, bool (*matches)(const Phrase&, 
     });
 }
 
-// The move has an input of this type at {node}, for which `matches` holds.
+// Registers statements that are true if the move has an input of this type at {node}, for which `matches` holds.
 template <class Input>
 void add_move(Registry& registry, Keys keys, bool (*matches)(const Phrase&, const Input&, const Event&) = nullptr) {
     registry.statements(keys, [matches](const Phrase& said, const Context& context) {
@@ -201,7 +202,7 @@ void add_dead_ends(Registry& registry) {
                    event.world->servers[said.node("node")].node.current_term > said.number("term");
         });
     });
-    // The goal needs a vote for C.
+    // The goal in check_dead_ends() needs a vote for node 2.
     registry.statement("move.dead_vote", [](const Phrase& said, const Context& context) {
         return std::ranges::all_of(context.detail<Example>().events(), [&](const Event& event) {
             if (event.world == nullptr) return true;

@@ -1,5 +1,5 @@
-// A row of the event list that stands for several events says what happened in its period, and the line of a story
-// says how it stands now.
+// Checks the summaries in the event list. A row that groups several events must say what happened in its period. The
+// line of a story (all events of one request, election or log repair) must describe its present state.
 #include <algorithm>
 #include <cctype>
 #include <set>
@@ -17,7 +17,7 @@ namespace {
 
 using raft::NodeEventKind;
 
-// The detail of a row. Both ends are included.
+// The period that a row covers, including both ends. Predicates get it as Subject::detail.
 struct RowPeriod {
     sim::Time from = 0;
     sim::Time to = 0;
@@ -47,7 +47,7 @@ void check_rows(Moment& moment) {
 
 using RowCheck = std::function<bool(const Phrase& said, std::span<const Event> events, const Recording& past)>;
 
-// Other sources show the same rows without their periods.
+// Registers statements about the events of a row. They pass unchecked if another source gives no period for the row.
 void add_row(Registry& registry, Keys keys, const RowCheck& is_true) {
     registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
         const auto* period = std::any_cast<RowPeriod>(&context.subject.detail);
@@ -59,18 +59,20 @@ void add_row(Registry& registry, Keys keys, const RowCheck& is_true) {
 // Returns whether the event has all the facts that the row states about each of its events.
 bool fits_row(const Phrase& said, const Event& event) {
     const auto& [acted, step] = std::get<Acted>(event.payload);
-    const auto is = [&](std::string_view name, std::uint64_t value) {
+    const auto fits_if_stated = [&](std::string_view name, std::uint64_t value) {
         return !said.has(name) || said.number(name) == value;
     };
     const bool has_command =
         !said.has("op") || said.text("op") == app::command_text(step->after().log.at(acted.index).command);
     const bool has_all_entries = said.has("first") || acted.first == 0 || acted.first == acted.index;
-    return has_command && has_all_entries && is("index", acted.index) && is("first", acted.first) &&
-           is("term", acted.term) && (!said.has("node") || said.node("node") == event.node) &&
+    return has_command && has_all_entries && fits_if_stated("index", acted.index) &&
+           fits_if_stated("first", acted.first) && fits_if_stated("term", acted.term) &&
+           (!said.has("node") || said.node("node") == event.node) &&
            (!said.has("peer") || said.node("peer") == acted.peer);
 }
 
-// Each of {nodes} takes the step, or is its peer if the text has a {node} that takes it.
+// Registers statements that each of {nodes} took a step of this kind. If the text also has a {node}, that node took the
+// steps, and {nodes} were its peers in them.
 void add_similar_steps(Registry& registry, Keys keys, NodeEventKind kind) {
     add_row(registry, keys, [kind](const Phrase& said, std::span<const Event> events, const Recording&) {
         raft::NodeSet nodes;
@@ -239,7 +241,7 @@ int count_copies(const sim::World& world, const raft::NodeEvent& append, raft::N
     }));
 }
 
-// The check gets the last event in which a node appended the request of the story.
+// Registers a statement about the story's request. `is_true` gets the last event that appended it, and that node.
 void add_entry_statement(Registry& registry, std::string_view key,
                          bool (*is_true)(const Phrase&, const raft::NodeEvent&, raft::NodeId, const Context&)) {
     registry.statement(key, [is_true](const Phrase& said, const Context& context) {
@@ -371,6 +373,7 @@ void add_repair_stories(Registry& registry) {
         });
     });
     registry.statements({"line.is_lost", "line.are_lost"}, [](const Phrase& said, const Context& context) {
+        // Each command that is never committed is erased from the listed ones, and none may remain.
         std::string unexplained = said.text("op") + (said.has("ops") ? said.text("ops") : "");
         for (const Event& event : context.moment.past().events) {
             if (!event.is(NodeEventKind::AppendsRequest)) continue;

@@ -19,7 +19,7 @@ void check_events(Moment& moment) {
     const history::History& history = moment.session().history();
     for (const auto& [page, record] : history.events(0, moment.now())) {
         const Event& event = moment.past().event(page.number_of(record));
-        // Half of all events are these, and their sentences have no variants.
+        // Half of all events are recorded without a world. Their sentences have no variants, so a sample is enough.
         if (event.world == nullptr && event.number % 16 != 0) continue;
         const app::Sentence sentence = app::sentence_of(page, record, moment.world().node_count(), Moment::catalog());
         moment.check(sentence.title + ": " + sentence.detail + " " + sentence.citation,
@@ -90,7 +90,7 @@ bool loses_vote(const Crash& crash) {
     return crash.memory.voted_for != raft::kNobody && (is_older || crash.memory.voted_for != crash.disk.voted_for);
 }
 
-// Returns the messages that waited for the node's disk when it was killed.
+// Counts the messages that waited for the node's disk when it was killed.
 std::size_t held_messages(const Crash& crash, const Recording& past) {
     const raft::NodeId node = crash.event.node;
     std::size_t held = 0;
@@ -134,7 +134,7 @@ void add_crash_statements(Registry& registry) {
                        is_true(said, {applied.node_before, context.world.servers.at(event.node).disk, event}, context);
             }));
     };
-    // It also leaves nothing out.
+    // The sentence must have one part for each thing that was lost: the term, the vote and the entries.
     add({"undone.not_on_disk"}, [](const Phrase& said, const Crash& crash, const Context&) {
         const bool lost_term = crash.memory.current_term != crash.disk.current_term;
         const bool lost_entries = first_difference(crash.memory.log, crash.disk.log) <= crash.memory.log.last_index();

@@ -52,6 +52,7 @@ bool describes_link(const Phrase& said, const auto& link, bool cut, const sim::W
            (!link.both || world.network.link(link.to, link.from).cut == cut);
 }
 
+// Returns whether {where} names the links that the input applies to.
 bool is_scope(const Phrase& said, const auto& input) {
     if (!input.from && !input.to) return said.phrase("where").key == "input.everywhere";
     const auto name = [](std::optional<raft::NodeId> node) { return node ? render::node_name(*node) : ""; };
@@ -63,9 +64,10 @@ bool is_request(const Phrase& said, const auto& input) {
            said.node("to") == input.to.value_or(sim::kTheLeader);
 }
 
-bool is_percent(const Phrase& said, int percent, int unsaid) {
-    return said.has("percent") ? said.text("percent") == std::to_string(percent) && percent != unsaid
-                               : percent == unsaid;
+// Returns whether the phrase states `percent`. It must omit the number exactly if that is `implied_percent`.
+bool is_percent(const Phrase& said, int percent, int implied_percent) {
+    return said.has("percent") ? said.text("percent") == std::to_string(percent) && percent != implied_percent
+                               : percent == implied_percent;
 }
 
 // Registers keys that describe an input of one type. `is_true` gets the world after the input.
@@ -335,7 +337,9 @@ bool have_rejoined(const Phrase& said, const Action& action) {
     const raft::NodeSet nodes = said.nodes("nodes");
     const sim::Cuts cuts = sim::cuts_of(action.recording.end);
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
-        if (nodes.contains(node) ? cuts[node].any() : (cuts[node].to_ulong() & nodes.bits()) != 0) return false;
+        const bool has_cut_from_named_node = nodes.contains(node) && cuts[node].any();
+        const bool has_cut_to_named_node = (cuts[node].to_ulong() & nodes.bits()) != 0;
+        if (has_cut_from_named_node || has_cut_to_named_node) return false;
     }
     return std::cmp_equal(said.number("count"), nodes.size());
 }

@@ -16,7 +16,8 @@ bool has_majority_up(const sim::World& world) {
     return 2 * std::ranges::count(world.servers, true, &sim::Server::up) > world.node_count();
 }
 
-// Counts the terms without a leader, except the last, by the candidacies in them.
+// Counts the terms that elected no leader and whose StartsElection events match. The last term is left out, because its
+// election may not be over.
 std::ptrdiff_t count_failed_terms(const Measured& run, bool (*matches)(const std::vector<const Event*>&)) {
     std::map<raft::Term, std::vector<const Event*>> candidacies;
     for (const Event& event : run.events) {
@@ -107,6 +108,7 @@ void check_laboratory(Moment& moment) {
     static const lab::Experiment kFailover = lab_tests::shipped("failover");
     static const lab::Experiment kTimeouts = lab_tests::shipped("timeouts");
     static const app::Language kLanguage{"en", Moment::catalog(), {}};
+    // Of ten seeds, four run one failover setting each, the fifth runs the timeouts experiment, and the rest nothing.
     const std::size_t kind = moment.seed() % 10;
     if (kind > kFailovers.size()) return;
     const bool is_failover = kind < kFailovers.size();

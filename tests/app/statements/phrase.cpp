@@ -12,7 +12,10 @@
 namespace app_tests::statements {
 namespace {
 
-// A marker is kOpen, the key, then kName, a name, kValue and a value for each placeholder, and kClose.
+// Four control characters delimit the parts of a marker. The part in brackets repeats for each placeholder, and a value
+// may contain further markers:
+//
+//     kOpen key [kName name kValue value]... kClose
 constexpr char kOpen = '\x01';
 constexpr char kName = '\x02';
 constexpr char kValue = '\x03';
@@ -33,10 +36,14 @@ std::string marker_of(const std::string& key, std::string_view text) {
     return marker + kClose;
 }
 
+bool is_marker_delimiter(char character) {
+    return character == kOpen || character == kName || character == kValue || character == kClose;
+}
+
 // Removes and returns the text before the next control character of a marker.
 std::string_view take_plain(std::string_view& rest) {
     std::size_t size = 0;
-    for (const char* text = rest.data(); size < rest.size() && (text[size] < kOpen || text[size] > kClose);)
+    while (size < rest.size() && !is_marker_delimiter(rest[size]))
         ++size;
     const std::string_view plain = rest.substr(0, size);
     rest.remove_prefix(size);
@@ -49,12 +56,18 @@ bool take(std::string_view& rest, char wanted) {
     return true;
 }
 
-void expect(std::string_view& rest, char wanted) {
-    if (!take(rest, wanted)) throw std::runtime_error("a text of the catalog was cut apart");
+[[noreturn]] void reject_broken_marker() {
+    throw std::runtime_error("a text of the catalog was cut apart");
 }
 
+void expect(std::string_view& rest, char wanted) {
+    if (!take(rest, wanted)) reject_broken_marker();
+}
+
+// Consumes plain text and whole markers, up to the end of `rest` or of the placeholder's value that it begins with.
 void read_value(std::string_view& rest, Phrase::Fact& value) {
-    for (value.text = take_plain(rest); take(rest, kOpen); value.text += take_plain(rest)) {
+    value.text = take_plain(rest);
+    while (take(rest, kOpen)) {
         Phrase& phrase = value.phrases.emplace_back();
         phrase.key = take_plain(rest);
         while (take(rest, kName)) {
@@ -64,9 +77,11 @@ void read_value(std::string_view& rest, Phrase::Fact& value) {
             read_value(rest, fact);
         }
         expect(rest, kClose);
+        value.text += take_plain(rest);
     }
 }
 
+// Consumes as much as read_value(), and returns it with each marker replaced by its English text.
 std::string read_in_english(std::string_view& rest) {
     std::string result(take_plain(rest));
     while (take(rest, kOpen)) {
@@ -166,7 +181,7 @@ const render::Catalog& marker_catalog() {
 std::vector<Phrase> phrases_in(std::string_view text) {
     Phrase::Fact whole;
     read_value(text, whole);
-    if (!text.empty()) expect(text, kOpen);
+    if (!text.empty()) reject_broken_marker(); // reading stopped at a delimiter outside any marker
     return std::move(whole.phrases);
 }
 

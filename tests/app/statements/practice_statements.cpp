@@ -39,7 +39,7 @@ struct AboutLogs {
     }
 };
 
-// Asks the engine.
+// Returns whether a real node with the voter's log grants a RequestVote of a much later term from the candidate.
 bool grants_vote(const Terms& voter, const Terms& candidate) {
     raft::Node node = raft::start_from({.log = practice::log_of(voter)}, 0, {});
     const raft::Message request{1, 0, 0, 100,
@@ -146,8 +146,11 @@ void check_quizzes(Moment& moment) {
         quizzes = practice::quizzes_of({first.node.id, {first.message, first.message}}, first.node);
     for (const practice::Quiz& quiz : quizzes) {
         const std::vector<std::string> facts = app::quiz_facts(quiz, catalog);
-        facts.empty() ? moment.check_example(app::quiz_question(quiz, catalog), {.detail = quiz.logs})
-                      : moment.check_example(facts[0] + facts[1] + app::quiz_reason(quiz, catalog), {.detail = quiz});
+        if (facts.empty()) {
+            moment.check_example(app::quiz_question(quiz, catalog), {.detail = quiz.logs});
+        } else {
+            moment.check_example(facts[0] + facts[1] + app::quiz_reason(quiz, catalog), {.detail = quiz});
+        }
     }
 }
 
@@ -160,135 +163,148 @@ void add_about_logs(Registry& registry, Keys keys, bool (*is_true)(const AboutLo
     });
 }
 
-// tests/practice compares "No" with the explorer. These check the facts that its reason names.
+// Registers the reasons why logs are impossible. Only the facts that a reason names are checked here; tests/practice
+// compares the verdict itself with the explorer.
 void add_obstacles(Registry& registry) {
-    add_about_logs(registry, {"exam.terms_decrease"},
-                   [](const AboutLogs& l) { return l.log().at(l.index() - 1) < l.log().at(l.index() - 2); });
-    add_about_logs(registry, {"exam.term_is_behind"}, [](const AboutLogs& l) {
-        return std::ranges::count(l.log(), l.term()) > 0 && l.logs[l.said.node("node")].current_term.value() < l.term();
+    add_about_logs(registry, {"exam.terms_decrease"}, [](const AboutLogs& about) {
+        return about.log().at(about.index() - 1) < about.log().at(about.index() - 2);
     });
-    add_about_logs(registry, {"exam.log_matching"}, [](const AboutLogs& l) {
-        return l.has_entry(l.log()) && l.has_entry(l.log("other")) &&
-               practice::common_prefix_length(l.log(), l.log("other")) < l.index();
+    add_about_logs(registry, {"exam.term_is_behind"}, [](const AboutLogs& about) {
+        return std::ranges::count(about.log(), about.term()) > 0 &&
+               about.logs[about.said.node("node")].current_term.value() < about.term();
     });
-    add_about_logs(registry, {"exam.two_leaders"}, [](const AboutLogs& l) {
-        const auto [a, b] = std::ranges::mismatch(l.log(), l.log("other"));
-        return std::count(a, l.log().end(), l.term()) > 0 && std::count(b, l.log("other").end(), l.term()) > 0;
+    add_about_logs(registry, {"exam.log_matching"}, [](const AboutLogs& about) {
+        return about.has_entry(about.log()) && about.has_entry(about.log("other")) &&
+               practice::common_prefix_length(about.log(), about.log("other")) < about.index();
     });
-    add_about_logs(registry, {"exam.no_election", "exam.no_election_when_empty"}, [](const AboutLogs& l) {
-        const Index length = l.said.has("index") ? l.index() : 0;
-        return entries_before(l.log(), l.term()).size() == length && l.log().at(length) == l.term();
+    add_about_logs(registry, {"exam.two_leaders"}, [](const AboutLogs& about) {
+        const auto [a, b] = std::ranges::mismatch(about.log(), about.log("other"));
+        return std::count(a, about.log().end(), about.term()) > 0 &&
+               std::count(b, about.log("other").end(), about.term()) > 0;
     });
-    add_about_logs(registry, {"exam.refusers"}, [](const AboutLogs& l) {
-        const raft::Term term = l.antecedent().term();
-        const Terms candidate = entries_before(l.antecedent().log(), term);
+    add_about_logs(registry, {"exam.no_election", "exam.no_election_when_empty"}, [](const AboutLogs& about) {
+        const Index length = about.said.has("index") ? about.index() : 0;
+        return entries_before(about.log(), about.term()).size() == length && about.log().at(length) == about.term();
+    });
+    add_about_logs(registry, {"exam.refusers"}, [](const AboutLogs& about) {
+        const raft::Term term = about.antecedent().term();
+        const Terms candidate = entries_before(about.antecedent().log(), term);
         const NodeSet voters =
-            l.nodes_whose_log([&](const Terms& log) { return grants_vote(entries_before(log, term), candidate); });
-        return !l.is_majority(voters) &&
-               NodeSet::first(static_cast<int>(l.logs.size())).without(voters) == l.said.nodes("nodes");
+            about.nodes_whose_log([&](const Terms& log) { return grants_vote(entries_before(log, term), candidate); });
+        return !about.is_majority(voters) &&
+               NodeSet::first(static_cast<int>(about.logs.size())).without(voters) == about.said.nodes("nodes");
     });
-    add_about_logs(registry, {"exam.more_nodes"}, [](const AboutLogs& l) {
-        Logs more = l.logs;
-        more.resize(l.said.number("count"));
+    add_about_logs(registry, {"exam.more_nodes"}, [](const AboutLogs& about) {
+        Logs more = about.logs;
+        more.resize(about.said.number("count"));
         return ends_with(recording_of(practice::possibility_of(more).run), more);
     });
 }
 
-bool is_hidden(const AboutLogs& l, raft::Term term) {
-    return l.nodes_whose_log([&](const Terms& log) { return std::ranges::count(log, term) > 0; }).empty();
+bool is_term_in_no_log(const AboutLogs& about, raft::Term term) {
+    return about.nodes_whose_log([&](const Terms& log) { return std::ranges::count(log, term) > 0; }).empty();
 }
 
 void add_origins(Registry& registry) {
     add_about_logs(registry, {"exam.assumes"},
-                   [](const AboutLogs& l) { return l.said.number("count") == l.logs.size(); });
-    add_about_logs(registry, {"quiz.possible"}, [](const AboutLogs& l) {
-        return std::ranges::all_of(l.logs, [&](const practice::LogRow& row) { return row.current_term == l.term(); });
+                   [](const AboutLogs& about) { return about.said.number("count") == about.logs.size(); });
+    add_about_logs(registry, {"quiz.possible"}, [](const AboutLogs& about) {
+        return std::ranges::all_of(about.logs,
+                                   [&](const practice::LogRow& row) { return row.current_term == about.term(); });
     });
     add_about_logs(registry, {"exam.for_example", "exam.needs_no_leader", "exam.end_origin"},
-                   [](const AboutLogs& l) { return ends_with(*l.example.run, l.logs); });
-    add_about_logs(registry, {"exam.leads"}, [](const AboutLogs& l) {
-        return l.example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
-            return step.node == l.said.node("node") && step.after().current_term == l.term();
+                   [](const AboutLogs& about) { return ends_with(*about.example.run, about.logs); });
+    add_about_logs(registry, {"exam.leads"}, [](const AboutLogs& about) {
+        return about.example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
+            return step.node == about.said.node("node") && step.after().current_term == about.term();
         });
     });
-    add_about_logs(registry, {"exam.left_no_entry"}, [](const AboutLogs& l) { return is_hidden(l, l.term()); });
-    add_about_logs(registry, {"exam.needs_hidden_term"}, [](const AboutLogs& l) {
-        return l.example.acts(NodeEventKind::BecomesLeader,
-                              [&](const Step& step) { return is_hidden(l, step.after().current_term); });
-    });
-    add_about_logs(registry, {"exam.appends", "exam.appends_none"}, [](const AboutLogs& l) {
-        const auto count = std::ranges::count_if(l.example.run->events, [&](const Event& event) {
-            return event.is(NodeEventKind::AppendsRequest) && event.as<Acted>()->event.term == l.antecedent().term();
+    add_about_logs(registry, {"exam.left_no_entry"},
+                   [](const AboutLogs& about) { return is_term_in_no_log(about, about.term()); });
+    add_about_logs(registry, {"exam.needs_hidden_term"}, [](const AboutLogs& about) {
+        return about.example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
+            return is_term_in_no_log(about, step.after().current_term);
         });
-        return std::cmp_equal(count, l.said.has("count") ? l.said.number("count") : 0);
     });
-    add_about_logs(registry, {"exam.reaches"}, [](const AboutLogs& l) {
+    add_about_logs(registry, {"exam.appends", "exam.appends_none"}, [](const AboutLogs& about) {
+        const auto count = std::ranges::count_if(about.example.run->events, [&](const Event& event) {
+            return event.is(NodeEventKind::AppendsRequest) &&
+                   event.as<Acted>()->event.term == about.antecedent().term();
+        });
+        return std::cmp_equal(count, about.said.has("count") ? about.said.number("count") : 0);
+    });
+    add_about_logs(registry, {"exam.reaches"}, [](const AboutLogs& about) {
         NodeSet reached;
-        for (const auto& step : l.example.run->steps) {
+        for (const auto& step : about.example.run->steps) {
             const raft::Node& node = step->after();
-            if (node.current_term != l.antecedent().term() || node.role == raft::Role::Leader ||
+            if (node.current_term != about.antecedent().term() || node.role == raft::Role::Leader ||
                 node.log == step->before.log)
                 continue;
-            if (node.log.last_index() == l.index()) {
+            if (node.log.last_index() == about.index()) {
                 reached.insert(node.id);
             } else {
                 reached.remove(node.id);
             }
         }
-        return reached == l.said.nodes("nodes");
+        return reached == about.said.nodes("nodes");
     });
 }
 
-// tests/practice compares "safe" with the explorer. These check it for the next election.
+// Registers the statements about who can win and which entries are safe. Safety is checked only for the next election;
+// tests/practice compares it with the explorer.
 void add_futures(Registry& registry) {
-    add_about_logs(registry, {"exam.can_win"}, [](const AboutLogs& l) {
-        return voters_for(l, l.log()) == l.said.nodes("voters") && l.is_majority(l.said.nodes("voters"));
+    add_about_logs(registry, {"exam.can_win"}, [](const AboutLogs& about) {
+        return voters_for(about, about.log()) == about.said.nodes("voters") &&
+               about.is_majority(about.said.nodes("voters"));
     });
-    add_about_logs(registry, {"exam.end_elections"}, [](const AboutLogs& l) {
-        return winners_that(l, [](const Terms&) { return true; }) == l.said.nodes("nodes");
+    add_about_logs(registry, {"exam.end_elections"}, [](const AboutLogs& about) {
+        return winners_that(about, [](const Terms&) { return true; }) == about.said.nodes("nodes");
     });
-    add_about_logs(registry, {"exam.safe_up_to"}, [](const AboutLogs& l) {
-        if (l.said.number("count") != l.index()) return false;
-        return winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty();
+    add_about_logs(registry, {"exam.safe_up_to"}, [](const AboutLogs& about) {
+        if (about.said.number("count") != about.index()) return false;
+        return winners_that(about, [&](const Terms& log) { return !about.has_entry(log); }).empty();
     });
-    add_about_logs(registry, {"exam.doomed"}, [](const AboutLogs& l) {
-        return l.has_entry(l.log()) &&
-               winners_that(l, [&](const Terms& log) { return l.has_entry(log) || log.size() < l.index(); }).empty();
+    add_about_logs(registry, {"exam.doomed"}, [](const AboutLogs& about) {
+        return about.has_entry(about.log()) && winners_that(about, [&](const Terms& log) {
+                                                   return about.has_entry(log) || log.size() < about.index();
+                                               }).empty();
     });
-    add_about_logs(registry, {"exam.can_lose", "exam.end_loss"}, [](const AboutLogs& l) {
+    add_about_logs(registry, {"exam.can_lose", "exam.end_loss"}, [](const AboutLogs& about) {
         const auto keeps_it = [&](const sim::Server& server) {
-            return l.has_entry(practice::terms_of(server.node.log));
+            return about.has_entry(practice::terms_of(server.node.log));
         };
-        const NodeSet holders = l.nodes_whose_log([&](const Terms& log) { return l.has_entry(log); });
-        return (l.said.has("node") ? holders.contains(l.said.node("node")) : !holders.empty()) &&
-               !l.example.run->events.empty() && std::ranges::none_of(l.example.run->end.servers, keeps_it);
+        const NodeSet holders = about.nodes_whose_log([&](const Terms& log) { return about.has_entry(log); });
+        return (about.said.has("node") ? holders.contains(about.said.node("node")) : !holders.empty()) &&
+               !about.example.run->events.empty() && std::ranges::none_of(about.example.run->end.servers, keeps_it);
     });
-    add_about_logs(registry, {"exam.loss_undecided"}, [](const AboutLogs& l) {
-        return l.has_entry(l.log()) && winners_that(l, [&](const Terms& log) { return !l.has_entry(log); }).empty();
+    add_about_logs(registry, {"exam.loss_undecided"}, [](const AboutLogs& about) {
+        return about.has_entry(about.log()) &&
+               winners_that(about, [&](const Terms& log) { return !about.has_entry(log); }).empty();
     });
-    add_about_logs(registry, {"exam.yes_although"}, [](const AboutLogs& l) {
-        const NodeSet holders = l.nodes_whose_log([&](const Terms& log) { return l.antecedent().has_entry(log); });
-        return l.is_majority(holders) && std::cmp_equal(holders.size(), l.said.number("copies")) &&
-               l.said.number("count") == l.logs.size();
+    add_about_logs(registry, {"exam.yes_although"}, [](const AboutLogs& about) {
+        const NodeSet holders =
+            about.nodes_whose_log([&](const Terms& log) { return about.antecedent().has_entry(log); });
+        return about.is_majority(holders) && std::cmp_equal(holders.size(), about.said.number("copies")) &&
+               about.said.number("count") == about.logs.size();
     });
-    add_about_logs(registry, {"exam.old_leader"}, [](const AboutLogs& l) {
-        Logs appended = l.logs;
-        appended[l.said.node("node")].terms.push_back(l.term());
-        const AboutLogs safe = l.antecedent();
+    add_about_logs(registry, {"exam.old_leader"}, [](const AboutLogs& about) {
+        Logs appended = about.logs;
+        appended[about.said.node("node")].terms.push_back(about.term());
+        const AboutLogs safe = about.antecedent();
         const auto holder =
-            std::ranges::find_if(l.logs, [&](const practice::LogRow& row) { return safe.has_entry(row.terms); });
+            std::ranges::find_if(about.logs, [&](const practice::LogRow& row) { return safe.has_entry(row.terms); });
         return practice::possibility_of(appended).run &&
-               practice::run_that_loses(appended, static_cast<NodeId>(holder - l.logs.begin()), safe.index());
+               practice::run_that_loses(appended, static_cast<NodeId>(holder - about.logs.begin()), safe.index());
     });
     registry.rare({"exam.loss_undecided"});
 }
 
 // Returns the distinct prevLogIndexes that the follower tries, in order. It accepts the last.
-std::vector<Index> probes_of(const AboutLogs& l) {
+std::vector<Index> probes_of(const AboutLogs& about) {
     std::vector<Index> probes;
-    for (const auto& step : l.example.run->steps) {
+    for (const auto& step : about.example.run->steps) {
         const auto* request = step->message ? std::get_if<raft::AppendEntries>(&step->message->body) : nullptr;
-        if (request == nullptr || step->node != l.said.node("follower")) continue;
+        if (request == nullptr || step->node != about.said.node("follower")) continue;
         if (std::ranges::count(probes, request->prev_log_index) == 0) probes.push_back(request->prev_log_index);
         if (std::get<raft::AppendEntriesReply>(step->sent.at(0).body).success) break;
     }
@@ -296,31 +312,33 @@ std::vector<Index> probes_of(const AboutLogs& l) {
 }
 
 void add_repairs(Registry& registry) {
-    add_about_logs(registry, {"exam.matches_at_once"},
-                   [](const AboutLogs& l) { return probes_of(l) == std::vector<Index>{l.log("leader").size()}; });
-    add_about_logs(registry, {"exam.backs_up"}, [](const AboutLogs& l) {
+    add_about_logs(registry, {"exam.matches_at_once"}, [](const AboutLogs& about) {
+        return probes_of(about) == std::vector<Index>{about.log("leader").size()};
+    });
+    add_about_logs(registry, {"exam.backs_up"}, [](const AboutLogs& about) {
         std::string digits; // the commas between them are phrases
-        for (const Index index : probes_of(l))
+        for (const Index index : probes_of(about))
             digits += std::to_string(index);
-        return digits == l.said.text("rejected") + l.said.text("kept");
+        return digits == about.said.text("rejected") + about.said.text("kept");
     });
-    add_about_logs(registry, {"exam.skips"}, [](const AboutLogs& l) {
-        const std::vector<Index> probes = probes_of(l);
-        return probes.at(1) == l.log("follower").size() && probes[0] > probes[1] + 1;
+    add_about_logs(registry, {"exam.skips"}, [](const AboutLogs& about) {
+        const std::vector<Index> probes = probes_of(about);
+        return probes.at(1) == about.log("follower").size() && probes[0] > probes[1] + 1;
     });
-    add_about_logs(registry, {"exam.end_repair"}, [](const AboutLogs& l) {
-        const auto& servers = l.example.run->end.servers;
-        const raft::Log& repaired = servers[l.said.node("follower")].node.log;
-        return repaired == servers[l.said.node("leader")].node.log &&
-               practice::common_prefix_length(l.log("follower"), practice::terms_of(repaired)) == l.said.number("kept");
+    add_about_logs(registry, {"exam.end_repair"}, [](const AboutLogs& about) {
+        const auto& servers = about.example.run->end.servers;
+        const raft::Log& repaired = servers[about.said.node("follower")].node.log;
+        return repaired == servers[about.said.node("leader")].node.log &&
+               practice::common_prefix_length(about.log("follower"), practice::terms_of(repaired)) ==
+                   about.said.number("kept");
     });
-    add_about_logs(registry, {"exam.removes_from", "exam.removes_nothing"}, [](const AboutLogs& l) {
-        const raft::Log& repaired = l.example.run->end.servers[l.said.node("follower")].node.log;
-        const bool removes = l.example.acts(NodeEventKind::RemovesConflict, [](const Step&) { return true; });
-        return repaired == l.example.run->end.servers[l.said.node("leader")].node.log &&
-               removes == l.said.key.ends_with("from") &&
-               practice::common_prefix_length(practice::terms_of(repaired), l.log("follower")) + 1 ==
-                   l.said.number("next");
+    add_about_logs(registry, {"exam.removes_from", "exam.removes_nothing"}, [](const AboutLogs& about) {
+        const raft::Log& repaired = about.example.run->end.servers[about.said.node("follower")].node.log;
+        const bool removes = about.example.acts(NodeEventKind::RemovesConflict, [](const Step&) { return true; });
+        return repaired == about.example.run->end.servers[about.said.node("leader")].node.log &&
+               removes == about.said.key.ends_with("from") &&
+               practice::common_prefix_length(practice::terms_of(repaired), about.log("follower")) + 1 ==
+                   about.said.number("next");
     });
 }
 

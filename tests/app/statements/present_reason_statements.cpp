@@ -15,7 +15,7 @@ NodeSet nodes_where(const reasons::Reason& r, auto matches) {
     return nodes;
 }
 
-// Except in a tally, {nodes} is a single node.
+// Registers the statement "because.<name>". Its {nodes} is a single node, unless it counts nodes toward a {quorum}.
 void add(Registry& registry, std::string_view name, bool (*check)(const reasons::Reason&)) {
     registry.statement("because." + std::string(name), [check](const Phrase& said, const Context& context) {
         return check({said, context, said.has("nodes") && !said.has("quorum") ? said.node("nodes") : raft::kNobody});
@@ -24,7 +24,8 @@ void add(Registry& registry, std::string_view name, bool (*check)(const reasons:
 
 enum class Lists : std::uint8_t { AllNodes, NodesOfGroup };
 
-// The sentence lists exactly these nodes, or those of them in the group that it names, and they are no majority of it.
+// Returns whether the counted nodes are no majority of the group that {quorum} describes, and the sentence lists them.
+// With NodesOfGroup, it must list only those that belong to the group.
 bool are_too_few(const reasons::Reason& r, NodeSet counted, Lists lists = Lists::AllNodes) {
     const NodeSet listed = r.listed_nodes();
     const Phrase& quorum = r.said.phrase("quorum");
@@ -50,7 +51,7 @@ const sim::Client& asking_client(const reasons::Reason& r) {
     return *sim::find_client(r.world(), std::get<why::IsAnswered>(r.asked().claim).client);
 }
 
-// The entry of the question, or the one that holds the client's request.
+// Returns the entry of the question, or the one that holds the client's request.
 sim::EntryId entry_of(const reasons::Reason& r) {
     if (!r.is_about_request()) return r.asked().entry(r.world());
     const sim::Client& client = asking_client(r);
@@ -62,7 +63,7 @@ sim::EntryId entry_of(const reasons::Reason& r) {
     return {};
 }
 
-bool stores_it(const reasons::Reason& r, const raft::Node& node) {
+bool stores_asked_entry(const reasons::Reason& r, const raft::Node& node) {
     if (!r.is_about_request()) return r.has_entry(node);
     const sim::EntryId id = entry_of(r);
     return sim::contains_entry(node.log, id) &&
@@ -74,7 +75,7 @@ bool none_in_flight(const reasons::Reason& r, auto matches) {
     return std::none_of(all.begin(), all.end(), [&](const sim::InFlight* flying) { return matches(flying->message); });
 }
 
-// These say the same as the reasons of the same name, whose predicates get an empty future.
+// Registers each "because.<name>" that says the same as "answer.<name>". It reuses that predicate with an empty future.
 void add_shared(Registry& kinds) {
     for (const std::string name : {"stopped",
                                    "paused",
@@ -160,7 +161,8 @@ void add_elections(Registry& registry) {
 
 void add_entries(Registry& registry) {
     add(registry, "few_copies*", [](const reasons::Reason& r) {
-        return are_too_few(r, nodes_where(r, [&](const sim::Server& server) { return stores_it(r, server.node); }));
+        return are_too_few(
+            r, nodes_where(r, [&](const sim::Server& server) { return stores_asked_entry(r, server.node); }));
     });
     add(registry, "copies*", [](const reasons::Reason& r) {
         const NodeSet counted = nodes_where(
@@ -173,7 +175,7 @@ void add_entries(Registry& registry) {
                !leader.options.disabled_rules.contains(raft::Rule::CommitOnlyCurrentTerm);
     });
     add(registry, "leader_lacks", [](const reasons::Reason& r) {
-        return leads(r) && r.state(r.node()).current_term == r.term() && !stores_it(r, r.state(r.node()));
+        return leads(r) && r.state(r.node()).current_term == r.term() && !stores_asked_entry(r, r.state(r.node()));
     });
     add(registry, "old_term_with", [](const reasons::Reason& r) {
         const raft::Node& leader = r.state(r.node());
@@ -195,7 +197,7 @@ void add_entries(Registry& registry) {
     });
     add(registry, "not_applied", [](const reasons::Reason& r) {
         return r.index() == entry_of(r).index && r.index() <= r.world().committed.index &&
-               stores_it(r, r.state(r.node())) && r.state(r.node()).last_applied < r.index();
+               stores_asked_entry(r, r.state(r.node())) && r.state(r.node()).last_applied < r.index();
     });
 }
 
@@ -219,12 +221,12 @@ void add_clients_and_messages(Registry& registry) {
         });
     });
     add(registry, "nothing_in_flight", [](const reasons::Reason& r) {
-        const auto is_its = [&](const auto* body) {
+        const auto is_about_asked_request = [&](const auto* body) {
             return body != nullptr && body->client == asking_client(r).id && body->request == asking_client(r).request;
         };
         return none_in_flight(r, [&](const raft::Message& message) {
-            return is_its(std::get_if<raft::ClientRequest>(&message.body)) ||
-                   is_its(std::get_if<raft::ClientReply>(&message.body));
+            return is_about_asked_request(std::get_if<raft::ClientRequest>(&message.body)) ||
+                   is_about_asked_request(std::get_if<raft::ClientReply>(&message.body));
         });
     });
 }

@@ -21,7 +21,7 @@ using MessageKind = sim::MessageEvent::Kind;
 struct Reason {
     const Phrase& said;
     const Context& context;
-    NodeId one; // of {nodes}
+    NodeId one; // the node of {nodes} that is being checked, or kNobody
 
     const sim::World& world() const { return context.world; }
     const Asked& asked() const { return context.detail<Asked>(); }
@@ -32,7 +32,7 @@ struct Reason {
     raft::Index index() const { return said.number("index"); }
     const sim::Server& server(NodeId id) const { return world().servers.at(id); }
     const raft::Node& state(NodeId id) const { return server(id).node; }
-    // Returns the nodes that a tally names.
+    // Returns the nodes that a tally names. A tally is a sentence that counts votes, copies or replies toward a quorum.
     NodeSet listed_nodes() const {
         if (said.has("nodes")) return said.nodes("nodes");
         return said.key.ends_with(".alone") ? NodeSet{node()} : NodeSet();
@@ -50,7 +50,7 @@ struct Reason {
         return std::ranges::any_of(context.moment.past().steps, [&](const auto& step) { return matches(*step); }) ||
                future_step(matches);
     }
-    // The node's state now, or after a later step.
+    // Returns whether the node's state matches now, or after a later step.
     bool now_or_later(NodeId id, auto matches) const {
         return matches(state(id)) ||
                future_step([&](const Step& step) { return step.node == id && matches(step.after()); });
@@ -64,6 +64,7 @@ struct Reason {
     bool is_reply(const raft::Message& message) const {
         return message.from == one && message.to == node() && name_of(message.body).ends_with("Reply");
     }
+    // A direction is either &Reason::is_request or &Reason::is_reply.
     using Direction = bool (Reason::*)(const raft::Message&) const;
     bool is_in_flight(Direction matches) const {
         const auto& all = world().network.in_flight();
@@ -74,6 +75,7 @@ struct Reason {
                            (this->*matches)(event.as<Transmitted>()->in_flight.message);
                 }));
     }
+    // Returns whether such a message waits for its sender's disk. In another branch, a slow disk is enough.
     bool is_held(Direction matches) const {
         return std::ranges::any_of(world().writes,
                                    [&](const sim::DiskWrite& write) {
@@ -83,12 +85,12 @@ struct Reason {
                                    }) ||
                (asked().branch != nullptr && world().config.timing.disk > 0);
     }
-    // `why` looks at the loss event.
-    bool is_lost(Direction matches, auto why) const {
+    // Returns whether such a message was or will be lost, in an event that `has_cause` accepts.
+    bool is_lost(Direction matches, auto has_cause) const {
         return ever([&](const Event& event) {
             const auto* message = event.as<Transmitted>();
             return message != nullptr && message->kind == MessageKind::Lost &&
-                   (this->*matches)(message->in_flight.message) && why(event, message->in_flight);
+                   (this->*matches)(message->in_flight.message) && has_cause(event, message->in_flight);
         });
     }
     // The network decides about a loss when it takes the message, so one in flight may be lost already.
@@ -115,15 +117,15 @@ struct Reason {
                    (this->*matches)(*applied->message);
         });
     }
-    // The listed node handles the request without granting it, in a state that `why` accepts.
-    bool refuses(auto why) const {
+    // Returns whether the listed node handles the request without granting it, in a step that `has_cause` accepts.
+    bool refuses(auto has_cause) const {
         return any_step([&](const Step& step) {
             if (step.node != one || !step.message || !is_request(*step.message)) return false;
             const bool grants = std::ranges::any_of(step.sent, [&](const raft::Message& reply) {
                 return reply.to == step.message->from && name_of(reply.body).ends_with("Reply") &&
                        sim::summarize(reply.body).positive;
             });
-            return !grants && why(step, *step.message);
+            return !grants && has_cause(step, *step.message);
         });
     }
     bool acts(NodeEventKind kind, auto matches) const {
@@ -139,7 +141,7 @@ struct Reason {
 
     raft::Mistake mistake() const { return mistake_named(said.phrase("mistake")); }
 
-    // The listed node would refuse the candidate's request now, and grant it without the mistake.
+    // Returns whether the listed node would refuse the candidate's request now, and grant it without the mistake.
     bool is_refused_by_mistake() const {
         const raft::Node& candidate = state(node());
         const raft::RequestVote request{candidate.log.last_index(), candidate.log.last_term()};
@@ -149,7 +151,7 @@ struct Reason {
         return is_changed_by(step, mistake());
     }
 
-    // How many of a group the sentence must say are needed. Only elections and commits can do with half of it.
+    // Returns the quorum size that the sentence must state. HalfIsMajority lowers it only for elections and commits.
     int needed_of(NodeSet group) const {
         const bool is_decision =
             said.key.find(".votes") != std::string::npos || said.key.find("copies") != std::string::npos;
@@ -157,7 +159,7 @@ struct Reason {
         return takes_half ? (group.size() + 1) / 2 : group.size() / 2 + 1;
     }
 
-    // The listed nodes are the counted members of a group that needs more, in the node's configuration.
+    // Returns whether the sentence lists the counted nodes among the new or old members, and they are too few.
     bool is_tally_of(const raft::Node& counter, NodeSet counted) const {
         const Phrase& quorum = said.phrase("quorum");
         const raft::Configuration& configuration = counter.configuration;
@@ -168,7 +170,8 @@ struct Reason {
                    counted.intersection_with(group) == listed && (listed.size() < needed_of(group));
         });
     }
-    // The tally is right after a step that is the node's last in its role and term.
+    // Returns whether the tally is correct when the node stops counting: when its timer fires, its role or term
+    // changes, or the recording ends.
     bool is_final_tally(auto counted) const {
         const auto is_last = [&](const raft::Node& counter) { return is_tally_of(counter, counted(counter)); };
         return is_last(future().end.servers[node()].node) || future_step([&](const Step& step) {
@@ -183,10 +186,12 @@ struct Reason {
         return future_step(
             [&](const Step& step) { return step.node == node() && is_tally_of(step.after(), counted(step.after())); });
     }
+    // Returns the last index up to which the logs of {node} and {peer} agree, and the last index in the log of `id`.
     std::pair<raft::Index, raft::Index> common_and_last(NodeId id) const {
         const raft::Log& log = sim::log_of(server(id));
         return {raft::first_difference(sim::log_of(server(node())), state(peer()).log) - 1, log.last_index()};
     }
+    // Returns whether the node has the entry of the question, with the same content.
     // Once Log Matching is violated, two entries may have the same index and term.
     bool has_entry(const raft::Node& holder) const {
         const sim::EntryId id = asked().entry(world());

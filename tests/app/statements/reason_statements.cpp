@@ -21,13 +21,14 @@ NodeSet nodes_where(auto matches) {
     return nodes;
 }
 
+// Returns a pair that is greater for the more up-to-date of two logs.
 std::pair<raft::Term, raft::Index> end_of(const raft::Log& log) {
     return {log.last_term(), log.last_index()};
 }
 
 using Check = bool (*)(const Reason&);
 
-// The check must hold for each node that the sentence lists.
+// Registers the statement "answer.<name>". The check must hold for each node that the sentence lists.
 void add(Registry& registry, std::string_view name, Check check) {
     registry.statement("answer." + std::string(name), [check](const Phrase& said, const Context& context) {
         if (!said.has("nodes")) return check({said, context, raft::kNobody});
@@ -154,7 +155,7 @@ void add_tallies(Registry& registry) {
     add(registry, "own_disk", [](const Reason& r) { return r.state(r.node()).options.slow_disk; });
 }
 
-void add_fates(Registry& registry) {
+void add_message_outcomes(Registry& registry) {
     add(registry, "request_later", [](const Reason& r) {
         return r.in_future([&](const Event& event) {
             const auto* message = event.as<Transmitted>();
@@ -479,8 +480,8 @@ void add_changes_and_clients(Registry& registry) {
     });
 }
 
-// tests/check and tests/practice check that no threat is missed. These check that each named one has what the sentence
-// says.
+// Registers the reasons why an entry can still be lost, or a failure can stop the cluster. They are checked for the
+// facts that they name; tests/check and tests/practice check that no such threat is missed.
 void add_all_futures(Registry& registry) {
     static constexpr auto kIsMajority = [](const Reason& r) {
         return r.any_step([&](const Step& step) {
@@ -530,7 +531,7 @@ void add_all_futures(Registry& registry) {
 
 const Registration kReasons([](Registry& registry) {
     registry.labels({"answer.client", "answer.request", "answer.quorum", "answer.quorum_of", "answer.if_timer_fired"});
-    for (const auto add_group : {add_facts, add_tallies, add_fates, add_refusals, add_elections, add_entries,
+    for (const auto add_group : {add_facts, add_tallies, add_message_outcomes, add_refusals, add_elections, add_entries,
                                  add_changes_and_clients, add_all_futures})
         add_group(registry);
     registry.rare({"answer.change_waits", "answer.change_waits.refuse_while_handing_over", "answer.known_committed",

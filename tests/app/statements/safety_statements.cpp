@@ -1,4 +1,4 @@
-// What the Safety tab says about why a property holds, or by what it is broken, is true.
+// Checks what the Safety tab says about why a property holds or how it is violated.
 #include <algorithm>
 #include <set>
 #include <stdexcept>
@@ -120,11 +120,11 @@ bool had_committed_entry(raft::NodeId node, const Step& win, Index index, const 
 bool has_kept_its_log(const Phrase& said, const Context& context) {
     const Step& win = named_win(said, context);
     const raft::Log& log = context.world.servers[win.node].node.log;
-    const Index then = said.has("then") ? said.number("then") : 0;
-    const bool has_length =
-        said.key == "safety.see.log_compacted" || log.last_index() == (said.has("now") ? said.number("now") : then);
-    return still_leads(win, context.world) && win.before.log.last_index() == then &&
-           first_difference(win.before.log, log) > then && has_length;
+    const Index length_at_win = said.has("then") ? said.number("then") : 0;
+    const bool has_length = said.key == "safety.see.log_compacted" ||
+                            log.last_index() == (said.has("now") ? said.number("now") : length_at_win);
+    return still_leads(win, context.world) && win.before.log.last_index() == length_at_win &&
+           first_difference(win.before.log, log) > length_at_win && has_length;
 }
 
 bool is_shared(const Phrase& said, const Context& context) {
@@ -275,6 +275,7 @@ std::vector<check::Operation> operations(const Context& context, sim::Time until
     for (const Event& event : context.moment.past().between(0, until)) {
         const auto* client = event.as<sim::ClientEvent>();
         if (client == nullptr) continue;
+        // This numbering puts all answers of one time after all requests of that time, so that they overlap.
         const auto tick =
             static_cast<std::uint64_t>(2 * event.at) + (client->kind == sim::ClientEvent::Kind::Done ? 1 : 0);
         history.observe({.at = event.at, .number = strict ? event.number : tick, .payload = *client});

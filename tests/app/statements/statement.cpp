@@ -26,7 +26,8 @@ bool matches_any_key(std::string_view pattern, const render::Catalog& catalog) {
     return next != catalog.all().end() && next->first.starts_with(pattern);
 }
 
-// They are called only when a test needs the registry, because some of them read the catalog, which takes time.
+// Returns the functions of all Registration objects. They are called only when a test needs the registry, because some
+// of them read the catalog, which takes time.
 std::vector<void (*)(Registry&)>& registrations() {
     static std::vector<void (*)(Registry&)> all;
     return all;
@@ -39,7 +40,7 @@ sim::testing::VariedRun run_for_session(sim::testing::VariedRun run) {
     return run;
 }
 
-// Looks up each key only once.
+// Returns the key's predicate, or nullptr if it has none. The lookup is cached.
 const Predicate* predicate_of(const std::string& key) {
     static std::map<std::string, const Registry::Entry*> entries;
     const auto [found, is_new] = entries.try_emplace(key);
@@ -213,7 +214,9 @@ void Moment::evaluate(const Phrase& phrase, const Context& context, std::string_
     Findings& findings = findings_[phrase.key];
     ++findings.count;
     if (phrase.has("count") && phrase.text("count") == "1") ++findings.singular_count;
-    if (problem.empty() || ++findings.false_count > 1) return;
+    if (problem.empty()) return;
+    ++findings.false_count;
+    if (findings.false_count > 1) return;
     const sim::Time at = context.subject.event != nullptr ? context.subject.event->at : context.world.now;
     findings.first_false = "seed " + std::to_string(seed_) + ", " + std::string(source_) + " at " + std::to_string(at) +
                            " µs, " + problem + ": " + in_english(text);

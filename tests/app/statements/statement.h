@@ -34,7 +34,7 @@ namespace app_tests::statements {
 
 class Moment;
 
-// What a text is about, as far as its place on the screen shows that instead of its words.
+// What a text is about. The user sees this from where the text appears, so its words may not say it.
 struct Subject {
     raft::NodeId node = raft::kNobody;
     const Event* event = nullptr;      // of Moment::past()
@@ -116,7 +116,7 @@ class Registry {
     std::vector<std::pair<std::string, Source>> sources_;
 };
 
-// An object at namespace scope adds to registry().
+// Define one of these at namespace scope to add keys and sources to registry().
 struct Registration {
     explicit Registration(void (*add)(Registry&)) noexcept;
 };
@@ -145,18 +145,18 @@ class Moment {
     const Recording& past() const { return past_; }
     // The five seconds after now(), without further inputs.
     const Recording& future();
-    // All sources share it, so a source that moves it must move it back.
+    // All sources share the session, so a source that moves it in time must move it back.
     app::Session& session() { return session_; }
     static const render::Catalog& catalog() { return marker_catalog(); }
 
     // Evaluates the predicate of each statement in the text.
     void check(std::string_view text, const Subject& subject = {});
-    // The same for one of its phrases.
+    // Checks one phrase of the text, and the phrases in its placeholders.
     void check_part(const Phrase& phrase, std::string_view text, const Subject& subject);
-    // The same without the phrases in its placeholders, whose predicates need another subject.
+    // Checks one phrase, but not the phrases in its placeholders, whose predicates need another subject.
     void check_frame(const Phrase& phrase, std::string_view text, const Subject& subject);
 
-    // The same for a text about another run. It skips the sentences of events, which are checked on the random run.
+    // Checks a text about another run. It skips the sentences of events, which are checked on the random run.
     void check_example(std::string_view text, Example example);
 
     // Runs all sources.

@@ -186,7 +186,7 @@ void add_verdicts(Registry& registry) {
                     return explorer.status() == status &&
                            said.text("states") == app::grouped_number(explorer.state_count());
                 });
-    // A longer search finds no run that contradicts them.
+    // These verdicts say that no such run exists, so a longer search must not find one either.
     add_verdict(
         {"verdict.proved", "verdict.proved_goal", "verdict.up_to", "verdict.up_to_goal"},
         [](const Phrase& said, const explore::Explorer& explorer) {

@@ -23,7 +23,7 @@ using raft::Role;
 
 // --- The trace ---
 
-// For the other nodes, the trace knows that they were killed.
+// The trace reports the kill of every third node as a kill. For the others, it reports only that they fall silent.
 bool falls_silent_when_killed(NodeId node) {
     return node % 3 != 2;
 }
@@ -87,7 +87,7 @@ std::string trace_of(const Recording& run, bool with_terms) {
 
 // --- The source ---
 
-// The other sentences have predicates that need a simulated run.
+// Checks only the phrases with a key "trace.*", because the predicates of the others need a simulated run.
 void check_trace_phrases(Moment& moment, const std::string& text, NodeId node, sim::Range period) {
     for (const Phrase& phrase : phrases_in(text)) {
         if (phrase.key.starts_with("trace."))
@@ -145,7 +145,7 @@ bool becomes(Role role, const Step& step) {
     return step.after().role == role && (step.before.role != role || step.timer_fired);
 }
 
-// The votes that the node had, with its own and the one that the step brings.
+// Returns whether the earlier votes, the node's own and that of the step's message make a majority.
 bool has_majority(const Step& step, raft::NodeSet earlier_votes) {
     earlier_votes.insert(step.node);
     if (step.message) earlier_votes.insert(step.message->from);

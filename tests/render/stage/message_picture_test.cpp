@@ -120,7 +120,7 @@ TEST(Message, in_manual_mode_does_not_cover_another_one) {
 TEST(Message, position_of_lost_message_depends_on_the_partition_at_send_time) {
     sim::Partition partition;
     partition.group = {0, 0, 1, 1, 1};
-    // Where A's lost requests to C, D and E are shown, if `fault` precedes it and `change` follows it.
+    // Returns where A's lost requests to C, D and E are shown. They are sent after `fault` and before `change`.
     const auto positions_after = [](const sim::Input& fault, const std::optional<sim::Input>& change) {
         sim::World world = sim::make_world(render_tests::config(5));
         sim::advance(world, ms(100));

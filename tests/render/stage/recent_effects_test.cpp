@@ -45,6 +45,7 @@ float border_of_entry(const Scene& scene, raft::NodeId node) {
     return box->stroke.width;
 }
 
+// An effect lasts a quarter of a second on the screen. At a speed of 0.05, it is over after 13 ms of simulated time.
 struct Playback {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, kC, {raft::Op::Set, 5}}}});
     View view = render_tests::view();
@@ -137,8 +138,7 @@ TEST(Tally, fills_up_to_a_majority_and_then_disappears) {
     EXPECT_EQ(filled_dots(playback.scene_at(commit)), 0);
 }
 
-// The star of a leader is a filled polygon in the leader's colour. A filled pip in that colour is a vote that elected
-// it.
+// Counts the stars that mark a leader, which are filled polygons in the leader's colour.
 std::ptrdiff_t stars(const Scene& scene) {
     return std::ranges::count(shapes_of<Polygon>(scene), light_theme().leader, &Polygon::fill);
 }
@@ -146,6 +146,7 @@ std::ptrdiff_t stars(const Scene& scene) {
 TEST(ElectionEffect, deciding_votes_stay_for_a_moment) {
     Playback playback;
     const sim::Time election = playback.election_time();
+    // A granted vote is drawn as a filled circle (a pip), and a missing one as a small ring.
     const auto pips = [](const Scene& scene) {
         return std::ranges::count(shapes_of<Circle>(scene), light_theme().leader, &Circle::fill);
     };

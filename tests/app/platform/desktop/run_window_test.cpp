@@ -40,7 +40,10 @@ class Process {
         ::waitpid(id_, &status_, 0);
     }
 
-    bool ended() { return ended_ = ended_ || ::waitpid(id_, &status_, WNOHANG) == id_; }
+    bool ended() {
+        if (!ended_) ended_ = ::waitpid(id_, &status_, WNOHANG) == id_;
+        return ended_;
+    }
     bool succeeded() { return ended() && WIFEXITED(status_) && WEXITSTATUS(status_) == 0; }
 
   private:
@@ -66,7 +69,7 @@ class Display {
           server_(fmt::format("Xvfb -screen 0 1600x1000x24 -fbdir '{}' -displayfd 3 3>'{}' 2>/dev/null",
                               folder.string(), number_file_.string())) {}
 
-    // ":7", once it is ready.
+    // Waits until the server is ready, and returns a name such as ":7". Returns "" if the server does not start.
     std::string name() {
         wait_until([&] { return app_tests::read_text_file(number_file_).ends_with('\n') || server_.ended(); });
         std::string number = app_tests::read_text_file(number_file_);

@@ -21,7 +21,7 @@ nlohmann::json catalog_json(const std::string& language) {
     return nlohmann::json::parse(file);
 }
 
-// "F1  ?" in the help is "F1, ?" in docs/keys.md.
+// Removes spaces and commas, because the help writes "F1  ?" where docs/keys.md writes "F1, ?".
 std::string without_separators(std::string_view keys) {
     std::string result;
     for (const char c : keys) {

@@ -333,7 +333,8 @@ TEST(EventList, calls_a_write_lost_only_if_it_is_never_committed) {
     EXPECT_GT(lost_count, 10);
 }
 
-// Each text is tried with A in all its placeholders for nodes, and as a capitalized reason.
+// "A" can be a node or the English article. Each text must mention as many nodes with A in its placeholders as with B,
+// and capitalizing a leading "a" must not add one.
 TEST(Sentence, of_the_catalog_has_a_symbol_for_each_node_and_none_for_an_article) {
     for (const app::Language& language : app_tests::languages().all()) {
         const render::Catalog& catalog = language.catalog;
@@ -343,7 +344,7 @@ TEST(Sentence, of_the_catalog_has_a_symbol_for_each_node_and_none_for_an_article
         };
         for (const auto& [key, text] : catalog.all()) {
             const bool has_plural_forms = text.find('|') != std::string::npos;
-            const auto with = [&, &name = key](const std::string& node, bool is_plural) {
+            const auto filled_with = [&, &name = key](const std::string& node, bool is_plural) {
                 return catalog.fill(name, {{"node", node},
                                            {"nodes", is_plural && has_plural_forms ? node + " and C" : node},
                                            {"count", is_plural ? "2" : "1"},
@@ -354,7 +355,8 @@ TEST(Sentence, of_the_catalog_has_a_symbol_for_each_node_and_none_for_an_article
                                            {"candidate", node}});
             };
             for (const bool is_plural : {false, true}) {
-                EXPECT_EQ(count_nodes(with("A", is_plural)), count_nodes(with("B", is_plural))) << with("A", is_plural);
+                EXPECT_EQ(count_nodes(filled_with("A", is_plural)), count_nodes(filled_with("B", is_plural)))
+                    << filled_with("A", is_plural);
             }
             if (text.starts_with("a ")) {
                 EXPECT_EQ(count_nodes("A" + text.substr(1)), count_nodes(text)) << text;

@@ -135,7 +135,7 @@ TEST(Session, replay_that_differs_from_its_checkpoints_is_reported) {
     EXPECT_EQ(notice->key, "app.plays_differently");
 }
 
-// Such a branch forks between events of the same time, just before the input that created it.
+// An input in the past creates a branch, which forks just before that input, between events of the same time.
 TEST(Session, recording_with_inputs_in_the_past_replays_identically) {
     Session session = paused_at(2000 * kMs);
     session.apply(app::GoTo{1000 * kMs});

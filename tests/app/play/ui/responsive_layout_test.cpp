@@ -123,7 +123,7 @@ TEST(Notice, is_unclipped_and_does_not_cover_top_bar_timeline_or_card) {
                           .settings = config.settings(),
                           .size = config.size,
                           .lesson = lesson});
-            if (*lesson == 0) ui.pause_at(500'000);
+            if (std::string_view(lesson).empty()) ui.pause_at(500'000);
             const std::string message = "/somewhere/" + std::string(90, 'x') +
                                         ".json: reading: no such file, expected one "
                                         "that exists and that a person who opens it may read";
@@ -205,9 +205,10 @@ TEST(SmallWindow, keeps_the_stage_and_the_top_bar) {
             Interface ui({.scenario = app_tests::quiet_scenario(), .settings = {}, .size = size, .lesson = lesson});
             const std::string context = std::to_string(static_cast<int>(size.x)) + ' ' + lesson;
             expect_unclipped("###top_bar", context);
-            expect_usable(ui, *lesson == 0 ? "play" : "lesson_continue", 2 * em(), context);
+            const bool has_lesson = !std::string_view(lesson).empty();
+            expect_usable(ui, has_lesson ? "lesson_continue" : "play", 2 * em(), context);
             const ImRect stage = window_of("###stage")->Rect();
-            EXPECT_GE(stage.GetHeight(), (*lesson == 0 ? 0.5F : 0.25F) * size.y) << context;
+            EXPECT_GE(stage.GetHeight(), (has_lesson ? 0.25F : 0.5F) * size.y) << context;
             if (size.x < 1000) {
                 EXPECT_GE(stage.GetWidth(), size.x - 1) << context << ": the side panel opens only on request";
             }

@@ -14,16 +14,16 @@ namespace {
 
 using sim::Server;
 
-const sim::Timing& timing_of(const Seen& s) {
-    return s.world.config.timing;
+const sim::Timing& timing_of(const Seen& seen) {
+    return seen.world.config.timing;
 }
 
 // Returns the value of each link between nodes, with the name of the link.
 template <class ValueOf>
-std::vector<std::pair<std::string, std::string>> link_values(const Seen& s, ValueOf value_of) {
+std::vector<std::pair<std::string, std::string>> link_values(const Seen& seen, ValueOf value_of) {
     std::vector<std::pair<std::string, std::string>> values;
-    for (raft::NodeId from = 0; from < s.world.node_count(); ++from) {
-        for (raft::NodeId to = 0; to < s.world.node_count(); ++to) {
+    for (raft::NodeId from = 0; from < seen.world.node_count(); ++from) {
+        for (raft::NodeId to = 0; to < seen.world.node_count(); ++to) {
             if (from != to)
                 values.emplace_back(render::node_name(from) + " → " + render::node_name(to), value_of(from, to));
         }
@@ -31,23 +31,23 @@ std::vector<std::pair<std::string, std::string>> link_values(const Seen& s, Valu
     return values;
 }
 
-auto link_losses(const Seen& s) {
-    return link_values(s, [&](raft::NodeId from, raft::NodeId to) {
-        return std::to_string(s.world.network.link(from, to).loss_percent);
+auto link_losses(const Seen& seen) {
+    return link_values(seen, [&](raft::NodeId from, raft::NodeId to) {
+        return std::to_string(seen.world.network.link(from, to).loss_percent);
     });
 }
 
-auto link_latencies(const Seen& s) {
-    return link_values(s, [&](raft::NodeId from, raft::NodeId to) {
-        const sim::Range* own = s.world.network.latency(from, to);
-        return render::milliseconds(own != nullptr ? *own : timing_of(s).latency);
+auto link_latencies(const Seen& seen) {
+    return link_values(seen, [&](raft::NodeId from, raft::NodeId to) {
+        const sim::Range* own = seen.world.network.latency(from, to);
+        return render::milliseconds(own != nullptr ? *own : timing_of(seen).latency);
     });
 }
 
 // Returns whether {links} names or counts the links with an unusual value. All of them must have the value `said`. If
 // `said` is empty, their values must differ.
-bool names_links(const Seen& s, const std::vector<std::pair<std::string, std::string>>& links, const std::string& usual,
-                 const std::string& said) {
+bool names_links(const Seen& seen, const std::vector<std::pair<std::string, std::string>>& links,
+                 const std::string& usual, const std::string& said) {
     std::vector<std::string> names;
     std::multiset<std::string> values;
     for (const auto& [name, value] : links) {
@@ -59,38 +59,41 @@ bool names_links(const Seen& s, const std::vector<std::pair<std::string, std::st
     const bool values_differ = *values.begin() != *values.rbegin();
     const bool values_fit = said.empty() ? values_differ : values.count(said) == values.size();
     if (!values_fit) return false;
-    return s.said.text("links") == raft::join(names, ", ") || s.said.phrase("links").number("count") == values.size();
+    return seen.said.text("links") == raft::join(names, ", ") ||
+           seen.said.phrase("links").number("count") == values.size();
 }
 
-sim::Time vote_round_trip(const Seen& s, sim::Time latency) {
-    return 2 * latency + 2 * timing_of(s).disk;
+sim::Time vote_round_trip(const Seen& seen, sim::Time latency) {
+    return 2 * latency + 2 * timing_of(seen).disk;
 }
 
-bool warns_rightly(const Seen& s, sim::Time takes, sim::Time waits) {
-    return takes > waits && s.says_duration("takes", takes) && s.says_duration("waits", waits);
+bool warns_rightly(const Seen& seen, sim::Time takes, sim::Time waits) {
+    return takes > waits && seen.says_duration("takes", takes) && seen.says_duration("waits", waits);
 }
 
-sim::Time heartbeat_gap(const Seen& s, int intervals) {
-    return intervals * timing_of(s).heartbeat + timing_of(s).latency.max - timing_of(s).latency.min;
+// Returns the longest time between the arrivals of two heartbeats that were sent `intervals` intervals apart.
+sim::Time heartbeat_gap(const Seen& seen, int intervals) {
+    return intervals * timing_of(seen).heartbeat + timing_of(seen).latency.max - timing_of(seen).latency.min;
 }
 
-bool wins_new_election(const Seen& s) {
-    sim::World world = s.world;
+// Returns whether any node wins a term above its current one within the next two seconds.
+bool wins_new_election(const Seen& seen) {
+    sim::World world = seen.world;
     bool won = false;
     auto listen = [&](const sim::World&, const sim::TraceEvent& event) {
         const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
         won = won || (acted != nullptr && acted->event.kind == raft::NodeEventKind::BecomesLeader &&
-                      acted->event.term > s.world.servers[event.node].node.current_term);
+                      acted->event.term > seen.world.servers[event.node].node.current_term);
     };
     sim::advance(world, world.now + 2 * sim::kSecond, listen);
     return won;
 }
 
-bool describes_loads(const Seen& s) {
+bool describes_loads(const Seen& seen) {
     int rate = 0;
-    for (const sim::Client& client : s.world.clients)
+    for (const sim::Client& client : seen.world.clients)
         rate += client.load.per_second;
-    return s.says("rate", rate);
+    return seen.says("rate", rate);
 }
 
 // Inside the sentence about an input, the phrase states a timing that was set. On its own, it states the present one.
@@ -114,172 +117,184 @@ void add_setting_predicates(Registry& registry) {
     add_predicates(
         registry,
         {
-            {"conditions.by_hand", [](const Seen& s) { return sim::next_due(s.world) == sim::kNever; }},
+            {"conditions.by_hand", [](const Seen& seen) { return sim::next_due(seen.world) == sim::kNever; }},
 
-            {"conditions.disk", [](const Seen& s) { return s.says_duration("time", timing_of(s).disk); }},
-            {"conditions.clock", [](const Seen& s) { return s.says("percent", s.named().clock_percent); }},
+            {"conditions.disk", [](const Seen& seen) { return seen.says_duration("time", timing_of(seen).disk); }},
+            {"conditions.clock", [](const Seen& seen) { return seen.says("percent", seen.named().clock_percent); }},
             {"conditions.duplicates",
-             [](const Seen& s) { return s.says("percent", s.world.network.duplicate_percent); }},
+             [](const Seen& seen) { return seen.says("percent", seen.world.network.duplicate_percent); }},
             {"conditions.loss",
-             [](const Seen& s) {
-                 return s.says("percent", s.world.network.client_loss_percent) &&
-                        std::ranges::all_of(link_losses(s),
-                                            [&](const auto& link) { return link.second == s.said.text("percent"); });
+             [](const Seen& seen) {
+                 return seen.says("percent", seen.world.network.client_loss_percent) &&
+                        std::ranges::all_of(link_losses(seen),
+                                            [&](const auto& link) { return link.second == seen.said.text("percent"); });
              }},
             {"conditions.loss_of_clients",
-             [](const Seen& s) { return s.says("percent", s.world.network.client_loss_percent); }},
+             [](const Seen& seen) { return seen.says("percent", seen.world.network.client_loss_percent); }},
             {"conditions.loss_on",
-             [](const Seen& s) { return names_links(s, link_losses(s), "0", s.said.text("percent")); }},
-            {"conditions.losses", [](const Seen& s) { return names_links(s, link_losses(s), "0", ""); }},
+             [](const Seen& seen) { return names_links(seen, link_losses(seen), "0", seen.said.text("percent")); }},
+            {"conditions.losses", [](const Seen& seen) { return names_links(seen, link_losses(seen), "0", ""); }},
             {"conditions.latency_on",
-             [](const Seen& s) {
-                 return names_links(s, link_latencies(s), render::milliseconds(timing_of(s).latency),
-                                    s.said.text("time"));
+             [](const Seen& seen) {
+                 return names_links(seen, link_latencies(seen), render::milliseconds(timing_of(seen).latency),
+                                    seen.said.text("time"));
              }},
             {"conditions.latencies",
-             [](const Seen& s) {
-                 return names_links(s, link_latencies(s), render::milliseconds(timing_of(s).latency), "");
+             [](const Seen& seen) {
+                 return names_links(seen, link_latencies(seen), render::milliseconds(timing_of(seen).latency), "");
              }},
             {"conditions.load",
-             [](const Seen& s) {
-                 return describes_loads(s) &&
-                        required(sim::find_client(s.world, static_cast<raft::ClientId>(s.number("client"))))
+             [](const Seen& seen) {
+                 return describes_loads(seen) &&
+                        required(sim::find_client(seen.world, static_cast<raft::ClientId>(seen.number("client"))))
                             .load.is_active();
              }},
             {"conditions.loads",
-             [](const Seen& s) {
-                 return describes_loads(s) &&
-                        s.says("count", std::ranges::count_if(s.world.clients, [](const sim::Client& client) {
-                                   return client.load.is_active();
-                               }));
+             [](const Seen& seen) {
+                 return describes_loads(seen) &&
+                        seen.says("count", std::ranges::count_if(seen.world.clients, [](const sim::Client& client) {
+                                      return client.load.is_active();
+                                  }));
              }},
             {"conditions.snapshots",
-             [](const Seen& s) { return s.says("count", s.world.config.options.snapshot_every); }},
+             [](const Seen& seen) { return seen.says("count", seen.world.config.options.snapshot_every); }},
             {"conditions.snapshot_parts",
-             [](const Seen& s) { return s.says("count", s.world.config.options.snapshot_parts); }},
+             [](const Seen& seen) { return seen.says("count", seen.world.config.options.snapshot_parts); }},
             {"conditions.rule_off",
-             [](const Seen& s) {
+             [](const Seen& seen) {
                  return std::ranges::any_of(raft::kSwitchableRules, [&](const raft::RuleInfo& rule) {
-                     return s.said.phrase("rule").key == "rule." + std::string(rule.id) &&
-                            s.world.config.options.disabled_rules.contains(rule.rule);
+                     return seen.said.phrase("rule").key == "rule." + std::string(rule.id) &&
+                            seen.world.config.options.disabled_rules.contains(rule.rule);
                  });
              }},
             {"setup.doubt_nobody",
-             [](const Seen& s) {
-                 return warns_rightly(s, vote_round_trip(s, timing_of(s).latency.min), timing_of(s).election.max) &&
-                        !wins_new_election(s);
+             [](const Seen& seen) {
+                 return warns_rightly(seen, vote_round_trip(seen, timing_of(seen).latency.min),
+                                      timing_of(seen).election.max) &&
+                        !wins_new_election(seen);
              }},
             {"setup.doubt_votes",
-             [](const Seen& s) {
-                 return warns_rightly(s, vote_round_trip(s, timing_of(s).latency.max), timing_of(s).election.min);
+             [](const Seen& seen) {
+                 return warns_rightly(seen, vote_round_trip(seen, timing_of(seen).latency.max),
+                                      timing_of(seen).election.min);
              }},
             {"setup.doubt_heartbeats",
-             [](const Seen& s) { return warns_rightly(s, heartbeat_gap(s, 1), timing_of(s).election.min); }},
+             [](const Seen& seen) {
+                 return warns_rightly(seen, heartbeat_gap(seen, 1), timing_of(seen).election.min);
+             }},
             {"setup.doubt_one_loss",
-             [](const Seen& s) { return warns_rightly(s, heartbeat_gap(s, 2), timing_of(s).election.min); }},
+             [](const Seen& seen) {
+                 return warns_rightly(seen, heartbeat_gap(seen, 2), timing_of(seen).election.min);
+             }},
             {"setup.doubt_alike",
-             [](const Seen& s) {
-                 return warns_rightly(s, timing_of(s).latency.max + timing_of(s).disk,
-                                      timing_of(s).election.max - timing_of(s).election.min);
+             [](const Seen& seen) {
+                 return warns_rightly(seen, timing_of(seen).latency.max + timing_of(seen).disk,
+                                      timing_of(seen).election.max - timing_of(seen).election.min);
              }},
             {"setup.doubt_equal",
-             [](const Seen& s) {
-                 return timing_of(s).election.min == timing_of(s).election.max &&
-                        s.says_duration("takes", timing_of(s).latency.max + timing_of(s).disk);
+             [](const Seen& seen) {
+                 return timing_of(seen).election.min == timing_of(seen).election.max &&
+                        seen.says_duration("takes", timing_of(seen).latency.max + timing_of(seen).disk);
              }},
         });
 }
 
 // Returns the leader of the highest term, of those that satisfy the predicate.
-const Server& highest_leader(const Seen& s, bool (*predicate)(const Server&) = leads) {
+const Server& highest_leader(const Seen& seen, bool (*predicate)(const Server&) = leads) {
     const Server* highest = nullptr;
-    for (const Server& server : s.world.servers) {
+    for (const Server& server : seen.world.servers) {
         if (predicate(server) && (highest == nullptr || server.node.current_term > highest->node.current_term))
             highest = &server;
     }
     return required(highest);
 }
 
-bool has_one_branch(const Seen& s) {
-    return s.moment.session().run().branch_count() == 1;
+bool has_one_branch(const Seen& seen) {
+    return seen.moment.session().run().branch_count() == 1;
 }
 
-bool no_input_follows(const Seen& s) {
-    return s.moment.run().inputs.back().at <= s.world.now;
+bool no_input_follows(const Seen& seen) {
+    return seen.moment.run().inputs.back().at <= seen.world.now;
 }
 
 void add_command_predicates(Registry& registry) {
     add_predicates(
         registry,
         {
-            {"keys.why_all", [](const Seen& s) { return s.place.selected.size() == s.world.node_count(); }},
-            {"keys.why_alone", [](const Seen& s) { return s.world.node_count() == 1; }},
+            {"keys.why_all", [](const Seen& seen) { return seen.place.selected.size() == seen.world.node_count(); }},
+            {"keys.why_alone", [](const Seen& seen) { return seen.world.node_count() == 1; }},
             {"keys.why_no_node keys.why_no_node_yet",
-             [](const Seen& s) { return s.said.node("node") >= s.world.node_count(); }},
-            {"keys.why_max_servers", [](const Seen& s) { return s.says("count", s.world.node_count()); }},
-            {"keys.why_heal", [](const Seen& s) { return count_cuts(s.world) == 0; }},
-            {"keys.why_stopped keys.why_stopped.finger", [](const Seen& s) { return !s.named().up; }},
+             [](const Seen& seen) { return seen.said.node("node") >= seen.world.node_count(); }},
+            {"keys.why_max_servers", [](const Seen& seen) { return seen.says("count", seen.world.node_count()); }},
+            {"keys.why_heal", [](const Seen& seen) { return count_cuts(seen.world) == 0; }},
+            {"keys.why_stopped keys.why_stopped.finger", [](const Seen& seen) { return !seen.named().up; }},
             {"keys.why_paused keys.why_paused.finger keys.why_paused_snapshot",
-             [](const Seen& s) { return s.named().paused; }},
+             [](const Seen& seen) { return seen.named().paused; }},
             {"keys.why_no_timer",
-             [](const Seen& s) {
-                 return s.named().timer_due == sim::kNever && !members_by_log(s.named()).contains(s.said.node("node"));
+             [](const Seen& seen) {
+                 return seen.named().timer_due == sim::kNever &&
+                        !members_by_log(seen.named()).contains(seen.said.node("node"));
              }},
             {"keys.why_no_snapshot",
-             [](const Seen& s) { return s.named().node.last_applied <= s.named().node.snapshot.last_index(); }},
+             [](const Seen& seen) {
+                 return seen.named().node.last_applied <= seen.named().node.snapshot.last_index();
+             }},
             {"keys.why_none_of_them",
-             [](const Seen& s) {
-                 return !s.place.inputs.empty() && std::ranges::all_of(s.place.inputs, [&](const sim::Input& input) {
-                     return s.after(input) == s.world;
-                 });
+             [](const Seen& seen) {
+                 return !seen.place.inputs.empty() &&
+                        std::ranges::all_of(seen.place.inputs,
+                                            [&](const sim::Input& input) { return seen.after(input) == seen.world; });
              }},
             {"keys.why_no_leader keys.why_nobody_hands_over",
-             [](const Seen& s) { return !s.any_node(runs_as_leader); }},
-            {"keys.why_leads_already", [](const Seen& s) { return leads(s.named()); }},
+             [](const Seen& seen) { return !seen.any_node(runs_as_leader); }},
+            {"keys.why_leads_already", [](const Seen& seen) { return leads(seen.named()); }},
             {"keys.why_hands_over_already",
-             [](const Seen& s) {
-                 return highest_leader(s, runs_as_leader).node.transfer.transferee == s.said.node("node");
+             [](const Seen& seen) {
+                 return highest_leader(seen, runs_as_leader).node.transfer.transferee == seen.said.node("node");
              }},
             {"keys.why_no_member",
-             [](const Seen& s) {
-                 return !members_by_log(highest_leader(s, runs_as_leader)).contains(s.said.node("node"));
+             [](const Seen& seen) {
+                 return !members_by_log(highest_leader(seen, runs_as_leader)).contains(seen.said.node("node"));
              }},
             {"keys.why_leader_leaves",
-             [](const Seen& s) {
-                 return !members_by_log(highest_leader(s, runs_as_leader))
-                             .members.contains(highest_leader(s, runs_as_leader).node.id);
+             [](const Seen& seen) {
+                 return !members_by_log(highest_leader(seen, runs_as_leader))
+                             .members.contains(highest_leader(seen, runs_as_leader).node.id);
              }},
             {"keys.why_last_member",
-             [](const Seen& s) {
-                 const Server& leader = highest_leader(s, runs_as_leader);
+             [](const Seen& seen) {
+                 const Server& leader = highest_leader(seen, runs_as_leader);
                  return (leader.node.target_members.empty() ? members_by_log(leader).members
                                                             : leader.node.target_members)
-                     .without(s.place.selected)
+                     .without(seen.place.selected)
                      .empty();
              }},
             {"keys.why_timed keys.why_timed.finger",
-             [](const Seen& s) { return s.world.config.time_mode == sim::TimeMode::Timed; }},
-            {"keys.why_quiet", [](const Seen& s) { return no_input_follows(s) && s.moment.future().events.empty(); }},
+             [](const Seen& seen) { return seen.world.config.time_mode == sim::TimeMode::Timed; }},
+            {"keys.why_quiet",
+             [](const Seen& seen) { return no_input_follows(seen) && seen.moment.future().events.empty(); }},
             {"keys.why_nothing_next",
-             [](const Seen& s) {
-                 return record_future(s.after(sim::SetTimeMode{sim::TimeMode::Timed}), sim::kSecond).events.empty();
+             [](const Seen& seen) {
+                 return record_future(seen.after(sim::SetTimeMode{sim::TimeMode::Timed}), sim::kSecond).events.empty();
              }},
-            {"keys.why_start", [](const Seen& s) { return s.world.now == 0; }},
+            {"keys.why_start", [](const Seen& seen) { return seen.world.now == 0; }},
             {"keys.why_end", no_input_follows},
             {"keys.why_compare keys.why_future", has_one_branch},
-            {"faults.no_leader futures.nobody_leads", [](const Seen& s) { return !s.any_node(leads); }},
-            {"faults.members_change", [](const Seen& s) { return members_by_log(highest_leader(s)).is_joint(); }},
+            {"faults.no_leader futures.nobody_leads", [](const Seen& seen) { return !seen.any_node(leads); }},
+            {"faults.members_change", [](const Seen& seen) { return members_by_log(highest_leader(seen)).is_joint(); }},
             {"faults.leader_outside",
-             [](const Seen& s) { return !members_by_log(highest_leader(s)).contains(highest_leader(s).node.id); }},
-            {"futures.leads", [](const Seen& s) { return runs_as_leader(s.named()); }},
+             [](const Seen& seen) {
+                 return !members_by_log(highest_leader(seen)).contains(highest_leader(seen).node.id);
+             }},
+            {"futures.leads", [](const Seen& seen) { return runs_as_leader(seen.named()); }},
             {"futures.leads_paused chapter.leads_paused",
-             [](const Seen& s) { return leads(s.named()) && s.named().paused; }},
+             [](const Seen& seen) { return leads(seen.named()) && seen.named().paused; }},
         });
 }
 
-raft::Index highest_commit(const Seen& s, sim::Time until) {
+raft::Index highest_commit(const Seen& seen, sim::Time until) {
     raft::Index index = 0;
-    for (const auto& step : s.past().steps) {
+    for (const auto& step : seen.past().steps) {
         if (step->world.now <= until) index = std::max(index, step->after().commit_index);
     }
     return index;
@@ -290,17 +305,17 @@ bool is_win(const Step& step) {
            (step.before.role != raft::Role::Leader || step.before.current_term != step.after().current_term);
 }
 
-raft::NodeSet winners_of_term(const Seen& s) {
+raft::NodeSet winners_of_term(const Seen& seen) {
     raft::NodeSet nodes;
-    for (const auto& step : s.past().steps) {
-        if (is_win(*step) && s.says("term", step->after().current_term)) nodes.insert(step->node);
+    for (const auto& step : seen.past().steps) {
+        if (is_win(*step) && seen.says("term", step->after().current_term)) nodes.insert(step->node);
     }
     return nodes;
 }
 
-bool won_with(const Seen& s, std::uint64_t votes) {
-    return winners_of_term(s) == s.said.nodes("node") && s.any_step([&](const Step& step) {
-        if (!is_win(step) || !s.says("term", step.after().current_term)) return false;
+bool won_with(const Seen& seen, std::uint64_t votes) {
+    return winners_of_term(seen) == seen.said.nodes("node") && seen.any_step([&](const Step& step) {
+        if (!is_win(step) || !seen.says("term", step.after().current_term)) return false;
         const raft::NodeSet granted =
             step.before.current_term == step.after().current_term ? step.before.votes_granted : raft::NodeSet{};
         const bool is_vote = step.message && std::holds_alternative<raft::RequestVoteReply>(step.message->body);
@@ -309,38 +324,39 @@ bool won_with(const Seen& s, std::uint64_t votes) {
     });
 }
 
-bool had_election(const Seen& s) {
-    return winners_of_term(s).empty() && s.any_step([&](const Step& step) {
-        return step.after().role == raft::Role::Candidate && s.says("term", step.after().current_term);
+bool had_election(const Seen& seen) {
+    return winners_of_term(seen).empty() && seen.any_step([&](const Step& step) {
+        return step.after().role == raft::Role::Candidate && seen.says("term", step.after().current_term);
     });
 }
 
-bool can_hear_majority(const Seen& s) {
-    const raft::NodeId leader = s.said.node("node");
+bool can_hear_majority(const Seen& seen) {
+    const raft::NodeId leader = seen.said.node("node");
     const auto works = [&](raft::NodeId from, raft::NodeId to) {
-        return from == to || (!s.world.network.link(from, to).cut && s.world.network.link(from, to).loss_percent < 100);
+        return from == to ||
+               (!seen.world.network.link(from, to).cut && seen.world.network.link(from, to).loss_percent < 100);
     };
-    return members_by_log(s.named())
-        .quorum(s.nodes_that([&](const Server& other) {
+    return members_by_log(seen.named())
+        .quorum(seen.nodes_that([&](const Server& other) {
             return other.up && !other.paused && works(leader, other.node.id) && works(other.node.id, leader);
         }))
         .is_reached();
 }
 
 // Returns the length of the time without a leader around the period, up to the moment.
-sim::Time leaderless_time(const Seen& s) {
+sim::Time leaderless_time(const Seen& seen) {
     sim::Time from = 0;
     bool had_leader = false;
-    for (const Event& event : s.past().events) {
+    for (const Event& event : seen.past().events) {
         if (event.world == nullptr) continue;
         // A node may win and step down in one step.
         const bool has_leader =
             event.is(raft::NodeEventKind::BecomesLeader) || std::ranges::any_of(event.world->servers, leads);
-        if (has_leader && event.at > s.place.from) return event.at - from;
+        if (has_leader && event.at > seen.place.from) return event.at - from;
         if (had_leader && !has_leader) from = event.at;
         had_leader = has_leader;
     }
-    return s.moment.now() - from;
+    return seen.moment.now() - from;
 }
 
 void add_heading_predicates(Registry& registry) {
@@ -348,32 +364,41 @@ void add_heading_predicates(Registry& registry) {
         registry,
         {
             {"futures.outcome",
-             [](const Seen& s) {
-                 return s.says("count", highest_commit(s, s.world.now)) && s.says_time("time", s.world.now);
+             [](const Seen& seen) {
+                 return seen.says("count", highest_commit(seen, seen.world.now)) &&
+                        seen.says_time("time", seen.world.now);
              }},
             {"chapter.committed",
-             [](const Seen& s) {
-                 return s.says("count", highest_commit(s, s.place.to) - highest_commit(s, s.place.from - 1));
+             [](const Seen& seen) {
+                 return seen.says("count",
+                                  highest_commit(seen, seen.place.to) - highest_commit(seen, seen.place.from - 1));
              }},
             {"chapter.election chapter.election_without_winner", had_election},
-            {"chapter.election_won", [](const Seen& s) { return won_with(s, s.number("count")); }},
-            {"chapter.election_won_somehow", [](const Seen& s) { return winners_of_term(s) == s.said.nodes("node"); }},
-            {"chapter.election_won_twice", [](const Seen& s) { return winners_of_term(s) == s.said.nodes("nodes"); }},
-            {"chapter.term", [](const Seen& s) { return s.says("term", highest_leader(s).node.current_term); }},
-            {"chapter.leads", [](const Seen& s) { return runs_as_leader(s.named()); }},
-            {"chapter.leads_few", [](const Seen& s) { return runs_as_leader(s.named()) && !can_hear_majority(s); }},
-            {"chapter.no_leader", [](const Seen& s) { return !s.any_node(leads); }},
+            {"chapter.election_won", [](const Seen& seen) { return won_with(seen, seen.number("count")); }},
+            {"chapter.election_won_somehow",
+             [](const Seen& seen) { return winners_of_term(seen) == seen.said.nodes("node"); }},
+            {"chapter.election_won_twice",
+             [](const Seen& seen) { return winners_of_term(seen) == seen.said.nodes("nodes"); }},
+            {"chapter.term",
+             [](const Seen& seen) { return seen.says("term", highest_leader(seen).node.current_term); }},
+            {"chapter.leads", [](const Seen& seen) { return runs_as_leader(seen.named()); }},
+            {"chapter.leads_few",
+             [](const Seen& seen) { return runs_as_leader(seen.named()) && !can_hear_majority(seen); }},
+            {"chapter.no_leader", [](const Seen& seen) { return !seen.any_node(leads); }},
             {"chapter.no_leader_yet",
-             [](const Seen& s) {
-                 return !s.any_step([&](const Step& step) { return is_win(step) && step.world.now <= s.place.to; });
+             [](const Seen& seen) {
+                 return !seen.any_step(
+                     [&](const Step& step) { return is_win(step) && step.world.now <= seen.place.to; });
              }},
             {"chapter.no_leader_for",
-             [](const Seen& s) {
-                 return !s.any_node(leads) && s.said.text("time") == app::seconds_text(leaderless_time(s), 1);
+             [](const Seen& seen) {
+                 return !seen.any_node(leads) && seen.said.text("time") == app::seconds_text(leaderless_time(seen), 1);
              }},
-            {"chapter.partition", [](const Seen& s) { return describes_groups(s.said.text("groups"), s.world); }},
-            {"chapter.no_partition", [](const Seen& s) { return describes_groups("ABCDEFGHI", s.world); }},
-            {"chapter.links_cut", [](const Seen& s) { return s.world.now > s.place.from || count_cuts(s.world) > 0; }},
+            {"chapter.partition",
+             [](const Seen& seen) { return describes_groups(seen.said.text("groups"), seen.world); }},
+            {"chapter.no_partition", [](const Seen& seen) { return describes_groups("ABCDEFGHI", seen.world); }},
+            {"chapter.links_cut",
+             [](const Seen& seen) { return seen.world.now > seen.place.from || count_cuts(seen.world) > 0; }},
         });
 }
 
@@ -419,6 +444,7 @@ std::vector<sim::Input> inputs_meant(app::Command command, raft::NodeSet nodes) 
 void check_commands(Moment& moment) {
     const int nodes = moment.world().node_count();
     const app::ViewState view_state;
+    // The selections are all nodes, a non-empty subset that depends on the seed, and each node alone.
     std::vector<raft::NodeSet> selections{
         raft::NodeSet::first(nodes),
         raft::NodeSet(static_cast<std::uint16_t>(1 + moment.seed() % ((1U << nodes) - 1)))};

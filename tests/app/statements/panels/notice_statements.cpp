@@ -15,14 +15,11 @@
 namespace app_tests::statements::notices {
 namespace {
 
-using Said = const Phrase&;
-using In = const Context&;
-
 constexpr sim::Time kNoticeSearchTime = sim::kSecond;
 
 // --- Imported traces ---
 
-// The run itself gets the same questions, so that a remark about traces fails if it appears there.
+// Checks the texts of a small trace and of the simulated run, in which a remark about traces would be false.
 void check_traces(Moment& moment) {
     const auto trace = std::get<file::Scenario>(file::read_trace(R"({ "event": "cluster", "nodes": ["n1", "n2"] }
 { "node": "n1", "role": "leader", "term": 1 })"));
@@ -43,16 +40,17 @@ void check_traces(Moment& moment) {
 }
 
 void add_trace_predicates(Registry& registry) {
-    const auto is_trace = [](In context) { return !sim::Capabilities(context.world).can_simulate(); };
+    const auto is_trace = [](const Context& context) { return !sim::Capabilities(context.world).can_simulate(); };
     registry.statements({"conditions.told", "keys.why_told", "rules.told", "facts.told_name"},
-                        [=](Said, In context) { return is_trace(context); });
-    registry.statements({"node.log_not_told"}, [=](Said, In context) {
+                        [=](const Phrase&, const Context& context) { return is_trace(context); });
+    registry.statements({"node.log_not_told"}, [=](const Phrase&, const Context& context) {
         return is_trace(context) && std::ranges::any_of(context.world.servers, [](const sim::Server& server) {
                    return server.node.log.last_index() == 0;
                });
     });
-    registry.statement("rules.not_told",
-                       [=](Said, In context) { return is_trace(context) && context.subject.event == nullptr; });
+    registry.statement("rules.not_told", [=](const Phrase&, const Context& context) {
+        return is_trace(context) && context.subject.event == nullptr;
+    });
 }
 
 // --- Disabled rules ---
@@ -69,7 +67,7 @@ void check_effect_of_rule(Moment& moment) {
                  {.detail = std::pair(rule, effect.matters ? effect.at - 1 : effect.at)});
 }
 
-bool is_same_without_rule(Said, In context) {
+bool is_same_without_rule(const Phrase&, const Context& context) {
     const auto outcome = [&context](bool disabled) {
         const auto& [rule, until] = context.detail<std::pair<raft::Rule, sim::Time>>();
         sim::Config config = context.moment.run().config;
@@ -90,10 +88,10 @@ bool is_same_without_rule(Said, In context) {
 
 void add_rule_predicates(Registry& registry) {
     registry.statements({"rules.matters_at", "rules.matters_not"}, is_same_without_rule);
-    registry.statements({"rules.off", "rules.switched_off"}, [](Said, In context) {
+    registry.statements({"rules.off", "rules.switched_off"}, [](const Phrase&, const Context& context) {
         return context.world.config.options.disabled_rules.contains(context.detail<raft::Rule>());
     });
-    registry.statement("rules.not_kept_to", [](Said said, In context) {
+    registry.statement("rules.not_kept_to", [](const Phrase& said, const Context& context) {
         const auto ignores = [&](const Event& event) {
             return event.as<Acted>() != nullptr &&
                    event.as<Acted>()->event.ignored.contains(context.detail<raft::Rule>());
@@ -131,13 +129,14 @@ void check_search_notices(Moment& moment) {
 }
 
 void add_search_notices(Registry& registry) {
-    registry.statement("sought.already", [](Said, In context) { return has_leader(context.world); });
-    registry.statement("sought.none_condition", [](Said, In context) {
+    registry.statement("sought.already",
+                       [](const Phrase&, const Context& context) { return has_leader(context.world); });
+    registry.statement("sought.none_condition", [](const Phrase&, const Context& context) {
         return std::ranges::none_of(context.moment.future().steps, [&](const auto& step) {
             return step->world.now <= context.world.now + kNoticeSearchTime && has_leader(step->world);
         });
     });
-    registry.statement("sought.none_property", [](Said, In context) {
+    registry.statement("sought.none_property", [](const Phrase&, const Context& context) {
         history::Run run(context.moment.run().config,
                          sim::InputSequence(context.moment.run().inputs).until(context.world.now).to_vector());
         run.at(context.world.now + kNoticeSearchTime);
@@ -145,7 +144,7 @@ void add_search_notices(Registry& registry) {
             return violation->at > context.world.now;
         });
     });
-    registry.statement("sought.none_row", [](Said, In context) {
+    registry.statement("sought.none_row", [](const Phrase&, const Context& context) {
         return std::ranges::none_of(context.moment.future().steps, [](const auto& step) {
             return step->before.role != step->after().role || step->before.log != step->after().log;
         });
@@ -154,18 +153,20 @@ void add_search_notices(Registry& registry) {
 
 void add_other_predicates(Registry& registry) {
     registry.statement("faults.why_drop_in_flight",
-                       [](Said, In context) { return context.world.network.in_flight().empty(); });
-    registry.statement("setup.own_latencies", [](Said, In context) { return app::has_link_latencies(context.world); });
-    registry.statement("panel.no_events", [](Said, In context) {
+                       [](const Phrase&, const Context& context) { return context.world.network.in_flight().empty(); });
+    registry.statement("setup.own_latencies",
+                       [](const Phrase&, const Context& context) { return app::has_link_latencies(context.world); });
+    registry.statement("panel.no_events", [](const Phrase&, const Context& context) {
         return std::ranges::all_of(context.world.servers,
                                    [](const sim::Server& server) { return server.node.role != raft::Role::Leader; });
     });
-    registry.statement("keys.why_no_cause", [](Said, In context) {
+    registry.statement("keys.why_no_cause", [](const Phrase&, const Context& context) {
         const Event& event = *context.subject.event;
         return event.cause == 0 || context.moment.past().event(event.cause).at == event.at;
     });
-    registry.statement("compared.will_be_lost",
-                       [](Said, In context) { return context.subject.event->as<Transmitted>()->in_flight.lost; });
+    registry.statement("compared.will_be_lost", [](const Phrase&, const Context& context) {
+        return context.subject.event->as<Transmitted>()->in_flight.lost;
+    });
 }
 
 const Registration kNotices([](Registry& registry) {

@@ -15,30 +15,31 @@ using sim::Server;
 
 constexpr sim::Time kSearched = sim::kSecond;
 
-bool never_in_period(const Seen& s, auto predicate) {
-    const Recording& recording = s.place.recording != nullptr ? *s.place.recording : s.past();
-    return s.place.to < s.place.from || std::ranges::none_of(recording.between(s.place.from, s.place.to), predicate);
+bool never_in_period(const Seen& seen, auto predicate) {
+    const Recording& recording = seen.place.recording != nullptr ? *seen.place.recording : seen.past();
+    return seen.place.to < seen.place.from ||
+           std::ranges::none_of(recording.between(seen.place.from, seen.place.to), predicate);
 }
 
-bool no_step_in_period(const Seen& s, auto predicate) {
+bool no_step_in_period(const Seen& seen, auto predicate) {
     return never_in_period(
-        s, [&](const Event& event) { return event.as<Acted>() != nullptr && predicate(*event.as<Acted>()->step); });
+        seen, [&](const Event& event) { return event.as<Acted>() != nullptr && predicate(*event.as<Acted>()->step); });
 }
 
 template <class... Inputs>
-bool no_input_in_period(const Seen& s) {
-    return never_in_period(s, [](const Event& event) {
+bool no_input_in_period(const Seen& seen) {
+    return never_in_period(seen, [](const Event& event) {
         return event.as<Applied>() != nullptr && (std::holds_alternative<Inputs>(event.as<Applied>()->input) || ...);
     });
 }
 
-bool rule_was_not_named(const Seen& s) {
-    return never_in_period(s, [&](const Event& event) {
+bool rule_was_not_named(const Seen& seen) {
+    return never_in_period(seen, [&](const Event& event) {
         // These two events only record what the user asked for, and cite no rule.
         if (event.is(raft::NodeEventKind::ChangesMembers) || event.is(raft::NodeEventKind::TransfersLeadership))
             return false;
-        return event.as<Acted>() != nullptr && event.as<Acted>()->event.reason.rule == s.place.rule &&
-               (!s.said.has("node") || s.said.node("node") == event.node);
+        return event.as<Acted>() != nullptr && event.as<Acted>()->event.reason.rule == seen.place.rule &&
+               (!seen.said.has("node") || seen.said.node("node") == event.node);
     });
 }
 
@@ -47,44 +48,44 @@ void add_search_predicates(Registry& registry) {
         registry,
         {
             {"sought.earlier_commit sought.none_commit",
-             [](const Seen& s) {
-                 return no_step_in_period(s, [](const Step& step) {
+             [](const Seen& seen) {
+                 return no_step_in_period(seen, [](const Step& step) {
                      return step.after().role == raft::Role::Leader &&
                             step.after().commit_index > step.before.commit_index;
                  });
              }},
             {"sought.earlier_election sought.none_election",
-             [](const Seen& s) {
-                 return no_step_in_period(s, [](const Step& step) {
+             [](const Seen& seen) {
+                 return no_step_in_period(seen, [](const Step& step) {
                      return step.after().role != raft::Role::Follower &&
                             step.after().current_term > step.before.current_term;
                  });
              }},
             {"sought.earlier_role sought.none_role",
-             [](const Seen& s) {
-                 return no_input_in_period<sim::Kill, sim::Restart>(s) &&
-                        no_step_in_period(s, [](const Step& step) { return step.after().role != step.before.role; });
+             [](const Seen& seen) {
+                 return no_input_in_period<sim::Kill, sim::Restart>(seen) &&
+                        no_step_in_period(seen, [](const Step& step) { return step.after().role != step.before.role; });
              }},
             {"sought.earlier_fault sought.none_fault",
              no_input_in_period<sim::Kill, sim::Restart, sim::Pause, sim::Resume, sim::Cut, sim::RestoreLink,
                                 sim::Partition, sim::Isolate, sim::Heal, sim::Loss, sim::Drop>},
             {"sought.earlier_message sought.none_message",
-             [](const Seen& s) {
-                 return never_in_period(s, [&](const Event& event) {
+             [](const Seen& seen) {
+                 return never_in_period(seen, [&](const Event& event) {
                      return event.as<Transmitted>() != nullptr &&
                             event.as<Transmitted>()->kind == sim::MessageEvent::Kind::Delivered &&
-                            event.as<Transmitted>()->in_flight.message.to == s.said.node("node");
+                            event.as<Transmitted>()->in_flight.message.to == seen.said.node("node");
                  });
              }},
             {"sought.earlier_rule sought.earlier_rule_at_node sought.none_rule sought.none_rule_at_node rules.never "
              "rules.never_at_node",
              rule_was_not_named},
             {"rules.ignored",
-             [](const Seen& s) { return s.world.config.options.disabled_rules.contains(s.place.rule); }},
+             [](const Seen& seen) { return seen.world.config.options.disabled_rules.contains(seen.place.rule); }},
             {"rules.passed",
-             [](const Seen& s) {
-                 return !never_in_period(s, [&](const Event& event) {
-                     return event.as<Acted>() != nullptr && event.as<Acted>()->event.passed.contains(s.place.rule);
+             [](const Seen& seen) {
+                 return !never_in_period(seen, [&](const Event& event) {
+                     return event.as<Acted>() != nullptr && event.as<Acted>()->event.passed.contains(seen.place.rule);
                  });
              }},
         });
@@ -156,9 +157,9 @@ void check_rule_uses(Moment& moment) {
 
 // --- Two branches ---
 
-// In a row about a request, the value of the place is its command.
-bool is_command_of_row(const Seen& s, const raft::Command& command) {
-    return app::command_text(command) == s.place.value;
+// A row of the comparison that is about a request has its command as the label, which is passed in Place::value.
+bool is_command_of_row(const Seen& seen, const raft::Command& command) {
+    return app::command_text(command) == seen.place.value;
 }
 
 bool any_entry(const sim::World& world, auto predicate) {
@@ -171,37 +172,39 @@ bool any_entry(const sim::World& world, auto predicate) {
     });
 }
 
-bool locates_entry(const Seen& s, bool committed) {
+// Returns whether exactly the named nodes store the row's command at {index} and {term}, committed or not as given.
+bool locates_entry(const Seen& seen, bool committed) {
     const raft::NodeSet nodes =
-        s.said.has("nodes") ? s.said.nodes("nodes") : raft::NodeSet::first(s.world.node_count());
-    return any_entry(s.world, [&](raft::Index index, const raft::Entry& entry) {
-        return s.says("index", index) && s.says("term", entry.term) && is_command_of_row(s, entry.command) &&
-               nodes == s.nodes_that([&](const Server& server) { return holds(sim::log_of(server), index, entry); }) &&
-               (committed ? was_committed(s, index, entry) : !is_known_committed(s, index, entry));
+        seen.said.has("nodes") ? seen.said.nodes("nodes") : raft::NodeSet::first(seen.world.node_count());
+    return any_entry(seen.world, [&](raft::Index index, const raft::Entry& entry) {
+        return seen.says("index", index) && seen.says("term", entry.term) && is_command_of_row(seen, entry.command) &&
+               nodes ==
+                   seen.nodes_that([&](const Server& server) { return holds(sim::log_of(server), index, entry); }) &&
+               (committed ? was_committed(seen, index, entry) : !is_known_committed(seen, index, entry));
     });
 }
 
 // Counts how often a client has sent, queued or completed the command of the row.
-std::ptrdiff_t count_requests(const Seen& s, raft::ClientId client, sim::ClientEvent::Kind kind) {
-    return std::ranges::count_if(s.past().events, [&](const Event& event) {
+std::ptrdiff_t count_requests(const Seen& seen, raft::ClientId client, sim::ClientEvent::Kind kind) {
+    return std::ranges::count_if(seen.past().events, [&](const Event& event) {
         const auto* acted = event.as<sim::ClientEvent>();
         return acted != nullptr && acted->client == client && acted->kind == kind &&
-               is_command_of_row(s, acted->command);
+               is_command_of_row(seen, acted->command);
     });
 }
 
-bool any_request_without_entry(const Seen& s, sim::ClientEvent::Kind kind) {
-    return std::ranges::any_of(s.past().events, [&](const Event& event) {
+bool any_request_without_entry(const Seen& seen, sim::ClientEvent::Kind kind) {
+    return std::ranges::any_of(seen.past().events, [&](const Event& event) {
         const auto* acted = event.as<sim::ClientEvent>();
-        return acted != nullptr && acted->kind == kind && is_command_of_row(s, acted->command) &&
-               !any_entry(s.world, [&](raft::Index, const raft::Entry& entry) {
+        return acted != nullptr && acted->kind == kind && is_command_of_row(seen, acted->command) &&
+               !any_entry(seen.world, [&](raft::Index, const raft::Entry& entry) {
                    return entry.client == acted->client && entry.request == acted->request;
                });
     });
 }
 
-bool any_client_of_other_branch(const Seen& s, auto predicate) {
-    return std::ranges::any_of(required(s.place.before).clients,
+bool any_client_of_other_branch(const Seen& seen, auto predicate) {
+    return std::ranges::any_of(required(seen.place.before).clients,
                                [&](const sim::Client& client) { return predicate(client.id); });
 }
 
@@ -213,16 +216,16 @@ bool is_same_event(const Event& a, const Event& b) {
 }
 
 // Returns the time of the first event that only one branch has.
-sim::Time first_difference_of(const Seen& s) {
-    const auto& own = s.past().events;
-    const auto& other = required(s.place.recording).events;
+sim::Time first_difference_of(const Seen& seen) {
+    const auto& own = seen.past().events;
+    const auto& other = required(seen.place.recording).events;
     const auto [a, b] = std::ranges::mismatch(own, other, is_same_event);
     return std::min(a == own.end() ? sim::kNever : a->at, b == other.end() ? sim::kNever : b->at);
 }
 
-std::size_t actions_after(const Seen& s, sim::Time at) {
+std::size_t actions_after(const Seen& seen, sim::Time at) {
     return static_cast<std::size_t>(std::ranges::count_if(
-        s.moment.run().inputs, [&](const sim::TimedInput& input) { return input.at > at && !input.same_action; }));
+        seen.moment.run().inputs, [&](const sim::TimedInput& input) { return input.at > at && !input.same_action; }));
 }
 
 void add_comparison_predicates(Registry& registry) {
@@ -231,89 +234,95 @@ void add_comparison_predicates(Registry& registry) {
         registry,
         {
             {"compared.leads",
-             [](const Seen& s) { return runs_as_leader(s.named()) && s.says("term", s.named().node.current_term); }},
+             [](const Seen& seen) {
+                 return runs_as_leader(seen.named()) && seen.says("term", seen.named().node.current_term);
+             }},
             {"compared.leads_paused",
-             [](const Seen& s) {
-                 return leads(s.named()) && s.named().paused && s.says("term", s.named().node.current_term);
+             [](const Seen& seen) {
+                 return leads(seen.named()) && seen.named().paused && seen.says("term", seen.named().node.current_term);
              }},
-            {"compared.nobody_leads", [](const Seen& s) { return !s.any_node(leads); }},
+            {"compared.nobody_leads", [](const Seen& seen) { return !seen.any_node(leads); }},
             {"compared.stopped",
-             [](const Seen& s) {
-                 return !phrases_in(s.place.value).empty() ||
-                        s.place.value ==
-                            app::spaced_names(s.nodes_that([](const Server& server) { return !server.up; }));
+             [](const Seen& seen) {
+                 return !phrases_in(seen.place.value).empty() ||
+                        seen.place.value ==
+                            app::spaced_names(seen.nodes_that([](const Server& server) { return !server.up; }));
              }},
-            {"compared.none_stopped", [](const Seen& s) { return std::ranges::all_of(s.world.servers, &Server::up); }},
-            {"compared.no_value", [](const Seen& s) { return !s.any_node(&Server::up); }},
+            {"compared.none_stopped",
+             [](const Seen& seen) { return std::ranges::all_of(seen.world.servers, &Server::up); }},
+            {"compared.no_value", [](const Seen& seen) { return !seen.any_node(&Server::up); }},
             {"compared.value",
-             [](const Seen& s) {
-                 return s.said.nodes("nodes") == s.nodes_that([&](const Server& server) {
-                     return server.up && s.says("value", server.node.machine.value);
+             [](const Seen& seen) {
+                 return seen.said.nodes("nodes") == seen.nodes_that([&](const Server& server) {
+                     return server.up && seen.says("value", server.node.machine.value);
                  });
              }},
             {"compared.value_everywhere",
-             [](const Seen& s) {
-                 return !s.any_node(
-                     [&](const Server& server) { return !server.up || !s.says("value", server.node.machine.value); });
+             [](const Seen& seen) {
+                 return !seen.any_node([&](const Server& server) {
+                     return !server.up || !seen.says("value", server.node.machine.value);
+                 });
              }},
-            {"compared.committed compared.committed.everywhere", [](const Seen& s) { return locates_entry(s, true); }},
+            {"compared.committed compared.committed.everywhere",
+             [](const Seen& seen) { return locates_entry(seen, true); }},
             {"compared.uncommitted compared.uncommitted.everywhere",
-             [](const Seen& s) { return locates_entry(s, false); }},
+             [](const Seen& seen) { return locates_entry(seen, false); }},
             {"compared.committed_before",
-             [](const Seen& s) {
-                 return any_entry(s.world, [&](raft::Index index, const raft::Entry& entry) {
-                     return is_command_of_row(s, entry.command) && was_committed(s, index, entry) &&
-                            index <= required(s.place.before).committed.index;
+             [](const Seen& seen) {
+                 return any_entry(seen.world, [&](raft::Index index, const raft::Entry& entry) {
+                     return is_command_of_row(seen, entry.command) && was_committed(seen, index, entry) &&
+                            index <= required(seen.place.before).committed.index;
                  });
              }},
             {"compared.no_such_entry",
-             [](const Seen& s) {
-                 return !any_entry(s.world, [&](raft::Index index, const raft::Entry& entry) {
-                     return entry.client == 0 && is_command_of_row(s, entry.command) &&
-                            !std::ranges::any_of(required(s.place.before).servers, [&](const Server& other) {
+             [](const Seen& seen) {
+                 return !any_entry(seen.world, [&](raft::Index index, const raft::Entry& entry) {
+                     return entry.client == 0 && is_command_of_row(seen, entry.command) &&
+                            !std::ranges::any_of(required(seen.place.before).servers, [&](const Server& other) {
                                 return holds(sim::log_of(other), index, entry);
                             });
                  });
              }},
-            {"compared.without_entry", [](const Seen& s) { return any_request_without_entry(s, Done); }},
+            {"compared.without_entry", [](const Seen& seen) { return any_request_without_entry(seen, Done); }},
             {"compared.in_no_log",
-             [](const Seen& s) {
+             [](const Seen& seen) {
                  const auto is_missing_here = [&](raft::Index, const raft::Entry& other) {
-                     return is_command_of_row(s, other.command) &&
-                            !any_entry(s.world, [&](raft::Index, const raft::Entry& entry) {
+                     return is_command_of_row(seen, other.command) &&
+                            !any_entry(seen.world, [&](raft::Index, const raft::Entry& entry) {
                                 return entry.client == other.client && entry.request == other.request &&
                                        entry.command == other.command;
                             });
                  };
-                 return any_request_without_entry(s, Asks) || any_entry(required(s.place.before), is_missing_here) ||
-                        std::ranges::any_of(s.world.clients, [&](const sim::Client& client) {
+                 return any_request_without_entry(seen, Asks) ||
+                        any_entry(required(seen.place.before), is_missing_here) ||
+                        std::ranges::any_of(seen.world.clients, [&](const sim::Client& client) {
                             return std::ranges::any_of(client.queued.requests(), [&](const sim::Request& request) {
-                                return is_command_of_row(s, request.command);
+                                return is_command_of_row(seen, request.command);
                             });
                         });
              }},
             {"compared.not_asked",
-             [](const Seen& s) {
+             [](const Seen& seen) {
                  return any_client_of_other_branch(
-                     s, [&](raft::ClientId client) { return count_requests(s, client, Asks) == 0; });
+                     seen, [&](raft::ClientId client) { return count_requests(seen, client, Asks) == 0; });
              }},
             {"compared.not_again",
-             [](const Seen& s) {
-                 return any_client_of_other_branch(s, [&](raft::ClientId client) {
-                     return count_requests(s, client, Done) > 0 &&
-                            count_requests(s, client, Done) == count_requests(s, client, Asks);
+             [](const Seen& seen) {
+                 return any_client_of_other_branch(seen, [&](raft::ClientId client) {
+                     return count_requests(seen, client, Done) > 0 &&
+                            count_requests(seen, client, Done) == count_requests(seen, client, Asks);
                  });
              }},
-            {"compared.same_so_far", [](const Seen& s) { return first_difference_of(s) == sim::kNever; }},
-            {"compared.part_at", [](const Seen& s) { return s.says_time("time", first_difference_of(s)); }},
+            {"compared.same_so_far", [](const Seen& seen) { return first_difference_of(seen) == sim::kNever; }},
+            {"compared.part_at", [](const Seen& seen) { return seen.says_time("time", first_difference_of(seen)); }},
             {"compared.nothing_then",
-             [](const Seen& s) {
-                 return never_in_period(s, [&](const Event& event) { return event.number > s.place.index; });
+             [](const Seen& seen) {
+                 return never_in_period(seen, [&](const Event& event) { return event.number > seen.place.index; });
              }},
             {"app.future_cut app.plan_left",
-             [](const Seen& s) { return s.number("count") == actions_after(s, s.place.from); }},
-            {"futures.name futures.without", [](const Seen& s) { return s.says_time("time", s.place.from); }},
-            {"futures.nothing_done", [](const Seen& s) { return s.says_time("time", s.place.from); }},
+             [](const Seen& seen) { return seen.number("count") == actions_after(seen, seen.place.from); }},
+            {"futures.name futures.without", [](const Seen& seen) { return seen.says_time("time", seen.place.from); }},
+            {"futures.nothing_done", [](const Seen& seen) { return seen.says_time("time", seen.place.from); }},
         });
 }
 
@@ -346,8 +355,10 @@ void check_comparison(Moment& moment) {
     const history::BranchId branch = run.fork_before(0, first, {rest, moment.run().inputs.end()});
     check_rows(moment, run.at({branch, moment.now()}));
     check_branch_name(moment, run, branch, {.from = inputs[first].at});
-    if (inputs.back().at > moment.now() / 2 && inputs[inputs.count_until(moment.now() / 2)].at < inputs.back().at)
-        check_branch_name(moment, run, run.fork({0, moment.now() / 2}), {.from = moment.now() / 2});
+    const sim::Time halfway = moment.now() / 2;
+    const bool has_inputs_at_several_later_times =
+        inputs.back().at > halfway && inputs[inputs.count_until(halfway)].at < inputs.back().at;
+    if (has_inputs_at_several_later_times) check_branch_name(moment, run, run.fork({0, halfway}), {.from = halfway});
 }
 
 // Changes the past, and compares the new branch with the run.

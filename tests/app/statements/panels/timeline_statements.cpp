@@ -16,50 +16,50 @@ namespace {
 
 using sim::Server;
 
-const sim::World& before_inputs(const Seen& s) {
-    return required(s.place.before);
+const sim::World& before_inputs(const Seen& seen) {
+    return required(seen.place.before);
 }
 
 // Returns whether {node} names exactly the nodes that have the property now and lacked it before.
-bool nodes_became(const Seen& s, auto property, std::string_view name = "node") {
-    return s.said.nodes(name) == s.nodes_that([&](const Server& server) {
-        return property(server) && !property(before_inputs(s).servers[server.node.id]);
+bool nodes_became(const Seen& seen, auto property, std::string_view name = "node") {
+    return seen.said.nodes(name) == seen.nodes_that([&](const Server& server) {
+        return property(server) && !property(before_inputs(seen).servers[server.node.id]);
     });
 }
 
 template <class Input>
-const Input& only_input(const Seen& s) {
-    return std::get<Input>(s.place.inputs.at(0));
+const Input& only_input(const Seen& seen) {
+    return std::get<Input>(seen.place.inputs.at(0));
 }
 
 template <class Input>
-bool counts_inputs(const Seen& s) {
+bool counts_inputs(const Seen& seen) {
     const auto count = std::ranges::count_if(
-        s.place.inputs, [](const sim::Input& input) { return std::holds_alternative<Input>(input); });
-    return s.said.has("count") ? s.says("count", count) : count == 1;
+        seen.place.inputs, [](const sim::Input& input) { return std::holds_alternative<Input>(input); });
+    return seen.said.has("count") ? seen.says("count", count) : count == 1;
 }
 
 template <class Input>
-bool names_nodes_of(const Seen& s) {
+bool names_nodes_of(const Seen& seen) {
     raft::NodeSet nodes;
-    for (const sim::Input& input : s.place.inputs) {
+    for (const sim::Input& input : seen.place.inputs) {
         if (const auto* found = std::get_if<Input>(&input)) nodes.insert(found->node);
     }
-    return nodes == s.said.nodes("node");
+    return nodes == seen.said.nodes("node");
 }
 
-bool link_is(const Seen& s, bool cut, bool both) {
-    const raft::NodeId from = s.said.node("from");
-    const raft::NodeId to = s.said.node("to");
-    return s.world.network.link(from, to).cut == cut &&
-           s.world.network.link(to, from).cut == (both ? cut : before_inputs(s).network.link(to, from).cut);
+bool link_is(const Seen& seen, bool cut, bool both) {
+    const raft::NodeId from = seen.said.node("from");
+    const raft::NodeId to = seen.said.node("to");
+    return seen.world.network.link(from, to).cut == cut &&
+           seen.world.network.link(to, from).cut == (both ? cut : before_inputs(seen).network.link(to, from).cut);
 }
 
 // Returns whether all links satisfy the predicate, or all that {link} names: "A→B", "A→" or "→B".
-bool all_links(const Seen& s, auto predicate) {
-    const std::string link = s.said.has("link") ? s.said.text("link") : "→";
-    for (raft::NodeId from = 0; from < s.world.node_count(); ++from) {
-        for (raft::NodeId to = 0; to < s.world.node_count(); ++to) {
+bool all_links(const Seen& seen, auto predicate) {
+    const std::string link = seen.said.has("link") ? seen.said.text("link") : "→";
+    for (raft::NodeId from = 0; from < seen.world.node_count(); ++from) {
+        for (raft::NodeId to = 0; to < seen.world.node_count(); ++to) {
             const bool is_named = (link.starts_with("→") || link.front() == raft::name_of(from)) &&
                                   (link.ends_with("→") || link.back() == raft::name_of(to));
             if (from != to && is_named && !predicate(from, to)) return false;
@@ -68,38 +68,41 @@ bool all_links(const Seen& s, auto predicate) {
     return true;
 }
 
-bool links_of_nodes_are(const Seen& s, bool cut) {
-    const raft::NodeSet nodes = s.said.nodes("node");
-    return all_links(s, [&](raft::NodeId from, raft::NodeId to) {
-        return (!nodes.contains(from) && !nodes.contains(to)) || s.world.network.link(from, to).cut == cut;
+bool links_of_nodes_are(const Seen& seen, bool cut) {
+    const raft::NodeSet nodes = seen.said.nodes("node");
+    return all_links(seen, [&](raft::NodeId from, raft::NodeId to) {
+        return (!nodes.contains(from) && !nodes.contains(to)) || seen.world.network.link(from, to).cut == cut;
     });
 }
 
-bool counts_changed_links(const Seen& s, bool cut) {
+// Returns whether {count} is the number of node pairs whose link was newly cut (or restored) in either direction.
+bool counts_changed_links(const Seen& seen, bool cut) {
     std::uint64_t count = 0;
     const auto changed = [&](raft::NodeId from, raft::NodeId to) {
-        return s.world.network.link(from, to).cut == cut && before_inputs(s).network.link(from, to).cut != cut;
+        return seen.world.network.link(from, to).cut == cut && before_inputs(seen).network.link(from, to).cut != cut;
     };
-    for (raft::NodeId a = 0; a < s.world.node_count(); ++a) {
+    for (raft::NodeId a = 0; a < seen.world.node_count(); ++a) {
         for (raft::NodeId b = 0; b < a; ++b)
             count += changed(a, b) || changed(b, a) ? 1U : 0U;
     }
-    return s.number("count") == count;
+    return seen.number("count") == count;
 }
 
-bool has_load(const Seen& s, std::uint64_t rate) {
-    return required(sim::find_client(s.world, static_cast<raft::ClientId>(s.number("client")))).load.per_second == rate;
+bool has_load(const Seen& seen, std::uint64_t rate) {
+    return required(sim::find_client(seen.world, static_cast<raft::ClientId>(seen.number("client")))).load.per_second ==
+           rate;
 }
 
-bool term_began(const Seen& s, std::string_view name) {
-    return s.any_step([&](const Step& step) {
-        return step.after().role != raft::Role::Follower && s.says(name, step.after().current_term);
+bool term_began(const Seen& seen, std::string_view name) {
+    return seen.any_step([&](const Step& step) {
+        return step.after().role != raft::Role::Follower && seen.says(name, step.after().current_term);
     });
 }
 
-bool any_event_at(const Seen& s, const std::string& time, auto predicate) {
-    return std::ranges::any_of(
-        s.past().events, [&](const Event& event) { return predicate(event) && app::seconds_text(event.at) == time; });
+bool any_event_at(const Seen& seen, const std::string& time, auto predicate) {
+    return std::ranges::any_of(seen.past().events, [&](const Event& event) {
+        return predicate(event) && app::seconds_text(event.at) == time;
+    });
 }
 
 void add_timeline_predicates(Registry& registry) {
@@ -109,131 +112,137 @@ void add_timeline_predicates(Registry& registry) {
         registry,
         {
             {"timeline.lease_overlaps",
-             [](const Seen& s) { return s.world.config.options.extensions.contains(raft::Rule::ReadByLease); }},
+             [](const Seen& seen) { return seen.world.config.options.extensions.contains(raft::Rule::ReadByLease); }},
             {"timeline.kill timeline.kill_several timeline.kill_after_copy",
-             [](const Seen& s) { return nodes_became(s, [](const Server& server) { return !server.up; }); }},
+             [](const Seen& seen) { return nodes_became(seen, [](const Server& server) { return !server.up; }); }},
             {"timeline.restart timeline.restart_several timeline.restart_damaged",
-             [](const Seen& s) { return nodes_became(s, [](const Server& server) { return server.up; }); }},
+             [](const Seen& seen) { return nodes_became(seen, [](const Server& server) { return server.up; }); }},
             {"timeline.pause timeline.pause_several",
-             [](const Seen& s) { return nodes_became(s, [](const Server& server) { return server.paused; }); }},
+             [](const Seen& seen) { return nodes_became(seen, [](const Server& server) { return server.paused; }); }},
             {"timeline.resume timeline.resume_several timeline.run_again",
-             [](const Seen& s) {
-                 return nodes_became(s, [](const Server& server) { return server.up && !server.paused; });
+             [](const Seen& seen) {
+                 return nodes_became(seen, [](const Server& server) { return server.up && !server.paused; });
              }},
             {"timeline.timeout timeline.timeout_several", names_nodes_of<sim::FireTimer>},
             {"timeline.split_vote",
-             [](const Seen& s) {
-                 return names_nodes_of<sim::FireTimer>(s) &&
+             [](const Seen& seen) {
+                 return names_nodes_of<sim::FireTimer>(seen) &&
                         nodes_became(
-                            s, [](const Server& server) { return !server.up; }, "killed");
+                            seen, [](const Server& server) { return !server.up; }, "killed");
              }},
             {"timeline.two_changes",
-             [](const Seen& s) {
-                 return !s.any_node([&](const Server& server) {
-                     return s.said.nodes("node").contains(server.node.id) && server.node.target_members.empty() &&
-                            server.node.configuration == before_inputs(s).servers[server.node.id].node.configuration;
+             [](const Seen& seen) {
+                 return !seen.any_node([&](const Server& server) {
+                     return seen.said.nodes("node").contains(server.node.id) && server.node.target_members.empty() &&
+                            server.node.configuration == before_inputs(seen).servers[server.node.id].node.configuration;
                  });
              }},
             {"timeline.snapshot", names_nodes_of<sim::TakeSnapshot>},
             {"timeline.written", names_nodes_of<sim::EndWrite>},
-            {"timeline.clock", [](const Seen& s) { return s.says("percent", s.named().clock_percent); }},
-            {"timeline.isolate", [](const Seen& s) { return links_of_nodes_are(s, true); }},
-            {"timeline.rejoin", [](const Seen& s) { return links_of_nodes_are(s, false); }},
-            {"timeline.cut", [](const Seen& s) { return link_is(s, true, true); }},
-            {"timeline.cut_one_way", [](const Seen& s) { return link_is(s, true, false); }},
-            {"timeline.mend", [](const Seen& s) { return link_is(s, false, true); }},
-            {"timeline.mend_one_way", [](const Seen& s) { return link_is(s, false, false); }},
-            {"timeline.cuts", [](const Seen& s) { return counts_changed_links(s, true); }},
-            {"timeline.mends", [](const Seen& s) { return counts_changed_links(s, false); }},
-            {"timeline.heal", [](const Seen& s) { return count_cuts(s.world) == 0; }},
-            {"timeline.partition", [](const Seen& s) { return describes_groups(s.said.text("groups"), s.world); }},
+            {"timeline.clock", [](const Seen& seen) { return seen.says("percent", seen.named().clock_percent); }},
+            {"timeline.isolate", [](const Seen& seen) { return links_of_nodes_are(seen, true); }},
+            {"timeline.rejoin", [](const Seen& seen) { return links_of_nodes_are(seen, false); }},
+            {"timeline.cut", [](const Seen& seen) { return link_is(seen, true, true); }},
+            {"timeline.cut_one_way", [](const Seen& seen) { return link_is(seen, true, false); }},
+            {"timeline.mend", [](const Seen& seen) { return link_is(seen, false, true); }},
+            {"timeline.mend_one_way", [](const Seen& seen) { return link_is(seen, false, false); }},
+            {"timeline.cuts", [](const Seen& seen) { return counts_changed_links(seen, true); }},
+            {"timeline.mends", [](const Seen& seen) { return counts_changed_links(seen, false); }},
+            {"timeline.heal", [](const Seen& seen) { return count_cuts(seen.world) == 0; }},
+            {"timeline.partition",
+             [](const Seen& seen) { return describes_groups(seen.said.text("groups"), seen.world); }},
             {"timeline.loss timeline.loss_link",
-             [](const Seen& s) {
-                 return all_links(s, [&](NodeId from, NodeId to) {
-                     return s.says("percent", s.world.network.link(from, to).loss_percent);
+             [](const Seen& seen) {
+                 return all_links(seen, [&](NodeId from, NodeId to) {
+                     return seen.says("percent", seen.world.network.link(from, to).loss_percent);
                  });
              }},
             {"timeline.no_loss timeline.no_loss_link",
-             [](const Seen& s) {
+             [](const Seen& seen) {
                  return all_links(
-                     s, [&](NodeId from, NodeId to) { return s.world.network.link(from, to).loss_percent == 0; });
+                     seen, [&](NodeId from, NodeId to) { return seen.world.network.link(from, to).loss_percent == 0; });
              }},
             {"timeline.latency timeline.latency_link",
-             [](const Seen& s) {
-                 return all_links(s, [&](NodeId from, NodeId to) {
-                     const sim::Range* own = s.world.network.latency(from, to);
-                     return s.says_duration("range", own != nullptr ? *own : s.world.config.timing.latency);
+             [](const Seen& seen) {
+                 return all_links(seen, [&](NodeId from, NodeId to) {
+                     const sim::Range* own = seen.world.network.latency(from, to);
+                     return seen.says_duration("range", own != nullptr ? *own : seen.world.config.timing.latency);
                  });
              }},
-            {"timeline.duplicate", [](const Seen& s) { return s.says("percent", s.world.network.duplicate_percent); }},
-            {"timeline.no_duplicate", [](const Seen& s) { return s.world.network.duplicate_percent == 0; }},
+            {"timeline.duplicate",
+             [](const Seen& seen) { return seen.says("percent", seen.world.network.duplicate_percent); }},
+            {"timeline.no_duplicate", [](const Seen& seen) { return seen.world.network.duplicate_percent == 0; }},
             {"timeline.deliver timeline.deliver_several", counts_inputs<sim::Deliver>},
             {"timeline.drop timeline.drop_several", counts_inputs<sim::Drop>},
             {"timeline.copy timeline.copy_several", counts_inputs<sim::Copy>},
             {"timeline.delay_several", counts_inputs<sim::Delay>},
             {"timeline.delay",
-             [](const Seen& s) {
-                 const sim::MessageId id = only_input<sim::Delay>(s).message;
-                 return s.says_duration(
-                     "time", required(s.world.network.find(id)).due - required(before_inputs(s).network.find(id)).due);
+             [](const Seen& seen) {
+                 const sim::MessageId id = only_input<sim::Delay>(seen).message;
+                 return seen.says_duration("time", required(seen.world.network.find(id)).due -
+                                                       required(before_inputs(seen).network.find(id)).due);
              }},
             {"timeline.request",
-             [](const Seen& s) {
-                 return s.said.text("op") == render::short_command(only_input<sim::Request>(s).command);
+             [](const Seen& seen) {
+                 return seen.said.text("op") == render::short_command(only_input<sim::Request>(seen).command);
              }},
             {"timeline.retry", counts_inputs<sim::Retry>},
-            {"timeline.load", [](const Seen& s) { return has_load(s, s.number("rate")); }},
-            {"timeline.end_load", [](const Seen& s) { return has_load(s, 0); }},
+            {"timeline.load", [](const Seen& seen) { return has_load(seen, seen.number("rate")); }},
+            {"timeline.end_load", [](const Seen& seen) { return has_load(seen, 0); }},
             {"timeline.begin_loads timeline.end_loads",
-             [](const Seen& s) {
-                 return s.says("count", std::ranges::count_if(s.world.clients, [&](const sim::Client& client) {
-                                   const sim::Client* before = sim::find_client(before_inputs(s), client.id);
-                                   return client.load.is_active() == (s.said.key == "timeline.begin_loads") &&
-                                          (before == nullptr || before->load != client.load);
-                               }));
+             [](const Seen& seen) {
+                 return seen.says("count", std::ranges::count_if(seen.world.clients, [&](const sim::Client& client) {
+                                      const sim::Client* before = sim::find_client(before_inputs(seen), client.id);
+                                      return client.load.is_active() == (seen.said.key == "timeline.begin_loads") &&
+                                             (before == nullptr || before->load != client.load);
+                                  }));
              }},
             {"timeline.timing",
-             [](const Seen& s) {
-                 const sim::Timing& timing = s.world.config.timing;
-                 return s.says_duration("election", timing.election) &&
-                        s.says_duration("heartbeat", timing.heartbeat) && s.says_duration("latency", timing.latency);
+             [](const Seen& seen) {
+                 const sim::Timing& timing = seen.world.config.timing;
+                 return seen.says_duration("election", timing.election) &&
+                        seen.says_duration("heartbeat", timing.heartbeat) &&
+                        seen.says_duration("latency", timing.latency);
              }},
             {"timeline.snapshot_every",
-             [](const Seen& s) { return s.says("count", s.world.config.options.snapshot_every); }},
-            {"timeline.snapshots_by_hand", [](const Seen& s) { return s.world.config.options.snapshot_every == 0; }},
-            {"timeline.by_hand", [](const Seen& s) { return s.world.config.time_mode == sim::TimeMode::Manual; }},
-            {"timeline.timed", [](const Seen& s) { return s.world.config.time_mode == sim::TimeMode::Timed; }},
+             [](const Seen& seen) { return seen.says("count", seen.world.config.options.snapshot_every); }},
+            {"timeline.snapshots_by_hand",
+             [](const Seen& seen) { return seen.world.config.options.snapshot_every == 0; }},
+            {"timeline.by_hand", [](const Seen& seen) { return seen.world.config.time_mode == sim::TimeMode::Manual; }},
+            {"timeline.timed", [](const Seen& seen) { return seen.world.config.time_mode == sim::TimeMode::Timed; }},
             {"timeline.members",
-             [](const Seen& s) { return s.said.nodes("members") == only_input<sim::ChangeMembers>(s).members; }},
+             [](const Seen& seen) {
+                 return seen.said.nodes("members") == only_input<sim::ChangeMembers>(seen).members;
+             }},
             {"timeline.hand_over",
-             [](const Seen& s) {
-                 return s.any_node(
-                     [&](const Server& server) { return server.node.transfer.transferee == s.said.node("node"); });
+             [](const Seen& seen) {
+                 return seen.any_node(
+                     [&](const Server& server) { return server.node.transfer.transferee == seen.said.node("node"); });
              }},
             {"timeline.lasts_until",
-             [](const Seen& s) {
-                 return any_event_at(s, s.said.text("time"), [](const Event& event) {
+             [](const Seen& seen) {
+                 return any_event_at(seen, seen.said.text("time"), [](const Event& event) {
                      return event.as<Applied>() != nullptr &&
                             sim::traits_of(event.as<Applied>()->input).acts_on == sim::ActsOn::Links;
                  });
              }},
             {"timeline.more_until",
-             [](const Seen& s) {
-                 return any_event_at(s, s.said.text("time"), [](const Event& event) {
+             [](const Seen& seen) {
+                 return any_event_at(seen, seen.said.text("time"), [](const Event& event) {
                      return event.as<Acted>() != nullptr && event.as<Acted>()->step->after().commit_index >
                                                                 event.as<Acted>()->step->before.commit_index;
                  });
              }},
             {"facts.arrived",
-             [](const Seen& s) {
-                 return any_event_at(s, s.place.value, [&](const Event& event) {
+             [](const Seen& seen) {
+                 return any_event_at(seen, seen.place.value, [&](const Event& event) {
                      return event.as<Transmitted>() != nullptr &&
                             event.as<Transmitted>()->kind == sim::MessageEvent::Kind::Delivered &&
-                            event.as<Transmitted>()->in_flight.id == s.place.index;
+                            event.as<Transmitted>()->in_flight.id == seen.place.index;
                  });
              }},
-            {"timeline.term", [](const Seen& s) { return term_began(s, "term"); }},
-            {"timeline.terms", [](const Seen& s) { return term_began(s, "first") && term_began(s, "last"); }},
+            {"timeline.term", [](const Seen& seen) { return term_began(seen, "term"); }},
+            {"timeline.terms", [](const Seen& seen) { return term_began(seen, "first") && term_began(seen, "last"); }},
         });
 }
 
@@ -267,6 +276,7 @@ void check_inputs_of_run(Moment& moment) {
 // Checks the actions that menus and keys offer for several items at once.
 void check_actions_on_several(Moment& moment) {
     const sim::World& world = moment.world();
+    // The seed selects a non-empty subset of the nodes.
     const raft::NodeSet nodes(static_cast<std::uint16_t>(1 + moment.seed() % ((1U << world.node_count()) - 1)));
     for (const auto inputs_for : {app::kill_or_restart, app::pause_or_resume, app::isolate_or_rejoin, app::rejoin_all,
                                   app::separate_or_reunite, app::to_each<sim::Restart>, app::to_each<sim::Resume>,

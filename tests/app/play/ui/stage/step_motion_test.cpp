@@ -1,5 +1,5 @@
-// A step is a piece of film: a cause comes before its effect, and nothing jumps. These tests compare consecutive
-// frames, at 60 a second.
+// A step to the next event is animated. It must show each cause before its effect, and nothing may jump. These tests
+// compare consecutive frames, at 60 a second.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -16,7 +16,7 @@ namespace {
 
 using app_tests::Interface;
 
-// The largest part of a path or of a ring that may pass between two frames.
+// The largest fraction of a message's path, or of a node's timer ring, that may pass between two frames.
 constexpr float kMaxMove = 0.34F;
 constexpr int kMaxFramesPerStep = 150;
 
@@ -245,7 +245,8 @@ TEST(StepMotion, move_of_a_challenge_lands_before_the_node_changes) {
     while (playback.session().world().servers[request.message.to].node.voted_for == raft::kNobody) {
         const float next =
             playback.session().motion().approach_progress(render::MessageTarget{request.id}, playback.session().now());
-        ASSERT_LE(next - std::exchange(approach, next), kMaxMove);
+        ASSERT_LE(next - approach, kMaxMove);
+        approach = next;
         ASSERT_EQ(ui.program().seconds_until_change(), 0);
         ui.run_frames(1);
     }
