@@ -104,7 +104,7 @@ std::string report_of(const practice::TypedLogs& typed, const practice::Possibil
     };
     const std::string verdict = catalog.fill("story.sentence", {{"what", possibility_verdict(possibility, catalog)}});
     const std::string reason = possibility_reason(possibility, caveats, logs, catalog, typed.labels);
-    add("quiz.kind_possible", verdict + std::string(catalog.get("safety.then")) + reason);
+    add("quiz.kind_possible", verdict + std::string(catalog.get("language.sentence_separator")) + reason);
     add("quiz.kind_electable", electable_text(logs, catalog, typed.labels));
     // The explanation of how an entry can be lost continues the run that produces the logs. That run may end in higher
     // terms than the typed ones.

@@ -241,7 +241,7 @@ void ChallengePlayer::explain_new_turns() {
             } else if (hides_mistake() && reason.is_flawed) {
                 reason.rule = language.catalog.get("practice.mistake_acts");
             } else if (!reason.mistake.empty()) {
-                reason.sentence.append(language.catalog.get("safety.then")).append(reason.mistake);
+                reason.sentence.append(language.catalog.get("language.sentence_separator")).append(reason.mistake);
             }
             turn.reason.what.add(language.code, reason.what);
             turn.reason.sentence.add(language.code, reason.sentence);
@@ -263,7 +263,7 @@ void ChallengePlayer::explain_last_click() {
             text = language.catalog.get(was_right ? "practice.predicted" : "practice.mispredicted");
         }
         for (const Turn& turn : click) {
-            if (!text.empty()) text += language.catalog.get("safety.then");
+            if (!text.empty()) text += language.catalog.get("language.sentence_separator");
             const bool needs_reason =
                 &turn == &main_turn || turn.reason.is_flawed || turn.was_predicted_right.has_value();
             text += (needs_reason ? turn.reason.sentence : turn.reason.what).in(language.code);

@@ -66,7 +66,7 @@ std::string bold(const std::string& text) {
 // Puts the other notable events of a step before and after the sentences about its event at the index `explained`.
 void add_other_events(MoveReason& reason, const history::History& history, const history::JudgedStep& step,
                       std::size_t explained, const Catalog& catalog) {
-    const std::string separator(catalog.get("safety.then"));
+    const std::string separator(catalog.get("language.sentence_separator"));
     for (std::size_t i = 0; i < step.events.size(); ++i) {
         if (i == explained || !is_worth_a_sentence(step.events[i].kind)) continue;
         const auto [page, record] = history.event(step.first_event + i);

@@ -143,7 +143,7 @@ std::string with_chinese_punctuation(std::string_view text, std::string_view lan
 
 void append_sentence(std::string& text, std::string_view sentence, const render::Catalog& catalog) {
     if (sentence.empty()) return;
-    if (!text.empty()) text += catalog.get("safety.then");
+    if (!text.empty()) text += catalog.get("language.sentence_separator");
     text += sentence;
 }
 

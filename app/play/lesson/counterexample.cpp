@@ -71,7 +71,8 @@ void add_correct_chapter(LessonBuilder& builder, const file::Scenario& scenario,
     const auto conclusion = [&](const Catalog& catalog) {
         std::string text = departure ? departure_text(story, run.history(0), *departure, catalog)
                                      : std::string(catalog.get(outcome_key));
-        if (flaws.size() == 1) text += std::string(catalog.get("safety.then")) + card_of(flaws.front(), catalog).says;
+        if (flaws.size() == 1)
+            text += std::string(catalog.get("language.sentence_separator")) + card_of(flaws.front(), catalog).says;
         return text;
     };
     builder.add_step(builder.texts(conclusion), end, kMoveSpeed);

@@ -109,7 +109,7 @@ void CaptionTrack::show_latest_event(const Frame& frame, const render::Catalog& 
     split_term_ = split_term(world).value_or(0);
     if (split_term_ != 0) {
         const Caption split = caption_of_split_vote(world, split_term_, catalog);
-        caption.text.append(catalog.get("safety.then")).append(split.text);
+        caption.text.append(catalog.get("language.sentence_separator")).append(split.text);
         caption.note = split.note;
     }
     show(std::move(caption), world.now);

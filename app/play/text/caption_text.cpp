@@ -198,7 +198,7 @@ Caption caption_of_split_vote(const sim::World& world, raft::Term term, const Ca
         caption.note +=
             catalog.fill("caption.voters", {{"nodes", listed_names(caption_voters(world, server.node), catalog)},
                                             {"node", node_name(server.node.id, catalog)}});
-        caption.note += catalog.get("safety.then");
+        caption.note += catalog.get("language.sentence_separator");
     }
     caption.note += catalog.get("caption.next_election");
     return caption;

@@ -64,7 +64,7 @@ std::string trace_notes_text(const sim::World& world, const check::Verdict& verd
             sentences.push_back(note.text);
         }
     }
-    return raft::join(sentences, catalog.get("safety.then"));
+    return raft::join(sentences, catalog.get("language.sentence_separator"));
 }
 
 } // namespace app
