@@ -17,11 +17,11 @@ struct Place {
     std::shared_ptr<Screen> (*make_screen)(const Workspace&);
 };
 
-// A command without a key. Those with keys are in one table, so that no key is taken twice (command_table.h).
+// A command without a keyboard shortcut. All shortcuts are in command_table.h, so that none is taken twice.
 struct FeatureCommand {
     std::string label; // a catalog key; LABEL.about may describe the command
     Action action;
-    // The palette offers every command. The place with this id offers it too; "play" does so in the menu of a run.
+    // The id of a place that shows the command in addition to the palette. For "play", it is in the menu of a run.
     std::string_view place = {};
     bool needs_simulated_run = false;               // it is unavailable while the last run is an imported trace
     bool (*is_offered)(const Workspace&) = nullptr; // null: always
@@ -30,7 +30,7 @@ struct FeatureCommand {
 // The link "#NAME=ID" opens the course's item of the kind NAME.
 struct LinkKey {
     std::string_view name;
-    // Is set if the items are the tasks of one shipped file. "#NAME=all" then opens that file.
+    // Returns the file that "#NAME=all" opens. It is null unless all items of the kind are tasks in one shipped file.
     std::filesystem::path (*task_file)(const std::filesystem::path& assets) = nullptr;
 };
 

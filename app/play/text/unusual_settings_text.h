@@ -21,7 +21,7 @@ std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const s
 // Returns one text per unusual setting; none if all settings have their defaults.
 std::vector<std::string> unusual_settings(const sim::World& world, const render::Catalog& catalog);
 
-// Returns whether any link has a latency other than the general one.
+// Returns whether any link has a latency of its own.
 bool has_link_latencies(const sim::World& world);
 
 } // namespace app
