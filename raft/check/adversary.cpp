@@ -43,6 +43,7 @@ enum class Moment : std::uint8_t {
     ReceivesSnapshot, // or a part of it
 };
 
+// What the adversary does to the subject. `Other` in a name means a random node other than the subject.
 enum class AdversaryFault : std::uint8_t {
     Crash,
     CrashOther,
@@ -56,7 +57,7 @@ enum class AdversaryFault : std::uint8_t {
     KeepMajority, // or with a bare majority
     Hold,         // delays messages of the subject, often for several terms
     Release,      // delivers those that are still delayed
-    Copy,
+    Copy,         // duplicates the subject's newest message
     DisturbNetwork,
     TimeOutOther,
     ChangeOneMember,
@@ -150,11 +151,12 @@ std::vector<Reaction> choose_reactions(Dice& dice, Focus focus) {
     for (const Reaction& reaction : reactions_for(focus)) {
         if (dice.chance(50)) chosen.push_back(reaction);
     }
+    constexpr int kLastMoment = static_cast<int>(ReceivesSnapshot);
+    constexpr int kLastFault = static_cast<int>(ReadFromDeposed);
     // Arbitrary pairs cover what the tables did not foresee.
     for (int i = dice.between(0, 2); i > 0; --i) {
-        chosen.push_back({static_cast<Moment>(dice.between(0, static_cast<int>(ReceivesSnapshot))),
-                          static_cast<AdversaryFault>(dice.between(0, static_cast<int>(ReadFromDeposed))),
-                          dice.between(10, 60)});
+        chosen.push_back({static_cast<Moment>(dice.between(0, kLastMoment)),
+                          static_cast<AdversaryFault>(dice.between(0, kLastFault)), dice.between(10, 60)});
     }
     for (Reaction& reaction : chosen)
         reaction.max_delay = dice.chance(70) ? 0 : dice.between(kMillisecond, 60 * kMillisecond);
@@ -290,7 +292,7 @@ class Adversary {
         plan_.emplace(world_.now + duration, repair);
     }
 
-    // Returns the node and enough of its members that `count` members are in the set.
+    // Returns a random set that contains the node, and in all `count` members of the node's configuration.
     NodeSet with_members(NodeId node, int count) {
         const NodeSet members = world_.servers[node].node.configuration.members;
         return dice_.some_of(members.without({node}), count - (members.contains(node) ? 1 : 0)).union_with({node});

@@ -56,7 +56,8 @@ std::optional<raft::Index> ClientMonitor::position_of(const sim::ClientEvent& an
     if (answer.command.op != raft::Op::Get) {
         const raft::ClientSession* session = raft::find_session(machine_, answer.client);
         const bool fits = session != nullptr && session->request == answer.request && session->result == answer.result;
-        if (!fits || asking.applied_at <= asking.earliest) return std::nullopt;
+        const bool follows_earlier_answers = asking.applied_at > asking.earliest;
+        if (!fits || !follows_earlier_answers) return std::nullopt;
         return asking.applied_at;
     }
     for (raft::Index index = asking.earliest; index <= values_.last_index(); ++index) {
@@ -101,7 +102,7 @@ bool ClientMonitor::observe(const sim::World& world, const sim::ClientEvent& eve
 // Judges the newest answer, after this or an earlier one did not fit the order of the log.
 void ClientMonitor::try_other_orders(const sim::World& world, const sim::ClientEvent& answer, bool answer_fits_log) {
     const bool can_search = history_ != nullptr;
-    bool is_wrong = !answer_fits_log;
+    bool is_wrong = !answer_fits_log; // without a search, the order of the log decides
     if (can_search) {
         const SearchResult result = search_any_order(history_->operations(), world.config);
         if (result == SearchResult::Found) {

@@ -38,6 +38,7 @@ Index conflict_index(const Log& a, const Log& b) {
 // Returns the members among `voters` if they elect the node with this log, and otherwise nobody.
 NodeSet winning_votes(const sim::World& world, NodeId id, const Log& log, NodeSet voters) {
     raft::Configuration configuration{initial_members(world.config.options), {}};
+    // Building a node is skipped in the common case: an initial member whose log has no configuration entry.
     if (log.may_have_configuration() || !configuration.contains(id)) {
         const raft::Node node = raft::start_from({.log = log}, id, world.config.options);
         if (!can_campaign(node)) return {};
@@ -193,9 +194,12 @@ class PossibleLogs {
 
     // A leader goes on with a membership change once its configuration and an entry of its term are committed.
     bool can_continue_change(const raft::Node& leader) const {
+        // `index` becomes the entry that must be committed for that.
         Index index = std::max(leader.configuration_index, leader.commit_index);
         while (index <= leader.log.last_index() && leader.log.term_at(index) < leader.current_term)
             ++index;
+        // A node counts as a replica if it can still accept this leader's entries, or has already acknowledged the
+        // entry.
         NodeSet replicas;
         for (const sim::Server& server : world_.servers) {
             if (server.disk.current_term <= leader.current_term || leader.match_index[server.node.id] >= index)
@@ -279,6 +283,7 @@ class PossibleLogs {
         std::vector<Index> ends; // its length after each of them
         for (const raft::SentEntries& sent : backlog.messages) {
             ++work_;
+            // The first message to be accepted must bring something new, and pass the consistency check.
             if (ends.empty()) {
                 const sim::EntryId last{sent.last_index(), sent.entries[sent.entries.size() - 1].term};
                 if (sim::contains_entry(own.log, last)) continue;
@@ -296,10 +301,12 @@ class PossibleLogs {
         const auto receive = [&](Index length) {
             add(own.node, prefix_of(log, length), backlog.term, std::max(own.needs, Prerequisite::Delivery));
         };
+        // Adds the longest of these logs that ends before `index`, if there is one.
         const auto receive_until_before = [&](Index index) {
             const auto next = std::ranges::lower_bound(ends, index);
             if (next != ends.begin()) receive(*std::prev(next));
         };
+        // These are the prefixes that make the best voter and the best candidates; see replicate().
         if (conflict_index(own.log, log) != 0) receive(ends.front());
         receive(ends.back());
         if (sim::contains_entry(log, entry_)) receive_until_before(entry_.index);
@@ -326,6 +333,7 @@ class PossibleLogs {
             receive(leader.log.last_index());
             // The leader's next entry removes all entries beyond its log.
             if (common == leader.log.last_index()) add(own.node, leader.log, term, Prerequisite::Overwrite);
+            // Adds the prefix just before the entry, and those just before each earlier configuration entry.
             Index end = sim::contains_entry(leader.log, entry_) ? entry_.index : leader.log.last_index() + 1;
             for (; end > common; end = leader.log.last_configuration_index(common, end - 1))
                 receive(end - 1);

@@ -273,8 +273,8 @@ void Monitor::check_progress(const Context& context, const Node& node, NodeState
     for (NodeId peer = 0; peer < node.options.nodes; ++peer) {
         const Index match = node.match_index[peer];
         in_order &= peer == node.id || match < node.next_index[peer];
-        in_order &=
-            match <= node.log.last_index() && (!was_leader || match >= previous.match_index[peer] || joins(peer));
+        const bool has_decreased = was_leader && match < previous.match_index[peer];
+        in_order &= match <= node.log.last_index() && (!has_decreased || joins(peer));
         previous.match_index[peer] = match;
     }
     if (in_order || !sim::Capabilities(context.world).knows_all_events()) return;
@@ -308,6 +308,7 @@ const raft::Configuration& Monitor::configuration_of(const Context& context, con
     return is_derived ? states_[node.id].configuration.configuration : node.configuration;
 }
 
+// Checks that the term never decreases, and that within a term a vote is neither changed nor erased.
 void Monitor::check_vote(const Context& context, const Node& node, NodeState& previous) {
     if (node.current_term < previous.term) {
         report(context, {.property = Property::TermsOnlyGrow, .node = node.id, .term = node.current_term});
@@ -340,8 +341,8 @@ void Monitor::check_log(const Context& context, const Node& node, NodeState& pre
                          .expected = previous.log.at(overwritten),
                          .found = entry_or_none(node.log, overwritten)});
     }
-    for (Index index = std::max<Index>(first_changed, node.log.uniform_prefix_length()); index <= node.log.last_index();
-         ++index)
+    const Index first_to_check = std::max<Index>(first_changed, node.log.uniform_prefix_length());
+    for (Index index = first_to_check; index <= node.log.last_index(); ++index)
         check_entry(context, node, index);
     check_configuration(context, node, previous, first_changed);
     previous.committed_prefix = std::min(previous.committed_prefix, first_changed - 1);
@@ -388,7 +389,7 @@ bool Monitor::is_quorum(raft::NodeSet holders) const {
 
 // Checks that all committed entries are on the disks of a majority of the members.
 void Monitor::check_majority(const Context& context, NodeId id) {
-    std::array<Index, raft::kMaxNodes> stored{};
+    std::array<Index, raft::kMaxNodes> stored{}; // by node: how many of the committed entries its disk has
     for (std::size_t node = 0; node < states_.size(); ++node) {
         NodeState& previous = states_[node];
         const Log& disk = context.world.servers[node].disk.log;
@@ -447,8 +448,8 @@ void Monitor::check_commit(const Context& context, const Node& node) {
 // A node only applies committed entries, so they are compared with the entries that were committed first.
 void Monitor::check_applied(const Context& context, const Node& node, const NodeState& previous) {
     const Index last = std::min({node.last_applied, node.log.last_index(), committed_.size()});
-    for (Index index = std::max<Index>(previous.last_applied, node.log.uniform_prefix_length()) + 1; index <= last;
-         ++index) {
+    const Index first = std::max<Index>(previous.last_applied, node.log.uniform_prefix_length()) + 1;
+    for (Index index = first; index <= last; ++index) {
         const Entry& entry = node.log.at(index);
         if (!may_be_same(entry, committed_.at(index))) report_applied(context, node, index, entry);
     }
@@ -538,6 +539,7 @@ void Monitor::check_votes(const Context& context, const Node& leader) {
     if (!configuration_of(context, leader).quorum(voters).is_reached()) report(context, minority);
 }
 
+// Checks Leader Completeness: a new leader must have every entry that was committed in an earlier term.
 void Monitor::compare_with_committed(const Context& context, const Node& node, NodeState& previous) {
     previous.committed_prefix = committed_prefix_length(node.log, committed_, previous.committed_prefix);
     for (Index index = previous.committed_prefix + 1; index <= committed_.size(); ++index) {

@@ -105,9 +105,11 @@ void add_membership_changes(Dice& dice, Schedule& schedule) {
 void add_clock_changes(Dice& dice, Schedule& schedule) {
     const int nodes = schedule.config.options.nodes;
     const bool lease = schedule.config.options.extensions.contains(raft::Rule::ReadByLease);
-    const int slowest = lease ? 90 : sim::kSlowestClock;
-    const int fastest = lease ? 110 : sim::kFastestClock;
-    static_assert(110 * 100 < 90 * (100 + sim::kClockMargin));
+    constexpr int kSlowestWithLease = 90; // percent of the normal speed
+    constexpr int kFastestWithLease = 110;
+    const int slowest = lease ? kSlowestWithLease : sim::kSlowestClock;
+    const int fastest = lease ? kFastestWithLease : sim::kFastestClock;
+    static_assert(kFastestWithLease * 100 < kSlowestWithLease * (100 + sim::kClockMargin));
     for (int i = dice.between(1, 8); i > 0; --i)
         add_at_random_time(dice, schedule, sim::SetClock{dice.node(nodes), dice.between(slowest, fastest)});
 }
@@ -173,6 +175,7 @@ class ManualPlayer {
         schedule_.stable_from = world_.now;
         apply_input(sim::Request{kCalmClient, std::nullopt, {raft::Op::Add, 1}});
         deliver_all();
+        // One more heartbeat sends the new entry or its commit to the followers.
         if (const auto leader = sim::current_leader(world_)) apply_input(sim::FireTimer{*leader});
         deliver_all();
         schedule_.until = world_.now;
@@ -188,7 +191,8 @@ class ManualPlayer {
     // Sometimes drops or copies a message instead of delivering it.
     sim::Input maybe_drop_or_copy(const sim::Input& input) {
         const auto* deliver = std::get_if<sim::Deliver>(&input);
-        const int roll = deliver == nullptr ? 0 : dice_.between(1, 100);
+        if (deliver == nullptr) return input;
+        const int roll = dice_.between(1, 100);
         if (roll > 95) return sim::Copy{deliver->message};
         if (roll > 80) return sim::Drop{deliver->message};
         return input;

@@ -101,6 +101,7 @@ bool can_judge(Property property, const sim::Config& config) {
         case Property::TermsOnlyGrow: return !with_term.empty();
         case Property::ElectedByMajority: return has_leader && (votes || run.knows(sim::Detail::Votes));
         case Property::StoredByMajority:
+            // An unknown log may store any entry, so the unknown logs alone must not be a majority.
             return commits && logs > config.options.nodes - raft::majority_of(config.options.nodes);
         case Property::StoredBeforeSent: return false; // no trace reports disks
         case Property::NodeInOrder: return commits;
@@ -128,12 +129,14 @@ bool may_be_stored_unreported(const sim::World& world, raft::Index index, const 
             holders.insert(node);
         }
     }
+    // Looks ahead in the trace for nodes that turn out to have the entry.
     auto event = std::ranges::lower_bound(trace.events, world.now, {}, &sim::ImportedEvent::at);
     for (; event != trace.events.end() && !is_quorum(holders); ++event) {
         const auto* step = std::get_if<sim::ImportedStep>(&event->payload);
         if (step == nullptr) continue;
         const raft::Node& node = trace.states[step->state_index];
-        // A node commits only entries that it has. In a later term, it may commit another one.
+        // A node commits only entries that it has, so a commit of this index counts too. It does not count in a term
+        // that no node has reached yet, because by then the index may hold another entry.
         const bool commits =
             index <= node.commit_index && std::ranges::any_of(world.servers, [&](const sim::Server& server) {
                 return server.node.current_term >= node.current_term;
@@ -159,6 +162,8 @@ Evidence weigh(const Violation& violation, const sim::World& world,
     switch (violation.property) {
         case Property::LeaderCompleteness: return weigh_missing_entry(violation, reports);
         case Property::LeaderAppendOnly:
+            // An entry of an earlier term may have been removed before the election, in a line that came late. That is
+            // ruled out if the previous report is already from the node's candidacy or leadership.
             if (violation.expected.term >= violation.term || is_from_leadership(reports.previous, violation.term))
                 return Evidence::Conclusive;
             return weigh_delay(world.now - world.servers[violation.node].role_since);

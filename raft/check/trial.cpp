@@ -127,6 +127,7 @@ std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial
     const auto at_end = [&](std::string_view failure_id) {
         return Finding{failure_id, trial.end.now, trial.end.events, raft::kNobody};
     };
+    // If the monitor could not decide, the whole history is searched. That requires a run that began with empty disks.
     const bool is_undecided = trial.verdict.linearizability == Status::Unknown && schedule.config.disks.empty();
     const bool is_refuted = trial.verdict.wrong_answer || (is_undecided && !is_linearizable(trial.operations));
     if (is_refuted) return at_end(kNotLinearizable);

@@ -77,9 +77,10 @@ void replicate_new_entry(Node& node, Effects& out) {
 }
 
 void handle(Node& node, const Message&, const ClientRequest& request, Effects& out) {
+    // Even with this rule disabled, a node in term 0 redirects the client, because an entry needs a term.
     const bool accepts = out.judge(Rule::AppendOnlyAsLeader, node.role == Role::Leader, {{Fact::Leader, node.leader}});
     if (!accepts || node.current_term == 0) [[unlikely]] {
-        out.mark_obeyed(Rule::AppendOnlyAsLeader); // there is no term for an entry before the first election
+        out.mark_obeyed(Rule::AppendOnlyAsLeader);
         out.emit(NodeEventKind::RedirectsClient, node.current_term, node.leader);
         return reply_to_client(node,
                                {.client = request.client,
@@ -96,8 +97,8 @@ void handle(Node& node, const Message&, const ClientRequest& request, Effects& o
     // Appending the request again in this term commits both entries, and the client's session ensures that it takes
     // effect once.
     const Index unapplied_index = applied ? 0 : find_unapplied(node, request.client, request.request);
-    const Index pending_index =
-        unapplied_index != 0 && node.log.term_at(unapplied_index) == node.current_term ? unapplied_index : 0;
+    const bool is_pending_in_this_term = unapplied_index != 0 && node.log.term_at(unapplied_index) == node.current_term;
+    const Index pending_index = is_pending_in_this_term ? unapplied_index : 0;
     const bool is_new_request = !applied && pending_index == 0;
     if (is_transferring(node) && refuses_during_transfer(node, request, is_new_request, out)) [[unlikely]] {
         out.emit(NodeEventKind::RefusesRequest, node.current_term);
@@ -151,7 +152,7 @@ void answer_applied(Node& node, const Entry& entry, std::int64_t result, Effects
         return is_request(entry, candidate.client, candidate.request);
     });
     if (pending == node.pending_requests.end()) return;
-    // A node that overlooks copies in its log waits for the entry that it has appended last.
+    // With this mistake, a node applies every copy of a request in its log, and answers only after the last one.
     if (makes(node, Mistake::AppliesRetryAgain) && pending->index > node.last_applied) return;
     node.pending_requests.erase(pending);
     const ClientSession* session = find_session(node.machine, entry.client);
@@ -317,6 +318,7 @@ bool try_handle_read(Node& node, const Received& event, const ClientRequest& req
     if (is_confirmed(node, read, out)) return true; // the leader alone is a majority; finish_reads answers
     emit_read(node, NodeEventKind::QueuesRead, read, out);
     if (node.log.last_term() != node.current_term) {
+        // The read waits until an entry of this term is committed, and the log has none yet.
         append_internal(node, {Op::NoOp, 0}, out);
         replicate_new_entry(node, out);
     } else {
@@ -341,6 +343,7 @@ void finish_reads(Node& node, const Event& event, Effects& out) {
 }
 
 void refuse_reads(Node& node, Effects& out) {
+    // `out.refusal` is about the message that deposed the leader. Refusing the reads must not change it.
     const std::optional<Judgement> refusal = out.refusal;
     for (const WaitingRead& read : std::exchange(node.reads, {}).waiting) {
         out.judge(Rule::AppendOnlyAsLeader, false, {{Fact::Leader, node.leader}});
@@ -353,7 +356,7 @@ void refuse_reads(Node& node, Effects& out) {
                              .leader = node.leader,
                              .result = 0});
     }
-    out.refusal = refusal; // the node refuses the reads, and not the message that has deposed it
+    out.refusal = refusal;
 }
 
 RAFTARIUM_ABI_END

@@ -95,7 +95,8 @@ void report_outdated_log(const Node& node, LogPosition candidate, Effects& out) 
     if (candidate < own && !overlooks_it) out.add_lasting_obstacle(Rule::VoteOnlyIfUpToDate);
 }
 
-// A vote that is never cleared may be from any term, so an explanation must not name one.
+// Returns the term of the node's vote, for an explanation. With Mistake::VoteNotCleared the vote may be from any term,
+// so the fact is empty.
 FactValue term_of_vote(const Node& node) {
     const bool is_unknown = makes(node, Mistake::VoteNotCleared) && node.voted_for != kNobody;
     return is_unknown ? FactValue() : FactValue(Fact::CurrentTerm, node.current_term);
@@ -198,7 +199,8 @@ bool adopt_higher_term(Node& node, const Message& message, Effects& out) {
         return false;
     }
     node.current_term = message.term;
-    // Keeping an old vote is reported only if that vote can make the node refuse a candidate.
+    // With VoteNotCleared, the node always keeps its old vote. errs() is called only to report that, if the vote can
+    // make the node refuse a candidate.
     const bool vote_matters = node.voted_for != kNobody && !node.options.disabled_rules.contains(Rule::VoteOncePerTerm);
     errs(node, Mistake::VoteNotCleared, Rule::VoteOncePerTerm, vote_matters, out);
     if (!makes(node, Mistake::VoteNotCleared)) node.voted_for = kNobody;

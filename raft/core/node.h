@@ -38,12 +38,12 @@ struct Options {
     RuleSet extensions;                      // the enabled rules beyond Figure 2
     NodeSet initial_members;                 // the initial configuration (§6); empty: all nodes
     std::uint32_t heartbeats_in_timeout = 0; // per minimum election timeout; set only if leaders need it
-    MistakeSet mistakes;                     // which every node makes, to see what breaks
+    MistakeSet mistakes;                     // classic bugs that the user gave to every node
     RuleSet undermined_rules;                // rules that no longer protect, because a disk has lost data in this run
 
     // Returns whether the guarantees of the paper apply to the cluster.
     bool is_correct_raft() const { return disabled_rules.empty() && mistakes.empty() && undermined_rules.empty(); }
-    // The rules on which the cluster cannot rely, for any of the three reasons.
+    // The rules on which the cluster cannot rely: they are disabled, broken by a mistake, or undermined.
     RuleSet broken_rules() const {
         return RuleSet(disabled_rules.bits() | mistakes.rules().bits() | undermined_rules.bits());
     }

@@ -98,7 +98,7 @@ void merge_entries(Node& node, const Message& message, const AppendEntries& requ
         ++index;
     }
 
-    const Index first = index;
+    const Index first = index; // where the removal begins, if there is one
     bool removed = false;
     const bool conflicts = next < entries.size() && index <= node.log.last_index();
     if (out.judge(Rule::RemoveConflicts, conflicts,
@@ -190,6 +190,7 @@ std::optional<Index> index_with_majority(const Node& node, Index first, Index la
     const Index next = node.commit_index + 1;
     const Quorum next_quorum = storage_quorum(node, next);
     const bool has_majority = next_quorum.is_reached();
+    // Without a majority, `index` is only reported: it is the first uncommitted entry that has gained a replica.
     const Index index = has_majority ? quorum_match_index(node, next) : std::max(first, next);
     const Quorum quorum = index == next ? next_quorum : storage_quorum(node, index);
     if (out.judge(Rule::CommitOnlyOnMajority, has_majority,
@@ -219,6 +220,7 @@ bool is_of_current_term(const Node& node, Index index, bool gained_replica, Effe
         if (gained_replica) out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, index);
         return false;
     }
+    // With this mistake, the leader gives up if its first uncommitted entry is of another term.
     if (errs(node, Mistake::CommitScanStops, node.log.term_at(node.commit_index + 1) != term, out)) {
         out.emit(NodeEventKind::KeepsUncommitted, node.current_term, kNobody, index);
         return false;
@@ -306,6 +308,8 @@ void handle(Node& node, const Message& message, const AppendEntries& request, Ef
 
     if (!previous_matches(node, request, out))
         return reject(node, message, request, mismatch_reply(node, request), out);
+    // With CommitsOwnLastEntry, the node limits the leader's commit index by the end of its own log instead of the last
+    // new entry. It can then commit entries after prev_log_index, which it has not compared with the leader's.
     const Index mistaken_commit = std::min(request.leader_commit, node.log.last_index());
     const bool commits_unchecked_entries = mistaken_commit > std::max(node.commit_index, request.prev_log_index);
     if (errs(node, Mistake::CommitsOwnLastEntry, commits_unchecked_entries, out))

@@ -26,21 +26,26 @@ bool is_correct(const SearchTask& task) {
 
 bool covers_options(const SearchTask& task) {
     const raft::Options options = sim::effective_options(task.start.config);
-    // A new option makes this line an error. Name it below if the search does not handle all of its values.
+    // This binding stops compiling when raft::Options gets a new field. Add the field here, and make this function
+    // return false for those of its values that the search does not handle.
     [[maybe_unused]] const auto& [nodes, replicate, back_up, max_entries, snapshot_every, snapshot_parts, slow_disk,
                                   disabled_rules, extensions, members, heartbeats_in_timeout, mistakes,
                                   undermined_rules] = options;
     raft::RuleSet covered{Rule::BeginTermWithNoOp, Rule::SendWhileWriting, Rule::CheckQuorum};
-    // The search sends no ReadIndex reads. In a correct cluster, a write or a heartbeat has the same effect on the
-    // nodes.
+    // The search sends no ReadIndex reads. In a correct cluster it misses nothing by that: such a read makes the leader
+    // append an entry or send AppendEntries, as the search's writes and heartbeats do. With CheckQuorum a heartbeat is
+    // no substitute, because it also brings the next quorum check closer.
     if (is_correct(task) && !extensions.contains(Rule::CheckQuorum)) covered.insert(Rule::ReadIndex);
     const auto is_covered = [](sim::StorageFault fault) {
         return fault == sim::StorageFault::LostVote || fault == sim::StorageFault::LostEntry;
     };
-    // The search does not count the ten rounds after which a slow server may join.
+    // A slow server may join after ten rounds of catching up, but the search does not count rounds. Each round needs a
+    // new entry, so that matters only if the bounds leave space for ten entries after the committed ones.
     constexpr raft::Index kRoundsToJoin = 10;
-    if (task.bounds.changes && task.bounds.log >= task.start.committed.index + kRoundsToJoin) return false;
-    // The messages of a state are a set, so without duplicates only one of two equal messages could arrive.
+    const bool has_space_for_all_rounds = task.bounds.log >= task.start.committed.index + kRoundsToJoin;
+    if (task.bounds.changes && has_space_for_all_rounds) return false;
+    // A state stores two equal messages as one. Without duplicates, a delivery removes that one, so the search would
+    // miss the runs in which both arrive.
     if (!task.allowed.duplicates) return false;
 
     const bool covers_extensions = extensions.without(covered).empty();
@@ -50,40 +55,47 @@ bool covers_options(const SearchTask& task) {
 }
 
 bool covers_start(const SearchTask& task) {
-    const auto is_settled = [](const sim::Server& server) {
+    const auto has_nothing_pending = [](const sim::Server& server) {
         return !server.paused && server.node.target_members.empty();
     };
+    // Without a goal, the search checks safety. For that it needs an unbroken past with all entries committed so far.
     const bool knows_past = !task.past.is_broken && task.past.committed.last_index() >= task.start.committed.index;
     return !task.past.has_forced_steps && (task.goal || knows_past) &&
-           std::ranges::all_of(task.start.servers, is_settled);
+           std::ranges::all_of(task.start.servers, has_nothing_pending);
 }
 
-// Returns whether the search varies everything on which a condition depends.
+// A visitor of conditions. Each overload returns whether the search varies everything on which its condition depends.
 struct CoversGoal {
     const SearchTask& task;
     // Unless the goal asks for stopped nodes, a node restarts in the move in which it crashes.
     bool skips_stopped_nodes = task.bounds.crashes && !traits_of(task.goal).needs_stopped_nodes;
-    bool is_negated = false;
-    bool has_values = false;
-    bool has_entries = false;
+    bool is_negated = false;  // the visit is inside an odd number of `Not` conditions
+    bool has_values = false;  // a visited condition names the value of a state machine
+    bool has_entries = false; // a visited condition names log entries
 
-    // Pauses decide who "the leader" is, and whose configuration defines a majority.
+    // The search never pauses a node, but a pause can change which node counts as the leader. So groups that are
+    // defined by the leader are not covered. Nor is a majority if the members may change, because a pause could then
+    // change whose configuration defines it.
     bool covers(const lesson::Group& group) const {
         using enum lesson::Group::Kind;
-        return group.kind == Named || group.kind == All || (group.kind == Running && !skips_stopped_nodes) ||
-               (group.kind == Majority && !task.may_change_members());
+        if (group.kind == Running) return !skips_stopped_nodes;
+        if (group.kind == Majority) return !task.may_change_members();
+        return group.kind == Named || group.kind == All;
     }
     bool covers(const std::vector<lesson::Condition>& parts) {
         return std::ranges::all_of(parts, [this](const lesson::Condition& part) { return std::visit(*this, part); });
     }
 
     bool operator()(const lesson::NodesAre& nodes) {
-        // A new field makes this line an error.
+        // This binding stops compiling when lesson::NodesAre gets a new field. Add the field here, and return false
+        // if it is set and the search does not vary it.
         [[maybe_unused]] const auto& [group, up, paused, role, term, voted_for, value, commit, min_commit,
                                       min_last_index, uncommitted, votes, log, has_entry] = nodes;
         has_values |= value.has_value();
         has_entries |= log || has_entry;
         const auto is_write = [](const raft::Entry& entry) { return raft::has_number(entry.command.op); };
+        // A stopped node has no value and is not a follower, but a restarted node has a value and is one. So the
+        // negation of such a condition may hold only between a crash and the restart.
         const bool fails_while_stopped = value || role == raft::Role::Follower;
         const bool needs_stopped_node = is_negated && fails_while_stopped;
         if (needs_stopped_node && skips_stopped_nodes) return false;
@@ -103,14 +115,16 @@ struct CoversGoal {
         is_negated = !is_negated;
         return is_covered;
     }
-    bool operator()(const auto&) const { return false; }
+    bool operator()(const auto&) const { return false; } // all other conditions
 };
 
-// The search reaches a value by SET alone. An ADD could do more if the goal also names entries, or if logs diverge.
+// Requires a task with a goal.
 bool covers_goal(const SearchTask& task) {
     CoversGoal goal{task};
     if (!std::visit(goal, *task.goal)) return false;
     if (!goal.has_values) return true;
+    // To reach a value, the search writes a SET of it, although a real client could also get there with an ADD. The SET
+    // can replace that ADD unless the goal also names entries, or a flaw lets the nodes apply different entries.
     return !goal.has_entries && is_correct(task);
 }
 

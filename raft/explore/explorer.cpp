@@ -66,8 +66,9 @@ Explorer::Explorer(Request request) : request_(std::move(request)) {
         return;
     }
 
-    const bool is_proof = request_.flaws.empty() && !request_.goal && start_.config.options.is_correct_raft();
-    if (!is_proof) stages_.push_back({narrowest_, NetworkModel::Restricted});
+    // The restricted model can find runs but proves nothing, so it is of no use for the safety of a correct cluster.
+    const bool expects_no_finding = request_.flaws.empty() && !request_.goal && start_.config.options.is_correct_raft();
+    if (!expects_no_finding) stages_.push_back({narrowest_, NetworkModel::Restricted});
     stages_.push_back({narrowest_, NetworkModel::Complete});
     if (!request_.goal && request_.accepts_stalls && breaks_only_progress(request_.flaws)) start_stall_search();
 }
@@ -121,10 +122,10 @@ void Explorer::choose_narrowest_bounds() {
         narrowest_.terms = std::max(narrowest_.terms, server.node.current_term);
         narrowest_.log = std::max(narrowest_.log, server.node.log.last_index());
     }
-    // This flaw does harm only after two changes of the members, each of which is an entry after the leader's no-op.
     const bool has_default_scope =
         !request_.goal && !request_.from && narrowest_.nodes == kMinClusterSize && !request_.terms && !request_.log;
     if (request_.flaws == Flaws{raft::Rule::FollowLeaderOfThisTerm} && has_default_scope) {
+        // This flaw does harm only after two changes of the members. With the leader's no-op, that is three entries.
         narrowest_.changes = true;
         request_.terms = 1;
         request_.log = 3;
@@ -139,6 +140,7 @@ void Explorer::choose_narrowest_bounds() {
     narrowest_.terms =
         std::clamp(request_.terms.value_or(0), narrowest_.terms, narrowest_.terms + Processes::kMaxGrowth);
     narrowest_.log = std::clamp(request_.log.value_or(0), narrowest_.log, narrowest_.log + Processes::kMaxGrowth);
+    // If both of these are given, no bound is widened. Writing a bound into the request makes it fixed.
     if (request_.terms && request_.log) {
         request_.nodes = narrowest_.nodes;
         request_.crashes = narrowest_.crashes;
@@ -162,9 +164,9 @@ SearchTask Explorer::task_for(const Bounds& bounds, NetworkModel model) const {
 // Returns the bounds that are wider (+1) or narrower (-1) in one respect.
 std::vector<Bounds> Explorer::neighbors(const Bounds& bounds, int direction) const {
     std::vector<Bounds> result;
-    const auto vary = [&]<class Value>(Value Bounds::*field, bool is_given, std::int64_t max) {
+    const auto vary = [&]<class Value>(Value Bounds::*field, bool is_fixed, std::int64_t max) {
         const auto value = static_cast<std::int64_t>(bounds.*field) + direction;
-        if (is_given || value < static_cast<std::int64_t>(narrowest_.*field) || value > max) return;
+        if (is_fixed || value < static_cast<std::int64_t>(narrowest_.*field) || value > max) return;
         Bounds& neighbor = result.emplace_back(bounds);
         neighbor.*field = static_cast<Value>(value);
     };
@@ -190,10 +192,12 @@ Explorer::Stage* Explorer::next_stage() {
     const int entries_for_changes = contains(request_.flaws, raft::Rule::ChangeOneAtATime) ? 2 : 0;
     const auto cost = [&](const Stage& stage) {
         const Bounds& bounds = stage.bounds;
-        const auto terms = static_cast<int>(bounds.terms - narrowest_.terms);
-        const auto log = static_cast<int>(bounds.log - narrowest_.log);
-        // Entries matter only if leaders change, and further elections only if logs differ.
-        const int imbalance = std::max({0, log - terms - entries_for_changes, terms - 3 * log - 1});
+        const auto extra_terms = static_cast<int>(bounds.terms - narrowest_.terms);
+        const auto extra_entries = static_cast<int>(bounds.log - narrowest_.log);
+        // More entries help only if leaders change, and more elections only if logs differ. So a stage is unpromising
+        // if one of these two bounds has grown far more than the other.
+        const int imbalance =
+            std::max({0, extra_entries - extra_terms - entries_for_changes, extra_terms - 3 * extra_entries - 1});
         // Changes of members need a server to spare.
         const int extra_nodes = std::max(0, bounds.nodes - narrowest_.nodes - (bounds.changes ? 1 : 0));
         // Each doubling of the cost halves the stage's share of the turns.
@@ -211,7 +215,7 @@ Explorer::Stage* Explorer::next_stage() {
 // Opens each wider stage whose narrower neighbors are all exhausted.
 void Explorer::widen(Bounds bounds, NetworkModel model) {
     for (const Bounds& wider : neighbors(bounds, +1)) {
-        std::uint64_t work = 0;
+        std::uint64_t work = 0; // the new stage inherits the highest work of its narrower neighbors
         const bool is_due = std::ranges::all_of(neighbors(wider, -1), [&](const Bounds& narrower) {
             const Stage* stage = find_stage(narrower, model);
             if (stage != nullptr) work = std::max(work, stage->work);
@@ -231,6 +235,7 @@ void Explorer::on_found(Stage& stage) {
     opening.config.options.nodes = start.config.options.nodes;
     stage.state = Stage::State::Abandoned;
     stage.search.reset();
+    // The reordered run is easier to follow, so it is tried first. The verbatim one is the fallback.
     for (const Ending ending : {Ending::AtLastMove, Ending::Verbatim}) {
         finding.scenario = continued(opening, explore::stage(start, finding.moves, ending));
         if (!is_confirmed(finding.scenario, request_.goal)) continue;
@@ -257,6 +262,7 @@ void Explorer::take_turn(Stage& stage, std::uint64_t work) {
     stage.proves = stage.search->proves();
     stage.coverage = {stage.bounds, stage.search->state_count(), stage.search->depth()};
     if (finding_) {
+        // This stage looks for a shorter run. It can stop once it has tried all runs with fewer moves than the finding.
         const bool is_deep_enough = stage.search->depth() + 1 >= finding_->move_count;
         finding_->is_shortest = stage.proves && is_deep_enough;
         work_left_for_shorter_run_ -= std::min(work, work_left_for_shorter_run_);

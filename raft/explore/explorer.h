@@ -98,7 +98,7 @@ class Explorer {
         std::unique_ptr<Search> search = {};
         enum class State : std::uint8_t { Open, Exhausted, Abandoned, OutOfMemory } state = State::Open;
         Coverage coverage = {}; // as of the latest turn
-        bool proves = false;
+        bool proves = false;    // Search::proves(), kept after the search is freed
     };
 
     void play_opening(const Moment& from);

@@ -37,8 +37,9 @@ void simplify(raft::Node& node, bool tracks_clients) {
     if (!tracks_clients) node.pending_requests.clear();
     if (!node.options.disabled_rules.contains(raft::Rule::CountOnlyCurrentVotes)) node.votes_refused = {};
     if (node.options.extensions.empty() && node.role != raft::Role::Leader) node.leader = raft::kNobody;
-    // The search removes one server at a time, and does not wait for ten rounds of catching up.
+    // The search removes one server at a time, so it needs no record of which servers are silent.
     node.silence = {};
+    // It does not count the rounds of catching up either; completeness.cpp accounts for that.
     for (raft::CatchUp& catch_up : node.catching_up)
         catch_up = {.server = catch_up.server, .round_end = catch_up.round_end};
 }
@@ -141,7 +142,8 @@ Processes::Processes(const SearchTask& task)
     world_.writes.clear();
     for (sim::Server& server : world_.servers)
         server.up = false;
-    // Otherwise the first damaged disk would change the options, and so the identity, of every process.
+    // A damaged disk marks these rules as undermined in the options of every node, which would give every process a
+    // new id. Marking them from the start avoids that.
     if (!task.faults.empty())
         world_.config.options.undermined_rules = {raft::Rule::VoteOncePerTerm, raft::Rule::CommitOnlyOnMajority};
 }
@@ -245,6 +247,7 @@ const Transition& Processes::transition(ProcessId id, std::uint32_t code, Act ac
         server.node = before.node;
         server.disk = before.disk;
         server.up = before.up;
+        // A process stores only whether its timeout has elapsed, so the timer has run either very long or not at all.
         server.frozen_timer = {before.election_timeout_elapsed ? 100 * sim::kMaxTiming : 0, 0};
         world_.writes = before.writes;
         act();
@@ -298,7 +301,7 @@ MessageKey Processes::renamed_message(MessageKey key, const Permutation& names) 
     return add(std::move(renamed));
 }
 
-// An estimate: it counts a chunk of a log for each message and for every other process.
+// An estimate: it counts one chunk of a log for each message, and half a chunk for each process.
 std::size_t Processes::bytes() const {
     return processes_.size() * (sizeof(Process) + sizeof(raft::LogChunk) / 2) +
            messages_.size() * (sizeof(raft::Message) + sizeof(raft::LogChunk)) +

@@ -31,11 +31,11 @@ struct Transition {
     ProcessId before = 0;
     ProcessId after = 0;
     std::vector<MessageKey> sent; // to other nodes, in order
-    bool is_possible = false;     // and within the bounds
+    bool is_possible = false;     // the node's term and log stay within the bounds
     bool changes_log = false;
     bool is_notable = false; // the node wins, commits or answers; see SafetyRecord
     bool answers_read = false;
-    raft::Index answers_writes_up_to = 0;
+    raft::Index answers_writes_up_to = 0; // the node's last_applied if it answers a write; otherwise 0
 };
 
 std::uint64_t hash_of_node(const raft::Node& node);
@@ -48,6 +48,7 @@ class Processes {
 
     explicit Processes(const SearchTask& task);
 
+    // These return the number of a process or message. Equal values get the same number.
     ProcessId add(const sim::World& world, NodeId node);
     MessageKey add(raft::Message message);
     const Process& process(ProcessId id) const { return processes_[id]; }
@@ -57,7 +58,8 @@ class Processes {
     // Returns a hash that is equal for processes which differ only in the names of the nodes.
     std::uint32_t signature(ProcessId id) const { return signatures_[id]; }
 
-    // The references stay valid. `variant` distinguishes writes that end up at the same index in the same term.
+    // These return what a delivery, or any other move, does to the process. The references stay valid.
+    // `variant` distinguishes writes that end up at the same index in the same term.
     const Transition& deliver(ProcessId id, MessageKey key);
     const Transition& make(ProcessId id, const Move& move, std::uint32_t variant);
 

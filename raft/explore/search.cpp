@@ -12,8 +12,8 @@ namespace {
 // Visits a goal and all its parts, and adds what they need to `traits`.
 struct CollectTraits {
     GoalTraits& traits;
-    bool& negates_command;
-    bool is_negated = false;
+    bool& negates_command;   // set if a negated condition names a write
+    bool is_negated = false; // the visit is inside an odd number of `Not` conditions
 
     void add(const raft::Command& command) const {
         const bool is_write = raft::has_number(command.op);
@@ -128,7 +128,8 @@ void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft:
         for (const raft::Command& command : goal.commands)
             moves.push_back({.kind = Write, .node = id, .command = command});
     }
-    // Any other read is an entry like a write, or is confirmed by a majority.
+    // Only a mistake with NeedsReads makes a read worth trying. Otherwise a read goes through the log like a write, or
+    // is confirmed by a majority.
     if (leads && node.options.mistakes.has(raft::MistakeInfo::NeedsReads)) moves.push_back({.kind = Read, .node = id});
     for (NodeId server = 0; leads && task.bounds.changes && server < node.options.nodes; ++server) {
         raft::NodeSet members = node.configuration.members;

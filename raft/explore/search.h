@@ -23,9 +23,9 @@ struct Bounds {
 };
 
 enum class NetworkModel : std::uint8_t {
-    // Any message that was ever sent may arrive at any time, any number of times, or never. Only this model proves.
+    // Any message that was ever sent may arrive at any time, any number of times, or never. Proofs need this model.
     Complete,
-    // A message arrives at most once, and is lost at the next move that is no delivery. This reaches longer runs.
+    // A message arrives at most once, and is lost at the next move that is not a delivery. This reaches longer runs.
     Restricted,
 };
 
@@ -49,6 +49,7 @@ struct Past {
     bool is_broken = false;
     bool has_forced_steps = false; // take_control made a node act, which rules out the futures in which it acts later
 
+    // Records one event, so that a Past can be used as a sim::Listener.
     void operator()(const sim::World& world, const sim::TraceEvent& event);
 };
 

@@ -8,7 +8,7 @@ namespace {
 
 // What a move did when it was played in the order of the search.
 struct PlayedMove {
-    std::uint32_t first_sent = 0; // the numbers of its messages
+    std::uint32_t first_sent = 0; // its messages have the numbers in [first_sent, end_sent)
     std::uint32_t end_sent = 0;
     bool wins = false;
     bool appends = false;
@@ -45,6 +45,7 @@ bool concerns_message(const Move& move) {
 }
 
 // Returns the indexes of the moves, by step. A step is a milestone and those of its causes that no earlier step has.
+// Without `reorders`, every earlier move counts as a cause, so the moves keep their order.
 std::vector<std::vector<std::size_t>> steps_of(std::span<const Move> moves, std::span<const PlayedMove> played,
                                                bool reorders) {
     const auto causes = [&](std::size_t earlier, std::size_t later) {
@@ -69,10 +70,11 @@ std::vector<std::vector<std::size_t>> steps_of(std::span<const Move> moves, std:
         auto previous = steps.rbegin();
         while (reorders && previous != steps.rend() && std::ranges::none_of(*previous, is_own))
             ++previous;
-        const bool follows_up = step.size() == 1 && played[last].appends && previous != steps.rend() &&
-                                is_own(previous->back()) &&
-                                (played[previous->back()].wins || played[previous->back()].appends);
-        if (follows_up) {
+        const auto is_own_win_or_append = [&](std::size_t i) {
+            return is_own(i) && (played[i].wins || played[i].appends);
+        };
+        const bool is_lone_append = step.size() == 1 && played[last].appends;
+        if (is_lone_append && previous != steps.rend() && is_own_win_or_append(previous->back())) {
             previous->push_back(last);
         } else {
             steps.push_back(std::move(step));
@@ -105,7 +107,8 @@ MovePlayer stage(const sim::World& start, std::span<const Move> moves, Ending en
     };
     const bool is_verbatim = ending == Ending::Verbatim;
     sim::Time last_move = start.now;
-    renumber_messages(0, player.message_count(), !is_verbatim && (!moves.empty() || ending == Ending::WithoutMessages));
+    const bool loses_unused_at_start = !is_verbatim && (!moves.empty() || ending == Ending::WithoutMessages);
+    renumber_messages(0, player.message_count(), loses_unused_at_start);
     const std::vector<std::vector<std::size_t>> steps = steps_of(moves, played, !is_verbatim);
     for (const std::vector<std::size_t>& step : steps) {
         for (const std::size_t i : step) {
@@ -115,8 +118,8 @@ MovePlayer stage(const sim::World& start, std::span<const Move> moves, Ending en
             // A message does not exist if the move that should have sent it was not possible.
             if (concerns_message(move) && move.message < new_numbers.size()) move.message = new_numbers[move.message];
             player.play(move, {}, is_delivered_again(moves, i));
-            const bool is_last = i == steps.back().back() && ending == Ending::AtLastMove;
-            renumber_messages(played[i].first_sent, played[i].end_sent, !is_verbatim && !is_last);
+            const bool keeps_final_messages = i == steps.back().back() && ending == Ending::AtLastMove;
+            renumber_messages(played[i].first_sent, played[i].end_sent, !is_verbatim && !keeps_final_messages);
         }
     }
     return player;

@@ -15,7 +15,9 @@ StaleMessages::StaleMessages(const SearchTask& task, Processes& processes)
                        !may_suffer(sim::StorageFault::EmptyDisk) &&
                        !broken.has_any({StepDownOnHigherTerm, CountOnlyCurrentVotes, AppendOnlyFromCurrentTerm,
                                         CountOnlyCurrentReplies});
-    // A candidate that takes a leader's entries may need fewer votes, and notices that with any reply, even a refusal.
+    // Without this rule, a candidate stays one while it accepts a leader's entries. They may contain a configuration in
+    // which its votes are a majority. It then wins at the next reply, even a refusal, because each reply makes it
+    // count.
     may_win_by_refusal_ = broken.contains(FollowLeaderOfThisTerm) && task.may_change_members();
     refuses_old_candidates_ = !broken.contains(VoteOnlyInCurrentTerm);
     relies_on_votes_ = !may_win_by_refusal_ && !broken.has_any({VoteOncePerTerm, LeadWithMajority}) &&
@@ -39,11 +41,12 @@ void StaleMessages::add_summary() {
         summary.kind = reply->success ? Kind::Acknowledgment : failure;
         summary.index = reply->success ? reply->match_index : reply->prev_log_index;
     }
-    // A stale request only makes the receiver reveal its term, and a refusal only carries a term, whoever sent it.
+    // A stale request only makes the receiver reply with its term. An empty AppendEntries of term 0 does the same.
     if (summary.kind == Kind::VoteRequest || summary.kind == Kind::Append) {
         summary.stale =
             processes_.add({.from = message.from, .to = message.to, .term = 0, .body = raft::AppendEntries{}});
     }
+    // A refusal only carries a term. Its sender does not matter, so the replacement comes from the receiver itself.
     if (summary.kind == Kind::Refusal) {
         summary.stale = processes_.add(
             {.from = message.to, .to = message.to, .term = message.term, .body = raft::RequestVoteReply{}});

@@ -43,12 +43,12 @@ class StaleMessages {
 
     Processes& processes_;
     raft::Term max_term_;
-    bool relies_on_terms_;    // terms never decrease, and a message from an earlier term is refused or ignored
-    bool relies_on_votes_;    // a vote is final, and counts once
-    bool relies_on_progress_; // a leader's match index only grows, and only by acknowledgments
-    bool keeps_every_vote_;   // a vote that was granted can still arrive, so granting it again adds nothing
-    bool may_win_by_refusal_;
-    bool refuses_old_candidates_;
+    bool relies_on_terms_;        // terms never decrease, and a message from an earlier term is refused or ignored
+    bool relies_on_votes_;        // a vote is final, and counts once
+    bool relies_on_progress_;     // a leader's match index only grows, and only by acknowledgments
+    bool keeps_every_vote_;       // a vote that was granted can still arrive, so granting it again adds nothing
+    bool may_win_by_refusal_;     // even a refusal can make a candidate notice that it has enough votes
+    bool refuses_old_candidates_; // no node votes for a candidate of an earlier term
     std::vector<Summary> summaries_;
 };
 

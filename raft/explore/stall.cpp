@@ -37,12 +37,12 @@ std::optional<Stall> stall_of(const sim::Config& config, std::span<const sim::Ti
     const sim::Time begin = inputs.back().at;
     sim::Cursor cursor(config);
     cursor.play(sequence, begin + duration / 2);
-    const raft::Term term = highest_term(cursor.world());
+    const raft::Term term_halfway = highest_term(cursor.world());
     cursor.play(sequence, begin + duration);
     const sim::World& world = cursor.world();
     const sim::Client& client = *sim::find_client(world, std::get<sim::Request>(inputs.back().input).client);
     if (client.state != sim::Client::State::Done) return Stall::NoAnswer;
-    if (highest_term(world) > term) return Stall::EndlessElections;
+    if (highest_term(world) > term_halfway) return Stall::EndlessElections;
     const auto lags = [&](const sim::Server& server) {
         return server.up && sim::configuration_of(world).contains(server.node.id) &&
                server.node.last_applied < world.committed.index;
@@ -78,7 +78,7 @@ bool StallSearch::try_next() {
             player.apply(fault);
         player.wait(kTimeBetweenSteps);
         player.apply(sim::SetTimeMode{sim::TimeMode::Timed});
-        const raft::Command command{raft::Op::Set, 9};
+        const raft::Command command{raft::Op::Set, 9}; // the value is arbitrary
         player.apply(sim::Request{sim::free_client(player.world()), std::nullopt, command});
         found_ = continued(opening_, player);
         const bool flawed_cluster_stalls =

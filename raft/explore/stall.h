@@ -45,9 +45,9 @@ class StallSearch {
     sim::World start_;
     StateSearch states_;
     std::vector<StateSet::Position> candidates_;
-    std::vector<std::vector<std::vector<sim::Input>>> rounds_; // the faults to try in each round
+    std::vector<std::vector<std::vector<sim::Input>>> rounds_; // for each round, its combinations of faults
     std::size_t round_ = 0;
-    std::size_t next_ = 0;
+    std::size_t next_ = 0; // an index into `candidates_`
     file::Scenario found_;
     std::size_t move_count_ = 0;
 };

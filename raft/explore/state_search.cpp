@@ -26,7 +26,8 @@ bool is_symmetric(const SearchTask& task) {
     return is_new_cluster && has_basic_options;
 }
 
-// The search sends no reads that these extensions would answer. They would only number each heartbeat, without end.
+// Disables ReadIndex and lease reads. The search sends no such reads, but with these extensions each heartbeat would
+// get a new round number, so the states would never repeat.
 SearchTask without_read_rounds(SearchTask task) {
     raft::RuleSet& extensions = task.start.config.options.extensions;
     extensions = extensions.without({raft::Rule::ReadIndex, raft::Rule::ReadByLease});
@@ -125,6 +126,7 @@ std::uint32_t StateSearch::next_record(const State& state, const Transition& tra
     } else if (after.disk.current_term == before.disk.current_term) {
         return id;
     }
+    // A node that restarts with an empty disk returns to term 0, so then no term may be forgotten.
     if (std::ranges::count(task_.faults, sim::StorageFault::EmptyDisk) > 0) return id;
     raft::Term lowest = after.disk.current_term;
     for (std::size_t node = 0; node < nodes_; ++node) {
@@ -149,6 +151,7 @@ bool StateSearch::build_successor(const State& state, const Step& step) {
     const bool is_restricted = task_.model == NetworkModel::Restricted;
     const bool loses_all = is_restricted && !is_delivery && step.move.kind != Move::Kind::EndWrite;
     if (is_unchanged && !loses_all) {
+        // The node stays as it was, so the move matters only if it sends a message that the state lacks.
         const auto is_new = [&](MessageKey sent) {
             const MessageKey key = stale_.simplest(sent, present_nodes_);
             return key != StaleMessages::kDead && std::ranges::find(messages, key) == messages.end();
@@ -190,13 +193,12 @@ void StateSearch::for_each_successor(const State& state, bool only_deliveries, V
     const auto try_step = [&](const Step& step) { return build_successor(state, step) && visit(step); };
     for (const MessageKey key : messages_in(state)) {
         const NodeId to = stale_.receiver_of(key);
-        if (try_step(
-                {{.kind = Move::Kind::Deliver, .node = to, .message = key}, processes_.deliver(state[1 + to], key)}))
-            return;
+        const Move delivery{.kind = Move::Kind::Deliver, .node = to, .message = key};
+        if (try_step({delivery, processes_.deliver(state[1 + to], key)})) return;
     }
     // The input that changes the members goes to the newest leader. In a new cluster that loses no run, because an
     // older leader has not heard of the newer term, and could have made its move before that term began.
-    const bool is_new_cluster = task_.start.network.next_id() == 1;
+    const bool is_new_cluster = task_.start.network.next_id() == 1; // no message has been sent yet
     const raft::Options& options = task_.start.config.options;
     const bool skips_old_leaders =
         !proves_ || (is_new_cluster && !options.broken_rules().contains(raft::Rule::StepDownOnHigherTerm));
@@ -232,7 +234,9 @@ bool StateSearch::is_goal(const State& state, const Transition* last) {
     const raft::Node& before = processes_.process(last->before).node;
     const raft::Node& after = processes_.process(last->after).node;
     const bool remains_leader = before.role == raft::Role::Leader && after.role == raft::Role::Leader;
-    if (remains_leader && first_difference(before.log, after.log) <= before.log.last_index()) return true;
+    const bool violates_append_only =
+        remains_leader && first_difference(before.log, after.log) <= before.log.last_index();
+    if (violates_append_only) return true;
     for (std::size_t node = 0; node < nodes_; ++node) {
         if (violates_log_matching(after.log, node_in(state, node).log)) return true;
     }
@@ -241,21 +245,22 @@ bool StateSearch::is_goal(const State& state, const Transition* last) {
 
 Search::Status StateSearch::advance(std::uint64_t work) {
     const std::size_t simulated_before = processes_.simulated_count();
-    std::uint64_t moves = 0;
+    std::uint64_t work_for_moves = 0;
     while (status_ == Status::Running &&
-           moves + kWorkPerSimulation * (processes_.simulated_count() - simulated_before) < work) {
+           work_for_moves + kWorkPerSimulation * (processes_.simulated_count() - simulated_before) < work) {
         states_.read(next_, present_);
-        // In the restricted model the other moves lose all messages, so their results depend on the nodes alone.
+        // In the restricted model, moves other than deliveries lose all messages, so their results do not depend on the
+        // messages. They are tried only for the first state with this record and these nodes, where insert() succeeds.
         const bool only_deliveries = task_.model == NetworkModel::Restricted &&
                                      !node_in(present_, 0).options.slow_disk &&
                                      !expanded_nodes_.insert(std::span(present_).first(1 + nodes_), 0);
         for_each_successor(present_, only_deliveries, [&](const Step& step) {
-            moves += nodes_ - std::min<std::size_t>(nodes_, 2); // renaming costs more with more nodes
+            work_for_moves += nodes_ - std::min<std::size_t>(nodes_, 2); // renaming costs more with more nodes
             if (states_.insert(canonical(successor_), next_) && is_goal(successor_, &step.transition))
                 status_ = Status::Found;
             return status_ == Status::Found;
         });
-        moves += present_.size() / 2;
+        work_for_moves += present_.size() / 2;
         if (status_ == Status::Found) break;
         if (next_ == last_of_depth_) {
             ++depth_;

@@ -58,7 +58,7 @@ class StateSearch final : public Search {
     bool proves_;
     SearchTask task_;
     GoalTraits traits_;
-    std::size_t nodes_;
+    std::size_t nodes_; // the number of nodes
     Processes processes_;
     StaleMessages stale_;
     Interner<SafetyRecord> records_;
@@ -71,9 +71,9 @@ class StateSearch final : public Search {
     Memo renamed_;
 
     StateSet states_;
-    StateSet expanded_nodes_; // the states that were expanded, without their messages
-    StateSet::Position next_ = 0;
-    StateSet::Position last_of_depth_ = 0;
+    StateSet expanded_nodes_;              // the states that were expanded, without their messages
+    StateSet::Position next_ = 0;          // the state to expand next
+    StateSet::Position last_of_depth_ = 0; // the last state that is `depth_` moves from the start
     std::size_t depth_ = 0;
     Status status_ = Status::Running;
 
