@@ -11,7 +11,7 @@ RAFTARIUM_ABI_BEGIN
 namespace {
 
 // Returns whether the scenario ends like one that shows a stall: with a request and a long wait.
-bool ends_with_running_time(const file::Scenario& scenario) {
+bool ends_with_request_and_wait(const file::Scenario& scenario) {
     return !scenario.inputs.empty() && std::holds_alternative<sim::Request>(scenario.inputs.back().input) &&
            scenario.until >= scenario.inputs.back().at + kStallDuration;
 }
@@ -21,11 +21,12 @@ Breakage breakage_of(const file::Scenario& scenario, const Story& story) {
     const check::Verdict verdict = history.verdict(sim::kNever, story.step_ends.empty() ? 0 : story.begin + 1);
     if (!verdict.breaches.empty()) return verdict.breaches.front();
     if (verdict.wrong_answer) return *why::first_wrong_answer(history, history.known_until());
-    const auto stall = ends_with_running_time(scenario) ? stall_of(scenario.config, scenario.inputs) : std::nullopt;
+    const auto stall = ends_with_request_and_wait(scenario) ? stall_of(scenario.config, scenario.inputs) : std::nullopt;
     return stall ? Breakage(*stall) : Breakage();
 }
 
-// What the nodes do and send at one time. A flaw that has no effect yet is left out.
+// Returns what the nodes do and send at one time. IgnoresRule and ErasesVote are left out: they only mark a flaw, whose
+// effect shows in other events.
 auto actions_at(const history::History& history, sim::Time at) {
     std::vector<std::tuple<NodeId, history::Record::Kind, std::uint8_t, raft::Term>> actions;
     for (const auto& [page, record] : history.events(at, at)) {
@@ -68,10 +69,10 @@ file::Scenario repaired(file::Scenario scenario) {
 
 std::optional<sim::Time> first_departure(const Story& story, const history::History& correct) {
     const history::History& flawed = story.run.history(0);
-    sim::Time checked = story.begin;
+    sim::Time last_compared_time = story.begin;
     for (const auto& [page, record] : flawed.events(story.begin + 1, flawed.known_until())) {
-        if (record.at == checked) continue;
-        checked = record.at;
+        if (record.at == last_compared_time) continue;
+        last_compared_time = record.at;
         if (actions_at(flawed, record.at) != actions_at(correct, record.at)) return record.at;
     }
     return std::nullopt;

@@ -27,7 +27,7 @@ std::string write_list(std::string_view key, const Elements& elements, const ToJ
 // `snapshot_index` is the last index that the snapshot replaces.
 Json stored_log_json(const raft::Log& log, raft::Index snapshot_index) {
     Json list = Json::array();
-    // Entries up to here are unknown.
+    // Skips the entries that the snapshot replaces, and those that an imported trace never reported.
     raft::Index index = std::max<raft::Index>(snapshot_index, log.uniform_prefix_length());
     for (const raft::Entry& entry : log.entries().without_first(index))
         list.push_back(entry_json(++index, entry));

@@ -44,6 +44,7 @@ void add_to_header(const sim::TraceSource& source, std::string& events) {
             object["notes"].push_back({{"id", note.id}, {"text", note.text}, {"values", note.values}});
     }
     if (object.empty()) return;
+    // The key goes before the closing brace of the first line.
     const std::size_t end_of_header = events.find(" }\n");
     events.insert(end_of_header, ", \"conversion\": " + one_line(object));
 }

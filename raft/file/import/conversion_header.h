@@ -9,8 +9,8 @@
 namespace file::detail {
 RAFTARIUM_ABI_BEGIN
 
-// Adds the key to the line "cluster", with which `events` must begin. The notes are written only to explain a doubt, so
-// that unrelated lines in a log do not change its trace.
+// Adds the key to the line "cluster", with which `events` must begin. The notes are included only if `source` doubts
+// leaders or states. Otherwise an unrelated line in a log would change its trace, through the count of skipped lines.
 void add_to_header(const sim::TraceSource& source, std::string& events);
 
 sim::TraceSource read_source(const Field& conversion);

@@ -146,10 +146,7 @@ class LineText {
     std::optional<std::int64_t> number_after(std::string_view name) const {
         for (std::size_t at = text_.find(name); at != std::string::npos; at = text_.find(name, at + 1)) {
             const bool at_word_start = at == 0 || !is_word_character(text_[at - 1]);
-            std::size_t digits_begin = at + name.size();
-            while (digits_begin < text_.size() &&
-                   (text_[digits_begin] == ':' || text_[digits_begin] == '=' || text_[digits_begin] == ' '))
-                ++digits_begin;
+            const std::size_t digits_begin = std::min(text_.find_first_not_of(":= ", at + name.size()), text_.size());
             const std::size_t end =
                 text_.find_first_not_of("0123456789", digits_begin + (text_[digits_begin] == '-' ? 1 : 0));
             const std::string found = text_.substr(digits_begin, end == std::string::npos ? end : end - digits_begin);
@@ -204,14 +201,15 @@ struct TimedLine {
 // time from 0 again when it restarts.
 std::vector<TimedLine> in_order_of_time(const std::vector<DslogsLine>& lines) {
     constexpr std::uint64_t kMaxDisorder = 1000; // 100 ms
-    std::array<std::uint64_t, raft::kMaxNodes> previous{};
-    std::array<std::uint64_t, raft::kMaxNodes> start{};
+    std::array<std::uint64_t, raft::kMaxNodes> last_printed_time{};
+    std::array<std::uint64_t, raft::kMaxNodes> clock_offset{};
     std::uint64_t latest = 0;
     std::vector<TimedLine> timed;
     for (DslogsLine line : lines) {
-        const bool restarts = line.time + kMaxDisorder < std::exchange(previous.at(line.server), line.time);
-        if (restarts) start.at(line.server) = latest - line.time;
-        line.time += start.at(line.server);
+        const bool restarts = line.time + kMaxDisorder < last_printed_time.at(line.server);
+        last_printed_time.at(line.server) = line.time;
+        if (restarts) clock_offset.at(line.server) = latest - line.time; // the new process continues at `latest`
+        line.time += clock_offset.at(line.server);
         latest = std::max(latest, line.time);
         timed.push_back({line, restarts});
     }
@@ -219,14 +217,13 @@ std::vector<TimedLine> in_order_of_time(const std::vector<DslogsLine>& lines) {
     return timed;
 }
 
-// What the lines so far say about a server. Unknown phrases are skipped, so any of it may be out of date, and a
-// line that contradicts it is evidence only if it is complete in itself.
+// What the lines so far say about a server. Unknown phrases are skipped, so any of it may be out of date.
 struct LoggedServer {
     std::optional<std::int64_t> term; // nullopt: not reported since it last changed
     std::int64_t vote = -1;           // in that term; -1: none
     std::optional<std::uint64_t> last_index;
-    std::uint64_t commit = 0;
-    std::uint64_t written_commit = 0;
+    std::uint64_t highest_commit = 0; // the highest commit index that its current process has printed
+    std::uint64_t emitted_commit = 0; // the last commit index that the converter has put in an event
     std::int64_t highest_term = 0;
     bool is_new_process = false; // it has restarted, and has not saved its state or campaigned yet
 };
@@ -260,7 +257,7 @@ class DslogsConverter {
         Json head{{"event", "cluster"}, {"nodes", names}, {"at", 0}};
         if (!test.name.empty()) head["name"] = test.name;
         result_.events = one_line(head) + '\n';
-        nodes_ = nodes;
+        node_count_ = nodes;
         names_leaders_ = std::ranges::any_of(
             test.lines, [](const DslogsLine& line) { return role_in(LineText(line.text), line) == "leader"; });
         const std::vector<TimedLine> lines = in_order_of_time(test.lines);
@@ -299,7 +296,7 @@ class DslogsConverter {
                               "no line was understood to name a leader; the first sender of AppendEntries in each term "
                               "is shown as one, and is not judged"});
         }
-        if (has_old_instance_) {
+        if (has_killed_instance_) {
             result_.add_note({"old_instance",
                               "lines with a lower term than their server had reached are left out, since a killed "
                               "instance may print on; at most election_safety is judged"});
@@ -310,8 +307,9 @@ class DslogsConverter {
                  "a commit index decreases; its highest value is kept, since restarts may not be printed"});
         }
         const bool is_unusable = is_mostly_skipped || terms_with_leader_.empty();
-        result_.source.doubts_leaders = is_unusable || !names_leaders_; // a killed instance is cut off, and cannot win
-        result_.source.doubts_states = is_unusable || has_old_instance_;
+        // A killed instance that still prints casts no doubt on the leaders: it is cut off, so it wins no election.
+        result_.source.doubts_leaders = is_unusable || !names_leaders_;
+        result_.source.doubts_states = is_unusable || has_killed_instance_;
     }
 
     void note_chosen_test(const TestRun& test, std::size_t tests) {
@@ -330,8 +328,8 @@ class DslogsConverter {
         LoggedServer& server = servers_.at(line.server);
         if (timed.restarts) {
             events_.push_back({{"event", "restart"}});
-            if (server.written_commit > 0) events_.push_back({{"commit", 0}});
-            server.commit = server.written_commit = 0;
+            if (server.emitted_commit > 0) events_.push_back({{"commit", 0}});
+            server.highest_commit = server.emitted_commit = 0;
             server.is_new_process = true;
         }
         const bool is_understood = extract_events(text, line) || timed.restarts;
@@ -349,28 +347,29 @@ class DslogsConverter {
     // the text counts only in a known phrase, because it may be that of a message or an entry.
     std::optional<std::int64_t> term_in(const LineText& text, const DslogsLine& line) const {
         const std::string_view role = role_in(text, line);
-        const bool is_known = !role.empty() || granted_vote(text, line) || text.contains("saved state");
+        const bool is_known = !role.empty() || vote_recipient(text, line) || text.contains("saved state");
         if (!is_known) return line.term;
         const std::string_view keyword = role.empty() ? "vote" : role;
         const LineText phrase = line.term ? text.from(keyword) : text; // skips the term in the prefix
-        const auto term = std::max(line.term, phrase.number_after_any({"t", "term"}));
-        return term >= 0 ? term : std::nullopt;
+        const std::int64_t phrase_term = phrase.number_after_any({"t", "term"}).value_or(-1);
+        const std::int64_t term = std::max(line.term.value_or(-1), phrase_term);
+        if (term < 0) return std::nullopt;
+        return term;
     }
 
-    // Returns whether the line's term is outdated, and otherwise records it. In the labs before 2026, a server that the
-    // test has killed and replaced runs on in the same process. And a new one prints term 0 until it has read its
-    // state.
-    bool is_outdated(std::int64_t term, const LineText& text, const DslogsLine& line) {
+    // Records the line's term, or returns false if it is outdated. In the labs before 2026, a server that the test has
+    // killed and replaced keeps printing its old term. And a new one prints term 0 until it has read its state.
+    bool accept_term(std::int64_t term, const LineText& text, const DslogsLine& line) {
         LoggedServer& server = servers_.at(line.server);
-        const bool acts = text.contains("saved state") || role_in(text, line) == "candidate";
-        const bool restarted_in_this_term = server.is_new_process && acts && term > 0;
+        const bool has_read_state = text.contains("saved state") || role_in(text, line) == "candidate";
+        const bool restarted_in_this_term = server.is_new_process && has_read_state && term > 0;
         if (term < server.highest_term && !restarted_in_this_term) {
-            if (term > 0 && !server.is_new_process) has_old_instance_ = true;
-            return true;
+            if (term > 0 && !server.is_new_process) has_killed_instance_ = true;
+            return false;
         }
         server.highest_term = term;
         server.is_new_process = false;
-        return false;
+        return true;
     }
 
     // Returns whether the line was understood.
@@ -378,7 +377,7 @@ class DslogsConverter {
         LoggedServer& server = servers_.at(line.server);
         Json state = Json::object();
         if (const auto term = term_in(text, line)) {
-            if (is_outdated(*term, text, line)) return true;
+            if (!accept_term(*term, text, line)) return true; // understood, but left out
             state["term"] = *term;
             if (server.term != term) server.vote = -1;
             server.term = term;
@@ -396,15 +395,16 @@ class DslogsConverter {
         return !events_.empty() || has_commit;
     }
 
+    // Records the vote, or returns false if its term or its candidate is unknown.
     // A vote without a term belongs to the term that was reported last, unless that term has another vote.
     bool accept_vote(LoggedServer& server, std::int64_t vote, const Json& event) const {
         const bool fits = server.term && (server.vote < 0 || server.vote == vote);
-        if ((!event.contains("term") && !fits) || vote >= static_cast<std::int64_t>(nodes_)) return false;
+        if ((!event.contains("term") && !fits) || vote >= static_cast<std::int64_t>(node_count_)) return false;
         server.vote = vote;
         return true;
     }
 
-    // Returns false for "failed to become leader", and for "reply -> leader S0".
+    // Returns whether the phrase is a fact about the line's server, unlike "to become leader" and "-> leader S0".
     static bool is_stated(const std::string& phrase, const LineText& text) {
         constexpr std::array kQualifiers{"not ",  "n't ",     "to ",  "before ", "else ",
                                          "from ", "without ", "may ", "can ",    "will "};
@@ -441,7 +441,8 @@ class DslogsConverter {
         if (has_term || role == "follower") state["role"] = role;
         if (has_term && role == "leader") terms_with_leader_.insert(*server.term);
         if (role == "candidate" && state.contains("term")) server.vote = self;
-        // An election begins a new term, and stepping down may do so.
+        // A new candidate or follower may be in a new term. If the line does not give it, the recorded term is
+        // forgotten, unless the server has voted for itself in that term.
         if (role != "leader" && !state.contains("term") && server.vote != self) server.term.reset();
     }
 
@@ -451,23 +452,28 @@ class DslogsConverter {
         if (text.contains_any({"not ", "n't ", "refus", "reject", "deny", "denie", "already", "false"}))
             return std::nullopt;
         const std::int64_t peer = text.number_after_any(phrases).value_or(-1);
-        if (peer < 0 || std::cmp_greater_equal(peer, nodes_) || std::cmp_equal(peer, line.server)) return std::nullopt;
+        if (peer < 0 || std::cmp_greater_equal(peer, node_count_) || std::cmp_equal(peer, line.server))
+            return std::nullopt;
         return peer;
     }
 
-    std::optional<std::int64_t> granted_vote(const LineText& text, const DslogsLine& line) const {
+    std::optional<std::int64_t> vote_recipient(const LineText& text, const DslogsLine& line) const {
         return peer_after({"granting vote to s", "granted vote to s", "grants vote to s", "voted for s", "votes for s"},
                           text, line);
     }
 
     void extract_votes(const LineText& text, const DslogsLine& line, const Json& state) {
-        const auto candidate = granted_vote(text, line);
-        std::optional<std::int64_t> peer = candidate;
-        if (!peer && text.contains("got vote")) peer = peer_after({"s"}, text, line);
-        if (!peer) return;
-        Json vote{{"event", candidate ? "grants_vote" : "counts_vote"}, {"peer", *peer}};
-        if (state.contains("term")) vote["term"] = state["term"];
-        if (!candidate || accept_vote(servers_.at(line.server), *candidate, vote)) events_.push_back(std::move(vote));
+        const auto vote_event = [&](const char* name, std::int64_t peer) {
+            Json event{{"event", name}, {"peer", peer}};
+            if (state.contains("term")) event["term"] = state["term"];
+            return event;
+        };
+        if (const auto candidate = vote_recipient(text, line)) {
+            Json grant = vote_event("grants_vote", *candidate);
+            if (accept_vote(servers_.at(line.server), *candidate, grant)) events_.push_back(std::move(grant));
+        } else if (text.contains("got vote")) {
+            if (const auto voter = peer_after({"s"}, text, line)) events_.push_back(vote_event("counts_vote", *voter));
+        }
     }
 
     // The log may be printed later than the commit index, and a restart within one process is not printed at all. So a
@@ -475,21 +481,21 @@ class DslogsConverter {
     // taken.
     bool extract_commit(const LineText& text, LoggedServer& server, Json& state) {
         const std::int64_t printed = text.number_after("ci").value_or(-1);
-        const bool is_taken = printed >= 0 && static_cast<std::uint64_t>(printed) >= server.commit;
+        const bool is_taken = printed >= 0 && static_cast<std::uint64_t>(printed) >= server.highest_commit;
         if (printed >= 0 && !is_taken) lowers_commit_ = true;
-        if (is_taken) server.commit = static_cast<std::uint64_t>(printed);
-        const bool is_in_log = server.commit <= server.last_index.value_or(server.commit);
-        if (is_in_log && (is_taken || server.commit > server.written_commit))
-            state["commit"] = server.written_commit = server.commit;
+        if (is_taken) server.highest_commit = static_cast<std::uint64_t>(printed);
+        const bool is_in_log = server.highest_commit <= server.last_index.value_or(server.highest_commit);
+        if (is_in_log && (is_taken || server.highest_commit > server.emitted_commit))
+            state["commit"] = server.emitted_commit = server.highest_commit;
         return is_taken;
     }
 
-    // "-> S0 Sending PLI: 0 PLT: 0 N: 0 LC: 0 - []"
+    // Reads an AppendEntries from a line such as "-> S0 Sending PLI: 0 PLT: 0 N: 0 LC: 0 - []"
     void extract_message(const LineText& text, const DslogsLine& line) {
         const auto to = text.number_after("-> s");
         const auto prev_log_index = text.number_after("pli");
         const bool known =
-            to && *to >= 0 && static_cast<std::size_t>(*to) < nodes_ && prev_log_index && *prev_log_index >= 0;
+            to && *to >= 0 && static_cast<std::size_t>(*to) < node_count_ && prev_log_index && *prev_log_index >= 0;
         if (!known || static_cast<std::size_t>(*to) == line.server) return;
         Json message{{"event", "message_sent"},
                      {"type", "AppendEntries"},
@@ -500,7 +506,8 @@ class DslogsConverter {
             const auto value = text.number_after(name);
             if (value && *value >= 0) message[key] = *value;
         }
-        if (const auto term = line.term ? line.term : text.number_after("t"); term > 0) {
+        const auto term = line.term ? line.term : text.number_after("t");
+        if (term && *term > 0) {
             message["term"] = *term;
             infer_leader(line.server, *term);
         }
@@ -566,11 +573,11 @@ class DslogsConverter {
         return entries;
     }
 
-    std::size_t nodes_ = 0;
+    std::size_t node_count_ = 0;
     std::size_t term_only_lines_ = 0; // lines of which nothing else was understood
     bool has_dummies_ = false;
     bool names_leaders_ = false; // some line says that its server becomes leader
-    bool has_old_instance_ = false;
+    bool has_killed_instance_ = false;
     bool lowers_commit_ = false;
     std::set<std::int64_t> terms_with_leader_;
     std::vector<Json> events_; // events of the current line

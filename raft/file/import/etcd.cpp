@@ -64,9 +64,9 @@ struct EtcdNode {
     bool started = false;
     bool is_loading = false; // see EtcdEvent::precedes_stored_state
     std::uint64_t commit = 0;
-    std::uint64_t written_last = 0; // the last index of the log that was written last
+    std::uint64_t emitted_last_index = 0; // the end of its log according to the output so far
     Members members;
-    Json last_state = Json::object(); // the state that was written last
+    Json emitted_state = Json::object(); // its state according to the output so far
     LogTerms terms;
     raft::Term leader_term = 0;          // its term if it was leader in the previous event, otherwise 0
     std::optional<EtcdMessage> received; // entries or a snapshot that it has not acknowledged yet
@@ -85,6 +85,7 @@ class EtcdConverter {
         for (const EtcdEvent& event : events)
             add_names(event);
         Json head{{"event", "cluster"}, {"nodes", names_}, {"at", 0}};
+        // The first event that lists voters gives the initial members. Without one, all nodes are voters.
         Members initial{.voters = {names_.begin(), names_.end()}, .old_voters = {}, .learners = {}};
         for (const EtcdEvent& event : events) {
             const Members members = members_of(event);
@@ -111,6 +112,7 @@ class EtcdConverter {
     }
 
   private:
+    // Node names are numbers, so "9" comes before "10".
     struct NumericOrder {
         bool operator()(const std::string& a, const std::string& b) const {
             return a.size() != b.size() ? a.size() < b.size() : a < b;
@@ -129,7 +131,8 @@ class EtcdConverter {
     void add_names(const EtcdEvent& event) {
         add_name(event.node);
         const std::set<std::string, NumericOrder> voters(event.voters.begin(), event.voters.end());
-        std::ranges::for_each(voters, [this](const std::string& voter) { add_name(voter); });
+        for (const std::string& voter : voters)
+            add_name(voter);
     }
 
     // The list of voters is empty until the node has applied a configuration. ApplyConfChange lists the previous
@@ -157,6 +160,7 @@ class EtcdConverter {
         }
     }
 
+    // Updates the node's view of the membership, and adds the parts that changed to `line`.
     void add_members(EtcdNode& node, const EtcdEvent& event, Json& line) const {
         Members members = members_of(event);
         if (members.voters.empty()) members = node.members;
@@ -198,7 +202,7 @@ class EtcdConverter {
         Json line = new_line(name);
         line["event"] = "restart";
         write(line);
-        node.last_state = Json::object();
+        node.emitted_state = Json::object();
         node.leader_term = 0;
         node.received.reset();
     }
@@ -211,11 +215,11 @@ class EtcdConverter {
         if (request.type == "MsgSnap") {
             // A node that restores a snapshot applies its configuration before it answers. One that already has the
             // snapshot's last entry keeps its log.
-            const std::uint64_t index = request.entries;
+            const std::uint64_t index = request.entries; // for MsgSnap, this is the snapshot's last index
             const bool restores = node.commit < index && event.commit == index && event.last_index == index &&
                                   (event.name == "ApplyConfChange" || node.terms.last() != index);
             if (restores) {
-                snapshot_ = index;
+                pending_snapshot_ = index;
                 node.terms.reset_to(index);
             }
             return std::nullopt;
@@ -247,29 +251,33 @@ class EtcdConverter {
         }
         Json line = new_line(event.node);
         // A line with a new term must repeat the role and the vote.
-        const bool is_new_term = node.last_state.value("term", Json()) != state["term"];
+        const bool is_new_term = node.emitted_state.value("term", Json()) != state["term"];
         for (const auto& [key, value] : state.items()) {
-            if (is_new_term || !node.last_state.contains(key) || node.last_state[key] != value) line[key] = value;
+            if (is_new_term || !node.emitted_state.contains(key) || node.emitted_state[key] != value) line[key] = value;
         }
         add_members(node, event, line);
-        if (snapshot_) line["snapshot"] = *std::exchange(snapshot_, std::nullopt);
-        add_log(node, event.last_index, node.leader_term == event.term ? event.term : 0, first_changed, line);
+        if (pending_snapshot_) line["snapshot"] = *pending_snapshot_;
+        pending_snapshot_.reset();
+        // Entries that a leader appends have its term.
+        const raft::Term new_entry_term = node.leader_term == event.term ? event.term : 0;
+        add_log(node, event.last_index, new_entry_term, first_changed, line);
         node.commit = event.commit;
         state["commit"] = node.commit;
-        if (!node.last_state.contains("commit") || node.last_state["commit"] != state["commit"])
+        if (!node.emitted_state.contains("commit") || node.emitted_state["commit"] != state["commit"])
             line["commit"] = state["commit"];
         const std::size_t base_keys = at_.is_null() ? 1 : 2; // "node", and "at" if the trace has times
         if (line.size() > base_keys) write(line);
-        node.last_state = std::move(state);
+        node.emitted_state = std::move(state);
         node.leader_term = is_leader ? event.term : 0;
     }
 
-    // Entries that a leader appends have its term. If the terms of new entries are unknown, only the last index is
-    // written.
-    static void add_log(EtcdNode& node, std::uint64_t last, raft::Term leader_term,
+    // Makes the node's log end at `last`, and adds the change to `line`. Missing entries get `new_entry_term`, which is
+    // 0 if it is unknown.
+    static void add_log(EtcdNode& node, std::uint64_t last, raft::Term new_entry_term,
                         std::optional<std::uint64_t> first_changed, Json& line) {
         LogTerms& terms = node.terms;
-        const std::uint64_t written_last = std::exchange(node.written_last, last);
+        const std::uint64_t previous_last = node.emitted_last_index;
+        node.emitted_last_index = last;
         terms.truncate(last);
         if (last > terms.last() && !first_changed) first_changed = terms.last() + 1;
         if (last > terms.last() + kMaxTrackedEntries) {
@@ -277,9 +285,10 @@ class EtcdConverter {
             first_changed.reset();
         }
         while (terms.last() < last)
-            terms.set(terms.last() + 1, leader_term);
+            terms.set(terms.last() + 1, new_entry_term);
         Json list = Json::array();
-        bool needs_list = first_changed && *first_changed <= std::min(written_last, last);
+        // The changed entries are listed if one replaces an entry or has a known term. Otherwise `last` is enough.
+        bool needs_list = first_changed && *first_changed <= std::min(previous_last, last);
         for (std::uint64_t index = first_changed.value_or(last + 1); index <= last; ++index) {
             needs_list = needs_list || terms.at(index) != 0;
             list.push_back(terms.at(index) != 0 ? Json(terms.at(index)) : Json());
@@ -287,7 +296,7 @@ class EtcdConverter {
         if (needs_list) {
             line["first"] = last + 1 - list.size();
             line["log"] = std::move(list);
-        } else if (last != written_last) {
+        } else if (last != previous_last) {
             line["log"] = last;
         }
     }
@@ -343,8 +352,8 @@ class EtcdConverter {
         Json line = message_json(message);
         if (!line.is_null()) {
             line["message"] = sent.number;
-            const bool known = std::ranges::find(sent.entry_terms, raft::Term{0}) == sent.entry_terms.end();
-            if (has_entries) line["entries"] = known ? Json(sent.entry_terms) : Json(entries);
+            const bool are_terms_known = std::ranges::find(sent.entry_terms, raft::Term{0}) == sent.entry_terms.end();
+            if (has_entries) line["entries"] = are_terms_known ? Json(sent.entry_terms) : Json(entries);
             write(line);
         }
         in_flight_[message.text].push_back(std::move(sent));
@@ -353,7 +362,7 @@ class EtcdConverter {
     void deliver(const EtcdMessage& message, EtcdNode& receiver) {
         std::deque<SentMessage>& waiting = in_flight_[message.text];
         SentMessage sent{.number = 0, .entry_terms = {}};
-        if (waiting.empty()) {
+        if (waiting.empty()) { // the trace lacks the send, so the terms of the entries are unknown
             sent.number = ++message_count_;
             sent.entry_terms.resize(std::min(message.entries, kMaxTrackedEntries));
         } else {
@@ -384,7 +393,7 @@ class EtcdConverter {
     std::map<std::string, std::deque<SentMessage>> in_flight_; // keyed by the full text of the message
     std::uint64_t message_count_ = 0;
     // The last index of a restored snapshot that has not been written yet.
-    std::optional<std::uint64_t> snapshot_;
+    std::optional<std::uint64_t> pending_snapshot_;
     Json at_; // the time of the current event in ms; null if the trace has no times
     Conversion result_;
 };

@@ -29,7 +29,7 @@ Time first_after(const Times& times, Time time) {
     return next == times.end() ? sim::kNever : *next;
 }
 
-std::optional<Time> last_until(const Times& times, Time time) {
+std::optional<Time> last_at_or_before(const Times& times, Time time) {
     const auto next = times.upper_bound(time);
     return next == times.begin() ? std::nullopt : std::optional(*std::prev(next));
 }
@@ -39,7 +39,7 @@ struct ObservedMember {
     Times lines; // when it wrote a line
     Times starts;
     Times campaigns;
-    std::map<Time, raft::Term> terms;
+    std::map<Time, raft::Term> terms;        // the term that it logged at each time
     std::map<std::string, Times> lost_peers; // when it reported each one unreachable
     Times reached;                           // when others heard from it
     Times missed;                            // when there is evidence of its absence
@@ -47,8 +47,8 @@ struct ObservedMember {
 
     // Returns the time of the last line of the process that runs at `time`, or nullopt if none has run yet.
     std::optional<Time> end_of_process(Time time) const {
-        if (!last_until(lines, time)) return std::nullopt;
-        return last_until(lines, first_after(starts, time) - 1);
+        if (!last_at_or_before(lines, time)) return std::nullopt;
+        return last_at_or_before(lines, first_after(starts, time) - 1);
     }
 
     // Returns whether the member starts an election after `time` and before its next restart.
@@ -69,10 +69,11 @@ struct ObservedMember {
 
 class AbsenceFinder {
   public:
+    // The order of the passes matters: shutdowns are found from all observed lines, and lost peers are judged by both.
     explicit AbsenceFinder(const MemberLogs& logs) {
         for (const auto& [id, lines] : logs.raft_lines) {
             for (const RaftLine& line : lines)
-                observe(line, !logs.raft_lines.contains(line.line.peer));
+                observe(line, /*peer_has_no_log=*/!logs.raft_lines.contains(line.line.peer));
         }
         for (const EtcdProcessLine& line : logs.process_lines)
             observe(line);
@@ -95,7 +96,9 @@ class AbsenceFinder {
                 found.push_back({Stops, id, end});
             Time silent_until = -1;
             for (const Time begin : member.missed) {
-                const Time end = std::min(first_after(member.lines, begin), first_after(member.reached, begin - 1));
+                const Time next_own_line = first_after(member.lines, begin);
+                const Time next_contact = first_after(member.reached, begin - 1); // may be at `begin` itself
+                const Time end = std::min(next_own_line, next_contact);
                 const bool is_too_short = end <= begin + kTolerance;
                 if (begin < silent_until || is_too_short || member.is_down_at(begin + kTolerance)) continue;
                 found.push_back({FallsSilent, id, begin});
@@ -128,14 +131,16 @@ class AbsenceFinder {
         author.lines.insert(*line.time);
         if (line.kind == ProcessKind::Starts) author.starts.insert(*line.time);
         if (line.kind == ProcessKind::LosesPeer) author.lost_peers[line.subject].insert(*line.time);
-        if (line.kind == ProcessKind::PublishesName) ids_[line.subject] = line.author;
+        if (line.kind == ProcessKind::PublishesName) ids_by_name_[line.subject] = line.author;
     }
 
     // A line about a shutdown has no member id. Its author is the member that it names or in whose log it stands,
-    // unless that member campaigns afterwards. Otherwise it is the only member whose log ends then, or nullptr.
+    // unless that member campaigns afterwards. Otherwise it is the only member that may stop or that starts then.
+    // Returns nullptr if there are several such members, or none.
     ObservedMember* author_of_shutdown(const EtcdProcessLine& line) {
         const Time time = *line.time;
-        const auto likely = members_.find(ids_.contains(line.subject) ? ids_[line.subject] : line.author);
+        const auto likely =
+            members_.find(ids_by_name_.contains(line.subject) ? ids_by_name_[line.subject] : line.author);
         if (likely != members_.end() && !likely->second.campaigns_after(time)) return &likely->second;
         std::vector<ObservedMember*> possible;
         for (auto& [id, member] : members_) {
@@ -150,9 +155,9 @@ class AbsenceFinder {
         const Time time = *line.time;
         shutdown_lines_.insert(time);
         ObservedMember* member = author_of_shutdown(line);
-        // A start in the same second may be that of the next process.
-        if (member != nullptr && member->may_stop_at(time) && !member->is_down_at(time) &&
-            !member->starts.contains(time))
+        if (member == nullptr) return;
+        // If the member also starts at this time, end_of_process() may describe the new process, not the stopping one.
+        if (member->may_stop_at(time) && !member->is_down_at(time) && !member->starts.contains(time))
             member->shutdowns[time] = std::max(time, *member->end_of_process(time));
     }
 
@@ -167,7 +172,8 @@ class AbsenceFinder {
             return !peer_writes_later && !is_during_shutdown;
         }
         const ObservedMember& author = members_[report.author];
-        const Time since = std::max(time - kConnectionTimeout, last_until(author.reached, time - 1).value_or(0));
+        // If the peer reports the loss of the author at about the same time, it is running, and only the link broke.
+        const Time since = std::max(time - kConnectionTimeout, last_at_or_before(author.reached, time - 1).value_or(0));
         const Time until = std::min(time + kConnectionTimeout, first_after(peer.starts, time));
         const bool is_mutual = first_after(peer.lost_peers[report.author], since) < until;
         return !is_mutual && !author.is_down_at(time + kTolerance);
@@ -183,9 +189,10 @@ class AbsenceFinder {
             if (line.kind != RaftKind::BecomesLeader) continue;
             for (auto& [id, member] : members_) {
                 const auto later = member.terms.upper_bound(time + kTolerance);
-                if (later == member.terms.begin() || std::prev(later)->second >= line.term) continue;
+                const bool is_in_older_term = later != member.terms.begin() && std::prev(later)->second < line.term;
+                if (!is_in_older_term) continue;
                 // A member that is only cut off keeps logging its own elections, so it has no long gap.
-                const Time last = *last_until(member.lines, time + kTolerance);
+                const Time last = *last_at_or_before(member.lines, time + kTolerance);
                 if (first_after(member.lines, last) - last > 3 * kTolerance)
                     member.missed.insert(std::max(last, campaign_start.value_or(time)));
             }
@@ -193,8 +200,8 @@ class AbsenceFinder {
     }
 
     std::map<std::string, ObservedMember> members_;
-    std::map<std::string, std::string> ids_; // by name
-    Times shutdown_lines_;
+    std::map<std::string, std::string> ids_by_name_;
+    Times shutdown_lines_; // the times of all lines about a shutdown, whoever wrote them
 };
 
 } // namespace

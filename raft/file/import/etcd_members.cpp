@@ -29,26 +29,27 @@ std::pair<raft::Term, int> position_in_terms(const EtcdServerLine& line) {
     }
 }
 
-// The command `sort` leaves the lines that have the same time in any order. Their terms show the right one, unless a
-// restart has undone a term.
-void sort_by_terms(std::span<RaftLine> tie) {
-    const auto has_term = [](const RaftLine& next) {
-        return next.line.kind != Kind::UsesMembers && next.line.kind != Kind::LosesQuorum;
+// Sorts a group of lines that have the same time, which the command `sort` leaves in any order. Their terms show the
+// right order, unless a restart has undone a term.
+void sort_by_terms(std::span<RaftLine> group) {
+    const auto has_term = [](const RaftLine& current) {
+        return current.line.kind != Kind::UsesMembers && current.line.kind != Kind::LosesQuorum;
     };
-    std::vector<raft::Term> terms;
-    for (const RaftLine& next : tie) {
+    std::vector<raft::Term> terms; // since the last restart in the group
+    for (const RaftLine& current : group) {
         // A new process logs its term just before it says that it starts.
-        const bool starts_in_order = next.line.kind == Kind::Starts && !terms.empty() && terms.back() == next.line.term;
-        if (!next.line.time) return;
-        if (starts_in_order && next.line.term > 0) terms.clear();
-        if (has_term(next)) terms.push_back(next.line.term);
+        const bool starts_in_order =
+            current.line.kind == Kind::Starts && !terms.empty() && terms.back() == current.line.term;
+        if (!current.line.time) return;
+        if (starts_in_order && current.line.term > 0) terms.clear();
+        if (has_term(current)) terms.push_back(current.line.term);
     }
     if (std::ranges::is_sorted(terms)) return;
-    std::ranges::stable_sort(tie, {}, [&](const RaftLine& next) {
+    std::ranges::stable_sort(group, {}, [&](const RaftLine& current) {
         // Lines without a term come last. Among lines of the same position, "became follower" comes first.
-        const bool lacks_term = !has_term(next);
-        const bool loses_tie = next.line.kind != Kind::BecomesFollower;
-        return std::tuple(lacks_term, position_in_terms(next.line), loses_tie);
+        const bool lacks_term = !has_term(current);
+        const bool sorts_later = current.line.kind != Kind::BecomesFollower;
+        return std::tuple(lacks_term, position_in_terms(current.line), sorts_later);
     });
 }
 
@@ -65,31 +66,32 @@ bool put_oldest_first(RaftLines& lines) {
     if (time_trend < 0) std::ranges::reverse(lines);
     int term_trend = 0; // negative if the terms mostly go back among lines of the same time
     const RaftLine* previous = nullptr;
-    for (const RaftLine& next : lines) {
-        if (next.line.term == 0) continue;
-        if (previous != nullptr && previous->time == next.time)
-            term_trend += direction(position_in_terms(previous->line), position_in_terms(next.line));
-        previous = &next;
+    for (const RaftLine& current : lines) {
+        if (current.line.term == 0) continue;
+        if (previous != nullptr && previous->time == current.time)
+            term_trend += direction(position_in_terms(previous->line), position_in_terms(current.line));
+        previous = &current;
     }
-    for (auto tie = lines.begin(); tie != lines.end();) {
-        const auto end = std::find_if(tie, lines.end(), [&](const RaftLine& line) { return line.time != tie->time; });
-        if (term_trend < 0) std::reverse(tie, end);
-        sort_by_terms({tie, end});
-        tie = end;
+    for (auto group = lines.begin(); group != lines.end();) {
+        const auto end =
+            std::find_if(group, lines.end(), [&](const RaftLine& line) { return line.time != group->time; });
+        if (term_trend < 0) std::reverse(group, end);
+        sort_by_terms({group, end});
+        group = end;
     }
     return time_trend < 0 || (time_trend == 0 && term_trend < 0);
 }
 
-// Lines are repeated if files overlap, or if a journal has each line twice. Returns whether a line is repeated that a
-// member writes only once.
+// Lines are repeated if files overlap, or if a journal has each line twice. Returns whether there is proof of such
+// copying: a repeat of a line that a member writes only once.
 bool remove_repeats(RaftLines& lines) {
     std::set<std::tuple<sim::Time, Kind, raft::Term, bool, std::string>> seen;
     bool is_copied = false;
-    std::erase_if(lines, [&](const RaftLine& next) {
-        const EtcdServerLine& line = next.line;
+    std::erase_if(lines, [&](const RaftLine& current) {
+        const EtcdServerLine& line = current.line;
         // The key in `seen` lacks the voters, and the same voters may rightly occur twice in one second.
         if (line.kind == Kind::UsesMembers) return false;
-        const bool is_new = seen.emplace(next.time, line.kind, line.term, line.is_pre_vote, line.peer).second;
+        const bool is_new = seen.emplace(current.time, line.kind, line.term, line.is_pre_vote, line.peer).second;
         if (is_new) return false;
         is_copied = is_copied || line.kind == Kind::BecomesCandidate || line.kind == Kind::BecomesLeader ||
                     line.kind == Kind::HearsHigherTerm;
@@ -98,15 +100,17 @@ bool remove_repeats(RaftLines& lines) {
     return is_copied;
 }
 
-// If the time steps back a little while the term grows, the clock was set back. Otherwise older lines follow.
+// If the time steps back a little but the term does not, the clock was set back, so the line gets the time of the line
+// before it. After any other step back, the line really is older, and is moved.
 void sort_by_time(RaftLines& lines) {
     constexpr sim::Time kMaxStepBack = 10 * sim::kSecond;
     const RaftLine* previous = nullptr;
-    for (RaftLine& next : lines) {
-        if (next.line.term == 0) continue;
-        if (previous != nullptr && previous->time - next.time < kMaxStepBack && next.line.term >= previous->line.term)
-            next.time = std::max(next.time, previous->time);
-        previous = &next;
+    for (RaftLine& current : lines) {
+        if (current.line.term == 0) continue;
+        if (previous != nullptr && previous->time - current.time < kMaxStepBack &&
+            current.line.term >= previous->line.term)
+            current.time = std::max(current.time, previous->time);
+        previous = &current;
     }
     std::ranges::stable_sort(lines, {}, &RaftLine::time);
 }
@@ -119,17 +123,18 @@ void remove_last(RaftLines& lines, Kind kind, sim::Time start) {
 }
 
 // Removes the final lines whose terms a restart has undone, and returns their number.
-// A member logs a new term before it is on its disk. But it has stored a term in which it got another's vote, and a
-// member that starts with term 0 has lost all its data.
+// A member logs a new term before it is on its disk, so a crash can undo the term. The lines stay if stored data was
+// lost instead: the member restarts with term 0, or it got another's vote, which it requests after storing the term.
 std::size_t remove_unstored_terms(RaftLines& lines, raft::Term stored) {
     auto first = lines.end();
     while (first != lines.begin() && std::prev(first)->line.term > stored)
         --first;
-    const bool must_be_stored = stored == 0 || std::any_of(first, lines.end(), [](const RaftLine& next) {
-                                    const EtcdServerLine& line = next.line;
-                                    return line.kind == Kind::CountsVote && !line.is_pre_vote && line.peer != line.node;
-                                });
-    if (must_be_stored) return 0;
+    const auto counts_vote_of_peer = [](const RaftLine& current) {
+        const EtcdServerLine& line = current.line;
+        return line.kind == Kind::CountsVote && !line.is_pre_vote && line.peer != line.node;
+    };
+    const bool has_lost_data = stored == 0 || std::any_of(first, lines.end(), counts_vote_of_peer);
+    if (has_lost_data) return 0;
     const auto count = static_cast<std::size_t>(lines.end() - first);
     lines.erase(first, lines.end());
     return count;
@@ -137,32 +142,32 @@ std::size_t remove_unstored_terms(RaftLines& lines, raft::Term stored) {
 
 // Returns the lines that show a lasting state, and counts in `undone` those that restarts undid.
 RaftLines lasting_lines(RaftLines lines, std::size_t& undone) {
-    // A member that starts goes through all earlier configurations in quick succession.
+    // A member that starts replays all earlier configurations in quick succession. Only the last one is kept.
     constexpr sim::Time kMaxReplayDelay = 5 * sim::kSecond;
     RaftLines kept;
-    std::optional<sim::Time> started;
-    std::optional<std::ptrdiff_t> replayed; // the position of the latest configuration of that replay
-    for (RaftLine& next : lines) {
-        if (next.line.kind == Kind::Starts) {
+    std::optional<sim::Time> started;       // the time of a start that no configuration has followed yet
+    std::optional<std::ptrdiff_t> replayed; // the position in `kept` of the latest configuration of that replay
+    for (RaftLine& current : lines) {
+        if (current.line.kind == Kind::Starts) {
             // These two lines are written by the new process.
-            remove_last(kept, Kind::BecomesFollower, next.time);
-            remove_last(kept, Kind::UsesMembers, next.time);
-            undone += remove_unstored_terms(kept, next.line.term);
-            next.restarts = !kept.empty();
-            started = next.time;
+            remove_last(kept, Kind::BecomesFollower, current.time);
+            remove_last(kept, Kind::UsesMembers, current.time);
+            undone += remove_unstored_terms(kept, current.line.term);
+            current.restarts = !kept.empty();
+            started = current.time;
             replayed.reset();
-        } else if (next.line.kind == Kind::UsesMembers) {
-            if (next.line.voters.empty() || (!kept.empty() && kept.back().line == next.line)) continue;
+        } else if (current.line.kind == Kind::UsesMembers) {
+            if (current.line.voters.empty() || (!kept.empty() && kept.back().line == current.line)) continue;
             const bool continues_replay =
-                replayed && next.time - kept[static_cast<std::size_t>(*replayed)].time <= sim::kSecond;
+                replayed && current.time - kept[static_cast<std::size_t>(*replayed)].time <= sim::kSecond;
             if (continues_replay) kept.erase(kept.begin() + *replayed);
             // A member that joins gets the configurations only once it hears from the leader.
             const bool begins_replay =
-                started && (next.time - *started <= kMaxReplayDelay || next.line.voters.size() == 1);
+                started && (current.time - *started <= kMaxReplayDelay || current.line.voters.size() == 1);
             replayed = continues_replay || begins_replay ? std::optional(std::ssize(kept)) : std::nullopt;
             started.reset();
         }
-        kept.push_back(std::move(next));
+        kept.push_back(std::move(current));
     }
     return kept;
 }
@@ -247,7 +252,7 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
             line.position = logs.process_lines.size() - line.position;
     }
     infer_authors(logs.process_lines, authored_lines);
-    // In the text format of etcd 3.4, only the lines of its raft lack fractions of a second.
+    // In the text format of etcd 3.4, Raft lines have only whole seconds. Process lines are rounded down to match.
     if (!has_fractions) {
         for (EtcdProcessLine& line : logs.process_lines)
             *line.time -= *line.time % sim::kSecond;

@@ -103,7 +103,7 @@ bool consume_placeholder(std::string_view& text, char placeholder, EtcdServerLin
         case 'V': return consume_id(text, line.vote);
         case 'w': return consume_prefix(text, text.substr(0, text.find(' ')));
         case 'v': line.is_pre_vote = consume_prefix(text, "Pre"); return consume_prefix(text, "Vote");
-        default: return consume_number(text, ignored, 16);
+        default: return consume_number(text, ignored, 16); // %x
     }
 }
 
@@ -114,6 +114,7 @@ bool consume_configuration(std::string_view text, EtcdServerLine& line) {
     return !consume_prefix(text, " learners=(") || consume_ids(text, line.learners, 10);
 }
 
+// Matches the phrase at the start of the text. Two phrases are followed by lists of ids, which are read too.
 std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase) {
     EtcdServerLine line{.kind = phrase.kind};
     for (std::string_view rest = phrase.text; !rest.empty();) {
@@ -124,9 +125,10 @@ std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase)
         rest.remove_prefix(part.size());
     }
     if (line.kind == Kind::UsesMembers && !consume_configuration(text, line)) return std::nullopt;
-    if (line.kind == Kind::Starts &&
-        !(consume_ids(text, line.voters, 16) && consume_prefix(text, ", term: ") && consume_number(text, line.term))) {
-        return std::nullopt;
+    if (line.kind == Kind::Starts) {
+        const bool has_voters_and_term =
+            consume_ids(text, line.voters, 16) && consume_prefix(text, ", term: ") && consume_number(text, line.term);
+        if (!has_voters_and_term) return std::nullopt;
     }
     return line;
 }
@@ -146,21 +148,21 @@ std::optional<DateTime> time_after(std::string_view line, std::string_view key) 
 // A journal or a container runtime may add its time to etcd's own. Prefers the first that has a fraction of a second.
 std::optional<DateTime> time_in(std::string_view line) {
     if (const auto time = time_after(line, "\"ts\":")) return time;
-    std::optional<DateTime> whole_seconds;
+    std::optional<DateTime> first_without_fraction;
     for (std::size_t at = 0; at < line.size(); ++at) {
         auto date = read_date_time(line.substr(at));
         if (!date && at == 0) date = read_syslog_time(line);
         if (!date) continue;
         const std::string_view date_text = line.substr(at, line.size() - date->rest.size() - at);
         if (date_text.find_first_of(".,") != kNowhere) return date;
-        if (!whole_seconds) whole_seconds = date;
+        if (!first_without_fraction) first_without_fraction = date;
     }
     constexpr std::string_view kJournalKey = "__REALTIME_TIMESTAMP"; // of journalctl -o json, in microseconds
     std::string_view rest = line.substr(std::min(line.find(kJournalKey), line.size()));
     rest.remove_prefix(std::min(rest.find_first_of("0123456789"), rest.size()));
     std::uint64_t microseconds = 0;
     constexpr std::uint64_t kMaxMicroseconds = 1'000'000'000'000'000'000;
-    if (!consume_number(rest, microseconds) || microseconds > kMaxMicroseconds) return whole_seconds;
+    if (!consume_number(rest, microseconds) || microseconds > kMaxMicroseconds) return first_without_fraction;
     return DateTime{static_cast<sim::Time>(microseconds), {}};
 }
 
@@ -186,11 +188,12 @@ std::string id_after(std::string_view line, std::string_view key) {
 
 std::optional<EtcdServerLine> read_etcd_server_line(std::string_view line) {
     const auto has = [line](std::string_view word) { return line.find(word) != kNowhere; };
+    // Every line that can match has one of these words, so most lines are spared the slow search below.
     if (!has("term") && !has(" votes") && !has("voters=") && !has("stepped down")) return std::nullopt;
     for (std::size_t at = 0; at < line.size(); ++at) {
         const std::string_view before = line.substr(0, at);
         const bool starts_word = at == 0 || before.ends_with(' ') || before.ends_with('\t') || before.ends_with('"') ||
-                                 before.ends_with("\\t");
+                                 before.ends_with("\\t"); // a tab that is escaped in JSON
         if (!starts_word) continue;
         for (const Phrase& phrase : kPhrases) {
             auto found = match(line.substr(at), phrase);

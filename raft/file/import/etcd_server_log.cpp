@@ -27,8 +27,8 @@ using raft::Rule;
 
 // --- Merging the members' lines ---
 
-// A term, and the stage of the election that begins it or of the pre-vote that follows. This orders the lines of
-// different members that have the same time; the text format has only whole seconds.
+// A term, and a stage within it as stage_of() returns it. This orders the lines of different members that have the
+// same time, which is common because the text format has only whole seconds.
 using TermProgress = std::pair<raft::Term, int>;
 
 struct Record : detail::RaftLine {
@@ -70,7 +70,7 @@ std::vector<Record> merged_lines(const detail::MemberLogs& logs) {
         sim::Time time = 0;
         for (const detail::RaftLine& next : lines) {
             const EtcdServerLine& line = next.line;
-            if (next.time != time) progress.second = 0;
+            if (next.time != time) progress.second = 0; // the stage starts over, but the term is kept
             time = next.time;
             raft::Term term = line.term;
             if (is_answer(line)) {
@@ -78,7 +78,7 @@ std::vector<Record> merged_lines(const detail::MemberLogs& logs) {
                 const auto request = request_terms.find({time, line.peer, line.is_pre_vote});
                 if (request != request_terms.end()) term = std::max(term, request->second);
             }
-            progress = std::max(progress, {term, stage_of(line)});
+            progress = std::max(progress, {term, stage_of(line)}); // keeps a member's own lines in order
             records.push_back({next, progress});
         }
     }
@@ -122,9 +122,9 @@ class ServerLogConverter {
         }
         choose_names(records);
         Json head{{"event", "cluster"}, {"nodes", names_}, {"at", 0}};
-        const auto configured =
-            std::ranges::find_if(records, [this](const Record& record) { return !known(record.line.voters).empty(); });
-        if (configured != records.end()) head["members"] = known(configured->line.voters);
+        const auto first_with_voters = std::ranges::find_if(
+            records, [this](const Record& record) { return !without_omitted(record.line.voters).empty(); });
+        if (first_with_voters != records.end()) head["members"] = without_omitted(first_with_voters->line.voters);
         result_.events = one_line(head) + '\n';
         start_ = records.front().time;
         if (records.front().line.time)
@@ -154,6 +154,7 @@ class ServerLogConverter {
         }
     }
 
+    // Writes the events of the records, with the changes of presence between them.
     // Among the lines of the same time, an absence begins right after its member's last one.
     void convert_all(const std::vector<Record>& records, const std::vector<PresenceChange>& changes) {
         std::multimap<const Record*, PresenceChange> before; // the key is the record that follows the change
@@ -213,7 +214,7 @@ class ServerLogConverter {
     }
 
     // Returns the ids without those of the members that are left out of the trace.
-    std::vector<std::string> known(std::vector<std::string> ids) const {
+    std::vector<std::string> without_omitted(std::vector<std::string> ids) const {
         std::erase_if(ids, [this](const std::string& id) { return !names_.contains(id); });
         return ids;
     }
@@ -234,6 +235,7 @@ class ServerLogConverter {
         write(state);
     }
 
+    // If the peer is the member itself or is not in the trace, only the member's term is written.
     void write_event(const EtcdServerLine& line, const char* event, const Json& why = Json::object()) {
         if (has_peer(line)) {
             write_state(line, {{"event", event}, {"peer", line.peer}}, why);
@@ -250,8 +252,8 @@ class ServerLogConverter {
         write(message);
     }
 
-    // The log does not name every vote, for example after a restart, so no line says that a member has not voted. Nor
-    // does it follow a member's entries: their last index appears only in a RequestVote and its answer.
+    // The output never says that a member has not voted, because etcd does not log every vote, for example after a
+    // restart. It has no Raft logs either, because etcd prints a last index only with a RequestVote and its answer.
     void convert(const EtcdServerLine& line, Member& member) {
         const bool is_pre_vote = line.is_pre_vote;
         switch (line.kind) {
@@ -266,7 +268,7 @@ class ServerLogConverter {
             case Kind::HearsHigherTerm:
             case Kind::GetsTimeoutNow:
                 write_state(line);
-                // Newer versions announce the election after a TimeoutNow like any other.
+                // After a TimeoutNow, newer versions also log a TimesOut line, which must not replace the true reason.
                 if (line.kind != Kind::TimesOut || !member.announcement ||
                     member.announcement->kind != Kind::GetsTimeoutNow)
                     member.announcement = line;
@@ -296,7 +298,7 @@ class ServerLogConverter {
                 write_request(line, "message_sent", line.node, line.peer);
                 break;
             case Kind::GrantsVote:
-                // The line has the term of the voter, which a pre-vote does not change to that of the request.
+                // The request of a pre-vote is not written, because its term is unknown: the line has the voter's.
                 if (!is_pre_vote) write_request(line, "message_delivered", line.peer, line.node);
                 write_event(line, is_pre_vote ? "grants_pre_vote" : "grants_vote", comparison_of_logs(line));
                 break;
@@ -336,8 +338,8 @@ class ServerLogConverter {
                       {{"leader", cause->peer}, {"term", cause->term}, {"current_term", cause->term}});
     }
 
-    // etcd prints the vote and both logs. If they allow the vote, the member follows a leader of this term already. If
-    // they allow the pre-vote, the candidate's term is behind.
+    // etcd prints no reason, only the member's vote and the ends of both logs. If neither explains the refusal, one
+    // reason remains: for a vote, the member already follows a leader; for a pre-vote, the candidate's term is behind.
     Json reason_to_refuse(const EtcdServerLine& line) const {
         if (!line.is_pre_vote && line.vote != "0" && line.vote != line.peer) {
             Json facts{{"candidate", line.peer}, {"current_term", line.term}};
@@ -367,14 +369,14 @@ class ServerLogConverter {
     }
 
     void write_members(const EtcdServerLine& line, Member& member) {
-        if (known(line.voters).empty()) return;
+        if (without_omitted(line.voters).empty()) return;
         const std::vector<std::string> before = std::exchange(member.learners, line.learners);
         Json fields{{"node", line.node},
-                    {"members", known(line.voters)},
-                    {"old_members", known(line.old_voters)},
-                    {"learners", known(line.learners)}};
-        // A change of the voters is an event by itself, but a new learner is not.
-        for (const std::string& learner : known(line.learners)) {
+                    {"members", without_omitted(line.voters)},
+                    {"old_members", without_omitted(line.old_voters)},
+                    {"learners", without_omitted(line.learners)}};
+        // The trace reader infers an event from a change of the voters, but a new learner needs an explicit one.
+        for (const std::string& learner : without_omitted(line.learners)) {
             if (std::ranges::count(before, learner) == 0) fields.update({{"event", "uses_members"}, {"peer", learner}});
         }
         write(fields);

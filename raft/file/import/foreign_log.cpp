@@ -19,7 +19,7 @@ bool is_etcd_state_event(std::string_view line) {
     return line.find_first_of("{[\"") == 0 && line.find("\"nid\"") != std::string_view::npos;
 }
 
-// A server that traces its state also writes its ordinary log, which says less.
+// A server that traces its state also writes its ordinary log. If a text has both, the more detailed trace is used.
 bool is_only_etcd_server_log(std::string_view text) {
     bool has_state_events = false;
     for_each_line(text, [&](std::string_view line, std::size_t) { has_state_events |= is_etcd_state_event(line); });

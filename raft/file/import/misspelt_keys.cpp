@@ -23,7 +23,7 @@ bool is_similar(std::string_view a, std::string_view b) {
     if (a.size() == b.size()) return std::ranges::is_permutation(a, b);
     if (a.size() > b.size()) std::swap(a, b);
     const auto common = static_cast<std::size_t>(std::ranges::mismatch(a, b).in1 - a.begin());
-    return a.substr(common) == b.substr(common + 1);
+    return a.substr(common) == b.substr(common + 1); // skips the extra letter of the longer key
 }
 
 } // namespace
@@ -37,7 +37,8 @@ std::optional<Problem> find_misspelt_key(std::string_view text) {
         const auto* object = json == nullptr ? nullptr : std::get_if<JsonValue::Object>(&json->value);
         if (object == nullptr) continue;
         for (const JsonMember& member : *object) {
-            const std::string lower_case = normalize_name(member.key); // the reader takes only the exact key
+            // The trace reader is case-sensitive, so "Role" counts as misspelt too.
+            const std::string lower_case = normalize_name(member.key);
             for (const std::string_view key : kCheckedKeys) {
                 if (!is_similar(lower_case, key) || std::ranges::count(*object, key, &JsonMember::key) > 0) continue;
                 const std::string expected = '"' + std::string(key) + "\" or a less similar name";

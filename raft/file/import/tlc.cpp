@@ -88,6 +88,7 @@ class TlaParser {
         return with_source_text(std::move(function), begin);
     }
 
+    // Parses a value in brackets of any kind, or an atom.
     TlaValue primary() {
         skip_spaces();
         const std::size_t begin = position_;
@@ -132,6 +133,7 @@ class TlaParser {
         return value;
     }
 
+    // Parses a string, a number or a name.
     TlaValue atom() {
         skip_spaces();
         const std::size_t begin = position_;
@@ -182,6 +184,7 @@ struct TlcState {
     std::map<std::string, std::string, std::less<>> variable_texts;
     std::map<std::string, TlaValue, std::less<>> variables;
 
+    // Specifications name their variables differently. Returns the first of these that exists, or null.
     const TlaValue* variable(std::initializer_list<std::string_view> names) const {
         for (const std::string_view name : names) {
             if (const auto found = variables.find(name); found != variables.end()) return &found->second;
@@ -214,10 +217,12 @@ struct TlcTrace {
     std::size_t behaviors = 0; // in the whole output: with -continue, TLC prints one for each error
 };
 
-// Reads the first behavior.
+// Reads the first behavior, which is the TLA+ term for a sequence of states.
 TlcTrace read_states(std::string_view text) {
     TlcTrace trace;
-    std::string* variable = nullptr;
+    constexpr std::string_view kBullet = "/\\ "; // a variable is printed as "/\ name = value"
+    constexpr std::string_view kEqualsSign = " = ";
+    std::string* variable = nullptr; // the text of the value that the next line may continue
     for_each_line(text, [&](std::string_view line, std::size_t number) {
         if (line.starts_with("State 1: ") || line.starts_with("1: <")) ++trace.behaviors;
         if (trace.behaviors > 1) return;
@@ -232,11 +237,12 @@ TlcTrace read_states(std::string_view text) {
             return;
         }
         if (trace.states.empty()) return;
-        const std::size_t equals = line.find(" = ");
-        if (line.starts_with("/\\ ") && equals != std::string_view::npos) {
-            variable = &trace.states.back().variable_texts[std::string(line.substr(3, equals - 3))];
-            *variable = line.substr(equals + 3);
-        } else if (line.starts_with("/\\ ")) {
+        const std::size_t equals = line.find(kEqualsSign);
+        if (line.starts_with(kBullet) && equals != std::string_view::npos) {
+            const std::string name(line.substr(kBullet.size(), equals - kBullet.size()));
+            variable = &trace.states.back().variable_texts[name];
+            *variable = line.substr(equals + kEqualsSign.size());
+        } else if (line.starts_with(kBullet)) {
             variable = nullptr; // a comment from some other tool
         } else if (variable != nullptr) {
             variable->append("\n").append(line);
@@ -274,7 +280,7 @@ class TlcConverter {
         const TlcState& first = trace_.states.front();
         const std::string location = "line " + std::to_string(first.line);
         const TlaValue* terms = first.variable({"currentTerm", "current_term", "term"});
-        if (terms == nullptr || (terms->values.empty())) {
+        if (terms == nullptr || terms->values.empty()) {
             return Problem{location,
                            "does not give each node's term, expected a variable such as "
                            "\"/\\ currentTerm = (n1 :> 1 @@ n2 :> 1)\""};
@@ -287,11 +293,11 @@ class TlcConverter {
         Json head{{"event", "cluster"}, {"nodes", nodes_}, {"at", 0}};
         if (!trace_.violation.empty()) head["name"] = "TLC: " + trace_.violation;
         write(head);
-        previous_states_.resize(nodes_.size(), Json::object());
+        previous_nodes_.resize(nodes_.size(), Json::object());
         highest_commits_.resize(nodes_.size());
         for (const TlcState& state : trace_.states) {
             convert_state(state);
-            previous_ = &state;
+            previous_state_ = &state;
             now_ += kStepMs;
         }
         if (lowers_commit_) {
@@ -314,25 +320,26 @@ class TlcConverter {
         }
         for (std::size_t node = 0; node < nodes_.size(); ++node) {
             const Json current = node_json(state, nodes_[node]);
-            const Json& previous = previous_states_[node];
+            const Json& previous = previous_nodes_[node];
             const bool restarts = is_restart(state, previous, current);
             if (restarts) write({{"at", now_}, {"event", "restart"}, {"node", nodes_[node]}});
-            // A restart or a new term resets what the line does not repeat.
+            // After a restart, the line must repeat all but the log. In a new term, it must repeat all but the log and
+            // the commit index.
             const bool is_reset = restarts || previous.value("term", Json()) != current.value("term", Json());
             Json line{{"at", now_}, {"node", nodes_[node]}};
             for (const auto& [key, value] : current.items()) {
-                const bool is_repeated = is_reset && key != "log" && (restarts || key != "commit");
-                if (is_repeated || !previous.contains(key) || previous[key] != value) line[key] = value;
+                const bool must_repeat = is_reset && key != "log" && (restarts || key != "commit");
+                if (must_repeat || !previous.contains(key) || previous[key] != value) line[key] = value;
             }
             if (restarts) highest_commits_[node] = 0;
             keep_highest_commit(highest_commits_[node], line);
             const bool has_changes = line.size() > 2; // more than "at" and "node"
             if (has_changes) write(line);
-            previous_states_[node] = current;
+            previous_nodes_[node] = current;
         }
         for (const Json& message : sent)
             write(message);
-        arrived_.clear();
+        ended_messages_.clear();
     }
 
     // Ongaro's specification lets an old AppendEntries lower a follower's commitIndex, which does no harm: the entries
@@ -351,7 +358,7 @@ class TlcConverter {
     // TLC calls every step "Next" if that formula is more than a disjunction of actions, as in Ongaro's specification.
     // So a restart and a lost message are also recognized by their effects.
     bool is_restart(const TlcState& state, const Json& before, const Json& after) const {
-        if (before.empty() || before == after || !arrived_.empty()) return false;
+        if (before.empty() || before == after || !ended_messages_.empty()) return false;
         const bool forgets_commit = before.value("commit", Json(0)) != 0 && after.value("commit", Json()) == 0;
         return state.action_has({"Restart"}) || (forgets_commit && after.value("role", "") == "follower");
     }
@@ -367,16 +374,18 @@ class TlcConverter {
             return value == nullptr ? std::string() : value->text;
         };
         return std::ranges::all_of(state.variables, [&](const auto& variable) {
-            return text_at_receiver(&variable.second) == text_at_receiver(previous_->variable({variable.first}));
+            return text_at_receiver(&variable.second) == text_at_receiver(previous_state_->variable({variable.first}));
         });
     }
 
+    // Returns the value as a JSON number if it is one, and otherwise as a string.
     static Json number_json(const TlaValue& value) {
         const bool is_number = !value.text.empty() && value.text.size() < 16 &&
                                value.text.find_first_not_of("0123456789") == std::string::npos;
         return is_number ? Json(std::stoull(value.text)) : Json(value.text);
     }
 
+    // An entry is either a bare term, or a record whose first field other than "term" is taken as the command.
     static Json log_json(const TlaValue& log) {
         Json entries = Json::array();
         for (const TlaValue& entry : log.values) {
@@ -456,7 +465,7 @@ class TlcConverter {
         const bool sends = std::ranges::any_of(current, [this](const auto& message) {
             return std::min(message.second.copies, kMaxCopies) > in_flight_[message.first].size();
         });
-        const bool is_copied = state.action_has({"Duplicate"});
+        const bool is_duplicated_by_network = state.action_has({"Duplicate"});
         for (auto& [text, waiting] : in_flight_) {
             const auto found = current.find(text);
             const std::size_t remaining = found == current.end() ? 0 : found->second.copies;
@@ -468,7 +477,7 @@ class TlcConverter {
                 end_event["event"] =
                     is_lost(state, end_event.value("to", ""), sends) ? "message_lost" : "message_delivered";
                 write(end_event);
-                arrived_.push_back(std::move(end_event));
+                ended_messages_.push_back(std::move(end_event));
             }
         }
         for (const auto& [text, message] : current) {
@@ -477,7 +486,7 @@ class TlcConverter {
                 Json line = message_json(*message.value);
                 if (!line.is_null()) line["message"] = ++message_count_;
                 waiting.push_back(line);
-                if (line.is_null() || is_copied) continue;
+                if (line.is_null() || is_duplicated_by_network) continue;
                 sent.push_back(std::move(line));
             }
         }
@@ -530,7 +539,7 @@ class TlcConverter {
     // If the rejected request has the same term as the reply, its previous entry did not match. Adds that index to the
     // reply.
     void add_rejected_index(Json& rejection) const {
-        for (const Json& request : arrived_) {
+        for (const Json& request : ended_messages_) {
             const bool is_matching_request = request["from"] == rejection["to"] && request["to"] == rejection["from"];
             if (is_matching_request && request.contains("prev_log_index") &&
                 request.value("term", Json()) == rejection["term"]) {
@@ -539,18 +548,19 @@ class TlcConverter {
         }
     }
 
-    static constexpr std::size_t kMaxCopies = 100;
+    static constexpr std::size_t kMaxCopies = 100; // further copies of a message are ignored
 
     TlcTrace trace_;
     std::vector<std::string> nodes_;
-    std::vector<Json> previous_states_; // each node as of the previous state
+    std::vector<Json> previous_nodes_; // each node as of the previous state
+    // Maps a message's text to the send event of each copy. The event is null if message_json() leaves it out.
     std::map<std::string, std::deque<Json>> in_flight_;
-    std::vector<Json> arrived_; // messages that arrived in this step
+    std::vector<Json> ended_messages_; // those that were delivered or lost in this step
     std::uint64_t message_count_ = 0;
     std::vector<std::uint64_t> highest_commits_; // of each node since it started
     bool lowers_commit_ = false;
     int now_ = 0;
-    const TlcState* previous_ = nullptr;
+    const TlcState* previous_state_ = nullptr;
     Conversion result_;
 };
 

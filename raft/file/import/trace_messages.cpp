@@ -15,8 +15,8 @@ namespace file {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-// The key is the message's id or, if it has none, its type and both nodes. Messages that share such a key are
-// distinguished by their other fields.
+// Returns the key that pairs a send with its delivery or loss: the message's id or, if it has none, its type and both
+// nodes. Messages that share a key are distinguished by their other fields.
 std::string key_of(const Fields& line, const TraceNames& names) {
     if (line["message"].present()) return "id " + compact_json(*line["message"].value());
     const auto node = [&](std::string_view name) {
@@ -34,14 +34,14 @@ const JsonValue* find_line_member(const JsonValue& line, std::string_view key) {
     return found == members.end() ? nullptr : &found->value;
 }
 
-// A trace gives entries either as a list or as a count.
+// A trace gives entries either as a list or as a count. Returns the count as JSON text.
 std::optional<std::string> number_of_entries(const JsonValue& entries) {
     if (const auto* list = std::get_if<JsonValue::List>(&entries.value)) return std::to_string(list->size());
     if (const auto* number = std::get_if<JsonNumber>(&entries.value)) return number->text;
     return std::holds_alternative<std::nullptr_t>(entries.value) ? std::optional<std::string>("0") : std::nullopt;
 }
 
-// Returns whether two lines agree on every message field that both contain.
+// Returns whether the lines of a send and of an `end` (a delivery or loss) agree on every message field that both have.
 bool fields_agree(const JsonValue& sent, const JsonValue& end) {
     constexpr std::array<std::string_view, 18> kFields{
         "term",           "vote_granted",  "success",       "last_log_index", "last_log_term",
@@ -143,7 +143,7 @@ struct EntriesReader {
         if (!field.problem().found()) append.entries = carried.slice(first, last);
     }
 
-    // The entries of a slice keep their log indexes, so they need a prefix.
+    // The entries of a slice keep their log indexes, so they are cut from a log that has this prefix before them.
     raft::Log log_prefix(raft::Index last, const Field& field) const { return log_up_to(last, log, field, budget); }
 };
 
@@ -164,9 +164,9 @@ struct ReadBody {
         const Field field = line[name];
         if (field.present()) rule = raft::find_rule(field.text("a rule's id"));
     }
-    void operator()(std::string_view, raft::LogSlice&) const {}
-    void operator()(std::string_view, raft::Snapshot&) const {}
-    void operator()(std::string_view, auto&) const {} // fields of client messages
+    void operator()(std::string_view, raft::LogSlice&) const {} // read by EntriesReader
+    void operator()(std::string_view, raft::Snapshot&) const {} // read by read_body() for InstallSnapshot
+    void operator()(std::string_view, auto&) const {}           // fields of client messages
 };
 
 void read_body(const Fields& line, const raft::Log& log, raft::AppendEntries& append, TraceCluster& cluster,
@@ -271,7 +271,7 @@ TraceMessages::EndedMessage TraceMessages::read_delivery_or_loss(const Fields& l
     sim::ImportedMessageEnd end{.message = 0, .lost = lost};
     if (lost) end.lost_by = read_lost_by(line["lost_by"]);
     const auto sent = take_matching_send(line, cluster.names);
-    if (!sent) {
+    if (!sent) { // the trace did not report the send, so this line introduces the message
         is_complete_.push_back(false);
         end.message = is_complete_.size();
         const raft::NodeId from = cluster.names.node(line["from"]);
@@ -282,7 +282,8 @@ TraceMessages::EndedMessage TraceMessages::read_delivery_or_loss(const Fields& l
     auto& send_event = std::get<sim::ImportedSend>(events[sent->event_index].payload);
     send_event.due = at;
     send_event.cut = end.lost_by == sim::LostBy::Cut;
-    send_event.lost = lost && end.lost_by != sim::LostBy::Stopped; // it arrived, but its receiver was stopped
+    // A message to a stopped receiver does arrive, so it is not lost on the way.
+    send_event.lost = lost && end.lost_by != sim::LostBy::Stopped;
     return {end, send_event.message};
 }
 

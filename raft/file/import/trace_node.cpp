@@ -41,7 +41,8 @@ class StateDiff {
         const bool same_vote = before_.voted_for == after_.voted_for && same_term;
         if (!same_vote && same_term && after_.voted_for == raft::kNobody)
             add(NodeEventKind::ErasesVote).peer = before_.voted_for;
-        if (!same_vote && after_.voted_for < raft::kMaxNodes && after_.voted_for != after_.id) {
+        const bool votes_for_peer = after_.voted_for < raft::kMaxNodes && after_.voted_for != after_.id;
+        if (!same_vote && votes_for_peer) {
             add(NodeEventKind::GrantsVote).peer = after_.voted_for;
         }
         for (raft::NodeId peer = 0; peer < after_.options.nodes; ++peer) {
@@ -209,10 +210,11 @@ void TraceNode::become(raft::Role role) {
 // In a new term a node is a follower, has not voted and knows no leader, unless the line says otherwise (§5.1).
 void TraceNode::read_term(const Fields& line, std::optional<NodeEventKind> kind) {
     const Field field = line["term"];
-    if (!field.present() && !(kind && info(*kind).is(Info::NewTerm))) return;
+    const bool needs_term = kind && info(*kind).is(Info::NewTerm);
+    if (!field.present() && !needs_term) return;
     const raft::Term term = field.unsigned_integer(0, sim::kMaxTerm);
     if (term == node_.current_term) return;
-    vote_missing_ = vote_missing_ || (!line["voted_for"].present() && kind != StartsElection && kind != GrantsVote);
+    if (!line["voted_for"].present() && kind != StartsElection && kind != GrantsVote) vote_missing_ = true;
     enter_term(term);
 }
 
@@ -249,6 +251,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
     raft::Node before = node_;
     read_term(line, kind);
     if (kind) {
+        // If the reported event does not begin a term, a change of the term needs an event of its own.
         if (!info(*kind).is(Info::NewTerm)) infer_node_events(before, node_, node_events);
         sim::ImportedStep::ReportedEvent& reported = node_events.emplace_back(
             sim::ImportedStep::ReportedEvent{raft::NodeEvent(*kind, node_.current_term, {}), false});
@@ -263,13 +266,15 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
     const raft::Index members_index =
         node_.log.last_configuration_index(node_.snapshot.last_index(), node_.log.last_index());
     if (members_index != 0 && members_index != node_.configuration_index) {
-        // The log entry already reports the change.
+        // The event for the log entry already shows the new members, so no UsesMembers is inferred.
         before.configuration = node_.configuration = configuration_of(node_.log.at(members_index).command);
         node_.configuration_index = members_index;
     }
+    // A restart sets the commit index to the snapshot's index. The traced process may start with a lower one, which
+    // must not count as a decrease.
+    if (has_restarted_) before.commit_index = std::min(before.commit_index, node_.commit_index);
+    has_restarted_ = false;
     const bool event_changes_log = kind == AppendsEntries || kind == AppendsRequest || kind == RemovesConflict;
-    // A process need not start with its snapshot's index as its commit index.
-    if (std::exchange(has_restarted_, false)) before.commit_index = std::min(before.commit_index, node_.commit_index);
     if (event_changes_log) before.log = node_.log;
     if (snapshot_index_ > old_snapshot_index) {
         apply_snapshot(snapshot_index_, before.commit_index, before.log, line.as_field(), cluster.budget);
@@ -278,7 +283,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
         node_events.push_back({snapshot_event, false});
     }
     const bool log_was_empty = before.log.last_index() == 0;
-    // A log that is not reported only seems to grow with the commit index.
+    // An unreported log is padded by assume_entries_up_to(). That padding must not count as appended entries.
     if (!cluster.nodes_with_log.contains(node_.id)) before.log = node_.log;
     infer_node_events(before, node_, node_events);
     // The unknown prefix of a long log predates the trace, so it produces no events.
@@ -387,6 +392,7 @@ void TraceNode::apply_log_event(const Fields& line, raft::NodeEvent& node_event,
         if (node_.role == raft::Role::Leader) node_.match_index[node_.id] = log.last_index();
         return;
     }
+    // What remains is AppendsEntries, for the entries from `first` to `index`.
     if (node_event.first == 0) node_event.first = std::min(log.last_index() + 1, node_event.index);
     if (line["log"].present()) return; // the line lists the entries itself
     // Otherwise take the entries from the last message delivered to the node, or else from the peer's log.
@@ -440,6 +446,7 @@ void TraceNode::read_members(const Fields& line, const TraceNames& names) {
     if (line["old_members"].present()) configuration.old_members = names.nodes(line["old_members"]);
     if (!line["learners"].present()) return;
     const raft::NodeSet learners = names.nodes(line["learners"]);
+    // A node has no set of learners: they are the target members that are not members yet.
     node_.target_members = learners.empty() ? learners : learners.union_with(configuration.members);
 }
 
@@ -531,7 +538,7 @@ void TraceNode::apply_up_to(raft::Index index, const Field& field, TraceCluster&
     if (field.problem().found()) return;
     while (node_.last_applied < last)
         raft::apply(node_.machine, node_.log.at(++node_.last_applied));
-    node_.last_applied = index;
+    node_.last_applied = index; // as reported, even if it goes back or lies beyond the log
 }
 
 RAFTARIUM_ABI_END

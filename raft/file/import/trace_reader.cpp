@@ -32,7 +32,7 @@ Link read_link(const Fields& line, const TraceNames& names) {
     return link;
 }
 
-// Each node that is not listed forms its own group. As elsewhere, groups are numbered by their first nodes.
+// Each node that is not listed forms its own group. The number of a group is the lowest id in it.
 sim::Partition read_partition(const Field& groups, const TraceNames& names) {
     sim::Partition partition;
     const auto nodes = static_cast<std::size_t>(names.count());
@@ -116,6 +116,7 @@ class VoteCounter {
     }
 
     void observe(std::size_t event_index, const raft::Node& node) {
+        // Visits every election in the node's term. A broken run may have more than one.
         const auto first = elections_.lower_bound({node.current_term, 0});
         for (auto it = first; it != elections_.end() && it->first.first == node.current_term; ++it) {
             const raft::NodeId leader = it->first.second;
@@ -152,7 +153,8 @@ std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace&
     if (nodes_reporting_votes.empty()) return found;
     const auto all = raft::NodeSet::first(static_cast<int>(trace.names.size()));
     for (const auto& [key, election] : VoteCounter(trace, nodes_reporting_votes).elections()) {
-        const raft::NodeSet may_have_voted = all.without(election.non_voters.without(election.voters));
+        const raft::NodeSet certain_non_voters = election.non_voters.without(election.voters);
+        const raft::NodeSet may_have_voted = all.without(certain_non_voters);
         if (election.configuration.quorum(may_have_voted).is_reached()) continue;
         const auto& [term, leader] = key;
         found.push_back({term, leader, static_cast<std::uint8_t>(election.voters.size())});
@@ -209,9 +211,9 @@ sim::Time read_timestamp(const Field& field) {
     if (date && date->rest.empty()) return date->time;
     std::string text = number_in(*field.value()).value_or("");
     const std::size_t point = text.find('.');
-    const bool is_plain = text.find_first_of("eE") == std::string::npos;
-    constexpr std::size_t kKeptDecimals = 3;
-    if (point != std::string::npos && is_plain) text.resize(std::min(text.size(), point + 1 + kKeptDecimals));
+    const bool lacks_exponent = text.find_first_of("eE") == std::string::npos;
+    constexpr std::size_t kKeptDecimals = 3; // parse_milliseconds() rejects anything finer than a microsecond
+    if (point != std::string::npos && lacks_exponent) text.resize(std::min(text.size(), point + 1 + kKeptDecimals));
     const auto time = parse_milliseconds(text);
     if (const auto* parsed = std::get_if<sim::Time>(&time)) return *parsed;
     field.reject("a number of ms, or a time such as \"2024-03-02T10:00:01.5Z\"");
@@ -301,6 +303,7 @@ void TraceReader::read_send(const Fields& line) {
     if (!inferred_nodes_.contains(node)) {
         return add(node, line, messages_.read_send(line, node, trace_.events.size(), nodes_, cluster_));
     }
+    // The trace never reports this node's state, so the state is inferred from what the node sends.
     if (stopped_.at(node)) add_input(sim::Restart{node}, line);
     set_silent(node, false, line);
     // The inferred step is added before the send, so the send's index is one higher.
@@ -362,7 +365,7 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     const raft::Node before = node.node();
     std::vector<sim::ImportedStep::ReportedEvent> node_events = node.apply_line(line, event_kind, nodes_, cluster_);
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
-    const std::uint64_t first_event = node_events.empty() ? 0 : event_count_ + 1;
+    const std::uint64_t first_event = node_events.empty() ? 0 : event_count_ + 1; // events are numbered from 1
     mark_doubtful_order(id, line, first_event);
     if (line["term"].present()) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
     trace_.complete_until.at(id) = std::max(trace_.complete_until.at(id), now_ - sim::kMaxClockSkew);
@@ -378,14 +381,16 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     add_step(id, line, std::move(node_events));
 }
 
-// A node's threads may write their lines in the wrong order, and a term may follow the role or vote that it belongs to.
+// Marks an event as doubtful in two cases. Its line is older than an earlier line of the node, because threads may
+// write out of order. Or its line has no term, and the next line, at the same time, gives a term that may belong to it.
 void TraceReader::mark_doubtful_order(raft::NodeId node, const Fields& line, std::uint64_t first_event) {
     PreviousLine& previous = previous_lines_.at(node);
     if (written_time_ < previous.time) trace_.doubtful_events.insert(first_event);
     const bool is_bare_term = line["term"].present() && !line["role"].present() && !line["event"].present();
     if (written_time_ == previous.time && is_bare_term && first_event != 0)
         trace_.doubtful_events.insert(previous.event_without_term);
-    previous = {std::max(written_time_, previous.time), line["term"].present() ? 0 : first_event};
+    previous.time = std::max(written_time_, previous.time);
+    previous.event_without_term = line["term"].present() ? 0 : first_event;
 }
 
 // Records that the node falls silent or is heard again. Unlike add_step(), it does not mark the state as known.
@@ -399,7 +404,7 @@ void TraceReader::set_silent(raft::NodeId node, bool is_silent, const Fields& li
 }
 
 // A leader appends entries only in its own term. So when the trace first reports its log, it has had all older entries
-// since its election.
+// since its election. This adds them to the states that were recorded since then.
 void TraceReader::backfill_first_log(const raft::Node& node) {
     trace_.log_known_from.at(node.id) = now_;
     if (node.role != raft::Role::Leader) return;

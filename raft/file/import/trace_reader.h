@@ -78,9 +78,9 @@ class TraceReader {
     sim::ImportedTrace trace_;
     std::optional<sim::Time> start_time_; // the start time on the trace's clock
     std::array<PreviousLine, raft::kMaxNodes> previous_lines_{};
-    sim::Time written_time_ = 0; // of the present line; it may be before now_
-    sim::Time now_ = 0;
-    std::uint64_t event_count_ = 0;                        // the number of simulator events so far
+    sim::Time written_time_ = 0;    // the time that the current line gives; it may be before now_
+    sim::Time now_ = 0;             // the latest time so far; it never goes back
+    std::uint64_t event_count_ = 0; // the number of simulator events so far
     std::map<std::uint64_t, std::uint64_t> event_numbers_; // maps the file's event numbers to the simulator's
 };
 

@@ -69,6 +69,7 @@ void reject_inputs_before(const Field& list, sim::Time fork_time) {
     }
 }
 
+// `timings` has one element for the scenario itself and one for each earlier branch. This branch's is appended.
 ScenarioBranch read_branch(const Field& field, const sim::Config& config, int format,
                            std::vector<BranchTimings>& timings) {
     const Fields fields(field);
@@ -77,7 +78,7 @@ ScenarioBranch read_branch(const Field& field, const sim::Config& config, int fo
     if (fields["name"].present()) branch.name = fields["name"].text("a text");
     const auto branch_count = static_cast<std::int64_t>(timings.size());
     sim::Timing current_timing = config.timing;
-    std::size_t owner = timings.size();
+    std::size_t owner = timings.size(); // of the time of the fork; without a parent, it is this branch itself
     if (!is_null(fields["parent"])) {
         branch.parent = static_cast<std::size_t>(fields["parent"].integer(0, branch_count - 1));
         branch.at = fields["at"].time(0, sim::kLatest);
@@ -98,7 +99,8 @@ ScenarioBranch read_branch(const Field& field, const sim::Config& config, int fo
 
 std::vector<sim::TimedInput> current_inputs(const Scenario& scenario) {
     std::vector<std::span<const sim::TimedInput>> pieces; // the latest first
-    sim::Time until = sim::kNever;
+    sim::Time until = sim::kNever; // the earliest fork so far; an ancestor's later inputs are not inherited
+    // Walks from the current branch up through its ancestors. Index 0 is the scenario itself, which has no `branch`.
     for (std::optional<std::size_t> index = scenario.current_branch; index;) {
         const ScenarioBranch* branch = *index > 0 ? &scenario.branches[*index - 1] : nullptr;
         const std::span<const sim::TimedInput> branch_inputs = branch != nullptr ? branch->inputs : scenario.inputs;

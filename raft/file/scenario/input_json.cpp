@@ -57,7 +57,8 @@ void renumber_groups(sim::Partition& partition, int nodes) {
     for (int node = 0; node < nodes; ++node) {
         const auto i = static_cast<std::size_t>(node);
         const auto first = static_cast<std::size_t>(std::find(old.begin(), old.begin() + node, old[i]) - old.begin());
-        partition.group[i] = first < i ? partition.group[first] : next++;
+        const bool starts_group = first == i;
+        partition.group[i] = starts_group ? next++ : partition.group[first];
     }
 }
 
@@ -163,6 +164,7 @@ sim::Input read_input_of_kind(const Fields& fields, int nodes, int format) {
     InputType input{};
     sim::each_field(input, ReadField{fields, nodes});
     if constexpr (requires { input.from == input.to; }) {
+        // In some kinds of input, both nodes are optional. Two missing nodes compare equal, but are allowed.
         if (std::optional(input.from) == std::optional(input.to) && fields["to"].present())
             fields["to"].reject("a node other than \"from\"");
     }
@@ -188,7 +190,7 @@ std::string expected_input_names() {
     std::vector<std::string_view> names;
     sim::any_input_kind([&]<class InputType>(const InputType*) {
         names.push_back(sim::InputSchema<InputType>::kName);
-        return false;
+        return false; // go on to the next kind
     });
     return "one of " + raft::join(names, ", ");
 }
@@ -295,7 +297,7 @@ std::string write_input(const sim::TimedInput& input, int nodes, int format) {
 
 namespace {
 
-// Each overload returns whether the input sets the global timing rather than that of individual links.
+// Each overload applies the input to `current_timing`, or returns false if it affects only individual links.
 bool set_timing(const sim::SetTiming& input, sim::Timing& current_timing) {
     current_timing = input.timing;
     return true;
@@ -341,7 +343,9 @@ ParsedInput read_relative_input(const Field& field, int nodes) {
 // The inputs of a group must be adjacent and have the same time.
 void check_input_group(const std::vector<ParsedInput>& parsed, const Field& last_element) {
     const sim::TimedInput& input = parsed.back().input;
-    if (!input.same_action || (parsed.size() > 1 && parsed[parsed.size() - 2].input.at == input.at)) return;
+    if (!input.same_action) return;
+    const bool has_time_of_previous = parsed.size() > 1 && parsed[parsed.size() - 2].input.at == input.at;
+    if (has_time_of_previous) return;
     Fields(last_element)[kSameAction].reject("a preceding input with the same time");
 }
 

@@ -29,13 +29,15 @@ bool is_not_a_scenario(const JsonValue& value) {
     return problem.found();
 }
 
-// The same check for text that is not a single JSON value. Its lines may still be JSON, as in a log.
+// The same check for text that is not a single JSON value, such as a log with one value per line. Only its first value
+// is judged. If that is malformed but starts with '{', it may be a scenario with a syntax error.
 bool is_not_a_scenario(std::string_view text) {
     const std::string_view first = first_event(text);
     if (first.empty()) return false;
     const auto parsed = parse_json(first);
     const auto* value = std::get_if<JsonValue>(&parsed);
-    return value == nullptr ? !normalize_text(first).starts_with('{') : is_not_a_scenario(*value);
+    if (value != nullptr) return is_not_a_scenario(*value);
+    return !normalize_text(first).starts_with('{');
 }
 
 Problem unknown_file_problem() {

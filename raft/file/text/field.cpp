@@ -29,7 +29,8 @@ std::optional<Integer> parse_integer(const JsonValue* value) {
     if (number != nullptr && read_digits(number->text, result)) return result;
     const auto text = value == nullptr ? std::nullopt : number_in(*value);
     if (!text) return std::nullopt;
-    const auto scaled = scaled_integer(*text, 0, std::numeric_limits<std::uint64_t>::digits10 + 1);
+    constexpr std::size_t kMaxIntegerDigits = std::numeric_limits<std::uint64_t>::digits10 + 1;
+    const auto scaled = scaled_integer(*text, /*scale=*/0, kMaxIntegerDigits);
     const auto* digits = std::get_if<std::string>(&scaled);
     if (digits == nullptr || !read_digits(*digits, result)) return std::nullopt;
     return result;
@@ -39,6 +40,7 @@ std::optional<Integer> parse_integer(const JsonValue* value) {
 constexpr std::array<std::string_view, 9> kNullableKeys{"voted_for", "parent",  "leader",  "peer",   "op",
                                                         "log",       "entries", "granted", "refused"};
 
+// For all other keys, null counts as if the key were absent.
 bool is_missing(const JsonMember& member, std::string_view key) {
     return std::holds_alternative<std::nullptr_t>(member.value.value) &&
            std::ranges::find(kNullableKeys, key) == kNullableKeys.end();
@@ -108,7 +110,8 @@ sim::Time Field::time(sim::Time min, sim::Time max) const {
         return min;
     }
     const auto time = parse_milliseconds(*number);
-    if (const auto* error = std::get_if<MillisecondsError>(&time); error && *error == MillisecondsError::TooPrecise) {
+    const auto* error = std::get_if<MillisecondsError>(&time);
+    if (error && *error == MillisecondsError::TooPrecise) {
         reject("at most three decimals");
     } else if (error || std::get<sim::Time>(time) < min || std::get<sim::Time>(time) > max) {
         reject("a number of" + bounds);
@@ -189,7 +192,7 @@ std::optional<std::string> number_in(const JsonValue& value) {
     if (text == nullptr) return std::nullopt;
     std::string number = normalize_text(*text);
     // This call only checks the syntax, so a fraction or too many digits are no error here.
-    const auto scaled = scaled_integer(number, 0, 0);
+    const auto scaled = scaled_integer(number, /*scale=*/0, /*max_digits=*/0);
     const auto* error = std::get_if<DecimalError>(&scaled);
     if (error != nullptr && *error == DecimalError::NotANumber) return std::nullopt;
     return number;

@@ -66,6 +66,7 @@ class Field {
     KeyMatching key_matching_;
 };
 
+// The fields of a JSON object, looked up by key.
 class Fields {
   public:
     // Records a problem if the value is not an object; all its fields are then missing. The path of the root is empty.

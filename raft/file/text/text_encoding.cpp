@@ -38,7 +38,8 @@ std::string_view take_line(std::string_view& text) {
 // Returns whether the JSON starts after the first Markdown fence. If not, the fence only closes it, or the text is not
 // JSON.
 bool has_fenced_json(std::string_view text) {
-    for (bool in_code = false; !text.empty();) {
+    bool in_code = false;
+    while (!text.empty()) {
         const std::string_view line = take_line(text);
         if (looks_like_json(line)) return in_code;
         if (in_code && !is_blank_or_comment(line)) return false;
@@ -88,7 +89,7 @@ struct ByteCursor {
 
     // Returns 0 outside the string.
     unsigned byte(int offset = 0) const {
-        const std::size_t index = at + static_cast<std::size_t>(offset);
+        const std::size_t index = at + static_cast<std::size_t>(offset); // before the start, it wraps to a huge value
         return index < bytes.size() ? static_cast<unsigned char>(bytes[index]) : 0U;
     }
 
@@ -129,6 +130,7 @@ std::size_t western_length(const ByteCursor& cursor) {
     const bool is_letter = byte >= 0xC0 && !contains_byte(kTurkishLetters, byte);
     const bool is_alone = cursor.byte(-1) < kFirstNonAscii && cursor.byte(1) < kFirstNonAscii;
     if (is_punctuation(byte)) return 1;
+    // Outside a word, a single non-ASCII byte is plausible, such as a currency sign, but a run of them is not.
     const bool is_common = cursor.in_latin_word() ? is_letter : is_alone;
     return is_common ? 1 : 0;
 }
@@ -271,7 +273,8 @@ std::string likely_encodings(std::string_view bytes) {
     for (std::size_t i = 0; i < shares.size(); ++i) {
         if (shares.at(i) != best) continue;
         names += kEncodings.at(i).name;
-        if (--remaining > 0) names += remaining == 1 ? " or " : ", ";
+        --remaining;
+        if (remaining > 0) names += remaining == 1 ? " or " : ", ";
     }
     return names;
 }
@@ -329,7 +332,7 @@ bool read_utf16(std::string_view bytes, ByteOrder order, std::string& text) {
 // Returns the offset of the first byte that is not valid UTF-8, or the size of the text. Skips ASCII eight bytes at a
 // time.
 std::size_t first_invalid_byte(std::string_view text) {
-    constexpr std::uint64_t kNotAscii = 0x8080808080808080;
+    constexpr std::uint64_t kNotAscii = 0x8080808080808080; // the high bit of each byte
     std::size_t at = 0;
     while (at < text.size()) {
         std::uint64_t chunk = 0;
@@ -341,12 +344,14 @@ std::size_t first_invalid_byte(std::string_view text) {
             }
         }
         const raft::Character next = raft::first_character(text.substr(at));
+        // A replacement character that really is in the text has three bytes.
         if (next.code == raft::kReplacementCharacter && next.bytes == 1) return at;
         at += next.bytes;
     }
     return at;
 }
 
+// Replaces each lone CR with LF. CRLF stays, so no offset changes.
 void normalize_line_endings(std::string& text) {
     for (std::size_t at = text.find('\r'); at != std::string::npos; at = text.find('\r', at + 1)) {
         if (at + 1 == text.size() || text[at + 1] != '\n') text[at] = '\n';
@@ -400,7 +405,7 @@ raft::Character first_entity(std::string_view text) {
     const std::size_t end = text.substr(0, kMaxLength).find(';');
     if (end == std::string_view::npos) return {};
     const std::string_view name = text.substr(1, end - 1);
-    std::uint32_t code = ' ';
+    std::uint32_t code = ' '; // for any other name, such as "nbsp"
     if (name.starts_with("#x") || name.starts_with("#X")) {
         std::from_chars(name.data() + 2, name.data() + name.size(), code, 16);
     } else if (name.starts_with('#')) {
