@@ -38,7 +38,8 @@ std::pair<bool, int> rank_in_step(const raft::NodeEvent& event) {
 }
 
 // An event carries the last judgement before it, which is not always the one that a reader asks about.
-std::optional<raft::Rule> better_rule(const raft::NodeEvent& event) {
+// Returns the rule to explain in its place, or nullopt if the event's own will do.
+std::optional<raft::Rule> rule_to_explain_instead(const raft::NodeEvent& event) {
     using enum raft::NodeEventKind;
     switch (event.kind) {
         case CountsVote: return raft::Rule::LeadWithMajority;
@@ -50,7 +51,8 @@ std::optional<raft::Rule> better_rule(const raft::NodeEvent& event) {
 // Returns the conditions that a node checks before it reaches the judgement and grants a request.
 raft::RuleSet conditions_before(const raft::Judgement& judgement) {
     using enum raft::Rule;
-    if (judgement.rule == AppendMissing) return {AppendOnlyFromCurrentTerm}; // its facts show the consistency check
+    // AppendOnlyIfPreviousMatches is left out, because the facts of AppendMissing already show that check.
+    if (judgement.rule == AppendMissing) return {AppendOnlyFromCurrentTerm};
     if (!judgement.held) return {};
     switch (judgement.rule) {
         case VoteOnlyIfUpToDate: return {VoteOnlyInCurrentTerm, VoteOncePerTerm};
@@ -82,6 +84,7 @@ struct StepCollector final : sim::StepObserver {
 
     void on_step(const sim::World& world, const sim::StepReport& report) override {
         const raft::Effects& effects = report.effects;
+        // The step's events are the newest, so the last of them has the number `world.events`.
         const std::uint64_t first_event = world.events + 1 - effects.events.size();
         steps.push_back({world.now, report.node, first_event, effects.events, effects.judgements});
     }
@@ -107,7 +110,7 @@ Decision decision_of(const raft::NodeEvent& event, std::span<const raft::Judgeme
         event.ignored.empty()) {
         decision.judgement = {.rule = raft::Rule::AppendOnlyAsLeader, .held = true, .facts = {}};
     }
-    const raft::Rule usual_rule = better_rule(event).value_or(decision.judgement.rule);
+    const raft::Rule usual_rule = rule_to_explain_instead(event).value_or(decision.judgement.rule);
     select_rule(decision, decision.broken_rule.value_or(usual_rule), judgements);
     return decision;
 }

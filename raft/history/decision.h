@@ -13,7 +13,7 @@ RAFTARIUM_ABI_BEGIN
 
 struct Decision {
     raft::NodeEvent event;     // the step's main effect
-    raft::Judgement judgement; // why it happened; if `broken_rule` is set, it may say why it should not have
+    raft::Judgement judgement; // the reason for the event, or the judgement of `broken_rule` if that is known
     std::optional<raft::Rule> broken_rule = {}; // a disabled or mistaken rule against which the node acted
     std::size_t position = 0;                   // of the event among those of its step
 

@@ -11,15 +11,15 @@ void LogOrder::add(const sim::World& world, const sim::ClientEvent& event) {
 }
 
 bool LogOrder::is_wrong(raft::ClientId client, sim::Time at) const {
-    const std::optional<check::WrongAnswer>& first = monitor_.wrong_answer();
-    if (!first || at < first->at) return false;
-    const auto is_its_read = [&](const Answer& answer) {
+    const std::optional<check::WrongAnswer>& first_wrong = monitor_.wrong_answer();
+    if (!first_wrong || at < first_wrong->at) return false;
+    const auto is_read_by_client = [&](const Answer& answer) {
         return answer.client == client && answer.command.op == raft::Op::Get;
     };
-    if (at == first->at && client == first->answer.client) return true;
+    if (at == first_wrong->at && client == first_wrong->answer.client) return true;
     const auto begin = std::ranges::lower_bound(mismatches_, at, {}, &Answer::at);
     const auto end = std::ranges::upper_bound(mismatches_, at, {}, &Answer::at);
-    return std::any_of(begin, end, is_its_read);
+    return std::any_of(begin, end, is_read_by_client);
 }
 
 const ClientOperations* Operations::find(raft::ClientId client) const {
@@ -44,7 +44,8 @@ void Operations::add(const sim::World& world, const sim::TraceEvent& event) {
     if (client_event->kind == sim::ClientEvent::Kind::Asks) {
         return operations.all.push_back({.started = event.at, .command = client_event->command});
     }
-    if (client_event->kind < sim::ClientEvent::Kind::Done) return; // the client repeats the same request
+    const bool ends_request = client_event->kind >= sim::ClientEvent::Kind::Done;
+    if (!ends_request) return; // the client only repeats the same request
     // A request that was given up may still be answered later, which changes its outcome.
     Operation& operation = operations.all.mutable_back();
     operation.ended = event.at;

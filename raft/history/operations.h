@@ -49,8 +49,8 @@ class LogOrder {
     std::size_t answer_count() const { return monitor_.answer_count(); }
     // The answers that do not fit the order of the committed log, sorted by time.
     const SharedList<Answer>& mismatches() const { return mismatches_; }
-    // Returns whether the client got a wrong answer at this time. After the first, no order fits all answers, so later
-    // reads are judged by the order of the log.
+    // Returns whether the client got a wrong answer at this time. Once one answer is wrong, no order of the requests
+    // explains all answers. From then on, a read counts as wrong if it does not fit the order of the log.
     bool is_wrong(raft::ClientId client, sim::Time at) const;
 
   private:

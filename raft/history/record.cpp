@@ -54,8 +54,9 @@ bool is_about_entry(const Record& record) {
 // Writes the entry that a node event refers to, and its holders if the rule depends on them. Returns the next free
 // word.
 std::uint64_t* write_entry(const raft::Node& node, const raft::NodeEvent& event, std::uint64_t* word) {
-    const bool event_has_entry = event.entry.term != 0 || event.index > node.log.last_index();
-    const raft::Entry& entry = event_has_entry ? event.entry : node.log.at(event.index);
+    // An entry of term 0 is unset. It is then taken from the node's log, unless the log does not reach that index.
+    const bool uses_event_entry = event.entry.term != 0 || event.index > node.log.last_index();
+    const raft::Entry& entry = uses_event_entry ? event.entry : node.log.at(event.index);
     *word++ = entry.term;
     *word++ = static_cast<std::uint64_t>(entry.client) << 32U | entry.request;
     *word++ = static_cast<std::uint64_t>(entry.command.op);
@@ -86,6 +87,7 @@ bool is_awaited_snapshot(const sim::World& world, const raft::Node& leader, cons
     const auto is_dead = [](const sim::Link& link) { return link.cut || link.loss_percent == 100; };
     if (is_dead(world.network.link(leader.id, event.peer)) || is_dead(world.network.link(event.peer, leader.id)))
         return false;
+    // The transfer has begun already if it is past its first part, or if an earlier snapshot is still in flight.
     for (const raft::SnapshotTransfer& transfer : leader.outgoing_snapshots) {
         if (transfer.peer == event.peer && transfer.next_part > 1) return false;
     }
@@ -100,7 +102,7 @@ bool is_awaited_snapshot(const sim::World& world, const raft::Node& leader, cons
 } // namespace
 
 std::uint8_t state_of(const sim::Server& server) {
-    // A stopped node shows what is on its disk.
+    // A stopped node counts as a follower, because the role is not saved on disk.
     const auto role = static_cast<std::uint8_t>(server.up ? server.node.role : raft::Role::Follower);
     return static_cast<std::uint8_t>(role | (server.up ? Record::kUp : 0) | (server.paused ? Record::kPaused : 0));
 }
@@ -185,7 +187,7 @@ void Page::write_node_event(const sim::World& world, const raft::NodeEvent& even
     std::uint64_t* word = words;
     for (const raft::FactValue& fact : event.reason.used_facts())
         *word++ = fact.word();
-    record.body = static_cast<std::uint8_t>(word - words);
+    record.body = static_cast<std::uint8_t>(word - words); // the number of facts
     if (!event.passed.empty()) {
         record.flags |= Record::kPassed;
         *word++ = event.passed.bits();
@@ -270,21 +272,23 @@ raft::RuleSet Page::passed_rules_of(const Record& record) const {
 
 raft::NodeSet Page::holders_of(const Record& record) const {
     if (record.kind != Record::Kind::NodeEvent || record.last == 0 || !depends_on_holders(record.rule)) return {};
-    raft::NodeSet set;
-    std::size_t skipped_words = record.body;
+    // The holders are the record's last word, so skip all that write_node_event() puts before them.
+    std::size_t skipped_words = record.body; // one word for each fact
     if (record.is(Record::kPassed)) ++skipped_words;
     if (record.is(Record::kRefusal)) ++skipped_words;
     if (record.has_obstacle()) ++skipped_words;
     if (record.is(Record::kIgnored)) skipped_words += kIgnoredWords;
     const std::uint64_t bits = words_[record.word_offset + skipped_words + kEntryWords];
+    raft::NodeSet holders;
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
-        if ((bits >> node & 1U) != 0) set.insert(node);
+        if ((bits >> node & 1U) != 0) holders.insert(node);
     }
-    return set;
+    return holders;
 }
 
 sim::ClientEvent Page::client_event_of(const Record& record) const {
     assert(record.kind == Record::Kind::Client);
+    // The words are in the order of write_other().
     const std::uint64_t* word = &words_[record.word_offset];
     return {.kind = static_cast<sim::ClientEvent::Kind>(record.subkind),
             .client = record.client,

@@ -71,7 +71,7 @@ struct Record {
     raft::Index first = 0;            // the first entry that it refers to
     raft::Index last = 0;             // the last entry; 0 if there are none
     std::uint32_t cause_distance = 0; // this event's number minus that of its cause; 0 if it has no cause
-    std::uint32_t word_offset = 0;    // the index of its first word in the page
+    std::uint32_t word_offset = 0;    // the index of its first word in the page; Input: its index in Page::inputs_
     raft::ClientId client = 0;        // the client involved, if any
     Kind kind = Kind::NodeEvent;
     std::uint8_t subkind = 0; // NodeEventKind, MessageEvent::Kind, raft::Timer, ClientEvent::Kind, or index in Input
@@ -84,31 +84,36 @@ struct Record {
     std::uint8_t state = 0;
 
     // Bits of `flags`. Their meaning depends on the record's kind, so several names share a value.
-    static constexpr std::uint8_t kHeld = 1;       // NodeEvent: the rule's condition was true
-    static constexpr std::uint8_t kSameAction = 1; // Input: part of the same user action as the previous input
-    static constexpr std::uint8_t kPassed = 2;     // NodeEvent: the conditions of other rules were true before it
-    static constexpr std::uint8_t kLost = 2;       // Message: it is or will be lost
-    static constexpr std::uint8_t kReported = 2;   // Input: an imported trace reports it, so nobody need have caused it
-    static constexpr std::uint8_t kDuplicate = 4;  // Message: the network's second copy
-    static constexpr std::uint8_t kAlone = 4;      // NodeEvent: a leader has nobody to send its heartbeat to
-    static constexpr std::uint8_t kSnapshot = 8;   // NodeEvent: a follower gets a snapshot instead of the heartbeat
-    static constexpr std::uint8_t kInParts = 16;   // NodeEvent: one part of a snapshot is sent
-    static constexpr std::uint8_t kPositive = 8;   // Message: a reply that grants, accepts, or answers
-    static constexpr std::uint8_t kManual = 16;    // Timer: the user fired it; Input: in manual mode
+    static constexpr std::uint8_t kHeld = 1;      // NodeEvent: the rule's condition was true
+    static constexpr std::uint8_t kPassed = 2;    // NodeEvent: the conditions of other rules were true before it
+    static constexpr std::uint8_t kAlone = 4;     // NodeEvent: a leader has nobody to send its heartbeat to
+    static constexpr std::uint8_t kSnapshot = 8;  // NodeEvent: a follower gets a snapshot instead of the heartbeat
+    static constexpr std::uint8_t kInParts = 16;  // NodeEvent: one part of a snapshot is sent
+    static constexpr std::uint8_t kAwaited = 32;  // NodeEvent: a snapshot is sent that its receiver lacks and can get
+    static constexpr std::uint8_t kRefusal = 64;  // NodeEvent: a vote was refused, and the voter gave the rule
+    static constexpr std::uint8_t kIgnored = 128; // NodeEvent: a disabled rule or a mistake changed it
+
+    static constexpr std::uint8_t kLost = 2;        // Message: it is or will be lost
+    static constexpr std::uint8_t kDuplicate = 4;   // Message: the network's second copy
+    static constexpr std::uint8_t kPositive = 8;    // Message: a reply that grants, accepts, or answers
     static constexpr std::uint8_t kFromClient = 32; // Message: it was sent by a client
-    static constexpr std::uint8_t kFromLoad = 2;    // Client: the request belongs to a steady load
-    static constexpr std::uint8_t kNoRetries = 4;   // Client: the request is sent without retries
-    static constexpr std::uint8_t kAwaited = 32;    // NodeEvent: a snapshot is sent that its receiver lacks and can get
-    static constexpr std::uint8_t kRefusal = 64;    // NodeEvent: a vote was refused, and the voter gave the rule
-    static constexpr std::uint8_t kIgnored = 128;   // NodeEvent: a disabled rule or a mistake changed it
+
+    static constexpr std::uint8_t kSameAction = 1; // Input: part of the same user action as the previous input
+    static constexpr std::uint8_t kReported = 2;   // Input: it comes from an imported trace, not from the user
+
+    static constexpr std::uint8_t kManual = 16; // Timer: the user fired it; Input: in manual mode
+
+    static constexpr std::uint8_t kFromLoad = 2;  // Client: the request belongs to a steady load
+    static constexpr std::uint8_t kNoRetries = 4; // Client: the request is sent without retries
+
     // Bits of `state`.
-    static constexpr std::uint8_t kRole = 3;
+    static constexpr std::uint8_t kRole = 3; // a mask: the two lowest bits hold the raft::Role
     static constexpr std::uint8_t kUp = 4;
     static constexpr std::uint8_t kPaused = 8;
     static constexpr std::uint8_t kWaitsForDisk = 16; // NodeEvent: it waits for a slow disk
     static constexpr std::uint8_t kRepeated = 32;     // NodeEvent: it repeats an earlier event
     static constexpr std::uint8_t kNoRule = 64;       // NodeEvent: no rule was reported, so `rule` is meaningless
-    static constexpr std::uint8_t kObstacle = 128;    // NodeEvent: it has a lasting obstacle
+    static constexpr std::uint8_t kObstacle = 128;    // NodeEvent: its `lasting_obstacle` is set
 
     bool is(std::uint8_t flag) const { return (flags & flag) != 0; }
     bool is(raft::NodeEventKind event_kind) const {

@@ -11,7 +11,7 @@ using raft::Rule;
 using raft::RuleSet;
 
 JudgedRules judged_rules_of(NodeEventKind kind, Rule rule, bool held, RuleSet passed, RuleSet ignored) {
-    // The leader only records what it was asked to do: there is no client request, and no entry yet.
+    // These events use no rule: the leader only notes what it was asked to do, and appends no entry yet.
     if (kind == NodeEventKind::ChangesMembers || kind == NodeEventKind::TransfersLeadership) return {};
     JudgedRules judged{.held = passed, .failed = {}, .ignored = ignored};
     // One judgement makes a node adopt a term and step down, and the first of the two events counts it.
@@ -25,12 +25,13 @@ JudgedRules judged_rules_of(NodeEventKind kind, Rule rule, bool held, RuleSet pa
     }
     // Each pass takes the rule of the lowest set bit, and then clears that bit.
     for (std::uint64_t remaining = ignored.bits(); remaining != 0; remaining &= remaining - 1) {
-        const auto other = static_cast<Rule>(std::countr_zero(remaining));
-        // A guard that was ignored would have stopped the node, an ignored trigger would have made it act.
-        if (raft::info(other).kind == raft::RuleKind::Guard) {
-            judged.failed.insert(other);
+        const auto ignored_rule = static_cast<Rule>(std::countr_zero(remaining));
+        // An ignored guard would have stopped the node, so its condition was false. An ignored trigger would have
+        // made the node act, so its condition was true.
+        if (raft::info(ignored_rule).kind == raft::RuleKind::Guard) {
+            judged.failed.insert(ignored_rule);
         } else {
-            judged.held.insert(other);
+            judged.held.insert(ignored_rule);
         }
     }
     return judged;

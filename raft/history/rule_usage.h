@@ -30,16 +30,17 @@ struct JudgedRules {
     }
 };
 
-// Both are empty for an event without a rule. In an imported trace, only the rule that an event names is known.
+// Both functions return empty sets for an event without a rule. In an imported trace, only the rule that an event names
+// is known.
 JudgedRules judged_rules(const sim::NodeActed& acted);
 JudgedRules judged_rules(const Page& page, const Record& record);
 
 // The use of one rule.
 struct RuleUse {
-    std::uint32_t held = 0;   // how often the condition was true (counted only if that produced an event)
-    std::uint32_t failed = 0; // how often it was false
-    std::uint32_t ignored = 0;
-    sim::Time last_held = -1; // time of the last such event; -1: never
+    std::uint32_t held = 0;    // how often the condition was true (counted only if that produced an event)
+    std::uint32_t failed = 0;  // how often it was false
+    std::uint32_t ignored = 0; // how often the node did not follow the rule, because it is disabled
+    sim::Time last_held = -1;  // when the condition was last true; -1: never
     sim::Time last_failed = -1;
 
     std::uint32_t count() const { return held + failed; }

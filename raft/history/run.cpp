@@ -13,8 +13,8 @@ constexpr std::size_t kAllInputsOfBranch = ~std::size_t{0};
 // Returns those of a branch's first `count` inputs that are not inherited.
 std::span<const sim::TimedInput> own_inputs_among_first(std::size_t count, const Run::Branch& branch) {
     const std::span<const sim::TimedInput> own_inputs = branch.inputs;
-    return count > branch.inherited ? own_inputs.first(std::min(own_inputs.size(), count - branch.inherited))
-                                    : own_inputs.first(0);
+    const std::size_t own_count = count > branch.inherited ? count - branch.inherited : 0;
+    return own_inputs.first(std::min(own_inputs.size(), own_count));
 }
 
 // True if the events are the same apart from their numbers. The contents of entries and messages need no comparison:
@@ -49,13 +49,15 @@ Run Run::with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) c
     while (common_count < old_inputs.size() && common_count < new_inputs.size() &&
            old_inputs[common_count] == new_inputs[common_count])
         ++common_count;
+    // The history can be reused as far as it is known, but only before the first input that differs.
     sim::Time diverges_at = history(branch).known_until() + 1;
     if (common_count < old_inputs.size()) diverges_at = std::min(diverges_at, old_inputs[common_count].at);
     if (common_count < new_inputs.size()) diverges_at = std::min(diverges_at, new_inputs[common_count].at);
     Run other(config_);
     other.max_events_ = max_events_;
-    other.branches_.clear();
-    Branch& root = *other.branches_[other.add({.inputs = std::move(new_inputs)})];
+    other.branches_.clear(); // drops the empty branch that the constructor made
+    const BranchId root_id = other.add({.inputs = std::move(new_inputs)});
+    Branch& root = *other.branches_[root_id];
     const sim::InputSequence sequence(root.inputs);
     root.history = diverges_at > 0 ? history(branch).fork(diverges_at - 1, sequence) : History(config_);
     root.history->identity_ = root.identity;
@@ -131,7 +133,7 @@ bool Run::drop_newest(BranchId branch) {
 
 sim::InputSequence Run::inputs(BranchId id) const {
     std::vector<std::span<const sim::TimedInput>> segments; // the newest first
-    std::size_t count = kAllInputsOfBranch;
+    std::size_t count = kAllInputsOfBranch; // how many of the current branch's inputs belong to the sequence
     for (std::optional<BranchId> current = id; current && count > 0; current = branches_[*current]->parent) {
         const Branch& branch = *branches_[*current];
         segments.push_back(own_inputs_among_first(count, branch));
@@ -223,16 +225,18 @@ History& Run::ensure_history(BranchId id) {
     if (branch.history) return *branch.history;
     // The source is the branch that knows most of the shared past. That is nearly always the parent.
     std::optional<BranchId> source = branch.parent;
-    sim::Time known = -1;
+    sim::Time known = -1; // the time up to which `source` knows the shared past; -1: not at all
     const auto consider = [&](BranchId other) {
         if (!branches_[other]->history) return;
         const sim::Time shared = std::min(common_until(id, other), branches_[other]->history->known_until());
         if (shared > known) source = other;
         known = std::max(known, shared);
     };
-    if (source) consider(*source);
-    for (BranchId other = 0; other < branches_.size() && branch.parent && known < branch.forked_at; ++other)
-        consider(other);
+    if (branch.parent) {
+        consider(*branch.parent);
+        for (BranchId other = 0; other < branches_.size() && known < branch.forked_at; ++other)
+            consider(other);
+    }
     branch.history = known < 0 ? History(config_) : branches_[*source]->history->fork(known, inputs(id));
     branch.history->identity_ = branch.identity;
     branch.history->extend(inputs(id), branch.history->known_until(), 1); // applies the inputs at its start
@@ -242,6 +246,7 @@ History& Run::ensure_history(BranchId id) {
 sim::Time Run::known_until(BranchId id) const {
     sim::Time known = sim::kNever;
     const Branch* branch = branches_[id].get();
+    // Climb to the nearest branch that has a history. A branch without a parent always has one.
     for (; !branch->history; branch = branches_[*branch->parent].get())
         known = std::min(known, branch->forked_at);
     return std::min(known, branch->history->known_until());

@@ -151,8 +151,8 @@ struct Divergence {
     friend bool operator==(const Divergence&, const Divergence&) = default;
 };
 
-// Finds where two branches of a run differ first. Random choices have no state, so everything before that is identical,
-// and all later differences follow from different inputs.
+// Finds where two branches of a run differ first. A random choice does not depend on earlier ones, so all
+// differences follow from different inputs.
 // Compares up to and including `until`, as far as both branches are known. nullopt: there is no difference.
 std::optional<Divergence> find_divergence(const Run& run, BranchId first, BranchId second, sim::Time until);
 

@@ -104,6 +104,7 @@ class ExperimentReader {
         return plain;
     }
 
+    // Reads the sentence that states the result. Each pair of braces in it must name a statistic.
     void read_result(const Field& field) {
         experiment_.result = texts(field);
         for (const auto& [language, text] : experiment_.result.all()) {
@@ -136,6 +137,7 @@ class ExperimentReader {
         if (field.problem().found()) return settings;
         const auto plan = make_plan(experiment_, settings);
         if (const auto* refusal = std::get_if<Refusal>(&plan)) {
+            // A conflict names only its setting. Any other refusal already has a whole path in the file.
             const std::string prefix = refusal->conflict ? field.path() + '.' : "";
             field.problem().add(prefix + refusal->location, refusal->message);
         } else {
@@ -202,6 +204,7 @@ class ExperimentReader {
             prediction.choices.push_back(
                 {texts(choice["text"]), read_settings(choice["settings"], experiment_.settings)});
         }
+        // The file counts the choices from 1.
         prediction.right = static_cast<std::size_t>(fields["right"].unsigned_integer(1, count)) - 1;
     }
 

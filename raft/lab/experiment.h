@@ -49,7 +49,7 @@ struct Experiment {
 
     Unit unit = Unit::Milliseconds;
     Settings settings;
-    std::vector<Setting> fixed; // with other values of these, the measure would mean something else
+    std::vector<Setting> fixed; // these may not be changed, or the measure would mean something else
     std::size_t trials = 1000;
     std::vector<Setting> sliders; // never empty
     std::vector<Setting> more_sliders;

@@ -39,14 +39,18 @@ std::optional<Amount> split_vote_rate(const Settings& settings) {
     // The latency as a fraction of the range of timeouts.
     const double fraction =
         static_cast<double>(latency.min) / static_cast<double>(std::max(latency.min, timeout.max - timeout.min));
-    return chance_of_at_least(running - settings[Nodes] / 2, running, fraction);
+    // If this many other nodes time out too and vote for themselves, the first candidate cannot get a majority.
+    const std::int64_t rivals_for_split = running - settings[Nodes] / 2;
+    return chance_of_at_least(rivals_for_split, running, fraction);
 }
 
 Amount majority_uptime(const Settings& settings) {
     using enum Setting;
     const auto uptime = static_cast<double>(settings[Uptime]);
-    const double up = settings[Uptime] == 0 ? 1 : uptime / (uptime + static_cast<double>(settings[Downtime]));
-    return chance_of_at_least(settings[Nodes] / 2 + 1, settings[Nodes] - settings[Down], up);
+    // An uptime of 0 means that nodes never crash.
+    const double chance_of_being_up =
+        settings[Uptime] == 0 ? 1 : uptime / (uptime + static_cast<double>(settings[Downtime]));
+    return chance_of_at_least(settings[Nodes] / 2 + 1, settings[Nodes] - settings[Down], chance_of_being_up);
 }
 
 // Returns the time from a client's request to its answer, or nullopt if the settings break an assumption.
@@ -58,7 +62,7 @@ std::optional<Amount> request_time(const Settings& settings, bool uses_log) {
         topology.running().size() <= followers_needed) {
         return std::nullopt;
     }
-    // A round trip takes twice the mean latency.
+    // A round trip takes min + max, which is twice the mean latency. The client's trip to the leader is a local one.
     const sim::Time local_trip = settings.get(Latency).min + settings.get(Latency).max;
     std::vector<sim::Time> trips;
     for (const raft::NodeId node : topology.running()) {
@@ -66,7 +70,7 @@ std::optional<Amount> request_time(const Settings& settings, bool uses_log) {
                                                   : local_trip + 2 * topology.extra_latency(topology.leader(), node));
     }
     std::ranges::sort(trips);
-    const sim::Time majority_trip = trips[followers_needed];
+    const sim::Time majority_trip = trips[followers_needed]; // trips[0] is the leader's own
     const bool is_leader_stable = majority_trip + 2 * settings[Disk] + settings[Heartbeat] < settings.get(Election).min;
     if (!is_leader_stable) return std::nullopt;
     // A leader has only one renewal of its lease in flight at a time, so the lease must outlast two round trips.
@@ -93,7 +97,7 @@ std::optional<Amount> evaluate(Formula formula, const Settings& settings) {
     switch (formula) {
         case Formula::SplitVote: return split_vote_rate(settings);
         case Formula::Majority: return majority_uptime(settings);
-        case Formula::Write: return request_time(settings, true);
+        case Formula::Write: return request_time(settings, /*uses_log=*/true);
         case Formula::Read: return request_time(settings, settings.is(Setting::Reads, "log"));
     }
     return std::nullopt;

@@ -32,19 +32,19 @@ Measure read_measure(const Field& field, int nodes) {
         return measure;
     }
     // Returns whether the key is present, and if so rejects all others.
-    const auto has_only = [&](std::string_view key) {
+    const auto accept_sole_key = [&](std::string_view key) {
         if (fields[key].present()) fields.allow_only({key});
         return fields[key].present();
     };
-    if (has_only("time_until")) return {.kind = TimeUntil, .until = condition("time_until")};
-    if (has_only("time_while")) return {TimeWhile, condition("time_while")};
-    if (has_only("count")) {
+    if (accept_sole_key("time_until")) return {.kind = TimeUntil, .until = condition("time_until")};
+    if (accept_sole_key("time_while")) return {TimeWhile, condition("time_while")};
+    if (accept_sole_key("count")) {
         Measure measure{Count, condition("count")};
         if (!std::holds_alternative<lesson::Happened>(measure.condition))
             fields["count"].reject("a condition with \"event\"");
         return measure;
     }
-    if (has_only("requests")) {
+    if (accept_sole_key("requests")) {
         const auto command = file::parse_typed_command(fields["requests"].text("a command"));
         if (!command) fields["requests"].reject("\"SET n\", \"ADD n\" or \"GET\"");
         return {.kind = Requests, .command = command.value_or(raft::Command{})};
@@ -95,10 +95,11 @@ raft::ClientId unused_client(const Plan& plan) {
 
 // --- What the settings add ---
 
-// The first leader has the longest log, as in the experiment of §9.3.
+// Makes each running node's log one entry shorter than the one before. The first leader has the longest, as in the
+// experiment of §9.3.
 void give_different_logs(sim::Config& config, const Topology& topology) {
     std::size_t length = config.options.nodes;
-    config.disks.assign(length, {.current_term = 1});
+    config.disks.assign(config.options.nodes, {.current_term = 1});
     for (const raft::NodeId node : topology.running()) {
         while (config.disks[node].log.last_index() < length)
             config.disks[node].log.append(raft::entry_of_term(1));
@@ -122,7 +123,7 @@ std::vector<sim::TimedInput> inputs_at_start(const Plan& plan, const Topology& t
     return inputs;
 }
 
-// A sim::Loss without a node would also lose the messages of clients, so each of these names one.
+// A sim::Loss without a node would also lose the messages of clients, so every input here names a node.
 std::vector<sim::TimedInput> loss_inputs(const Settings& settings, const Topology& topology) {
     std::vector<sim::TimedInput> inputs;
     const auto loss = static_cast<int>(settings[Setting::Loss]);
@@ -132,6 +133,7 @@ std::vector<sim::TimedInput> loss_inputs(const Settings& settings, const Topolog
     const auto bad_loss = static_cast<int>(settings[Setting::BadLoss]);
     if (bad_loss <= loss) return inputs;
     const raft::NodeId node = settings.is(Setting::BadNode, "leader") ? topology.leader() : topology.running().back();
+    // The first input covers the outgoing links and the second the incoming ones. The choice "both" adds both.
     if (!settings.is(Setting::BadLinks, "incoming")) inputs.push_back({0, sim::Loss{bad_loss, node, {}}});
     if (!settings.is(Setting::BadLinks, "outgoing")) inputs.push_back({0, sim::Loss{bad_loss, {}, node}});
     return inputs;

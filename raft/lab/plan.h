@@ -36,10 +36,11 @@ struct Plan {
     std::vector<sim::TimedInput> preparation; // sorted by time
     std::optional<lesson::Condition> begin;   // the measurement waits for it
     std::vector<sim::TimedInput> inputs;      // sorted by time, which counts from the start of the measurement
-    // The crashes at the front of `inputs`. They precede what the settings add, so that the timeline names them.
+    // The number of crashes at time 0 with which `inputs` begins. They are applied before the inputs that the settings
+    // add at the same time, so that the timeline labels that moment with the crashes.
     std::size_t first_crashes = 0;
     Measure measure;
-    raft::ClientId client = 1; // of Kind::Requests; no input uses it
+    raft::ClientId client = 1; // sends the requests of Measure::Kind::Requests; no input uses this id
 };
 
 // A setting whose value does not go with the others.

@@ -225,6 +225,7 @@ void Settings::apply_to(sim::Config& config) const {
 
 Value Settings::get(Setting setting) const {
     if (setting != Setting::Preset) return values_[static_cast<std::size_t>(setting)];
+    // A preset matches if applying it would change nothing.
     for (const sim::ClusterPreset& preset : sim::kClusterPresets) {
         const Value value = *parse_value(setting, preset.id);
         if (is_equivalent(with(setting, value))) return value;
@@ -238,7 +239,7 @@ void Settings::set(Setting setting, Value value) {
         return;
     }
     const auto preset = std::ranges::find(sim::kClusterPresets, write_value(setting, value), &sim::ClusterPreset::id);
-    if (preset == sim::kClusterPresets.end()) return;
+    if (preset == sim::kClusterPresets.end()) return; // "none" changes nothing
     sim::Config config;
     apply_to(config);
     config.timing.election = preset->election;
@@ -283,6 +284,7 @@ std::int64_t Settings::max_of(Setting setting) const {
 
 bool Settings::is_equivalent(const Settings& other) const {
     return std::ranges::all_of(differences(*this, other), [&](Setting setting) {
+        // operator[] resolves "auto". A range cannot be "auto", so two that differ are never equivalent.
         return info(setting).kind != SettingKind::Range && (*this)[setting] == other[setting];
     });
 }

@@ -30,7 +30,7 @@ enum class Setting : std::uint8_t {
     Reads,
     Replicate,
     BackUp,
-    // What a trial does with it.
+    // The conditions of a trial, and its measurement.
     Start,
     Logs,
     Down,
@@ -72,7 +72,7 @@ struct SettingInfo {
     std::string_view help;
     std::string_view values = "off,on"; // all choices, or the numbers that a sweep tries
     Value limits = {};                  // of a number
-    std::int64_t initial = 0;           // unless sim::Config has a default
+    std::int64_t initial = 0;           // the default, for a setting that sim::Config does not provide
     std::string_view name_of_zero = {}; // "auto" or "never", if 0 is allowed with that meaning
 
     bool has_names() const { return kind == Kind::Switch || kind == Kind::Choice; }

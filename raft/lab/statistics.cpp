@@ -24,7 +24,7 @@ std::size_t tail_length(Iterator probability) {
     return length;
 }
 
-// Wilson's score interval, which keeps a width when all trials agree.
+// Wilson's score interval, which does not shrink to a point when all trials agree.
 Estimate estimate_of_share(double share, double trials) {
     const double z_squared = kNormalQuantile * kNormalQuantile;
     const double center = (share * trials + z_squared / 2) / (trials + z_squared);
@@ -59,7 +59,7 @@ Summary::Summary(const Sample& sample, Unit unit)
     std::ranges::stable_sort(sorted_, {}, &Outcome::value);
 }
 
-// Of equal trials it takes the first, which stays the same while more are played.
+// Among trials with the same value it takes the lowest number, so that a later tie does not change the result.
 const Outcome& Summary::extreme() const {
     if (unit_ == Unit::Percent && unfinished_ == 0) return sorted_.front();
     return *std::ranges::lower_bound(sorted_, sorted_.back().value, {}, &Outcome::value);
@@ -76,6 +76,7 @@ std::optional<Estimate> Summary::estimate(Statistic statistic) const {
 std::optional<Estimate> Summary::percentile(int per_mille) const {
     const std::size_t n = sorted_.size();
     const std::vector<double> below = binomial_distribution(n, per_mille / 1000.0);
+    // The ranks of the interval's two ends, counted from 1 at each end of sorted_. 0: there are too few trials.
     const std::size_t from_bottom = tail_length(below.begin());
     const std::size_t from_top = tail_length(below.rbegin());
     if (from_bottom == 0 || from_top == 0) return std::nullopt;
@@ -93,10 +94,10 @@ std::optional<Estimate> Summary::mean() const {
     for (const Outcome& outcome : sorted_)
         sum += static_cast<double>(outcome.value);
     const double average = sum / n;
-    double squares = 0;
+    double sum_of_squares = 0;
     for (const Outcome& outcome : sorted_) {
         const double deviation = static_cast<double>(outcome.value) - average;
-        squares += deviation * deviation;
+        sum_of_squares += deviation * deviation;
     }
     // If few trials differ from the median, the variance is unreliable. A percentage then gets the interval of a
     // yes-or-no result, which is safe because no percentage varies more than one that is either 0 or 100.
@@ -104,7 +105,7 @@ std::optional<Estimate> Summary::mean() const {
     const auto differing_trials = std::ssize(sorted_) - std::ranges::count(sorted_, median().value, &Outcome::value);
     if (unit_ == Unit::YesOrNo || (unit_ == Unit::Percent && differing_trials < kMinDiffering))
         return estimate_of_share(average / kHundredPercent, n);
-    double radius = kNormalQuantile * std::sqrt(squares / (n - 1) / n);
+    double radius = kNormalQuantile * std::sqrt(sum_of_squares / (n - 1) / n);
     // A count has no such worst case. Its interval is widened to allow for rare trials whose count differs by one.
     if (unit_ == Unit::Count && differing_trials < kMinDiffering)
         radius += kNormalQuantile * kNormalQuantile * kOne / n;

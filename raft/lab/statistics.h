@@ -87,8 +87,8 @@ class Summary {
 
     // Returns nullopt if the trials cannot support the statistic. A percentile needs trials at both ends of its
     // interval: 6 for the median, 36 for p10 and p90, 368 for p99. A mean needs 30. An unfinished trial counts as
-    // slower than all others, and if there is one, no mean is given. If the unit is not a time, no percentile is given
-    // either.
+    // slower than all others, and if there is one, no mean is given. It also rules out percentiles, unless the unit is
+    // a time. Unit::YesOrNo never has percentiles.
     std::optional<Estimate> estimate(Statistic statistic) const;
 
     // These two require at least one trial. extreme() returns the worst: an unfinished trial if there is one, and

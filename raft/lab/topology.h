@@ -12,6 +12,7 @@ class Topology {
   public:
     // No setting may exceed its Settings::max_of().
     explicit Topology(const Settings& settings) : settings_(settings) {
+        // Nodes are assigned to the regions in turn, so node r - 1 is the first of region r.
         const auto first = static_cast<raft::NodeId>(settings[Setting::LeaderRegion] - 1);
         const auto running = settings[Setting::Nodes] - settings[Setting::Down];
         running_.push_back(first);
@@ -39,9 +40,9 @@ class Topology {
     }
 
   private:
-    // The regions lie on a line, and the third is far away.
+    // The regions lie on a line. Returns the latency from region 1 to the node's region.
     sim::Time position(raft::NodeId node) const {
-        constexpr std::array kDistances{0, 1, 3};
+        constexpr std::array kDistances{0, 1, 3}; // in multiples of Setting::Distance
         return kDistances[static_cast<std::size_t>(node % settings_[Setting::Regions])] * settings_[Setting::Distance];
     }
 

@@ -124,6 +124,7 @@ void Trial::end_phase() {
             return enter(Phase::Offset, random_.between(1, plan_->config.timing.heartbeat));
         case Phase::Offset:
             // The cluster may have changed meanwhile, for example by deposing the leader that is to crash.
+            // So go back to Preparing, whose goal is Plan::begin, and test that again.
             enter(Phase::Preparing, ready_by_ - world_.now);
             if (has_reached_goal()) {
                 start_measuring();
@@ -131,13 +132,13 @@ void Trial::end_phase() {
                 restore_links();
             }
             return;
-        default:
+        default: // Phase::Measuring. If `until` was never met, the outcome stays kUnfinished.
             if (!plan_->measure.until || has_reached_goal()) outcome_.value = measured_value();
             phase_ = Phase::Over;
     }
 }
 
-// A leader that hears no replies cannot repair the logs.
+// Cuts the links towards the leader. Without replies it cannot repair the logs, so they stay different.
 void Trial::cut_replies() {
     const auto leader = sim::current_leader(world_);
     for (const sim::Server& server : world_.servers) {
@@ -157,10 +158,11 @@ void Trial::restore_links() {
 void Trial::start_measuring() {
     const Settings& settings = plan_->settings;
     const Measure& measure = plan_->measure;
-    const sim::Time last_answer = measure.kind == Measure::Kind::Requests ? settings[Setting::Deadline] : 0;
-    enter(Phase::Measuring, measure.until ? settings[Setting::Limit] : settings[Setting::Duration] + last_answer);
+    const sim::Time wait_for_last_answer = measure.kind == Measure::Kind::Requests ? settings[Setting::Deadline] : 0;
+    enter(Phase::Measuring,
+          measure.until ? settings[Setting::Limit] : settings[Setting::Duration] + wait_for_last_answer);
     begin_ = world_.now;
-    observer_ = {.records = observer_.records};
+    observer_ = {.records = observer_.records}; // forgets what happened before the measurement
     observer_.counter.listen_for(measure.condition);
     if (measure.until) observer_.counter.listen_for(*measure.until);
 
@@ -213,18 +215,18 @@ sim::Time Trial::next_input_time() const {
 // Goes to the next event if a condition has to be evaluated there, and otherwise takes a longer stride.
 void Trial::advance() {
     constexpr sim::Time kStride = 50 * sim::kMillisecond;
-    const bool adds_time = begin_ && plan_->measure.kind == Measure::Kind::TimeWhile;
-    const bool has_condition = !begin_ || adds_time || plan_->measure.until;
+    const bool measures_time_held = begin_ && plan_->measure.kind == Measure::Kind::TimeWhile;
+    const bool has_condition = !begin_ || measures_time_held || plan_->measure.until;
     const sim::Time input_time = next_input_time();
     const sim::Time min_stride = has_condition ? 0 : kStride;
     const sim::Time stride_end = std::max(sim::next_due(world_), world_.now + min_stride);
     const sim::Time next = std::min({phase_end_, input_time, stride_end});
-    if (adds_time && holds(plan_->measure.condition)) time_held_ += next - world_.now;
+    if (measures_time_held && holds(plan_->measure.condition)) time_held_ += next - world_.now;
     sim::advance(world_, next, listener());
     if (next == input_time) apply_due_inputs();
 }
 
-// Like sim::Cursor, it runs what an input makes due at once before it applies the next one.
+// Applies the input and plays the events that follow without delay. sim::Cursor does the same in a replay.
 void Trial::apply(const sim::Input& input) {
     if (observer_.records) recorded_.push_back({world_.now, input});
     sim::apply(world_, input, listener());
@@ -317,7 +319,7 @@ Outcome play_trial(const Plan& plan, TrialNumber number) {
 }
 
 Recording record_trial(const Plan& plan, TrialNumber number) {
-    Trial trial(plan, number, true);
+    Trial trial(plan, number, /*records=*/true);
     trial.play();
     return trial.recording();
 }

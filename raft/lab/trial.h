@@ -107,14 +107,14 @@ class Trial {
     std::optional<sim::Time> begin_;   // of the measurement
     std::size_t next_preparation_ = 0; // indexes into the plan's inputs
     std::size_t next_input_ = 0;
-    std::vector<sim::Cut> cuts_; // until the measurement begins
+    std::vector<sim::Cut> cuts_; // made by cut_replies(), and restored when Phase::Offset ends
     std::vector<Machine> machines_;
 
-    sim::Time time_held_ = 0;
-    int probes_ = 0;
-    int open_probes_ = 0; // the probes whose result depends on the client's current request
-    int good_probes_ = 0;
-    sim::Range longest_wait_;
+    sim::Time time_held_ = 0; // how long the condition of Measure::Kind::TimeWhile has held
+    int probes_ = 0;          // the probes made so far; see kProbes
+    int open_probes_ = 0;     // the probes whose result depends on the client's current request
+    int good_probes_ = 0;     // those whose request was answered within the deadline
+    sim::Range longest_wait_; // the start and end of the longest request that failed or was late
 };
 
 // These play a whole trial.

@@ -22,7 +22,7 @@ std::vector<std::string> columns_of(Setting setting) {
     return {report_key(setting, "_min"), report_key(setting, "_max")};
 }
 
-// Each line has its own separator, because the parts of a concatenated file may come from different programs.
+// Detects the separator for each line, because the parts of a concatenated file may come from different programs.
 std::vector<std::string> cells_of(std::string line) {
     std::erase(line, '\r');
     const std::size_t other_separator = line.find_first_of(";\t");
@@ -48,6 +48,7 @@ class CsvReader {
             ++line_number_;
             if (line.starts_with(kByteOrderMark)) line.remove_prefix(kByteOrderMark.size());
             cells_ = cells_of(std::string(line));
+            // Skip empty rows, and the line "sep=;" that tells a spreadsheet the separator.
             if (line.starts_with("sep=") || std::ranges::all_of(cells_, &std::string::empty)) continue;
             const bool is_header = header_.empty() || (std::ranges::count(cells_, "trial") > 0 &&
                                                        std::ranges::count(cells_, "finished") > 0);
@@ -66,7 +67,7 @@ class CsvReader {
     void reject(const std::string& column, const std::string& expected) {
         fail(column + " is \"" + file::printable(cell(column)) + "\", expected " + expected);
     }
-    bool has(const std::string& column) const { return std::ranges::count(header_, column) > 0; }
+    bool has_column(const std::string& column) const { return std::ranges::count(header_, column) > 0; }
     const std::string& cell(std::string_view column) const {
         return cells_[static_cast<std::size_t>(std::ranges::find(header_, column) - header_.begin())];
     }
@@ -78,19 +79,19 @@ class CsvReader {
         std::vector<std::string> required{"experiment", "trial", "finished", value_column(experiment_.unit)};
         for (const Setting setting : kSettings) {
             const std::vector<std::string> columns = columns_of(setting);
-            if (!has(columns.front()) && !has(columns.back())) continue;
+            if (!has_column(columns.front()) && !has_column(columns.back())) continue;
             settings_.emplace_back(setting, columns);
             required.insert(required.end(), columns.begin(), columns.end());
         }
         for (const std::string& column : required) {
-            if (!has(column))
+            if (!has_column(column))
                 fail("lacks the column " + column + ", expected the header that --csv writes for " + experiment_.id);
         }
     }
 
     // Returns thousandths, or -1 if the cell is no number.
     // parse_milliseconds suits every unit, because it just multiplies a decimal number by 1000.
-    Amount number(std::string_view column) const {
+    Amount thousandths_in(std::string_view column) const {
         const auto parsed = file::parse_milliseconds(cell(column));
         return std::holds_alternative<Amount>(parsed) ? std::get<Amount>(parsed) : -1;
     }
@@ -99,14 +100,14 @@ class CsvReader {
         if (cells_.size() != header_.size())
             return fail("has " + std::to_string(cells_.size()) + " cells, expected " + std::to_string(header_.size()));
         if (cell("experiment") != experiment_.id) return reject("experiment", experiment_.id);
-        const Amount trial = number("trial");
+        const Amount trial = thousandths_in("trial");
         if (trial < 0 || trial % kOne != 0) return reject("trial", "a whole number");
         if (cell("finished") != "yes" && cell("finished") != "no") return reject("finished", "yes or no");
         Outcome outcome{static_cast<TrialNumber>(trial / kOne)};
         if (cell("finished") == "yes") {
             const std::string column = value_column(experiment_.unit);
             const Amount max = column == "value_percent" ? kHundredPercent : sim::kLatest;
-            outcome.value = number(column);
+            outcome.value = thousandths_in(column);
             if (experiment_.unit == Unit::YesOrNo && outcome.value != 0 && outcome.value != max)
                 return reject(column, "0 or 100");
             if (outcome.value < 0 || outcome.value > max) {
@@ -126,12 +127,12 @@ class CsvReader {
         for (const auto& [setting, columns] : settings_)
             values.push_back(raft::join(columns, "-", [this](const std::string& column) { return cell(column); }));
         const auto [entry, is_new] = sample_by_cells_.try_emplace(std::move(values));
-        if (is_new) entry->second = find_sample(entry->first);
+        if (is_new) entry->second = find_or_add_sample(entry->first);
         return entry->second;
     }
 
     // Returns the index of the sample that has these values for settings_. Adds the sample if there is none.
-    std::size_t find_sample(const std::vector<std::string>& values) {
+    std::size_t find_or_add_sample(const std::vector<std::string>& values) {
         Settings settings = experiment_.settings;
         for (std::size_t i = 0; i < values.size(); ++i) {
             const Setting setting = settings_[i].first;
@@ -225,8 +226,9 @@ std::optional<file::Problem> read_csv(std::string_view text, const Experiment& e
     for (Sample& sample : merged) {
         std::vector<Outcome>& outcomes = sample.outcomes;
         sort_outcomes(outcomes);
-        if (const auto twice = std::ranges::adjacent_find(outcomes, {}, &Outcome::trial); twice != outcomes.end()) {
-            problem.add("trial " + std::to_string(twice->trial),
+        if (const auto duplicate = std::ranges::adjacent_find(outcomes, {}, &Outcome::trial);
+            duplicate != outcomes.end()) {
+            problem.add("trial " + std::to_string(duplicate->trial),
                         "has two values for the same settings, expected parts of one job");
         }
     }

@@ -72,6 +72,7 @@ std::optional<sim::Time> Player::last_pending_input_time() const {
 void Player::play(sim::Time until) {
     const sim::Listener listener(event_counter_, raft::TraceLevel::Events);
     const sim::InputSequence sequence(inputs_);
+    // Stop just before each input, to test whether it will have an effect.
     for (std::size_t next = cursor_.inputs_applied(); next < inputs_.size() && inputs_[next].at <= until; ++next) {
         cursor_.play(sequence.first(next), inputs_[next].at, listener);
         if (!sim::has_effect(cursor_.world(), inputs_[next].input)) ineffective_inputs_.push_back(inputs_[next]);
@@ -132,7 +133,7 @@ Marks default_marks(const std::vector<sim::Server>& before, const sim::World& wo
 
 // Returns the terms in each node's log at the last kMaxKeptEntries indexes of the longest log.
 std::vector<std::vector<raft::Term>> newest_terms(const sim::World& world) {
-    raft::Index newest = kMaxKeptEntries;
+    raft::Index newest = kMaxKeptEntries; // at least this, so that the first kept index is at least 1
     for (const sim::Server& server : world.servers)
         newest = std::max(newest, sim::log_of(server).last_index());
     std::vector<std::vector<raft::Term>> logs(world.servers.size());
@@ -183,7 +184,8 @@ class ChapterCompiler {
                                 name_of_step(out_.lesson, chapter_index_, step_index) + ": " + field_path,
                                 std::move(message)});
     }
-    // Reports a defect in the world that begins with this step.
+    // Reports a defect in the world that begins with this step. In the file, the first world belongs to the chapter,
+    // and each later one to a step.
     void report_world_defect(std::size_t step_index, const std::string& field_path, std::string message) {
         if (step_index > 0) return report(step_index, field_path, std::move(message));
         out_.defects.push_back({out_.first_step(chapter_index_),
@@ -208,10 +210,12 @@ class ChapterCompiler {
         }
         for (std::size_t step_index = episode.first_step; step_index < end_step; ++step_index)
             compile_step(player, step_index);
-        for (const OpenQuestion& question : open_questions_) {
-            if (stuck_) break;
-            report(question.index_in_chapter, "ask.decided_at",
-                   "is not a step of the same world at or after this one, expected one");
+        // A question that is still open is a defect, unless the episode got stuck and its later steps were not played.
+        if (!stuck_) {
+            for (const OpenQuestion& question : open_questions_) {
+                report(question.index_in_chapter, "ask.decided_at",
+                       "is not a step of the same world at or after this one, expected one");
+            }
         }
         out_.episodes.push_back({episode.setup.config, player.inputs()});
     }
@@ -288,17 +292,17 @@ class ChapterCompiler {
         const sim::Time start = player.world().now;
         if (until.time) return player.play(start + *until.time);
         // A condition that holds from the start gives the step nothing to wait for, which is a defect.
-        stuck_ = true; // until both checks have passed
         if (holds(*until.condition, player.progress())) {
+            stuck_ = true;
             return report_defect("is true when the step begins, expected a condition to wait for");
         }
         if (!player.play_until(*until.condition, start + until.within)) {
+            stuck_ = true;
             return report_defect(
                 "is not met within " + format_ms(until.within) + " (" +
                 describe_actual(*until.condition, player.progress()) +
                 "), expected a condition that comes true; in the end: " + describe_nodes(player.world()));
         }
-        stuck_ = false;
         condition_met_at_ = player.world().now;
         player.play(player.world().now + until.extra_time);
     }
@@ -329,7 +333,8 @@ class ChapterCompiler {
 
     void check_pointers(const Player& player, const Step& step, std::size_t step_index) {
         for (std::size_t i = 0; i < step.pointers.size(); ++i) {
-            if (!resolve(std::span(&step.pointers[i], 1), player.world()).empty()) continue;
+            const bool has_target = !resolve(std::span(&step.pointers[i], 1), player.world()).empty();
+            if (has_target) continue;
             report(step_index, element_path("point", i),
                    "points at nothing at the step's end, at " + format_ms(player.world().now) +
                        " of its world, expected something that exists");

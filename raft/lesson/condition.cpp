@@ -39,8 +39,9 @@ bool matches_description(const NodesAre& condition, const sim::Server& server) {
     if (!is_unset_or_equal(condition.uncommitted, last - std::min(node.commit_index, last))) return false;
     if (!is_unset_or_equal(condition.votes, static_cast<std::uint64_t>(node.votes_granted.size()))) return false;
     if (condition.log && !std::ranges::equal(node.log.entries(), condition.log->entries, same_entry)) return false;
-    return !condition.has_entry || (condition.has_entry->index <= last &&
-                                    same_entry(node.log.at(condition.has_entry->index), condition.has_entry->entry));
+    if (!condition.has_entry) return true;
+    const NodesAre::HasEntry& expected = *condition.has_entry;
+    return expected.index <= last && same_entry(node.log.at(expected.index), expected.entry);
 }
 
 // Counts the nodes or messages that the condition describes.
@@ -86,7 +87,7 @@ struct Evaluate {
             if (first == nullptr) first = &server.node.log;
             if (!std::ranges::equal(first->entries(), server.node.log.entries(), same_entry)) return false;
         }
-        return first != nullptr;
+        return first != nullptr; // false for an empty group
     }
     bool operator()(const InFlight& condition) const {
         const int count = count_of(condition, progress.world);
@@ -108,7 +109,7 @@ struct Evaluate {
         return true;
     }
     bool operator()(const ClaimIs& condition) const {
-        // The UI does not offer this claim while a rule is disabled, but a lesson may still wait for it.
+        // The UI does not offer SurvivesFailure while a rule is disabled, but a lesson may still wait for it.
         const bool is_always_applicable = std::holds_alternative<why::SurvivesFailure>(condition.claim);
         return (is_always_applicable || why::is_applicable(condition.claim, progress.world)) &&
                why::is_true(condition.claim, progress.world);
@@ -376,6 +377,7 @@ struct DescribeActual {
     std::string operator()(const Not& condition) const { return std::visit(*this, condition.part.front()); }
 
   private:
+    // Inside a "not", all parts may hold. It then describes the first part.
     std::string describe_first_false(const std::vector<Condition>& parts) const {
         const auto failing =
             std::ranges::find_if(parts, [this](const Condition& part) { return !holds(part, progress); });

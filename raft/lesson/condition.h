@@ -118,7 +118,7 @@ struct AnyOf {
     friend bool operator==(const AnyOf&, const AnyOf&);
 };
 struct Not {
-    std::vector<Condition> part; // exactly one
+    std::vector<Condition> part; // exactly one; a vector, because Condition is still incomplete here
     friend bool operator==(const Not&, const Not&);
 };
 

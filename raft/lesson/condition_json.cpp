@@ -220,8 +220,8 @@ Condition read_not(const Fields& fields, int nodes) {
     return Not{{read_condition(fields["not"], nodes)}};
 }
 
-// A kind of condition and the key that identifies it. Order matters: a kind such as "logs" must come before the kinds
-// whose keys it may also contain.
+// A kind of condition and the key that identifies it. The first kind in kConditionKinds whose key is present wins. So
+// "logs", which may also have the key "nodes", must come before "nodes".
 struct ConditionKind {
     std::string_view key;
     Condition (*read)(const Fields& fields, int nodes);

@@ -72,7 +72,8 @@ Group read_group(const Field& field, int nodes, bool allow_majority) {
                                  " or the names of nodes such as \"AB\", from " + file::node_names(nodes);
     const std::string text = field.name(expected);
     const auto group = std::ranges::find(kGroups, text, &Keyword<Group::Kind>::name);
-    if (group != kGroups.end() && (allow_majority || group->value != Group::Kind::Majority)) return {group->value, {}};
+    const bool is_allowed_keyword = group != kGroups.end() && (allow_majority || group->value != Group::Kind::Majority);
+    if (is_allowed_keyword) return {group->value, {}};
     const auto named = file::parse_nodes(text, nodes);
     if (!named) field.reject(expected);
     return {Group::Kind::Named, named.value_or(raft::NodeSet{})};

@@ -43,7 +43,11 @@ std::string normalize_id(std::string_view typed) {
     bool after_blank = false;
     for (const char c : file::normalize_name(typed)) {
         const bool is_blank = static_cast<unsigned char>(c) <= ' ';
-        if (!is_blank || !after_blank) id += is_blank ? '-' : c;
+        if (!is_blank) {
+            id += c;
+        } else if (!after_blank) {
+            id += '-';
+        }
         after_blank = is_blank;
     }
     return id;
@@ -283,7 +287,7 @@ HomeworkSettings read_homework_settings(const Fields& fields) {
     return settings;
 }
 
-// A key of one letter is the name of a node, and keeps its case.
+// Normalizes the keys at every depth. A key of one letter is the name of a node, and keeps its case.
 file::JsonValue with_normalized_keys(file::JsonValue json) {
     if (auto* list = std::get_if<file::JsonValue::List>(&json.value)) {
         for (file::JsonValue& element : *list)
@@ -344,7 +348,8 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
         chapter_ids.add(Fields(chapters.element(i))["id"], lesson.chapters.back().id);
     }
     if (problem.found()) return *problem.get();
-    if (lesson.chapters.front().steps.front().task) lesson.source = file::compact_json(with_normalized_keys(root));
+    const bool begins_with_task = static_cast<bool>(lesson.chapters.front().steps.front().task);
+    if (begins_with_task) lesson.source = file::compact_json(with_normalized_keys(root));
     return lesson;
 }
 
@@ -446,6 +451,7 @@ class TranslationReader {
         add(fields["title"], task.title);
         add(fields["hint"], task.hint);
         add(fields["why"], task.why);
+        // The list "goals" translates the goals (or the milestones, if there are no goals), and then the violation.
         std::vector<Texts*> goals;
         if (auto* challenge = std::get_if<Challenge>(&task.what)) {
             for (Challenge::Goal& goal : challenge->goals.empty() ? challenge->milestones : challenge->goals)

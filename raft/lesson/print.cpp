@@ -20,8 +20,9 @@ std::string entry_text(const Choice& choice, const std::optional<raft::Command>&
     return command ? replace_first(name, "{op}", file::write_command(*command)) : name;
 }
 
-// The width of a step's number and the blanks that follow it.
-constexpr std::size_t kIndent = 5;
+// A step begins with its right-aligned number and two blanks.
+constexpr std::size_t kStepNumberWidth = 3;
+constexpr std::size_t kIndent = kStepNumberWidth + 2;
 
 std::string question_line(const CompiledLesson& compiled, std::size_t i, std::string_view language,
                           const PrintLabels& labels) {
@@ -77,7 +78,8 @@ std::string print(const CompiledLesson& compiled, std::string_view language, con
         }
         const std::string number = std::to_string(i + 1);
         const std::string indent(kIndent, ' ');
-        text += std::string(number.size() < 3 ? 3 - number.size() : 0, ' ') + number + "  ";
+        const std::size_t padding = number.size() < kStepNumberWidth ? kStepNumberWidth - number.size() : 0;
+        text += std::string(padding, ' ') + number + "  ";
         if (compiled.step(i).question) text += question_line(compiled, i, language, labels) + indent;
         text += strip_markup(compiled.step(i).text.in(language)) + '\n';
         for (const Answer& answer : answers_at(compiled, i))

@@ -14,7 +14,7 @@
 namespace lesson {
 RAFTARIUM_ABI_BEGIN
 
-// The student schedules the step's world in manual mode until a goal holds.
+// The student chooses what happens next in the step's world, which is in manual mode, until a goal holds.
 struct Challenge {
     struct Goal {
         Condition condition;
@@ -31,7 +31,7 @@ struct Challenge {
         bool duplicates = false;
         bool crashes = false;
         bool restarts = false;
-        bool changes = false;
+        bool changes = false; // membership changes
         friend bool operator==(const Moves&, const Moves&) = default;
     };
     Moves moves;
@@ -94,7 +94,7 @@ struct Decisions {
     friend bool operator==(const Decisions&, const Decisions&) = default;
 };
 
-// A question that is generated from a seed, so that each student gets another.
+// A question that is generated from a seed, so that each student gets a different one.
 enum class QuestionKind : std::uint8_t { Possible, Electable, Safe, Repair, Reply, Lead };
 
 // In the order of QuestionKind. Files and translations use them.

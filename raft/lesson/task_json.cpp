@@ -99,6 +99,7 @@ Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std:
     return challenge;
 }
 
+// Reads an AppendEntries if the object has "prev_log_index", and otherwise a RequestVote.
 raft::Message read_request(const Field& field, raft::NodeId to, int nodes) {
     const Fields fields(field);
     const auto number = [](const Field& value, std::uint64_t min = 0) {
@@ -113,6 +114,7 @@ raft::Message read_request(const Field& field, raft::NodeId to, int nodes) {
     if (!fields["prev_log_index"].present()) {
         fields.allow_only({"from", "term", "last_log_index", "last_log_term"});
         const raft::Index last = number(fields["last_log_index"]);
+        // A candidate has just begun its term, so its last entry is from an earlier one.
         message.body = raft::RequestVote{last, term_of_entry(fields["last_log_term"], last, message.term - 1)};
         return message;
     }
@@ -125,7 +127,8 @@ raft::Message read_request(const Field& field, raft::NodeId to, int nodes) {
     while (log.last_index() < request.prev_log_index)
         log.append(raft::entry_of_term(request.prev_log_term));
     for_each_element(fields["entries"], "a list of terms", [&](const Field& term) {
-        log.append(raft::entry_of_term(term.unsigned_integer(std::max<raft::Term>(1, log.last_term()), message.term)));
+        const raft::Term min_term = std::max<raft::Term>(1, log.last_term()); // terms never decrease within a log
+        log.append(raft::entry_of_term(term.unsigned_integer(min_term, message.term)));
     });
     request.entries = log.slice_from(request.prev_log_index + 1);
     message.body = request;
@@ -142,7 +145,7 @@ Decisions read_decisions(const Fields& fields, int nodes) {
     return decisions;
 }
 
-// practice::assignment_of checks the ids of the cases.
+// The ids of the cases are not checked here, but later by practice::assignment_of.
 void read_generated_question(const Fields& fields, Task& task) {
     constexpr std::size_t kMaxCases = 20;
     fields.allow_only({"question", "cases", "title", "why", "section"});
@@ -163,6 +166,7 @@ Task read_task(const Field& field, int nodes, const std::vector<std::string>& la
         return {ShippedTask{fields["challenge"].name("the id of a challenge that comes with the program")}};
     }
     Task task;
+    // Only a generated question may omit its title.
     if (fields["title"].present() || !fields["question"].present()) task.title = read_texts(fields["title"], languages);
     if (fields["question"].present()) {
         read_generated_question(fields, task);
