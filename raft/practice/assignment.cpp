@@ -42,8 +42,8 @@ std::optional<std::string> defect_of(const Exercise& exercise, const lesson::Cha
            ", the moves of the explorer's solution";
 }
 
-// Returns what decides the mark of a task that the file spells out. Conditions have no writer, so it is taken from the
-// source; nlohmann::json sorts the keys.
+// Returns what decides the mark of a task that the file spells out. Parsed conditions cannot be written back as text,
+// so this uses the file's JSON. nlohmann::json sorts the keys, so their order in the file does not matter.
 std::string definition_of(nlohmann::json& chapter, std::size_t step, std::size_t first_step_of_world) {
     nlohmann::json& task = chapter["beats"][step]["task"];
     nlohmann::json& owner_of_world = first_step_of_world == 0 ? chapter : chapter["beats"][first_step_of_world];
@@ -121,6 +121,7 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
             assignment.exercises.push_back(std::move(exercise));
         }
     }
+    // The id comes first, then a stored fingerprint, and the hash only if the file has neither.
     assignment.fingerprint = lesson.homework.id.empty() ? lesson.homework.fingerprint : lesson.homework.id;
     if (assignment.fingerprint.empty()) assignment.fingerprint = std::to_string(hash % 1'000'000'000'000);
     return assignment;

@@ -23,7 +23,7 @@ struct Exercise {
     lesson::Texts chapter_title;
     int points = 1;
     // Only in homework: a hash of the id and of everything that decides a mark, but not of texts, points, or
-    // further lines that are accepted.
+    // the additional lines of code that a challenge accepts as answers.
     std::string digest = {};
 };
 

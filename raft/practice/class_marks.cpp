@@ -15,6 +15,7 @@ bool has_digit(std::string_view text) {
     return text.find_first_of("0123456789") != std::string_view::npos;
 }
 
+// A fingerprint that is a hash includes the title, so editing the title makes earlier hand-ins foreign.
 bool may_differ_only_in_title(const Assignment& assignment, const HandIn& hand_in) {
     const auto is_known = [&](const auto& answer) {
         return std::ranges::count(assignment.exercises, answer.first, &Exercise::id) > 0;
@@ -53,25 +54,26 @@ void compare_own_rows(std::span<HandInRow* const> rows) {
     }
 }
 
-// If the rows belong to several students, flags each row that names no other file yet, and names another student's
-// file.
+// If the rows belong to several students, flags each row and sets its `other_file` to another student's file. A row
+// that already has an `other_file` is left alone. The members of a group who share a file count as one student.
 template <HandInFlag kFlag>
 void flag_if_several_students(std::span<HandInRow* const> rows) {
     const HandInRow& first = *rows.front();
-    const auto is_of_another = [&](const HandInRow* row) {
+    const auto is_of_other_student = [&](const HandInRow* row) {
         return row->identity() != first.identity() && !(row->is_group && row->path == first.path);
     };
-    const auto other = std::ranges::find_if(rows, is_of_another);
+    const auto other = std::ranges::find_if(rows, is_of_other_student);
     if (other == rows.end()) return;
     for (HandInRow* row : rows) {
         if (!row->other_file.empty()) continue;
         row->flags.insert(kFlag);
-        const HandInRow& counterpart = is_of_another(row) ? first : **other;
+        const HandInRow& counterpart = is_of_other_student(row) ? first : **other;
         row->other_file = counterpart.place();
     }
 }
 
-// Beside an account's hand-in, a covering note or a second copy needs no row. Each response to a form keeps its own.
+// Leaves out a file without answers (such as a covering note) or a duplicate, if its account has another row. Responses
+// to a form, which have a `line`, are always kept.
 std::vector<HandInRow*> rows_to_keep(std::vector<HandInRow>& rows) {
     const auto is_optional = [](const HandInRow& row) {
         return !row.account.id.empty() && row.line == 0 &&
@@ -146,7 +148,7 @@ void mark_row(const Assignment& assignment, HandInRow& row) {
         row.tasks.push_back(had_exercise(assignment, row.hand_in, exercise)
                                 ? mark_task(assignment, exercise, row.hand_in.student, row.answer_to(exercise))
                                 : TaskMark{TaskOutcome::Changed});
-        if (exercise.points == 0) continue;
+        if (exercise.points == 0) continue; // such a task does not affect the status
         if (row.tasks.back().outcome == TaskOutcome::Changed) row.status = HandInStatus::TaskChanged;
         if (row.tasks.back().outcome == TaskOutcome::Illegal && row.status == HandInStatus::Marked)
             row.status = HandInStatus::IllegalMove;
@@ -161,7 +163,8 @@ bool has_other_name(const HandInRow& row) {
     if (typed == email || email.starts_with(typed + '@')) return false;
     if (!account.name.empty() && names_agree(row.hand_in.student, account.name)) return false;
     if (!has_digit(typed)) return !account.name.empty();
-    // The student has typed a number. An account without one may have it in its name.
+    // The student has typed a number. If the account has none, digits in its name count as its number, and the name has
+    // already failed to match.
     if (account.number.empty()) return has_digit(account.name);
     return !names_agree(typed, account.number);
 }
@@ -173,7 +176,8 @@ void compare_rows(std::vector<HandInRow>& rows) {
     for_each_group(
         rows, [](const HandInRow& row) { return folded_name(row.hand_in.student); },
         flag_if_several_students<HandInFlag::SameName>);
-    // Rows without a student come last, and those of one student keep their order.
+    // Rows without a student come last, and those of one student keep their order, because their addresses break the
+    // tie.
     std::set<std::tuple<bool, std::string, HandInRow*>> order;
     for (HandInRow* row : rows_to_keep(rows))
         order.emplace(row->student().empty(), normalized_student(row->student()), row);

@@ -27,7 +27,7 @@ bool can_add_entries(const Attempt& attempt) {
 // Returns whether no entry can be added or lost any more.
 bool are_entries_final(const Attempt& attempt) {
     const sim::World& world = attempt.world();
-    // These flaws affect neither elections nor the replication of entries.
+    // These flaws affect neither elections nor the replication of entries, so they are ignored.
     raft::Options options = world.config.options;
     options.disabled_rules =
         options.disabled_rules.without({raft::Rule::CommitOnlyCurrentTerm, raft::Rule::CommitOnlyOnMajority});
@@ -46,14 +46,14 @@ bool leads_to_value(const raft::Log& log, std::int64_t value) {
     bool is_reached = skipping.value == value;
     for (const raft::Entry& entry : log.entries()) {
         raft::apply(skipping, entry);
-        raft::apply(repeating, {entry.term, entry.command});
+        raft::apply(repeating, {entry.term, entry.command}); // without its client, no request looks repeated
         is_reached |= skipping.value == value || repeating.value == value;
     }
     return is_reached;
 }
 
-// Returns whether no node can forget its term or its vote in this challenge. That takes a crash, together with a flaw
-// or an unfinished write.
+// Returns whether no node can forget its term or its vote in this challenge. Forgetting takes a crash, together with a
+// flaw or an unfinished write.
 bool is_hard_state_kept(const Attempt& attempt) {
     const sim::World& world = attempt.world();
     return !attempt.challenge().moves.crashes || (world.config.options.is_correct_raft() && world.writes.empty());
@@ -109,17 +109,18 @@ struct NeverHolds {
         if (!is_hard_state_kept(attempt)) return std::nullopt;
         for (const sim::Server& server : world.servers) {
             if (!server.up || !fixed_nodes(nodes.group, world).contains(server.node.id)) continue;
-            if (const Proof proof = has_passed(server.node, nodes)) return proof;
+            if (const Proof proof = prove_term_or_vote_missed(server.node, nodes)) return proof;
         }
         return std::nullopt;
     }
     Proof operator()(const lesson::Not& negation) const {
         const lesson::Condition& part = negation.part.front();
+        // The negation never holds again if its part holds now and forever.
         if (!attempt.holds(part)) return std::nullopt;
         if (const auto* event = std::get_if<lesson::Happened>(&part); event != nullptr && !event->count)
             return DeadEnd{DeadEnd::Kind::HasHappened};
         const auto* nodes = std::get_if<lesson::NodesAre>(&part);
-        return nodes == nullptr ? std::nullopt : keeps_entry(*nodes);
+        return nodes == nullptr ? std::nullopt : prove_entry_stays(*nodes);
     }
     Proof operator()(const lesson::AllOf& all) const {
         for (const lesson::Condition& part : all.parts) {
@@ -127,6 +128,7 @@ struct NeverHolds {
         }
         return std::nullopt;
     }
+    // Every alternative needs a proof. The last one is returned.
     Proof operator()(const lesson::AnyOf& any) const {
         Proof proof;
         for (const lesson::Condition& part : any.parts) {
@@ -138,7 +140,7 @@ struct NeverHolds {
     Proof operator()(const auto&) const { return std::nullopt; }
 
     // A node never returns to an earlier term, and never changes its vote within a term.
-    Proof has_passed(const raft::Node& node, const lesson::NodesAre& wanted) const {
+    Proof prove_term_or_vote_missed(const raft::Node& node, const lesson::NodesAre& wanted) const {
         const std::optional<raft::Term> term = wanted.term ? wanted.term : required_term(goal, node.id, world);
         if (!term || node.current_term < *term) return std::nullopt;
         if (node.current_term > *term)
@@ -152,7 +154,7 @@ struct NeverHolds {
     }
 
     // Proves that a node will always have the entry that the condition names. Requires that the condition holds now.
-    Proof keeps_entry(const lesson::NodesAre& nodes) const {
+    Proof prove_entry_stays(const lesson::NodesAre& nodes) const {
         const bool asks_only_for_entry =
             nodes.has_entry && nodes == lesson::NodesAre{.group = nodes.group, .has_entry = nodes.has_entry};
         if (!asks_only_for_entry || nodes.group.named.size() != 1) return std::nullopt;
@@ -161,8 +163,8 @@ struct NeverHolds {
         const sim::EntryId entry{nodes.has_entry->index, nodes.has_entry->entry.term};
         const auto holder = std::ranges::find_if(
             world.servers, [&](const sim::Server& server) { return nodes.group.named.contains(server.node.id); });
-        // Even a safe entry can be overwritten for a while, by a deposed leader of whose successor the node has not
-        // heard.
+        // Even a safe entry can be overwritten for a while, by a deposed leader, if the node has not yet heard of the
+        // newer term.
         const bool is_behind = std::ranges::any_of(world.servers, [&](const sim::Server& server) {
             return server.node.current_term > holder->node.current_term;
         });
@@ -189,6 +191,7 @@ std::optional<explore::Request> dead_end_request(const Attempt& attempt) {
     request.allowed.duplicates = true;
     request.log = request.terms = 0; // the explorer raises them to those of the start
     if (!request.allowed.timeouts) return request;
+    // Timeouts can raise the terms without end, so the goal must supply a bound.
     if (!request.goal) return std::nullopt;
     request.terms = max_useful_term(attempt, *request.goal);
     if (!request.terms) return std::nullopt;

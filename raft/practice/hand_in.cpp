@@ -25,7 +25,7 @@ std::string checksum_of(std::string_view json) {
     return std::to_string(1'000'000 + hash_of_text(0, json) % 1'000'000).substr(1);
 }
 
-// --- Cleaning ---
+// --- Cleaning: undoes what mail programs, word processors and web forms do to a pasted hand-in ---
 
 // Appends the character if it may be part of a hand-in.
 void append_cleaned(std::string& text, char32_t code) {
@@ -90,7 +90,8 @@ std::vector<std::string_view> payloads_in(std::string_view text) {
 
 // --- Reading ---
 
-// The final dot may be lost, so the checksum decides where the JSON ends.
+// Decodes the checksum and the JSON after it, and returns the JSON if they match. The hand-in's final dot may be lost,
+// so the checksum decides where the JSON ends.
 std::optional<std::string> checked_json(std::string base64) {
     base64.resize(std::min(base64.size(), kMaxLineBytes));
     base64.append(4 - base64.size() % 4, 'A'); // completes the last group with zero bits
@@ -116,7 +117,7 @@ std::optional<HandIn> read_payload(std::string_view payload) {
     if (!payload.starts_with(kVersion)) return std::nullopt;
     std::string base64(payload.substr(kVersion.size()));
     std::optional<std::string> json = checked_json(base64);
-    // Hyphenation adds hyphens, and most lines have none of their own.
+    // A word processor may have hyphenated the text. Most hand-ins have no hyphens of their own, so try without any.
     if (!json && std::erase(base64, '-') > 0) json = checked_json(base64);
     const auto parsed = file::parse_json(json.value_or(""));
     const auto* root = std::get_if<file::JsonValue>(&parsed);
@@ -173,7 +174,7 @@ std::vector<MarkRow> mark_all(const Assignment& assignment, std::span<const Subm
     std::vector<MarkRow> result;
     for (const HandInRow& row : rows) {
         MarkRow& added = result.emplace_back(MarkRow{row.hand_in.student, row.file, MarkRow::Status::Foreign});
-        if (row.status == HandInStatus::TaskChanged) continue;
+        if (row.status == HandInStatus::TaskChanged) continue; // MarkRow has no such status, so it stays Foreign
         added.status = static_cast<MarkRow::Status>(row.status);
         for (const TaskMark& task : row.tasks)
             added.percents.push_back(static_cast<int>(std::lround(100 * task.score)));

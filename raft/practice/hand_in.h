@@ -26,8 +26,8 @@ std::string write_hand_in(const HandIn& hand_in);
 
 bool contains_hand_in(std::string_view text);
 
-// Finds all such lines in any text, even if mail, a word processor or a web page has wrapped, quoted or escaped them. A
-// damaged one is nullopt.
+// Finds all lines of write_hand_in in any text, even if mail, a word processor or a web page has wrapped, quoted or
+// escaped them. A damaged one is nullopt.
 std::vector<std::optional<HandIn>> read_hand_ins(std::string_view text);
 
 struct Submission {

@@ -63,7 +63,7 @@ Logs electable_logs(const Logs& logs) {
 }
 
 // Returns whether no node with a longest log can be elected.
-bool has_longest_loser(const Logs& logs) {
+bool longest_logs_all_lose(const Logs& logs) {
     return longest(electable_logs(logs)) < longest(logs);
 }
 
@@ -79,8 +79,10 @@ std::optional<Quiz> electable_quiz(const Logs& logs) {
 // Returns whether a majority of the logs agree up to and including this index.
 bool majority_stores(const Logs& logs, Index index) {
     return std::ranges::any_of(logs, [&](const LogRow& row) {
-        const auto has_it = [&](const LogRow& other) { return common_prefix_length(row.terms, other.terms) >= index; };
-        return 2 * std::ranges::count_if(logs, has_it) > std::ssize(logs);
+        const auto agrees_with_row = [&](const LogRow& other) {
+            return common_prefix_length(row.terms, other.terms) >= index;
+        };
+        return 2 * std::ranges::count_if(logs, agrees_with_row) > std::ssize(logs);
     });
 }
 
@@ -138,15 +140,15 @@ Logs reachable_logs(Draws& draws, std::size_t nodes) {
 // --- Can these logs occur? ---
 
 std::optional<Quiz> term_order(Draws& draws, const Wanted& wanted) {
-    return obstacle_quiz(draws, wanted, 3, Obstacle::Kind::TermsDecrease);
+    return obstacle_quiz(draws, wanted, /*nodes=*/3, Obstacle::Kind::TermsDecrease);
 }
 
 std::optional<Quiz> log_matching(Draws& draws, const Wanted& wanted) {
-    return obstacle_quiz(draws, wanted, 3, Obstacle::Kind::LogMatching);
+    return obstacle_quiz(draws, wanted, /*nodes=*/3, Obstacle::Kind::LogMatching);
 }
 
 std::optional<Quiz> one_leader(Draws& draws, const Wanted& wanted) {
-    return obstacle_quiz(draws, wanted, 5, Obstacle::Kind::TwoLeaders);
+    return obstacle_quiz(draws, wanted, /*nodes=*/5, Obstacle::Kind::TwoLeaders);
 }
 
 // A node appends an entry of a new term, whether or not it could be elected.
@@ -185,12 +187,12 @@ std::optional<Quiz> by_length(Draws& draws, const Wanted& /*wanted*/) {
 
 std::optional<Quiz> by_last_term(Draws& draws, const Wanted& /*wanted*/) {
     const Logs logs = reachable_logs(draws);
-    return has_longest_loser(logs) && !has_conflicts(electable_logs(logs)) ? electable_quiz(logs) : std::nullopt;
+    return longest_logs_all_lose(logs) && !has_conflicts(electable_logs(logs)) ? electable_quiz(logs) : std::nullopt;
 }
 
 std::optional<Quiz> rival_logs(Draws& draws, const Wanted& wanted) {
     const Logs logs = reachable_logs(draws);
-    const bool fits = has_conflicts(electable_logs(logs)) && has_longest_loser(logs) == wanted.has_trap;
+    const bool fits = has_conflicts(electable_logs(logs)) && longest_logs_all_lose(logs) == wanted.has_trap;
     return fits ? electable_quiz(logs) : std::nullopt;
 }
 

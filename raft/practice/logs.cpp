@@ -17,6 +17,7 @@ namespace {
 std::string label_text(const detail::TypedRow& row) {
     constexpr std::size_t kMaxBytes = 24;
     const std::string text = detail::text_of(row.label);
+    // Shortens the label to about kMaxBytes without splitting a UTF-8 character.
     std::size_t size = 0;
     while (size < std::min(text.size(), kMaxBytes))
         size += raft::first_character(std::string_view(text).substr(size)).bytes;
@@ -34,7 +35,7 @@ Labels labels_of(const std::vector<detail::TypedRow>& rows) {
         letters.push_back(label_of(static_cast<NodeId>(typed.size()), {}));
         typed.push_back(row.label.empty() ? letters.back() : label_text(row));
     }
-    if (typed == letters) return {};
+    if (typed == letters) return {}; // empty Labels stand for the default letters
     Labels labels = typed;
     for (std::string& label : labels) {
         if (std::ranges::count(typed, label) == 1) continue;
@@ -97,7 +98,7 @@ std::string write_logs(const Logs& logs) {
         if (row.current_term) line += " @" + std::to_string(*row.current_term);
         return line;
     });
-    // A first log such as "1 2 3 4 5" needs a label, or it could be read as the indexes of the columns.
+    // A first log such as "1 2 3 4 5 6" needs a label, or it could be read as the indexes of the columns.
     const bool may_look_like_indexes = logs.size() > 1 && logs.front().terms.size() >= detail::kUnlikelyLength;
     if (may_look_like_indexes && std::holds_alternative<LogsProblem>(parse_logs(text))) return "A: " + text;
     return text;
@@ -111,6 +112,7 @@ std::string write_labelled_logs(const Logs& logs, const Labels& labels) {
     const auto read = parse_logs(text);
     const bool is_read_back = std::holds_alternative<Logs>(read) && std::get<Logs>(read) == logs;
     if (is_read_back || labels.empty()) return text;
+    // These labels would change how the text is read, so the default letters replace them.
     return write_labelled_logs(logs, {});
 }
 

@@ -1,5 +1,5 @@
 // The cases of the questions about what one node does with a message. Each plays a run up to that message, so correct
-// Raft reaches the state that it shows.
+// Raft reaches the state that it shows. A case returns nullopt if its random draws do not give the wanted answer.
 #include <algorithm>
 
 #include "raft/explore/staging.h"
@@ -19,8 +19,8 @@ constexpr NodeId kReceiver = 2; // the student, as a follower
 constexpr NodeSet kEveryNode = NodeSet::first(5);
 constexpr NodeSet kFollowers = kEveryNode.without({kLeader});
 constexpr NodeSet kSenders = kEveryNode.without({kReceiver});
-constexpr std::size_t kLongestLog = 6; // that reachable_logs() returns
-constexpr std::size_t kAllEntries = 0; // as the limit of entries in a message
+constexpr std::size_t kLongestLog = 6; // the length of the longest log that reachable_logs() returns
+constexpr std::size_t kAllEntries = 0; // a value of max_entries: messages have no limit
 
 sim::Config in_manual_mode(sim::Config config) {
     config.time_mode = sim::TimeMode::Manual;
@@ -121,7 +121,9 @@ struct Peers {
     const Terms& sender_log() const { return logs[sender].terms; }
     Index shared() const { return common_prefix_length(student_log(), sender_log()); }
     bool is_up_to_date(NodeId node) const { return gets_vote(logs[node].terms, student_log()); }
-    bool can_lead() const { return sender_log().size() < kLongestLog && is_majority(logs, voters_of(logs, sender)); }
+    bool sender_can_lead() const {
+        return sender_log().size() < kLongestLog && is_majority(logs, voters_of(logs, sender));
+    }
 
     Logs logs;
     NodeId sender;
@@ -165,17 +167,20 @@ Quiz ask_about_slice(Quiz::Kind kind, const Script& script, const Peers& peers, 
 std::optional<Quiz> rejection_quiz(Draws& draws, const Wanted& wanted, Quiz::Kind kind) {
     const Logs logs = reachable_logs(draws);
     const NodeId follower = draws.node_of(kFollowers);
-    const Terms& own = logs[kLeader].terms;
-    const auto shared = static_cast<std::size_t>(common_prefix_length(own, logs[follower].terms));
-    const std::size_t highest = std::min(own.size(), logs[follower].terms.size() + 1);
-    if (shared >= highest || !electable_nodes(logs).contains(kLeader)) return std::nullopt;
-    const std::size_t rejected = draws.between(shared + 1, highest);
-    // The term of the rejected entry must not be the answer too.
-    if (kind == Quiz::Kind::RetryTerm && (own[rejected - 2] != wanted.number() || own[rejected - 1] == wanted.number()))
-        return std::nullopt;
+    const Terms& leader_log = logs[kLeader].terms;
+    const auto shared = static_cast<std::size_t>(common_prefix_length(leader_log, logs[follower].terms));
+    const std::size_t max_rejected = std::min(leader_log.size(), logs[follower].terms.size() + 1);
+    if (shared >= max_rejected || !electable_nodes(logs).contains(kLeader)) return std::nullopt;
+    const std::size_t rejected = draws.between(shared + 1, max_rejected); // the prevLogIndex that is rejected
+    // The answer is the term at index `rejected - 1`. The term at `rejected` must differ, so that a student who
+    // confuses them is wrong. Indexes count from 1, and the vector from 0.
+    if (kind == Quiz::Kind::RetryTerm) {
+        if (leader_log[rejected - 2] != wanted.number()) return std::nullopt;
+        if (leader_log[rejected - 1] == wanted.number()) return std::nullopt;
+    }
     Script script(cluster_with(logs));
     script.elect(kLeader);
-    if (own.size() < kLongestLog) script.play(MoveKind::Write, kLeader, draws.below(2));
+    if (leader_log.size() < kLongestLog) script.play(MoveKind::Write, kLeader, draws.below(2));
     while (script.node(kLeader).next_index[follower] > rejected + 1)
         script.deliver(script.reply_of(follower));
     if (script.node(kLeader).next_index[follower] != rejected + 1) return std::nullopt;
@@ -215,23 +220,23 @@ void elect_again(Script& script) {
 // late, and the question asks for the commit index after it.
 std::optional<Quiz> commit_quiz(Draws& draws, const Wanted& wanted, Script& script, std::size_t last) {
     const auto first = static_cast<std::size_t>(script.node(kLeader).log.last_index());
-    const NodeId late = draws.node_of(kFollowers);
-    std::array<Index, kEveryNode.size()> stored{};
+    const NodeId late_follower = draws.node_of(kFollowers);
+    std::array<Index, kEveryNode.size()> stored{}; // by follower: the last index that it will acknowledge
     for (NodeId id = 1; id < stored.size(); ++id) {
-        const bool gets_nothing_new = id != late && draws.below(3) == 0;
+        const bool gets_nothing_new = id != late_follower && draws.below(3) == 0;
         stored[id] = gets_nothing_new ? first : draws.between(first, last);
     }
     // One follower stays silent: an entry that every node stores could be committed whatever its term (§5.4.2).
-    stored[draws.node_of(kFollowers.without({late}))] = 0;
+    stored[draws.node_of(kFollowers.without({late_follower}))] = 0;
     MessageNumber reply = 0;
     for (Index length = first; length <= last; ++length) {
         if (length > first) script.play(MoveKind::Write, kLeader);
         for (NodeId id = 1; id < stored.size(); ++id) {
-            if (stored[id] == length && id != late) script.replicate({id});
+            if (stored[id] == length && id != late_follower) script.replicate({id});
         }
-        if (stored[late] == length) reply = script.reply_of(late);
+        if (stored[late_follower] == length) reply = script.reply_of(late_follower);
     }
-    if (stored[late] <= script.node(kLeader).commit_index) return std::nullopt;
+    if (stored[late_follower] <= script.node(kLeader).commit_index) return std::nullopt;
     return script.ask(Quiz::Kind::Commit, reply, wanted);
 }
 
@@ -308,7 +313,7 @@ std::optional<Quiz> vote_last_term(Draws& draws, const Wanted& wanted) {
 
 std::optional<Quiz> append_term(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
-    if (!peers.can_lead() || peers.student_log() != peers.sender_log()) return std::nullopt;
+    if (!peers.sender_can_lead() || peers.student_log() != peers.sender_log()) return std::nullopt;
     Script script = led_by_sender(peers, kAllEntries, draws.between(1, 2));
     script.deliver(script.send(peers.third, kReceiver, draws.between(1, 2)));
     return script.ask(Quiz::Kind::Accept, script.send(peers.sender, kReceiver), wanted);
@@ -316,7 +321,7 @@ std::optional<Quiz> append_term(Draws& draws, const Wanted& wanted) {
 
 std::optional<Quiz> append_gap(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
-    if (!peers.can_lead() || peers.shared() < peers.student_log().size()) return std::nullopt;
+    if (!peers.sender_can_lead() || peers.shared() < peers.student_log().size()) return std::nullopt;
     Script script = led_by_sender(peers, kAllEntries);
     const Index max_previous = wanted.is_yes() ? peers.shared() : kMaxEntries;
     return script.ask(Quiz::Kind::Accept, probe_at(script, peers, max_previous), wanted);
@@ -324,8 +329,8 @@ std::optional<Quiz> append_gap(Draws& draws, const Wanted& wanted) {
 
 std::optional<Quiz> append_match(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
-    if (!peers.can_lead() || !has_conflict(peers.student_log(), peers.sender_log())) return std::nullopt;
-    Script script = led_by_sender(peers, 2);
+    if (!peers.sender_can_lead() || !has_conflict(peers.student_log(), peers.sender_log())) return std::nullopt;
+    Script script = led_by_sender(peers, /*max_entries=*/2);
     const Index previous = wanted.is_yes() ? peers.shared() : peers.shared() + 1;
     return script.ask(Quiz::Kind::Accept, probe_at(script, peers, previous), wanted);
 }
@@ -334,9 +339,9 @@ std::optional<Quiz> append_match(Draws& draws, const Wanted& wanted) {
 std::optional<Quiz> remove_conflict(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const bool is_rejected = wanted.number() == 0;
-    if (!peers.can_lead() || !has_conflict(peers.student_log(), peers.sender_log())) return std::nullopt;
+    if (!peers.sender_can_lead() || !has_conflict(peers.student_log(), peers.sender_log())) return std::nullopt;
     if (!is_rejected && peers.shared() + 1 != wanted.number()) return std::nullopt;
-    Script script = led_by_sender(peers, 2);
+    Script script = led_by_sender(peers, /*max_entries=*/2);
     const Index previous = is_rejected ? peers.shared() + 1 : peers.shared();
     return script.ask(Quiz::Kind::Truncate, probe_at(script, peers, previous), wanted);
 }
@@ -346,7 +351,7 @@ std::optional<Quiz> remove_overlap(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const Index shared = peers.shared();
     const bool conflicts = wanted.number() > 0;
-    if (!peers.can_lead() || shared < 2 || shared == peers.student_log().size()) return std::nullopt;
+    if (!peers.sender_can_lead() || shared < 2 || shared == peers.student_log().size()) return std::nullopt;
     if (conflicts && shared + 1 != wanted.number()) return std::nullopt;
     const Index previous = draws.between(1, static_cast<std::size_t>(shared) - 1);
     const Index last = conflicts ? peers.sender_log().size() + 1 : shared;
@@ -361,8 +366,8 @@ std::optional<Quiz> remove_late(Draws& draws, const Wanted& wanted) {
     const bool is_late = wanted.has_trap || wanted.number() == kLongestLog;
     const bool fits = is_late ? peers.sender_log().size() + 1 == wanted.number() && end < wanted.number()
                               : end == wanted.number() && end < peers.student_log().size();
-    if (!fits || !peers.can_lead()) return std::nullopt;
-    Script script = led_by_sender(peers, 1);
+    if (!fits || !peers.sender_can_lead()) return std::nullopt;
+    Script script = led_by_sender(peers, /*max_entries=*/1);
     const MessageNumber request = probe_at(script, peers, peers.shared());
     if (is_late) script.replicate({kReceiver}, peers.sender);
     return script.ask(Quiz::Kind::Length, request, wanted);
@@ -372,8 +377,9 @@ std::optional<Quiz> remove_late(Draws& draws, const Wanted& wanted) {
 std::optional<Quiz> follow_commit(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const bool is_rejected = wanted.number() == 0;
+    // The new commit index is limited by the message's last index in the trap, and by leaderCommit otherwise.
     const Index limit = (wanted.has_trap ? peers.shared() : peers.sender_log().size()) + 1;
-    if (!peers.can_lead() || (!is_rejected && limit != wanted.number())) return std::nullopt;
+    if (!peers.sender_can_lead() || (!is_rejected && limit != wanted.number())) return std::nullopt;
     if ((is_rejected || wanted.has_trap) && peers.shared() == peers.sender_log().size()) return std::nullopt;
     Script script = led_by_sender(peers, wanted.has_trap ? 1 : kAllEntries);
     script.replicate(kSenders.without({peers.third}), peers.sender);
@@ -385,7 +391,8 @@ std::optional<Quiz> follow_commit(Draws& draws, const Wanted& wanted) {
 std::optional<Quiz> follow_heartbeat(Draws& draws, const Wanted& wanted) {
     const Peers peers(draws);
     const Index shared = peers.shared();
-    if (shared != wanted.number() || shared == peers.student_log().size() || !peers.can_lead()) return std::nullopt;
+    if (shared != wanted.number() || shared == peers.student_log().size() || !peers.sender_can_lead())
+        return std::nullopt;
     Script script = led_by_sender(peers, kAllEntries);
     script.replicate(kSenders.without({peers.third}), peers.sender);
     return ask_about_slice(Quiz::Kind::Commit, script, peers, wanted.has_trap ? shared - 1 : shared, shared);
@@ -424,7 +431,7 @@ std::optional<Quiz> commit_old_term(Draws& draws, const Wanted& wanted) {
     Script script = led_by_student(draws, agreeing_cluster(draws, committed - 1));
     script.play(MoveKind::Write, kLeader, last_of_old_term - committed);
     for (NodeId follower = 1; kFollowers.contains(follower); ++follower)
-        script.reply_of(follower);
+        script.reply_of(follower); // never delivered, so the entries stay uncommitted
     elect_again(script);
     std::optional<Quiz> quiz =
         commit_quiz(draws, wanted, script, std::max<std::size_t>(last_of_old_term + 1, kLongestLog));
@@ -433,7 +440,8 @@ std::optional<Quiz> commit_old_term(Draws& draws, const Wanted& wanted) {
 
 // --- A leader answers a read ---
 
-// The reply is the first, the second, or another from the same follower.
+// The read needs replies from two followers. The question is about the first reply, or about a second one, which may
+// come from the same follower.
 std::optional<Quiz> read_majority(Draws& draws, const Wanted& wanted) {
     Script script = reading_cluster(draws);
     script.play(MoveKind::Read, kLeader);
@@ -475,14 +483,15 @@ std::optional<Quiz> single_change(Draws& draws, const Wanted& wanted) {
     const NodeSet members = NodeSet::first(static_cast<int>(draws.between(3, 4)));
     const NodeId server = draws.node_of(kEveryNode);
     const NodeSet changed = members.contains(server) ? members.without({server}) : members.union_with({server});
-    return changed.size() < 3 ? std::nullopt : change_quiz(draws, wanted, members, {changed}, 2);
+    return changed.size() < 3 ? std::nullopt : change_quiz(draws, wanted, members, {changed}, /*min_copies=*/2);
 }
 
-// A majority of all five nodes stores the entry in any case.
+// At least three of the five nodes store the entry, so the answer depends on the separate majorities of the old and the
+// new members.
 std::optional<Quiz> joint_change(Draws& draws, const Wanted& wanted) {
     const NodeSet members = NodeSet::first(3);
     const NodeSet changed = kEveryNode.without(members).union_with({draws.node_of(members)});
-    return change_quiz(draws, wanted, members, {.members = changed, .one_at_a_time = false}, 3);
+    return change_quiz(draws, wanted, members, {.members = changed, .one_at_a_time = false}, /*min_copies=*/3);
 }
 
 RAFTARIUM_ABI_END

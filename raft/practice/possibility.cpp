@@ -63,25 +63,26 @@ class LogTree {
     struct Log {
         Terms terms;
         LogId parent = 0;
-        LogSet extensions = {}; // itself included
+        LogSet extensions = {}; // the logs that begin with this one, itself included
         LogSet voters = {};     // the logs that are not more up to date
     };
-    struct VisibleTerm {
+    // A term that occurs in the given logs.
+    struct KnownTerm {
         Term term = 0;
-        LogId elected_with = 0;
-        LogId log = 0; // with all entries of the term
+        LogId elected_with = 0; // the log of the term's leader at its election
+        LogId log = 0;          // the same log with all entries of the term
     };
 
     explicit LogTree(const Logs& logs) : logs_(1) {
         for (const LogRow& row : logs)
             finals_.push_back(add(row.terms));
-        std::ranges::sort(known_terms_, {}, &VisibleTerm::term);
+        std::ranges::sort(known_terms_, {}, &KnownTerm::term);
         visible_count_ = logs_.size();
         for (LogId log = 0; log < visible_count_; ++log) {
             // A hidden log votes as if it ended in the lowest possible term. As a candidate it gets every vote.
             Terms terms = logs_[log].terms;
             terms.push_back(terms.empty() ? 1 : terms.back() + 1);
-            while (std::ranges::count(known_terms_, terms.back(), &VisibleTerm::term) > 0)
+            while (std::ranges::count(known_terms_, terms.back(), &KnownTerm::term) > 0)
                 ++terms.back();
             logs_.push_back({std::move(terms), log});
         }
@@ -98,6 +99,7 @@ class LogTree {
 
     const Log& operator[](LogId log) const { return logs_[log]; }
     std::size_t visible_count() const { return visible_count_; }
+    // Returns the logs whose last term is below `term`, and the empty log.
     LogSet ending_before(Term term) const {
         LogSet logs(0);
         for (LogId log = 1; log < logs_.size(); ++log) {
@@ -106,7 +108,7 @@ class LogTree {
         return logs;
     }
     LogId final_log(NodeId node) const { return finals_[node]; }
-    const std::vector<VisibleTerm>& known_terms() const { return known_terms_; }
+    const std::vector<KnownTerm>& known_terms() const { return known_terms_; }
 
     // A follower keeps its log, or takes any prefix of the leader's that its own does not begin with.
     LogSet after_replication(const LogSet& before, LogId leader_log) const {
@@ -118,6 +120,7 @@ class LogTree {
     }
 
   private:
+    // Adds the log and those of its prefixes that are new. Returns the log's id.
     LogId add(const Terms& terms) {
         LogId log = 0;
         Terms prefix;
@@ -126,7 +129,7 @@ class LogTree {
             const auto child = static_cast<LogId>(std::ranges::find(logs_, prefix, &Log::terms) - logs_.begin());
             if (child == logs_.size()) {
                 logs_.push_back({prefix, log});
-                const auto known = std::ranges::find(known_terms_, term, &VisibleTerm::term);
+                const auto known = std::ranges::find(known_terms_, term, &KnownTerm::term);
                 if (known == known_terms_.end()) {
                     known_terms_.push_back({term, log, child});
                 } else {
@@ -141,7 +144,7 @@ class LogTree {
     std::vector<Log> logs_;
     std::size_t visible_count_ = 0;
     std::vector<LogId> finals_;
-    std::vector<VisibleTerm> known_terms_;
+    std::vector<KnownTerm> known_terms_;
 };
 
 // --- The search ---
@@ -153,8 +156,8 @@ class LeaderSearch {
     // they may also append hidden entries. That covers more than Raft can do, so only Impossible is then reliable.
     static constexpr int kUnlimited = 1000;
 
-    // With `limits_hidden_terms`, a hidden log gets no vote from a log of a later term. That proves more, in more
-    // states.
+    // With `limits_hidden_terms`, a hidden log gets no vote from a log of a later term. The search then proves more
+    // logs impossible, but visits more states.
     LeaderSearch(const Logs& logs, const LogTree& tree, int extra_leaders, std::size_t effort,
                  bool limits_hidden_terms = false)
         : logs_(logs),
@@ -170,12 +173,13 @@ class LeaderSearch {
         return effort_left_ == 0 ? Result::GaveUp : Result::Impossible;
     }
 
-    // The number of terms with entries for which some sequence has a leader.
+    // How far the search got: the number of known terms, from the first on, for which it has elected leaders.
     std::size_t elected_count() const { return elected_count_; }
 
-    // Requires Result::Found. Goes back from the given logs, and lets each node receive entries as early as it must.
+    // Requires Result::Found. Walks the path backwards from the given logs. A follower receives entries from a leader
+    // only if it cannot have had the same log before that leader's election.
     std::vector<Leadership> leaderships() const {
-        std::vector<LogId> present;
+        std::vector<LogId> present; // by node: its log at the point that the walk has reached
         for (NodeId node = 0; node < logs_.size(); ++node)
             present.push_back(tree_.final_log(node));
         std::vector<Leadership> result;
@@ -203,9 +207,10 @@ class LeaderSearch {
         LogSets logs = {};
         std::size_t next_known = 0; // index into LogTree::known_terms
         Term next_term = 1;
-        int extra_leaders = 0;
+        int extra_leaders = 0;                  // how many more may be elected
         std::map<LogId, Term> ends_before = {}; // for hidden logs: a term above those of all their entries
     };
+    // One leadership: the leader wins with the log `elected_with`, and extends it to `log`.
     struct Step {
         Term term = 0;
         NodeId leader = 0;
@@ -221,17 +226,18 @@ class LeaderSearch {
 
     // Returns false if some node can no longer get its final log.
     bool is_promising(const State& state) const {
-        const auto later = std::span(tree_.known_terms()).subspan(state.next_known);
+        const auto later_terms = std::span(tree_.known_terms()).subspan(state.next_known);
         for (NodeId node = 0; node < logs_.size(); ++node) {
             const LogId goal = tree_.final_log(node);
-            const LogSet& sources = tree_[goal].extensions;
-            const auto has_it = [&](const LogSet& set) { return !set.intersection_with(sources).empty(); };
-            const bool may_get_it =
+            const LogSet& sources = tree_[goal].extensions; // a leader with such a log can send the goal
+            const auto contains_source = [&](const LogSet& set) { return !set.intersection_with(sources).empty(); };
+            const bool may_get_goal =
                 state.logs[node].contains(goal) ||
-                std::ranges::any_of(later,
-                                    [&](const LogTree::VisibleTerm& known) { return sources.contains(known.log); }) ||
-                (goal != 0 && state.extra_leaders > 0 && std::ranges::any_of(state.logs, has_it));
-            if (!may_get_it || (goal == 0 && !state.logs[node].contains(0))) return false;
+                std::ranges::any_of(later_terms,
+                                    [&](const LogTree::KnownTerm& known) { return sources.contains(known.log); }) ||
+                (goal != 0 && state.extra_leaders > 0 && std::ranges::any_of(state.logs, contains_source));
+            const bool has_lost_empty_log = goal == 0 && !state.logs[node].contains(0); // no leader empties a log
+            if (!may_get_goal || has_lost_empty_log) return false;
         }
         return true;
     }
@@ -245,7 +251,7 @@ class LeaderSearch {
 
     // Searches depth first. Returns whether the given logs can be reached; path_ then holds the elections.
     bool visit(const State& state) {
-        if (path_.size() >= kMaxDepth) effort_left_ = 0;
+        if (path_.size() >= kMaxDepth) effort_left_ = 0; // gives up the whole search
         if (effort_left_ == 0) return false;
         --effort_left_;
         if (!is_promising(state)) return false;
@@ -257,9 +263,9 @@ class LeaderSearch {
         if (!seen_.insert(hash).second) return false;
         elected_count_ = std::max(elected_count_, state.next_known);
 
-        const std::vector<LogTree::VisibleTerm>& known = tree_.known_terms();
+        const std::vector<LogTree::KnownTerm>& known = tree_.known_terms();
         if (state.next_known == known.size()) return is_goal(state) || try_extra_leader(state);
-        const LogTree::VisibleTerm& next = known[state.next_known];
+        const LogTree::KnownTerm& next = known[state.next_known];
         State after = state;
         ++after.next_known;
         after.next_term = next.term + 1;
@@ -272,6 +278,7 @@ class LeaderSearch {
                 }
             }
         }
+        // An extra leader needs an unused term before the next known one.
         return state.next_term < next.term && try_extra_leader(state);
     }
 
@@ -289,10 +296,13 @@ class LeaderSearch {
             if (!reaches(node, state.next_term)) continue;
             for (LogId log = 0; log < (is_relaxed ? 2 * visible : visible) && effort_left_ > 0; ++log) {
                 if (!state.logs[node].contains(log)) continue;
+                // A leader that appends nothing matters only if it gives some node a new possible log, or renews the
+                // limit of its hidden log in `ends_before`.
                 const auto gains = [&](const LogSet& set) { return tree_.after_replication(set, log) != set; };
                 const bool adds_choices = std::ranges::any_of(std::span(state.logs).first(logs_.size()), gains);
                 const bool renews_log = log >= visible && state.ends_before.contains(log);
                 if ((adds_choices || renews_log) && try_leader(after, {state.next_term, node, log, log})) return true;
+                // The leader appends hidden entries: `visible + log` is the hidden child of its log.
                 if (is_relaxed && log < visible && try_leader(after, {state.next_term, node, log, visible + log}))
                     return true;
             }
@@ -300,7 +310,8 @@ class LeaderSearch {
         return false;
     }
 
-    // `state` has the logs before the election, and the counters after it.
+    // Continues the search with this leadership. It takes the voters that lose no possible log by voting, and branches
+    // only over the others. `state` has the logs before the election, and the counters after it.
     bool try_leader(const State& state, Step step) {
         if (!state.logs[step.leader].contains(step.elected_with) || !reaches(step.leader, step.term)) return false;
         State after = state;
@@ -315,21 +326,21 @@ class LeaderSearch {
         step.before = state.logs;
         step.before[step.leader] = LogSet(step.elected_with);
         after.logs[step.leader] = LogSet(step.log);
-        int missing = raft::majority_of(static_cast<int>(logs_.size())) - 1;
+        int missing_votes = raft::majority_of(static_cast<int>(logs_.size())) - 1;
         std::vector<NodeId> costly; // voters for which the vote rules out some of their possible logs
         for (NodeId node = 0; node < logs_.size(); ++node) {
             if (node == step.leader || !reaches(node, step.term)) continue;
             after.logs[node] = tree_.after_replication(state.logs[node], step.log);
             const LogSet as_voter = state.logs[node].intersection_with(step.voting_logs);
-            if (as_voter.empty() || missing == 0) continue;
+            if (as_voter.empty() || missing_votes == 0) continue;
             if (tree_.after_replication(as_voter, step.log) != after.logs[node]) {
                 costly.push_back(node);
                 continue;
             }
             add_voter(after, step, node);
-            --missing;
+            --missing_votes;
         }
-        return try_voters(after, step, costly, missing);
+        return try_voters(after, step, costly, missing_votes);
     }
 
     void add_voter(State& after, Step& step, NodeId node) const {
@@ -338,19 +349,19 @@ class LeaderSearch {
         after.logs[node] = tree_.after_replication(step.before[node], step.log);
     }
 
-    // Continues the search with each way to choose the `missing` voters among `candidates`.
-    bool try_voters(const State& after, const Step& step, std::span<const NodeId> candidates, int missing) {
-        if (missing == 0) {
+    // Continues the search with each way to choose the `missing_votes` voters among `candidates`.
+    bool try_voters(const State& after, const Step& step, std::span<const NodeId> candidates, int missing_votes) {
+        if (missing_votes == 0) {
             path_.push_back(step);
             if (visit(after)) return true;
             path_.pop_back();
             return false;
         }
-        for (; std::ssize(candidates) >= missing && effort_left_ > 0; candidates = candidates.subspan(1)) {
+        for (; std::ssize(candidates) >= missing_votes && effort_left_ > 0; candidates = candidates.subspan(1)) {
             State with_voter = after;
-            Step longer = step;
-            add_voter(with_voter, longer, candidates.front());
-            if (try_voters(with_voter, longer, candidates.subspan(1), missing - 1)) return true;
+            Step step_with_voter = step;
+            add_voter(with_voter, step_with_voter, candidates.front());
+            if (try_voters(with_voter, step_with_voter, candidates.subspan(1), missing_votes - 1)) return true;
         }
         return false;
     }
@@ -382,7 +393,8 @@ std::optional<Obstacle> obstacle_between(const Logs& logs, NodeId a, NodeId b) {
     return std::nullopt;
 }
 
-Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTree::VisibleTerm& known) {
+// Blames the election of this term. Each node is assumed to vote with its entries of earlier terms.
+Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTree::KnownTerm& known) {
     const auto has_term = [&](const LogRow& row) { return std::ranges::count(row.terms, known.term) > 0; };
     const Terms& elected_with = tree[known.elected_with].terms;
     raft::NodeSet voters;
@@ -404,7 +416,7 @@ Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTr
 
 // Prefers the last election that the given logs visibly contradict.
 Obstacle obstacle_of_elections(const Logs& logs, const LogTree& tree, std::size_t elected_count) {
-    const std::vector<LogTree::VisibleTerm>& known = tree.known_terms();
+    const std::vector<LogTree::KnownTerm>& known = tree.known_terms();
     for (auto term = known.rbegin(); term != known.rend(); ++term) {
         const Obstacle obstacle = obstacle_of_election(logs, tree, *term);
         if (!obstacle.refusers.empty()) return obstacle;

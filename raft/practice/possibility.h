@@ -45,7 +45,7 @@ inline constexpr std::size_t kFullEffort = 150'000;
 
 Possibility possibility_of(const Logs& logs, std::size_t effort = kFullEffort);
 
-// The assumptions without which an answer is known to change. A short search finds them, and may miss some.
+// Ways in which the answer would change under other assumptions. A short search finds them, and may miss some.
 struct Caveats {
     bool needs_hidden_term = false;               // the logs occur only with a leader in a term that none of them shows
     std::optional<std::size_t> enough_nodes = {}; // they can occur among this many nodes, if the others have empty logs
@@ -63,7 +63,8 @@ RAFTARIUM_ABI_END
 namespace practice::detail {
 RAFTARIUM_ABI_BEGIN
 
-// The first searches of possibility_of. Its results must not change, because they select the generated questions.
+// Like possibility_of, but without its last attempt to prove the logs impossible. The results must stay the same in
+// every version, because they select the generated questions.
 Possibility possibility_for_quiz(const Logs& logs, std::size_t effort);
 
 RAFTARIUM_ABI_END

@@ -19,7 +19,7 @@ struct QuestionCase {
 };
 
 constexpr std::string_view kYesOrNo = "yn";
-constexpr std::string_view kAnySet = "*";
+constexpr std::string_view kAnySet = "*"; // the answer is a set of nodes, and the generator may choose any
 
 constexpr auto kCases = std::to_array<QuestionCase>({
     {QuestionKind::Possible, "term-order", detail::term_order, kYesOrNo},
@@ -71,6 +71,7 @@ detail::Wanted wanted_for(const QuestionCase& row, std::uint64_t seed) {
     return {std::string(1, answer), has_trap};
 }
 
+// Returns whether always giving the same answer, or always taking the first choice, gets every question right.
 bool is_guessable(const std::vector<Quiz>& quizzes) {
     return std::ranges::all_of(quizzes, [&](const Quiz& quiz) { return quiz.correct == quizzes.front().correct; }) ||
            std::ranges::all_of(quizzes, [](const Quiz& quiz) { return quiz.correct == quiz.choices.front(); });

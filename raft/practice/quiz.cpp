@@ -15,8 +15,8 @@ using detail::numbers_up_to;
 using QuizKind = Quiz::Kind;
 
 constexpr int kNodes = 5;
-constexpr int kMaxTries = 300;
-constexpr std::size_t kEffort = 3000;
+constexpr int kMaxTries = 300;        // to generate a hard question; after that, any question will do
+constexpr std::size_t kEffort = 3000; // the number of states that possibility_for_quiz may visit
 
 // --- What a node does with a message ---
 
@@ -34,11 +34,11 @@ std::optional<raft::Rule> rule_asked_about(QuizKind kind) {
 }
 
 void set_answer(Quiz& quiz, const raft::Effects& effects) {
-    const auto yes_if = [&](bool holds) {
+    const auto answer_yes_if = [&](bool holds) {
         quiz.choices = {"yes", "no"};
         quiz.correct = holds ? "yes" : "no";
     };
-    const auto number = [&](Index value, Index max) {
+    const auto answer_number = [&](Index value, Index max) {
         quiz.choices = numbers_up_to(std::max(value, max));
         quiz.correct = std::to_string(value);
     };
@@ -49,19 +49,20 @@ void set_answer(Quiz& quiz, const raft::Effects& effects) {
         std::ranges::find(effects.events, raft::NodeEventKind::RemovesConflict, &raft::NodeEvent::kind);
     const raft::AppendEntries retry = quiz.retry.value_or(raft::AppendEntries());
     switch (quiz.kind) {
-        case QuizKind::Truncate: return number(removal == effects.events.end() ? 0 : removal->index, last);
+        case QuizKind::Truncate: return answer_number(removal == effects.events.end() ? 0 : removal->index, last);
         case QuizKind::Commit:
-            return number(quiz.after.commit_index, std::max(last, request == nullptr ? 0 : request->leader_commit));
-        case QuizKind::Length: return number(quiz.after.log.last_index(), std::max<Index>(last, kOfferedLength));
-        case QuizKind::Retry: return yes_if(quiz.retry.has_value());
-        case QuizKind::RetryIndex: return number(retry.prev_log_index, last);
-        case QuizKind::RetryTerm: return number(retry.prev_log_term, quiz.node.current_term);
-        case QuizKind::RetryEntries: return number(retry.entries.size(), last);
+            return answer_number(quiz.after.commit_index,
+                                 std::max(last, request == nullptr ? 0 : request->leader_commit));
+        case QuizKind::Length: return answer_number(quiz.after.log.last_index(), std::max<Index>(last, kOfferedLength));
+        case QuizKind::Retry: return answer_yes_if(quiz.retry.has_value());
+        case QuizKind::RetryIndex: return answer_number(retry.prev_log_index, last);
+        case QuizKind::RetryTerm: return answer_number(retry.prev_log_term, quiz.node.current_term);
+        case QuizKind::RetryEntries: return answer_number(retry.entries.size(), last);
         case QuizKind::Read:
-            return yes_if(std::ranges::count(effects.events, raft::NodeEventKind::AnswersRead, &raft::NodeEvent::kind) >
-                          0);
-        case QuizKind::Quorum: return yes_if(quiz.after.commit_index >= quiz.node.configuration_index);
-        default: return yes_if(!effects.refusal);
+            return answer_yes_if(
+                std::ranges::count(effects.events, raft::NodeEventKind::AnswersRead, &raft::NodeEvent::kind) > 0);
+        case QuizKind::Quorum: return answer_yes_if(quiz.after.commit_index >= quiz.node.configuration_index);
+        default: return answer_yes_if(!effects.refusal);
     }
 }
 
@@ -94,9 +95,11 @@ class Generator : public detail::Draws {
             while (!electable.contains(leader))
                 leader = any_node();
             Terms& log = logs[leader].terms;
-            log.insert(log.end(), log.size() >= 6 ? 0 : 1 + below(3), term);
+            const std::size_t new_entries = log.size() >= 6 ? 0 : 1 + below(3);
+            log.insert(log.end(), new_entries, term);
             for (LogRow& row : logs) {
                 const std::size_t length = below(2) == 0 ? log.size() : 1 + below(log.size());
+                // The first leader reaches most nodes and later ones few, so the logs begin alike and then diverge.
                 const bool is_reached = below(10) < (term == 1 ? 8U : 2U);
                 if (is_reached && common_prefix_length(row.terms, log) < length)
                     row.terms.assign(log.begin(), log.begin() + static_cast<std::ptrdiff_t>(length));
@@ -165,6 +168,7 @@ Candidate safe_question(Generator& generator, bool wants_figure_8) {
     return candidate;
 }
 
+// The question is hard if the logs conflict, and the follower keeps some entries and loses at least two.
 Candidate repair_question(Generator& generator) {
     const Logs logs = generator.logs();
     const raft::NodeSet electable = electable_nodes(logs);

@@ -15,7 +15,7 @@ namespace {
 struct Capitals {
     char32_t first;
     char32_t last;
-    char32_t first_folded; // if it is `first + 1`, capitals and small letters alternate
+    char32_t first_folded; // the small letter for `first`; if it is `first + 1`, capitals and small letters alternate
 };
 
 // From Unicode's CaseFolding.txt, except that the Turkish İ and ı both fold to i.
@@ -55,6 +55,7 @@ std::vector<std::string> words_of(std::string_view name) {
     return words;
 }
 
+// Returns whether `name` has every word of `other`. A name of one word may have them joined, as in "annlee".
 bool has_words_of(const std::vector<std::string>& name, const std::vector<std::string>& other) {
     const bool is_joined = name.size() == 1 && other.size() > 1;
     return std::ranges::all_of(other, [&](const std::string& word) {

@@ -30,6 +30,7 @@ TaskMark mark_challenge(const Exercise& exercise, const lesson::Challenge& chall
     // have further moves after the challenge is solved.
     const bool allows_extra_moves = challenge.goals.empty() && !exercise.setup.config.disks.empty() &&
                                     exercise.setup.config.options.mistakes.has(raft::MistakeInfo::NeedsReads);
+    // The answer may begin with a line of code and end with a suspect. The rest are moves.
     const std::optional<std::size_t> line = read_line(challenge, answer.front());
     const bool is_line_right = line && challenge.is_wrong_line(*line);
     if (line && !is_line_right) mark.wrong.push_back({Line, static_cast<int>(*line)});
@@ -44,7 +45,8 @@ TaskMark mark_challenge(const Exercise& exercise, const lesson::Challenge& chall
         }
     }
     if (!attempt.is_solved()) mark.wrong.push_back({Unsolved});
-    // Provoking a hidden mistake and naming it, or its line, are worth half each.
+    // Half of the score is for solving the challenge, and half for naming the mistake or its line of code. If there is
+    // nothing to name, solving earns both halves.
     const bool is_found = challenge.code.empty() ? attempt.is_solved() && has_named_mistake : is_line_right;
     mark.score = (attempt.is_solved() ? 0.5 : 0) + (is_found ? 0.5 : 0);
     mark.move_count = attempt.move_count();

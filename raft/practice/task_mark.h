@@ -25,7 +25,7 @@ inline constexpr std::array<std::string_view, 6> kTaskOutcomeNames{"right",   "p
 struct WrongAnswer {
     enum class Kind : std::uint8_t { Yes, No, TooHigh, TooLow, ExtraNode, MissingNode, Unsolved, Line, Suspect };
     Kind kind{};
-    int value = 0;            // the difference, the line, or the raft::Mistake
+    int value = 0;            // TooHigh, TooLow: by how much; Line: its number; Suspect: the raft::Mistake
     std::size_t question = 0; // from 1, if the task has several
 
     friend bool operator<(const WrongAnswer& a, const WrongAnswer& b) {

@@ -94,12 +94,15 @@ CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Lis
     std::optional<sim::Time> differs_at;
     auto checkpoint = scenario.checkpoints.begin();
     bool is_finished = false;
+    // Plays in slices, and stops at each checkpoint to compare the world with the recorded one. should_continue is also
+    // called after the last slice.
     while (should_continue(cursor, sequence) && !is_finished) {
         if (checkpoint == scenario.checkpoints.end() || checkpoint->at > until) {
             is_finished = cursor.play_some(sequence, until, kEventsPerSlice, combined);
             continue;
         }
-        if (!cursor.play_some(sequence, checkpoint->at, kEventsPerSlice, combined)) continue;
+        const bool has_reached_checkpoint = cursor.play_some(sequence, checkpoint->at, kEventsPerSlice, combined);
+        if (!has_reached_checkpoint) continue;
         if (!differs_at && file::fingerprint(cursor.world()) != checkpoint->hash) differs_at = checkpoint->at;
         ++checkpoint;
     }

@@ -84,7 +84,8 @@ Verdict to_verdict(const CheckedRun& run) {
 }
 
 CheckedRun play_to_end(const file::Scenario& scenario) {
-    return run_checked(scenario, end_of(scenario), {}, [](const auto&, const auto&) { return true; });
+    const auto always_continue = [](const auto&, const auto&) { return true; };
+    return run_checked(scenario, end_of(scenario), /*listener=*/{}, always_continue);
 }
 
 // Explains the letters by which a verdict names the nodes: "; in the trace, A is n1, B is n2".
@@ -199,7 +200,8 @@ Verdict judge_trace(std::string_view text, const Properties& required) {
     const auto parsed = parse_run(decoded);
     if (const auto* problem = std::get_if<file::Problem>(&parsed)) return bad_input(*problem);
     const auto& trace = std::get<file::Scenario>(parsed);
-    // Playing it would judge Raftarium's Raft instead of the caller's.
+    // The text may be a scenario rather than a trace. Playing that would judge Raftarium's Raft instead of the
+    // caller's.
     if (sim::Capabilities(trace.config).can_simulate())
         return bad_input({"line 1", "begins a run of Raftarium, expected a trace; play_scenario plays such runs"});
     const auto problem = file::starts_trace(file::first_event(decoded)) ? file::find_misspelt_key(decoded)

@@ -31,6 +31,7 @@ void for_each_link(int nodes, std::optional<NodeId> from, std::optional<NodeId> 
     }
 }
 
+// Checks that the nodes of an input exist and that its numbers are in range.
 struct IsValid {
     const World& world;
 
@@ -89,13 +90,14 @@ std::optional<Input> resolve_leader(const World& world, Input input) {
     bool possible = true;
     for_each_named_node(input, [&](auto& node) {
         if (node != kTheLeader) return;
-        possible = possible && leader;
+        possible = possible && leader.has_value();
         if (leader) node = *leader;
     });
     if (!possible || !std::visit(IsValid{world}, input)) return std::nullopt;
     return input;
 }
 
+// Decides whether an input would change the world. Requires an input that resolve_leader has returned.
 struct HasEffect {
     const World& world;
 
@@ -118,6 +120,7 @@ struct HasEffect {
         return has_timer(server(input.node)) && !server(input.node).paused;
     }
     bool operator()(const Loss& input) const {
+        // An input that names no node also applies to the clients' connections.
         bool changes = !input.from && !input.to && world.network.client_loss_percent != input.percent;
         for_each_link(world.node_count(), input.from, input.to,
                       [&](NodeId a, NodeId b) { changes |= world.network.link(a, b).loss_percent != input.percent; });
@@ -166,6 +169,7 @@ struct HasEffect {
         const std::optional<NodeId> leader = current_leader(world);
         if (!leader) return false;
         const raft::Node& node = server(*leader).node;
+        // If the leader is already working toward new members, only a different target has an effect.
         return node.target_members.empty()
                    ? input.members != node.configuration.members || node.configuration.is_joint()
                    : input.members != node.target_members;
@@ -188,7 +192,8 @@ raft::RuleSet damage(raft::Disk& disk, StorageFault fault) {
     return rules;
 }
 
-// Changes the world according to the input, emits the input's event and runs its consequences.
+// Changes the world according to the input, emits the input's event and runs its consequences. Each overload gets the
+// same input twice: as its own type, and as the `variant` that goes into the event.
 struct Apply {
     World& world;
     Simulator& simulator;

@@ -4,7 +4,7 @@ namespace sim {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-// A new key moves back by at most this many positions.
+// A new key is inserted at most this far from the end of sorted_. An earlier key goes into the heap.
 constexpr std::size_t kMaxShift = 32;
 
 } // namespace
@@ -12,15 +12,15 @@ constexpr std::size_t kMaxShift = 32;
 // These functions are not inlined, so that push() and pop() are small enough to be inlined.
 
 [[gnu::noinline]] void DueQueue::insert_sorted(Key key) {
-    const std::size_t first = std::max(head_, sorted_.size() - std::min(sorted_.size(), kMaxShift));
-    if (first > head_ && key < sorted_[first - 1]) {
+    const std::size_t min_index = std::max(head_, sorted_.size() - std::min(sorted_.size(), kMaxShift));
+    if (min_index > head_ && key < sorted_[min_index - 1]) {
         heap_.push_back(key);
         std::push_heap(heap_.begin(), heap_.end(), later);
         return;
     }
     sorted_.push_back(key);
     std::size_t index = sorted_.size() - 1;
-    for (; index > first && key < sorted_[index - 1]; --index)
+    for (; index > min_index && key < sorted_[index - 1]; --index)
         sorted_[index] = sorted_[index - 1];
     sorted_[index] = key;
 }

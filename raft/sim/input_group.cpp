@@ -33,6 +33,8 @@ std::size_t count_consecutive_timers(Inputs inputs, std::size_t from) {
     return end - from;
 }
 
+// Each of the next three functions returns how many inputs at the front form its situation, or 0 if they do not.
+
 // Matches the output of sim::inputs_for: the leader may be killed, several nodes start an election, and all but one of
 // the requests to each voter are delayed. In manual mode and in older recordings, that one request is delivered
 // instead.
@@ -43,8 +45,8 @@ std::size_t size_of_split_vote(Inputs inputs) {
     const std::size_t delivered = count_consecutive<Deliver>(inputs, kills + candidates);
     const std::size_t delayed = delivered == 0 ? count_consecutive<Delay>(inputs, kills + candidates) : 0;
     if (kills + delivered + delayed == 0) return 0; // only timers fired
-    const std::size_t voters = raft::kMaxNodes - candidates;
-    return kills + candidates + std::min(delivered, voters) + std::min(delayed, voters * (candidates - 1));
+    const std::size_t max_voters = raft::kMaxNodes - candidates;
+    return kills + candidates + std::min(delivered, max_voters) + std::min(delayed, max_voters * (candidates - 1));
 }
 
 // Matches the output of sim::inputs_for: a request reaches the leader if it has no new entry, its timer fires if it has
@@ -60,7 +62,8 @@ std::size_t size_of_kill_after_copy(Inputs inputs) {
     index += drops;
     const auto* kill = index < inputs.size() ? std::get_if<Kill>(&inputs[index]) : nullptr;
     const bool is_other_node = kill != nullptr && fire != nullptr && fire->node != kill->node;
-    if (kill == nullptr || is_other_node || (fire == nullptr && drops == 0)) return 0;
+    const bool lacks_timer_and_drops = fire == nullptr && drops == 0;
+    if (kill == nullptr || is_other_node || lacks_timer_and_drops) return 0;
     return index + 1;
 }
 
@@ -157,13 +160,13 @@ InputGroup input_group_of(Inputs inputs, int nodes, const Groups& groups_after) 
         group.kind = GroupKind::SplitVote;
         if (const auto* kill = std::get_if<Kill>(&inputs.front())) {
             group.killed = kill->node;
-            inputs = inputs.subspan(1);
+            inputs = inputs.subspan(1); // so that group.nodes gets only the candidates
         }
     } else if (size_of_kill_after_copy(inputs) == inputs.size()) {
         group.kind = GroupKind::KillAfterFirstCopy;
-        inputs = inputs.last(1);
+        inputs = inputs.last(1); // so that group.nodes gets only the killed leader
     } else if (size_of_two_changes(inputs) == inputs.size()) {
-        group.kind = GroupKind::TwoChanges; // `nodes` becomes the two leaders, as the inputs name no other node
+        group.kind = GroupKind::TwoChanges; // group.nodes gets the two leaders, as the inputs name no other node
     } else if (group.kind == GroupKind::RestartAndResume) {
         if (all_are<Restart>(inputs)) group.kind = GroupKind::Restart;
         if (all_are<Resume>(inputs)) group.kind = GroupKind::Resume;

@@ -27,14 +27,14 @@ bool has_same_entry(const raft::Log& log, const raft::Log& holder, raft::Index i
 // the entry has the right one.
 Commitments::Commitments(const World& world) : world_(world) {
     if (world.committed.index == 0) return;
-    bool is_confirmed = false; // the cluster has a flaw, and committed_ is the log of such a node
+    bool is_confirmed = false; // the cluster has a flaw, and committed_ is from a node that committed the entry
     for (const Server& server : world.servers) {
         const bool has_committed = commit_index_of(server) >= world.committed.index;
         if (!contains_entry(log_of(server), world.committed) || (is_confirmed && !has_committed)) continue;
         committed_ = &log_of(server);
         is_confirmed = has_committed && !world.config.options.is_correct_raft();
     }
-    // Without these rules, one leader is enough for two entries with the same index and term.
+    // Without one of these rules, entries with the same index and term may differ, so only a confirmed log is used.
     constexpr raft::RuleSet kIdentifyEntries{raft::Rule::AppendOnlyAsLeader, raft::Rule::AppendOnlyIfPreviousMatches};
     if (!is_confirmed && world.config.options.disabled_rules.has_any(kIdentifyEntries)) committed_ = nullptr;
 }
@@ -56,7 +56,8 @@ Commitment Commitments::status_of(raft::NodeId node, raft::Index index) const {
         return other.term_at(index) == log.term_at(index) &&
                (world_.config.options.is_correct_raft() || raft::may_be_same(other.at(index), log.at(index)));
     };
-    // An imported trace may not report the terms of some logs.
+    // An imported trace may not report the terms of some logs, committed_ included. Then another log can confirm the
+    // entry.
     const auto confirms = [&](const Server& other) {
         const bool has_committed = index <= other.node.commit_index || contains_entry(log_of(other), world_.committed);
         return has_committed && index <= log_of(other).last_index() && agrees(log_of(other));
@@ -68,7 +69,7 @@ Commitment Commitments::status_of(raft::NodeId node, raft::Index index) const {
     return is_confirmed_by_another_log ? Commitment::NotKnownHere : Commitment::NotCommitted;
 }
 
-// If every log agrees with the longest one, all logs agree.
+// It is enough to compare each log with the longest one: where two logs conflict, one of them conflicts with it too.
 raft::Index first_conflict(const World& world) {
     const auto length = [](const Server& server) { return log_of(server).last_index(); };
     const raft::Log& longest = log_of(*std::ranges::max_element(world.servers, {}, length));

@@ -64,7 +64,7 @@ struct Recent {
     RecentCommit commit;
     RecentElection election;
     std::array<RecentVoteRequest, raft::kMaxNodes> vote_requests; // by candidate
-    // The term in which it started an election because of a leadership transfer (thesis 3.10).
+    // The term in which the node started an election because of a leadership transfer (thesis 3.10).
     raft::Term transfer_term = 0;
     // Unlike the members above, these two are kept when the node crashes or restarts.
     RecentRemoval removal = {};

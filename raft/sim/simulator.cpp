@@ -31,7 +31,8 @@ UnsavedState unsaved_state_of(const Server& server) {
     const raft::Disk& disk = server.disk;
     UnsavedState unsaved;
     if (node.current_term != disk.current_term) unsaved.term = node.current_term;
-    // The disk's vote is that of an earlier term, unless the node writes votes without their terms.
+    // If the term is unsaved, the disk's vote belongs to an earlier term, so the current vote is unsaved even if it is
+    // for the same node. The exception is a node that writes its votes but never its term.
     const bool has_older_vote = unsaved.term != 0 && !node.options.mistakes.has(raft::MistakeInfo::WritesNoTerm);
     if (has_older_vote || node.voted_for != disk.voted_for) unsaved.voted_for = node.voted_for;
     const raft::Index min_last_index = std::min(node.log.last_index(), disk.log.last_index());
@@ -110,6 +111,7 @@ void Simulator::record_removal(Server& server, const raft::Log& before, raft::In
 void Simulator::load_from_disk(NodeId node) {
     Server& server = world_.servers[node];
     const raft::Node before = std::exchange(server.node, raft::start_from(server.disk, node, options_of(world_, node)));
+    // Clears all records except those of removed entries and of a lost vote.
     server.recent = {.removal = server.recent.removal, .lost_vote = server.recent.lost_vote};
     record_removal(server, before.log, before.commit_index);
     const bool keeps_vote =
@@ -229,7 +231,7 @@ void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
     raft::Effects& effects = world.scratch.effects;
     cause_ = cause;
     const raft::Role role_before = server.node.role;
-    const RecentElection votes{server.node.votes_granted, server.node.votes_refused};
+    const RecentElection votes_before{server.node.votes_granted, server.node.votes_refused};
     const raft::Index commit_before = server.node.commit_index;
     const std::int64_t value_before = server.node.machine.value;
     const raft::Log log_before = server.node.log;
@@ -262,7 +264,7 @@ void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
     if (effects.arm_timer) arm(server, effects.timer);
     if (server.node.role != role_before) {
         server.role_since = world.now;
-        if (server.node.role == raft::Role::Leader) server.recent.election = election_won_by(event, id, votes);
+        if (server.node.role == raft::Role::Leader) server.recent.election = election_won_by(event, id, votes_before);
         if (is_timeout_now(event)) server.recent.transfer_term = server.node.current_term;
     }
     const bool waits_for_disk = !world.writes.empty() && has_writes(world, id) &&
@@ -442,6 +444,7 @@ void Simulator::arrive(InFlight& in_flight) {
         if (next > until || next == kNever) break;
 
         world_.now = next;
+        // The order of these branches decides between events that are due at the same time.
         if (write.due == next) [[unlikely]] {
             end_write(write.node);
         } else if (message_due == next) {
@@ -482,10 +485,10 @@ void Simulator::lose_on_cut_links() {
 }
 
 void Simulator::emit_input(NodeId node, const InputApplied& applied) {
-    cause_ = emit(node, applied, 0);
+    cause_ = emit(node, applied, /*cause=*/0);
 }
 
-// These are by far the most frequent events, so they are built only if there is a listener.
+// Message events are by far the most frequent, so they are built only if there is a listener.
 std::uint64_t Simulator::emit_message(MessageEvent::Kind kind, NodeId node, const InFlight& in_flight,
                                       std::uint64_t cause, LostBy lost_by) {
     if (!observed_) return ++world_.events;

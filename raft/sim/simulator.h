@@ -63,7 +63,7 @@ class Simulator {
     void start(NodeId node);          // runs the process's first step
     UnsavedState stop(NodeId node);   // returns the state that was lost
     void set_loss_cause(NodeId node); // attributes losses at the stopped node to the latest input
-    void catch_up(NodeId node);       // after a pause
+    void catch_up(NodeId node);       // runs what became due during a pause
     void fire_timer(NodeId node);
     void fire_timer_manually(NodeId node);
     void take_snapshot(NodeId node);
@@ -184,7 +184,7 @@ class Simulator {
     World& world_;
     Listener listener_;
     raft::Effects& effects_;
-    const bool observed_;
+    const bool observed_; // the listener wants events; otherwise they are only counted
     NodeTimer next_timer_;
     NodeTimer next_write_;
     DrawSeed draw_seed_;      // for the time of the latest draw

@@ -38,7 +38,7 @@ std::size_t read_field(Tokens rest, Cell& cell) {
     }
     if (first.is(Open) && group_size(rest) == 0) return 0;
     if (first.is(Number)) cell.numbers.push_back(first);
-    if (!first.is(Word)) return 1;
+    if (!first.is(Word)) return 1; // a number, a bracket or a blank
     if (const std::optional<Token> term = prefixed_term(first)) {
         cell.named_term = cell.numbers.size();
         cell.numbers.push_back(*term);
@@ -53,7 +53,7 @@ std::size_t read_field(Tokens rest, Cell& cell) {
         cell.numbers.push_back(rest[value_at]);
         return value_at + 1;
     }
-    // "1x3" may mean three entries.
+    // "1x3" may mean three entries, so its "x3" is refused instead of being read as a command.
     if (first.gap == Gap::None && !cell.numbers.empty() && is_node_name(first) && first.text.size() > 1) return 0;
     cell.command = rest.first(is_assignment ? 3 : 1);
     return cell.command.size();
@@ -89,7 +89,8 @@ std::variant<std::vector<Cell>, LogsProblem> cells_of(Tokens rest, std::size_t r
             return LogsProblem{Refusal::NotATerm, row, text_of(*unknown)};
         Cell& cell = std::get<Cell>(next);
         rest = rest.subspan(cell.tokens.size());
-        if (!cell.numbers.empty() || cell.command.empty()) {
+        const bool is_only_command = cell.numbers.empty() && !cell.command.empty();
+        if (!is_only_command) {
             cells.push_back(std::move(cell));
         } else if (!cells.empty() && !cells.back().numbers.empty()) {
             cells.back().command = cell.command; // it follows its term after a space
@@ -115,7 +116,8 @@ void split_chains(Grid& grid) {
     };
     if (!std::ranges::all_of(grid, is_chain) || std::ranges::none_of(grid, is_whole_log)) return;
     for (std::vector<Cell>& row : grid) {
-        for (const Cell& chain : std::exchange(row, {})) {
+        const std::vector<Cell> chains = std::exchange(row, {}); // at most one
+        for (const Cell& chain : chains) {
             for (std::size_t i = 0; i < chain.numbers.size(); ++i)
                 row.push_back({.tokens = chain.tokens.subspan(2 * i, 1), .numbers = {chain.numbers[i]}});
         }
@@ -134,6 +136,7 @@ std::optional<LogsProblem> find_other_notation(const Grid& grid, const Cell& mod
             if (model.command.empty() && !cell.command.empty())
                 return LogsProblem{Refusal::NotATerm, row + 1, text_of(cell.command)};
             if (cell.notation() != model.notation()) {
+                // Both spans point into the same row. A command after a space lies beyond the cell's own tokens.
                 const bool has_separate_command = !model.command.empty() && model.command.data() > &model.tokens.back();
                 std::string model_text = text_of(model.tokens);
                 if (has_separate_command) model_text += ' ' + text_of(model.command);
@@ -164,7 +167,7 @@ std::optional<LogsProblem> find_hole_below(Tokens indexes, const Grid& grid) {
     return std::nullopt;
 }
 
-// Reads one number of each cell as its term. In a number of `run_length` or more digits, each digit is a term.
+// Reads `numbers[field]` of each cell as its term. In a number of `run_length` or more digits, each digit is a term.
 Reading terms_in(const Grid& grid, std::size_t field, std::size_t run_length) {
     // Many programs begin every log with a dummy entry.
     const bool has_dummies = std::ranges::all_of(
@@ -187,7 +190,8 @@ Reading terms_in(const Grid& grid, std::size_t field, std::size_t run_length) {
     return logs;
 }
 
-// Returns the one reading that is valid, or a problem that names both.
+// Returns the valid reading, or the first problem if neither is valid. If both are valid and differ, returns a problem
+// that names both.
 Reading only_valid_reading(const Reading& first, const Reading& second) {
     const auto* a = std::get_if<Logs>(&first);
     const auto* b = std::get_if<Logs>(&second);
@@ -207,14 +211,16 @@ constexpr std::size_t kRunLength = 3; // no term has this many digits
 // Reads cells that have one number each. If there is a run such as "112", the log "11" is doubtful: it may have one
 // entry or two. The log "1 11" is not, because it has spaces between its entries.
 Reading read_numbers(const Grid& grid, Tokens first_row) {
-    const auto has_digits = [](const std::vector<Cell>& row, std::size_t min, std::size_t max) {
+    const auto has_number_of_length = [](const std::vector<Cell>& row, std::size_t min, std::size_t max) {
         return std::ranges::any_of(row, [&](const Cell& cell) {
             return min <= cell.numbers[0].text.size() && cell.numbers[0].text.size() <= max;
         });
     };
-    const auto has_run = [&](const std::vector<Cell>& row) { return has_digits(row, kRunLength, kMaxEntries); };
+    const auto has_run = [&](const std::vector<Cell>& row) {
+        return has_number_of_length(row, kRunLength, kMaxEntries);
+    };
     const auto is_doubtful = [&](const std::vector<Cell>& row) {
-        return has_digits(row, 2, 2) && (row.size() == 1 || has_run(row));
+        return has_number_of_length(row, 2, 2) && (row.size() == 1 || has_run(row));
     };
     Reading reading = terms_in(grid, 0, kRunLength);
 
@@ -236,12 +242,12 @@ Reading read_numbers(const Grid& grid, Tokens first_row) {
 Reading read_pairs(const Grid& grid) {
     for (const std::size_t first_index : {1U, 0U}) {
         for (const std::size_t field : {0U, 1U}) {
-            const auto counts = [&](const std::vector<Cell>& row) {
+            const auto counts_entries = [&](const std::vector<Cell>& row) {
                 std::size_t index = first_index;
                 return std::ranges::all_of(row,
                                            [&](const Cell& cell) { return cell.numbers[field].value() == index++; });
             };
-            if (std::ranges::all_of(grid, counts)) return terms_in(grid, 1 - field, kRunLength);
+            if (std::ranges::all_of(grid, counts_entries)) return terms_in(grid, 1 - field, kRunLength);
         }
     }
     return only_valid_reading(terms_in(grid, 0, kRunLength), terms_in(grid, 1, kRunLength));
@@ -268,6 +274,7 @@ Reading read_cells(std::span<const Tokens> rows, Tokens indexes) {
         grid.push_back(std::get<std::vector<Cell>>(std::move(cells)));
     }
     split_chains(grid);
+    // The first cell is the model: all others must be written like it.
     const auto first = std::ranges::find_if(grid, [](const std::vector<Cell>& row) { return !row.empty(); });
     if (first == grid.end()) return Logs(grid.size());
     const Cell& model = first->front();

@@ -15,6 +15,7 @@ using enum Token::Kind;
 using Gap = Token::Gap;
 using Rows = std::vector<TypedRow>;
 
+// Each list holds alternatives that spaces separate, as Token::is expects.
 constexpr std::string_view kNodeWords = "server node peer replica member machine process 节点 服务器";
 constexpr std::string_view kRoleWords = "leader follower candidate 领导者 领导人 跟随者 候选人";
 constexpr std::string_view kLogWords = "log logs terms entries 日志";
@@ -50,7 +51,7 @@ struct CellStyle {
 };
 
 CellStyle style_of(const std::vector<std::vector<Token>>& rows) {
-    const auto repeats = [&](const auto& matches) {
+    const auto repeats_in_some_row = [&](const auto& matches) {
         return std::ranges::any_of(rows, [&](Tokens row) {
             int count = 0;
             for (std::size_t at = 0; at < row.size(); ++at) {
@@ -59,17 +60,18 @@ CellStyle style_of(const std::vector<std::vector<Token>>& rows) {
             return count > 1;
         });
     };
-    const auto is_term_word = [](Tokens rest) { return rest[0].is(kTermWords); };
+    const auto begins_with_term_word = [](Tokens rest) { return rest[0].is(kTermWords); };
     const auto is_prefixed_term = [](Tokens rest) { return prefixed_term(rest[0]).has_value(); };
     const auto ends_with_prefixed_term = [](Tokens row) { return prefixed_term(row.back()).has_value(); };
     const auto is_joined_number = [](Tokens rest) { return rest[0].is(Number) && peek(rest, 1).is(": ."); };
     const auto precedes_bracketed_word = [](Tokens rest) {
         return (rest[0].is(Number) || rest[0].is(Close)) && peek(rest, 1).is(Open) && peek(rest, 2).is(Word);
     };
-    return {.names_terms = repeats(is_term_word),
-            .prefixes_terms = repeats(is_prefixed_term) || std::ranges::all_of(rows, ends_with_prefixed_term),
-            .joins_numbers = repeats(is_joined_number),
-            .brackets_words = repeats(precedes_bracketed_word)};
+    return {
+        .names_terms = repeats_in_some_row(begins_with_term_word),
+        .prefixes_terms = repeats_in_some_row(is_prefixed_term) || std::ranges::all_of(rows, ends_with_prefixed_term),
+        .joins_numbers = repeats_in_some_row(is_joined_number),
+        .brackets_words = repeats_in_some_row(precedes_bracketed_word)};
 }
 
 // Takes "@5", "for term 5", "(currentTerm=5)" and "commitIndex: 3" from anywhere in the row.
@@ -86,13 +88,15 @@ void take_state(TypedRow& row, const CellStyle& style) {
         const bool names_current_term =
             rest[at].is(kCurrentTermWords) || (rest[at].is(kTermWords) && !style.names_terms && !begins_log);
         const bool is_term = names_current_term && value.is(Number) && !row.current_term;
-        const bool has_value = value.is(Number) || (value_at > at + 1 && (value.is(Word) || value.is(Blank)));
+        const bool has_separator = value_at > at + 1;
+        const bool has_value = value.is(Number) || (has_separator && (value.is(Word) || value.is(Blank)));
         const bool is_other_state = rest[at].is(kStateWords) && has_value && !begins_log;
         if (!is_term && !is_other_state) {
             ++at;
             continue;
         }
         if (is_term) row.current_term = value;
+        // Words that lead up to the state go with it, as in "in current term 5".
         while (at > 0 && rest[at - 1].is("for in of at current"))
             --at;
         const std::vector<Token> state = take(rest, at, value_at + 1);
@@ -146,7 +150,7 @@ std::size_t name_size(Tokens row, const CellStyle& style) {
             ++size;
         } else if (peek(rest, 0).is(": = :=")) {
             ++size;
-            if (!peek(rest, 1).is(kLogWords)) return size;
+            if (!peek(rest, 1).is(kLogWords)) return size; // the label goes on in "S1: log = 1 2"
         } else {
             return size;
         }
@@ -220,7 +224,8 @@ TypedRow divide(const std::vector<Token>& tokens, const CellStyle& style, bool a
 
 constexpr std::size_t kMaxLabelWords = 3; // more words are a sentence
 
-// In "Server 1  1 1 2", a number belongs to the label. It must then tell the rows with this word apart.
+// In "Server 1  1 1 2", the first number belongs to the label. Moves such numbers from the cells to the labels,
+// provided that all rows with the same word have different numbers.
 std::optional<LogsProblem> take_label_numbers(Rows& rows) {
     const auto word_before_number = [](const TypedRow& row) {
         const bool has_bare_word =
@@ -228,22 +233,22 @@ std::optional<LogsProblem> take_label_numbers(Rows& rows) {
         const bool number_follows = peek(row.cells, 0).is(Number) && row.cells[0].gap == Gap::Space;
         return has_bare_word && number_follows ? file::normalize_name(row.label[0].text) : "";
     };
-    const Rows typed = rows;
+    const Rows original_rows = rows;
     for (std::size_t i = 0; i < rows.size(); ++i) {
         TypedRow& row = rows[i];
         const std::string word = word_before_number(row);
         if (word.empty()) continue;
         std::multiset<std::uint64_t> numbers;
-        bool is_set_apart = false;
-        for (const TypedRow& other : typed) {
+        bool is_set_apart = false; // in some row, a wide gap or a bracket follows the number
+        for (const TypedRow& other : original_rows) {
             if (word_before_number(other) != word) continue;
             numbers.insert(other.cells[0].value());
             is_set_apart = is_set_apart || peek(other.cells, 1).gap >= Gap::Wide || peek(other.cells, 1).is(Open);
         }
-        const bool is_noun = row.label[0].is(kNodeWords);
+        const bool is_node_word = row.label[0].is(kNodeWords);
         const bool has_repeated_number = std::ranges::adjacent_find(numbers) != numbers.end();
-        if (has_repeated_number || (numbers.size() == 1 && !is_noun)) continue;
-        if (!is_noun && !is_set_apart) {
+        if (has_repeated_number || (numbers.size() == 1 && !is_node_word)) continue;
+        if (!is_node_word && !is_set_apart) {
             const std::string& name = row.label[0].text;
             return LogsProblem{LogsProblem::Kind::TwoReadings, i + 1, name + ": " + text_of(row.cells),
                                name + ' ' + row.cells[0].text + ": " + text_of(Tokens(row.cells).subspan(1))};
@@ -286,8 +291,8 @@ void join_labels_above(Rows& rows) {
     Rows joined;
     std::size_t pairs = 0;
     for (const TypedRow& row : rows) {
-        const bool continues = row.label.empty() || (row.label.size() == 1 && row.label[0].is(kLogWords));
-        if (!continues) {
+        const bool continues_row_above = row.label.empty() || (row.label.size() == 1 && row.label[0].is(kLogWords));
+        if (!continues_row_above) {
             joined.push_back(row);
             continue;
         }
@@ -297,6 +302,7 @@ void join_labels_above(Rows& rows) {
         joined.back().remarks.insert(joined.back().remarks.end(), row.remarks.begin(), row.remarks.end());
         ++pairs;
     }
+    // A single pair is not enough to show this layout.
     if (pairs > 1) rows = std::move(joined);
 }
 
@@ -306,8 +312,8 @@ void join_labels_above(Rows& rows) {
 std::optional<bool> is_caption(const TypedRow& row, std::span<const TypedRow> others) {
     if (row.label.empty()) return row.cells.empty() && !row.current_term;
     const bool has_text = count_of(row.cells, Word) > 0;
-    if (has_adjacent_numbers(row.cells) || names_node(row) || (row.has_colon && !row.cells.empty() && !has_text))
-        return false;
+    const bool has_entries_after_colon = row.has_colon && !row.cells.empty() && !has_text;
+    if (has_adjacent_numbers(row.cells) || names_node(row) || has_entries_after_colon) return false;
     if (begins_caption(row.label[0]) || row.label.size() > kMaxLabelWords || row.tokens.back().is("?")) return true;
     // "Bob" and "new 1" are logs among others whose labels are written like theirs.
     const bool is_like_others = std::ranges::any_of(others, [&](const TypedRow& other) {
@@ -344,12 +350,13 @@ std::optional<bool> is_index_row(const TypedRow& row, std::span<const TypedRow> 
     if (count_of(row.label, kIndexWords) > 0) return true;
     const auto all_below = [&](const auto& matches) { return !below.empty() && std::ranges::all_of(below, matches); };
     const bool is_longest = all_below([&](const TypedRow& other) {
-        // The other row may have more tokens than entries.
+        // The lengths are compared in tokens, so a longer row is accepted if some of its tokens may not be entries.
         const bool has_only_numbers = count_of(other.cells, Number) == other.cells.size();
         const bool may_begin_with_label = other.label.empty() && !row.label.empty();
         return other.cells.size() <= row.cells.size() || !has_only_numbers || may_begin_with_label;
     });
     if (!is_longest || row.cells.size() < 2) return false;
+    // Logs tend to begin alike, so a row whose first two cells match no other row is probably not a log.
     const bool is_unlike_logs = all_below([&](const TypedRow& other) {
         return peek(other.cells, 0).text != row.cells[0].text || peek(other.cells, 1).text != row.cells[1].text;
     });

@@ -13,7 +13,7 @@
 namespace practice::detail {
 RAFTARIUM_ABI_BEGIN
 
-// A first row of this length that has no label and counts up may be the row of indexes.
+// A first row of at least this length that has no label and counts up may be the row of indexes.
 inline constexpr std::size_t kUnlikelyLength = 6;
 
 struct TypedRow {

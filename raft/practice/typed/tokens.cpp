@@ -67,6 +67,7 @@ void replace_each(std::string& text, std::string_view from, std::string_view to)
         text.replace(at, from.size(), to);
 }
 
+// Returns whether the line is a border of a table, or begins or ends a LaTeX environment.
 bool is_decoration(std::string_view line) {
     const auto has = [line](std::string_view part) { return line.find(part) != std::string_view::npos; };
     const bool is_border = line.find_first_not_of("-=+|: \t") == std::string_view::npos &&
@@ -85,10 +86,11 @@ Token first_token(std::string_view text) {
     if (is_one_of(first, kDigits)) return token(Number, text.find_first_not_of(kDigits));
     if (is_letter(first)) {
         std::size_t size = 1;
-        const auto continues = [text](std::size_t at) {
+        const auto is_alphanumeric_at = [text](std::size_t at) {
             return at < text.size() && (is_letter(text[at]) || is_one_of(text[at], kDigits));
         };
-        while (continues(size) || (continues(size + 1) && is_one_of(text[size], "_-'")))
+        // A word may have single joining characters inside it, as in "voted_for" and "S3-S5".
+        while (is_alphanumeric_at(size) || (is_alphanumeric_at(size + 1) && is_one_of(text[size], "_-'")))
             ++size;
         const bool means_empty = token(Word, size).is("empty none nil null 空 无");
         return token(means_empty ? Blank : Word, size);
@@ -112,10 +114,10 @@ TokenRow tokens_of(std::string_view line) {
         token.column = column;
         const auto begins_character = [](char byte) { return (byte & 0xC0) != 0x80; }; // in UTF-8
         column += static_cast<std::size_t>(std::ranges::count_if(token.text, begins_character));
-        // A star marks an entry or a leader, unless it multiplies.
+        // A star or a prime that only marks an entry or a leader is dropped. The star in "1*3" is kept.
         const bool multiplies = !row.empty() && !line.empty() && is_one_of(line.front(), kDigits);
         const bool is_mark = token.is("* '") && !multiplies;
-        const bool is_quotation = token.is(">") && row.empty();
+        const bool is_quotation = token.is(">") && row.empty(); // as in Markdown
         if (token.text == " ") {
             gap = gap == Gap::None ? Gap::Space : Gap::Wide;
         } else if (!is_mark && !is_quotation) {
@@ -135,7 +137,7 @@ Gap gap_of_separator(const Token& separator) {
 // Turns column separators into gaps. Two in succession enclose an empty cell.
 TokenRow without_separators(Tokens tokens) {
     TokenRow row;
-    const Token* separator = nullptr;
+    const Token* separator = nullptr; // the last one since the previous cell; a tab does not replace another
     for (const Token& token : tokens) {
         if (token.is(", \t | & ; ->")) {
             // After a label, tabs only align the entries.
@@ -155,7 +157,8 @@ TokenRow without_separators(Tokens tokens) {
 
 // --- Several logs in one line ---
 
-// "/", "|" and ";" separate logs in a text of one line. Among other lines, they do so only after a whole log.
+// "/", "|" and ";" separate logs in a text of one line. In a longer text they may separate columns, so the line is
+// split only if the first of them is a slash after a space, or comes after adjacent numbers.
 std::vector<TokenRow> split_at_separators(Tokens line, bool is_only_line) {
     const auto is_separator = [](const Token& token) { return token.is("/ | ;"); };
     const auto first = std::ranges::find_if(line, is_separator);
@@ -182,7 +185,7 @@ bool repeats_label(Tokens row, std::size_t at) {
                rest.size() > 3;
     }
     const bool are_names = is_node_name(row[0]) && is_node_name(rest[0]) && row[0].text.size() == rest[0].text.size();
-    // Commands are lower-case letters too, as in "x=1".
+    // "x=1" and "t=2" look like labels, but are parts of entries.
     const bool is_command = rest[0].is("x y z t");
     return are_names && !is_command && row[1].is(": = )") && row[1].text == peek(rest, 1).text;
 }
