@@ -9,6 +9,7 @@ namespace sim {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
+// Clients do not know the spare servers.
 int known_server_count(const World& world) {
     return world.node_count() - world.config.spare_servers;
 }
@@ -18,6 +19,7 @@ NodeId random_other_node(const World& world, Client& client) {
     if (known_server_count(world) == 1) return 0;
     const Draw draw(world.config.seed, DrawPurpose::ClientTarget, DrawSubject::client(client.id), world.now,
                     client.target_draws.next(world.now, 0));
+    // Draws among one node fewer, and then skips over the last target.
     const auto other = static_cast<NodeId>(draw.between(0, known_server_count(world) - 2));
     return other < client.target ? other : static_cast<NodeId>(other + 1);
 }
@@ -73,7 +75,7 @@ void Simulator::set_load(const Load& load) {
 
 void Simulator::start_load_request(Client& client) {
     ++client.load.started;
-    start_request(client, {client.id, client.load.to, client.load.command}, true);
+    start_request(client, {client.id, client.load.to, client.load.command}, /*from_load=*/true);
 }
 
 // The user's requests take priority over those of the load.
@@ -92,6 +94,7 @@ void Simulator::start_next_request(Client& client) {
 
 void Simulator::start_request(Client& client, const Request& request, bool from_load) {
     if (client.request > 0) {
+        // The previous request goes to the front of the recent ones, and the oldest drops out.
         auto& past = client.recent.past;
         std::ranges::move_backward(past.begin(), std::prev(past.end()), past.end());
         past.front() = {.request = client.request,
@@ -149,10 +152,14 @@ void Simulator::wait_until(Client& client, Time due) {
     Client& client = client_for(id);
     cause_ = client.retry_cause;
     if (client.state != Client::State::Waiting) return start_next_request(client);
-    const bool timed_out = !std::exchange(client.backing_off, false);
-    if (timed_out && client.attempts >= kMaxAttempts) return give_up(client, raft::kNobody);
-    if (timed_out) ++client.attempts;
-    if (timed_out && !client.retries) return wait_until(client, world_.now + reply_timeout(world_.config.timing));
+    const bool timed_out = !client.backing_off;
+    client.backing_off = false;
+    if (timed_out) {
+        if (client.attempts >= kMaxAttempts) return give_up(client, raft::kNobody);
+        ++client.attempts;
+        // A client that does not retry keeps waiting, and gives up after the same number of timeouts.
+        if (!client.retries) return wait_until(client, world_.now + reply_timeout(world_.config.timing));
+    }
     resend(client);
 }
 
@@ -180,6 +187,7 @@ void Simulator::resend(Client& client) {
     const bool is_current = is_waiting && message.from == client.target;
     switch (reply.outcome) {
         case raft::Outcome::Done:
+            // A late success still counts if the client gave up without knowing the outcome.
             if (!is_waiting && client.state != Client::State::Unknown) return;
             client.result = reply.result;
             return finish_request(client, ClientEvent::Kind::Done, message.from);
@@ -198,7 +206,8 @@ void Simulator::resend(Client& client) {
 void Simulator::follow_redirect(Client& client, const raft::ClientReply& reply) {
     const NodeId from = client.target;
     // Two nodes with stale state may redirect a client back and forth, so it backs off after a full round.
-    const bool may_redirect = client.redirects++ < known_server_count(world_);
+    const bool may_redirect = client.redirects < known_server_count(world_);
+    ++client.redirects;
     if (may_redirect && reply.leader != raft::kNobody) {
         client.target = reply.leader;
         return send_request(client, ClientEvent::Kind::Redirected);
@@ -215,6 +224,7 @@ void Simulator::follow_redirect(Client& client, const raft::ClientReply& reply) 
     }
 }
 
+// The request has certainly failed only if every attempt was refused; otherwise it may still take effect.
 // Client messages are never duplicated, so if every attempt was refused, none is still in flight.
 void Simulator::give_up(Client& client, NodeId responder) {
     finish_request(client, client.unrefused_attempts == 0 ? ClientEvent::Kind::Failed : ClientEvent::Kind::Unknown,

@@ -34,6 +34,7 @@ bool has_writes(const World& world, NodeId node) {
     return std::ranges::find(world.writes, node, &DiskWrite::node) != world.writes.end();
 }
 
+// A disk counts as slow while it has pending writes, even if the disk time has since been set to zero.
 raft::Options options_of(const World& world, NodeId node) {
     raft::Options options = effective_options(world.config);
     options.slow_disk = options.slow_disk || has_writes(world, node);
@@ -46,7 +47,8 @@ void Simulator::queue_write(const Server& server) {
     const auto in_progress = first_unwritten(world_.writes, node.id);
     const bool idle = in_progress == world_.writes.end();
     DiskWrite* write = idle ? nullptr : newest_write(world_.writes, node.id);
-    if (write == nullptr || write == &*in_progress) {
+    const bool needs_new_write = write == nullptr || write == &*in_progress;
+    if (needs_new_write) {
         write = &world_.writes.emplace_back();
         write->node = node.id;
     }
@@ -95,7 +97,8 @@ void Simulator::end_write(NodeId node, std::uint64_t cause) {
     raft::Disk& disk = world_.servers[node].disk;
     const raft::Term term_before = disk.current_term;
     disk = write->contents;
-    // The write itself keeps the node's term, by which the node recognizes its Stored event.
+    // With this mistake the disk keeps its old term. `write->contents` must keep the new one, because the node
+    // recognizes its Stored event by that term.
     if (world_.config.options.mistakes.has(raft::MistakeInfo::WritesNoTerm)) disk.current_term = term_before;
     write->written = true;
     write->due = world_.now;
@@ -127,6 +130,7 @@ void Simulator::handle_finished_write(NodeId node) {
     world_.servers[node].node.options = options_of(world_, node);
 }
 
+// Returns the number of held messages that are lost with the writes.
 std::uint32_t Simulator::drop_writes(NodeId node) {
     std::uint32_t held = 0;
     std::erase_if(world_.writes, [&](const DiskWrite& write) {

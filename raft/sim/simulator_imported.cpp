@@ -39,9 +39,10 @@ std::optional<VoteRequest> last_vote_request(const World& world, NodeId candidat
     if (!world.config.imported) return std::nullopt;
     const ImportedTrace& trace = *world.config.imported;
     std::optional<VoteRequest> last;
-    std::size_t messages = 0;
+    std::size_t message_index = 0; // counts all messages, in the order of their ids
     const auto observe = [&](const raft::Message& message) {
-        const bool is_complete = trace.message_is_complete[messages++];
+        const bool is_complete = trace.message_is_complete[message_index];
+        ++message_index;
         const auto* request = std::get_if<raft::RequestVote>(&message.body);
         if (request == nullptr || message.from != candidate || message.term == 0) return;
         if (!last || message.term > last->term) last = VoteRequest{message.term, std::nullopt};
@@ -50,6 +51,7 @@ std::optional<VoteRequest> last_vote_request(const World& world, NodeId candidat
     };
     std::for_each(trace.events.begin(), first_pending_event(world), [&](const ImportedEvent& event) {
         if (const auto* send = std::get_if<ImportedSend>(&event.payload)) observe(send->message);
+        // A message whose sending is not reported first appears when it arrives or is lost.
         const auto* end = std::get_if<ImportedMessageEnd>(&event.payload);
         if (end != nullptr && end->unreported.from != raft::kNobody) observe(end->unreported);
     });
@@ -68,16 +70,17 @@ std::optional<raft::NodeEvent> reported_refusal(const World& world, NodeId voter
     for (auto event = std::make_reverse_iterator(first_pending_event(world)); event != events.rend(); ++event) {
         const auto* step = std::get_if<ImportedStep>(&event->payload);
         if (step == nullptr) continue;
-        for (const auto& [answer, has_rule] : step->node_events) {
-            if (event->node == candidate && (answer.kind == StartsElection || answer.kind == RequestsPreVotes))
+        for (const auto& [node_event, has_rule] : step->node_events) {
+            if (event->node == candidate && (node_event.kind == StartsElection || node_event.kind == RequestsPreVotes))
                 return std::nullopt;
             if (event->node != voter) continue;
-            if (!knows_candidate_term && answer.term < world.servers[voter].node.current_term) return std::nullopt;
-            if (answer.peer != candidate) continue;
-            if (answer.kind == GrantsVote || answer.kind == GrantsPreVote) return std::nullopt;
-            const bool refuses =
-                answer.kind == RefusesVote || answer.kind == RefusesPreVote || answer.kind == DisregardsCandidate;
-            if (refuses && has_rule) return answer;
+            // If the candidate's term is unknown, the search covers only the voter's current term.
+            if (!knows_candidate_term && node_event.term < world.servers[voter].node.current_term) return std::nullopt;
+            if (node_event.peer != candidate) continue;
+            if (node_event.kind == GrantsVote || node_event.kind == GrantsPreVote) return std::nullopt;
+            const bool refuses = node_event.kind == RefusesVote || node_event.kind == RefusesPreVote ||
+                                 node_event.kind == DisregardsCandidate;
+            if (refuses && has_rule) return node_event;
         }
     }
     return std::nullopt;
@@ -120,13 +123,14 @@ void Simulator::apply_imported(NodeId id, const ImportedStep& step) {
             server.up = !falls_silent;
             server.up_since = world_.now;
         }
-        emit(id, NodeActed{reported.event, false, reported.has_rule}, cause_);
+        emit(id, NodeActed{reported.event, /*waits_for_disk=*/false, reported.has_rule}, cause_);
     }
 }
 
 void Simulator::apply_imported(NodeId node, const ImportedSend& sent) {
     Network& network = world_.network;
-    InFlight& in_flight = network.send(raft::Message(sent.message), world_.now, sent.due, sent.lost, false);
+    InFlight& in_flight =
+        network.send(raft::Message(sent.message), world_.now, sent.due, sent.lost, /*duplicate=*/false);
     in_flight.cut = sent.cut;
     in_flight.sender_role = world_.servers[node].node.role;
     if (sent.cut) in_flight.groups = groups_of(world_);
@@ -138,9 +142,10 @@ void Simulator::apply_imported(NodeId node, const ImportedSend& sent) {
 void Simulator::apply_imported(NodeId node, const ImportedMessageEnd& end) {
     Network& network = world_.network;
     const bool send_reported = end.unreported.from == raft::kNobody;
-    const MessageId id = send_reported
-                             ? end.message
-                             : network.send(raft::Message(end.unreported), world_.now, kNever, end.lost, false).id;
+    const MessageId id =
+        send_reported
+            ? end.message
+            : network.send(raft::Message(end.unreported), world_.now, kNever, end.lost, /*duplicate=*/false).id;
     const InFlight in_flight = *network.take(id);
     if (end.lost) return lose(in_flight, end.lost_by, send_reported ? in_flight.cause : cause_);
     emit_message(MessageEvent::Kind::Delivered, node, in_flight, send_reported ? in_flight.cause : cause_);

@@ -17,12 +17,12 @@ void Simulator::freeze() {
         // Even without a timer, it matters how long ago a node heard from its leader.
         if (server.up && !has_timer(server)) server.frozen_timer.elapsed = now - server.timer_armed;
         if (server.timer_due == kNever || server.timer_due <= now) continue;
-        server.frozen_timer = {now - server.timer_armed, server.timer_due - now};
+        server.frozen_timer = {.elapsed = now - server.timer_armed, .remaining = server.timer_due - now};
         server.timer_due = kNever;
     }
     for (DiskWrite& write : world_.writes) {
         if (write.written || write.due == kNever) continue;
-        write.frozen = {0, write.due - now};
+        write.frozen = {.elapsed = 0, .remaining = write.due - now};
         write.due = kNever;
     }
     for (Client& client : world_.clients) {
@@ -30,10 +30,11 @@ void Simulator::freeze() {
         if (client.retry_at == kNever) continue;
         const Time remaining = client.retry_at - now;
         wait_until(client, kNever);
-        client.frozen_retry = {0, remaining};
+        client.frozen_retry = {.elapsed = 0, .remaining = remaining};
     }
 }
 
+// What was frozen continues with its remaining time. What began in manual mode gets its full duration.
 void Simulator::unfreeze() {
     const Time now = world_.now;
     std::vector<MessageId> messages;
@@ -42,8 +43,8 @@ void Simulator::unfreeze() {
     }
     for (const MessageId id : messages) {
         const InFlight& in_flight = *world_.network.find(id);
-        const bool is_new = !in_flight.frozen.has_started();
-        const Time latency = is_new ? latency_of(route_of(sender_of(in_flight.message), in_flight.message)) : 0;
+        const bool needs_latency = !in_flight.frozen.has_started();
+        const Time latency = needs_latency ? latency_of(route_of(sender_of(in_flight.message), in_flight.message)) : 0;
         world_.network.unfreeze(id, now, latency);
     }
     for (Server& server : world_.servers) {

@@ -34,6 +34,7 @@ void seek_to(app::Session& session, sim::Time at) {
 const ImGuiWindow* window_of(std::string_view id) {
     for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
         const std::string_view path = window->Name;
+        // The name of a child window begins with that of its parent and a slash.
         if (window->Active && path.substr(path.rfind('/') + 1).starts_with(id)) return window;
     }
     return nullptr;
@@ -178,7 +179,7 @@ Interface::Interface(Setup setup)
                      .lesson = std::move(lesson),
                      .at = setup.at});
     if (setup.before_first_frame) setup.before_first_frame();
-    move_to({-1000, -1000});
+    move_to({-1000, -1000}); // outside the window, so that nothing is hovered
     run_frames();
 }
 
@@ -214,7 +215,8 @@ void Interface::run_frame() {
         program_->prepare_frame(fonts_, 1, pointing_device_);
         items_.clear();
         ImGui::NewFrame();
-        program_->frame(std::exchange(seconds, 0));
+        program_->frame(seconds);
+        seconds = 0; // further passes belong to the same frame
         ImGui::Render();
         pretend_to_upload_textures();
     } while (program_->has_pending_input());
@@ -393,6 +395,7 @@ void Interface::queue(std::string_view text) {
     ImGui::SetCurrentContext(imgui_);
     ImGuiIO& io = ImGui::GetIO();
     for (const char character : text) {
+        // The slash key stands in for every character that is not a lowercase letter.
         const bool has_key = character >= 'a' && character <= 'z';
         const auto key = static_cast<ImGuiKey>(has_key ? ImGuiKey_A + (character - 'a') : ImGuiKey_Slash);
         io.AddKeyEvent(key, true);
@@ -431,9 +434,10 @@ void Interface::press(std::string_view key_name) {
                                                                             {"+", ImGuiKey_Equal},
                                                                             {"−", ImGuiKey_Minus}}};
     const auto named = std::ranges::find(kNamed, key_name, &std::pair<std::string_view, ImGuiKey>::first);
+    if (named != kNamed.end()) return key(named->second, modifiers);
     // A key that is not in the table is looked up by the name that ImGui gives it.
-    int found = named == kNamed.end() ? ImGuiKey_NamedKey_BEGIN : named->second;
-    while (named == kNamed.end() && found < ImGuiKey_NamedKey_END && key_name != ImGui::GetKeyName(ImGuiKey(found)))
+    int found = ImGuiKey_NamedKey_BEGIN;
+    while (found < ImGuiKey_NamedKey_END && key_name != ImGui::GetKeyName(ImGuiKey(found)))
         ++found;
     ASSERT_LT(found, ImGuiKey_NamedKey_END) << key_name << " is not a key";
     key(static_cast<ImGuiKey>(found), modifiers);

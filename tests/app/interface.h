@@ -53,7 +53,7 @@ struct Setup {
 // Loads a shipped lesson. Throws if it has errors.
 lesson::CompiledLesson shipped_lesson(const std::string& name);
 
-// Returns the names of the files in assets/`folder`, which is "lessons" or "scenarios". It does not read the files,
+// Returns the names of the files in assets/`folder`, such as "lessons" or "scenarios". It does not read the files,
 // because parameterized tests call it whenever their process starts.
 std::vector<std::string> shipped_names(const std::string& folder);
 
@@ -145,6 +145,7 @@ class Interface {
         bool opens_menu = false;
         ImGuiWindow* window = nullptr;
 
+        // Returns whether it is visible, has a label, and is not the window itself.
         bool is_control() const;
     };
     const std::vector<Item>& items() const { return items_; }

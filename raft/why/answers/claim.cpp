@@ -96,6 +96,8 @@ struct IsTrue {
         const bool may_lose_term = !world.config.options.undermined_rules.empty() ||
                                    world.config.options.mistakes.has(raft::MistakeInfo::WritesNoTerm);
         if (is_candidate_or_leader && is_granted && !may_lose_term) return true;
+        // Finally, the candidate may have counted the vote, or it may be on its way. The count proves nothing if a flaw
+        // lets it include votes of other terms.
         const bool only_current_votes =
             !world.config.options.broken_rules().contains(raft::Rule::CountOnlyCurrentVotes);
         const bool leads = candidate.role == raft::Role::Leader;
@@ -117,15 +119,17 @@ struct IsTrue {
         if (!server(claim.node).up) return false;
         const raft::Node& node = server(claim.node).node;
         if (node.last_applied >= world.committed.index) return true;
-        // The entries left to apply may change nothing: a GET, or a request that has already taken effect.
-        const auto latest = std::ranges::max_element(world.servers, {}, [](const sim::Server& other) {
+        // The entries left to apply may change nothing: a GET, or a request that has already taken effect. So compare
+        // with the value after all committed entries, starting from the node that has applied the most.
+        const auto most_applied = std::ranges::max_element(world.servers, {}, [](const sim::Server& other) {
             return other.up ? other.node.last_applied : raft::Index{0};
         });
-        if (latest->node.last_applied >= world.committed.index) return node.machine.value == latest->node.machine.value;
+        if (most_applied->node.last_applied >= world.committed.index)
+            return node.machine.value == most_applied->node.machine.value;
         const raft::Log* log = sim::Commitments(world).log();
         if (log == nullptr) return false;
-        raft::StateMachine machine = latest->node.machine;
-        for (raft::Index index = latest->node.last_applied + 1; index <= world.committed.index; ++index)
+        raft::StateMachine machine = most_applied->node.machine;
+        for (raft::Index index = most_applied->node.last_applied + 1; index <= world.committed.index; ++index)
             raft::apply(machine, log->at(index));
         return node.machine.value == machine.value;
     }
@@ -146,6 +150,7 @@ struct IsTrue {
     }
 };
 
+// Lists the possible claims about a target. false_claims() filters them afterwards.
 struct CollectClaims {
     const sim::World& world;
     std::vector<Claim>& claims;
@@ -165,11 +170,14 @@ struct CollectClaims {
         }
     }
     void operator()(const sim::EntryTarget& target) const {
-        claims.emplace_back(Committed{target.node, target.index});
+        const Claim committed = Committed{target.node, target.index};
+        claims.push_back(committed);
         const Claim known = KnowsCommitted{target.node, target.index};
-        const bool committed = is_applicable(known, world) && is_true(claims.back(), world);
-        if (committed) claims.emplace_back(known);
-        if (!committed) claims.emplace_back(IsSafe{target.node, target.index});
+        if (is_applicable(known, world) && is_true(committed, world)) {
+            claims.push_back(known);
+        } else {
+            claims.emplace_back(IsSafe{target.node, target.index});
+        }
     }
     void operator()(const sim::ClientTarget& target) const { claims.emplace_back(IsAnswered{target.client}); }
     void operator()(const sim::MessageTarget& target) const { claims.emplace_back(Arrives{target.message}); }

@@ -17,7 +17,8 @@ RAFTARIUM_ABI_BEGIN
 
 namespace {
 
-// Ranks elections by how well they explain a delay. Earlier members weigh more, and a future election ranks lowest.
+// Ranks elections by how well they explain a delay. The fields are compared in order, and a future election ranks
+// lowest.
 struct ElectionDelayRank {
     bool has_started = false;
     bool is_won = false;
@@ -28,7 +29,7 @@ struct ElectionDelayRank {
     bool operator<(const ElectionDelayRank& other) const { return sort_key() < other.sort_key(); }
 };
 
-// Ranks elections by how far they get. Earlier members weigh more.
+// Ranks elections by how far they get. The fields are compared in order.
 struct ElectionProgressRank {
     bool ends_in_defeat = false;
     bool hears_majority = false;
@@ -125,20 +126,22 @@ void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
         add_if_disconnected(candidate, voter);
         return;
     }
-    if (obstacle->kind == Kind::VotedForItself) obstacle->kind = Kind::VotedForOther; // it has refused nothing yet
+    // VotedForItself reports a refusal, but there has been none yet. VotedForOther only says who got the vote.
+    if (obstacle->kind == Kind::VotedForItself) obstacle->kind = Kind::VotedForOther;
     add(*obstacle);
 }
 
 // Says why the candidate lacks this voter's vote.
 void Reasons::add_voter(const Election& election, NodeId voter) {
     if (const auto refusal = refusal_of(world_, voter, election.candidate)) return add(*refusal);
-    const std::size_t before = statements_.size();
+    const std::size_t count_before = statements_.size();
     if (const Exchange* exchange = vote_request(election, voter)) {
         add_fate(*exchange);
         // A voter reports only its first reason to refuse, which may hide a permanent one.
         const auto& refusal = exchange->request.refusal;
-        const bool hides_log = refusal && refusal->rule != raft::Rule::VoteOnlyIfUpToDate && !claim_becomes_true();
-        if (hides_log) {
+        const bool may_hide_newer_log =
+            refusal && refusal->rule != raft::Rule::VoteOnlyIfUpToDate && !claim_becomes_true();
+        if (may_hide_newer_log) {
             const raft::Log& log = server(election.candidate).node.log;
             const sim::VoteRequest request{election.term, sim::EntryId{log.last_index(), log.last_term()}};
             const auto obstacle = obstacle_to_vote(world_, voter, election.candidate, request);
@@ -146,7 +149,8 @@ void Reasons::add_voter(const Election& election, NodeId voter) {
         }
         omissions(voter, {raft::Rule::StepDownOnHigherTerm}, election.candidate);
     }
-    if (statements_.size() == before && !is_future(election.started)) add_voter_facts(voter, election.candidate);
+    const bool is_unexplained = statements_.size() == count_before;
+    if (is_unexplained && !is_future(election.started)) add_voter_facts(voter, election.candidate);
 }
 
 // Returns whether nobody wins the election's term, and the votes for others would have made a majority.
@@ -185,9 +189,10 @@ void Reasons::add_election(const Election& election) {
             return;
         }
         const Exchange* exchange = vote_request(election, voter);
-        const bool is_useless = exchange != nullptr && (exchange->request.has_failed() || exchange->reply.is_lost());
+        const bool brings_no_vote =
+            exchange != nullptr && (exchange->request.has_failed() || exchange->reply.is_lost());
         if (!election.won) return add_voter(election, voter);
-        if (exchange != nullptr && !is_useless) add_progress(*exchange);
+        if (exchange != nullptr && !brings_no_vote) add_progress(*exchange);
     });
 }
 
@@ -210,7 +215,7 @@ void Reasons::add_who_is_heard() {
 
 void Reasons::no_leader() {
     const Election* election = election_to_quote(std::nullopt);
-    // Without a future, an election in progress may well succeed.
+    // If the run cannot be played on, an election in progress may well succeed, so no flaw is blamed then.
     if (played_.has_future() || election == nullptr) {
         for (NodeId node = 0; node < world_.node_count(); ++node)
             omissions(node, {raft::Rule::StartElectionOnTimeout});
@@ -218,11 +223,12 @@ void Reasons::no_leader() {
     if (election != nullptr && !is_future(election->started) && (claim_becomes_true() || !played_.has_future()))
         return add_election(*election);
 
+    // Says what became of the last leader: the one with the highest term among those elected so far.
     const auto last = std::ranges::max_element(played_.leaderships(), {}, [&](const Leadership& leadership) {
         return is_future(leadership.started) ? 0 : leadership.term;
     });
     const bool had_leader = last != played_.leaderships().end() && !is_future(last->started);
-    // A trace need not report the term.
+    // The statement names the term, so it is left out if a trace reports none.
     const auto add_stopped = [&](NodeId leader, raft::Term term) {
         if (term != 0) add({.kind = Kind::LeaderStopped, .node = leader, .term = term});
     };
@@ -280,11 +286,11 @@ void Reasons::not_leader(NodeId node) {
             return exchange.type == "TimeoutNow" && exchange.to == node && exchange.term == transferor->term;
         });
         const raft::Index last = transferor->log.last_index();
-        const auto has_all = [last](const Exchange& exchange) { return exchange.last_index >= last; };
+        const auto carries_last_entry = [last](const Exchange& exchange) { return exchange.last_index >= last; };
         if (timeout_now != all.rend()) {
             add_fate(*timeout_now);
         } else {
-            add_messages(*transferor, node, claim_becomes_true(), has_all);
+            add_messages(*transferor, node, claim_becomes_true(), carries_last_entry);
         }
     }
     const Election* election = election_to_quote(node);
@@ -295,6 +301,7 @@ void Reasons::not_leader(NodeId node) {
     }
 }
 
+// Quotes the candidate's next election if it is lost. The played run must be one in which its timer was fired.
 void Reasons::lost_election(NodeId candidate) {
     for (const Election& election : played_.elections()) {
         if (election.candidate != candidate || election.started < world_.now) continue;
@@ -324,6 +331,7 @@ void Reasons::no_vote(NodeId voter, NodeId candidate) {
         return election.candidate == candidate && !election.is_pre_vote && election.term == node.current_term;
     });
     const Election* election = present != played_.elections().end() ? &*present : nullptr;
+    // The candidate has asked for votes, but the record has no such election to quote.
     if (election == nullptr && vote_request_of(world_, candidate)) return add_voter_facts(voter, candidate);
     if (election == nullptr) election = election_to_quote(candidate);
     if (election == nullptr) {
@@ -333,7 +341,7 @@ void Reasons::no_vote(NodeId voter, NodeId candidate) {
     add_start(*election);
     const Exchange* request = vote_request(*election, voter);
     if (request != nullptr && !request->request.has_failed() && is_future(request->request.ended))
-        return add_progress(*request); // the reply is not needed
+        return add_progress(*request); // the vote is cast on arrival, whatever becomes of the reply
     if (election->configuration.contains(voter)) return add_voter(*election, voter);
     if (!node.configuration.contains(voter)) add({.kind = Kind::NotMember, .node = candidate, .nodes = {voter}});
 }
@@ -353,13 +361,13 @@ void Reasons::still_leader(NodeId node) {
             {.kind = Kind::LearnsTerm, .node = node, .peer = end->peer, .term = end->term, .time = leadership.ended});
     }
     omissions(node, {raft::Rule::StepDownOnHigherTerm});
-    raft::NodeSet ahead;
+    raft::NodeSet in_later_term;
     for (const sim::Server& other : world_.servers) {
         if (other.node.current_term <= leadership.term) continue;
-        ahead.insert(other.node.id);
+        in_later_term.insert(other.node.id);
         add({.kind = Kind::LaterTerm, .nodes = {other.node.id}, .term = other.node.current_term});
     }
-    for_each_node(ahead, [&](NodeId other) {
+    for_each_node(in_later_term, [&](NodeId other) {
         add_messages(leadership, other, /*succeeds=*/false, [](const Exchange&) { return true; });
     });
     if (!world_.config.options.extensions.contains(raft::Rule::CheckQuorum)) add({.kind = Kind::NoQuorumCheck});

@@ -18,25 +18,26 @@ IdleReason reason_at(const sim::World& world, raft::NodeId node, const sim::Inpu
         if (leader.id == node) return IdleReason::AlreadyLeader;
         return leader.configuration.contains(node) ? IdleReason::NothingToChange : IdleReason::NotMember;
     }
-    const bool fires = std::holds_alternative<sim::FireTimer>(input);
-    if (!fires && !std::holds_alternative<sim::TakeSnapshot>(input)) return IdleReason::NothingToChange;
+    const bool fires_timer = std::holds_alternative<sim::FireTimer>(input);
+    if (!fires_timer && !std::holds_alternative<sim::TakeSnapshot>(input)) return IdleReason::NothingToChange;
     if (server.paused) return IdleReason::Paused;
-    return fires ? IdleReason::NotMember : IdleReason::NothingApplied;
+    // A running node lacks a timer only if it is not a member, and a snapshot needs newly applied entries.
+    return fires_timer ? IdleReason::NotMember : IdleReason::NothingApplied;
 }
 
 IdleInput explain(const sim::World& world, const sim::TimedInput& timed) {
     const sim::Input& input = timed.input;
     const sim::ActsOn target = sim::traits_of(input).acts_on;
-    const auto is_gone = [&](const auto& alternative) {
+    const auto names_missing_message = [&](const auto& alternative) {
         if constexpr (requires { alternative.message; }) return world.network.find(alternative.message) == nullptr;
         return false;
     };
-    if (std::visit(is_gone, input)) return {timed, IdleReason::NoMessage};
+    if (std::visit(names_missing_message, input)) return {timed, IdleReason::NoMessage};
 
     const auto leader = sim::leader_even_if_paused(world);
     const bool asks_leader = target == sim::ActsOn::Members || target == sim::ActsOn::Leadership;
     bool lacks_leader = asks_leader && !sim::current_leader(world);
-    std::optional<raft::NodeId> named;
+    std::optional<raft::NodeId> named; // the last node that the input names
     sim::for_each_named_node(input, [&](std::optional<raft::NodeId> node) {
         lacks_leader = lacks_leader || (node == sim::kTheLeader && !leader);
         named = node == sim::kTheLeader ? leader : node;
@@ -53,6 +54,7 @@ IdleInput explain(const sim::World& world, const sim::TimedInput& timed) {
 std::optional<IdleInput> newest_input_if_idle(const history::Run& run, history::BranchTime position) {
     const sim::InputSequence inputs = run.inputs(position.branch).until(position.at);
     if (inputs.empty()) return std::nullopt;
+    // Goes back to the first input of the newest group, and replays the run up to just before it.
     std::size_t first = inputs.size() - 1;
     while (first > 0 && inputs[first].same_action)
         --first;

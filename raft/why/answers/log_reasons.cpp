@@ -43,6 +43,7 @@ raft::Index first_known_difference(const raft::Log& a, const raft::Log& b) {
 
 } // namespace
 
+// Compares with the entry in `asked_log_` if it is there, and otherwise only by index and term.
 bool Reasons::has_entry(const raft::Log& log, const sim::EntryId& entry) const {
     const bool is_asked = asked_log_ != nullptr && sim::contains_entry(*asked_log_, entry);
     return is_asked ? sim::has_same_entry(log, *asked_log_, entry.index) : sim::contains_entry(log, entry);
@@ -116,6 +117,7 @@ void Reasons::add_copies(const Leadership& leadership, raft::Index index) {
     const raft::NodeSet counted_now = nodes_at(leader.match_index, index);
     raft::NodeSet counted = nodes_at(leadership.match_index, index);
     // A leader may commit the entry under another configuration than its last, or in the step in which it steps down.
+    // Its last count then looks too low, so all nodes are treated as counted.
     if (leadership.commit_index >= index && !leadership.configuration.quorum(counted).is_reached())
         counted = raft::NodeSet::first(world_.node_count());
     const bool gets_enough = leadership.configuration.quorum(counted).is_reached();
@@ -124,7 +126,8 @@ void Reasons::add_copies(const Leadership& leadership, raft::Index index) {
     add_replies(leadership, {.kind = Kind::Copies, .index = index}, counted_now, counted,
                 [index](const Exchange& exchange) { return exchange.last_index >= index; });
     if (played_.has_future() || statements_.size() == before) return;
-    // Without a future there may be no message to quote.
+    // If the run cannot be played on, there may be no message to quote. The statement at `before` is the tally; the
+    // members that no later statement mentions still need a reason.
     raft::NodeSet unexplained = all_members(leadership.configuration).without(counted).without({leader.id});
     for (std::size_t i = before + 1; i < statements_.size(); ++i)
         unexplained = unexplained.without(statements_[i].nodes);
@@ -150,6 +153,7 @@ void Reasons::add_count(const Leadership& leadership, const sim::EntryId& entry)
     if (sim::Capabilities(world_).knows_all_events()) add_copies(leadership, index);
 }
 
+// Says which nodes store the entry, and whose logs are unknown.
 void Reasons::add_holders(const sim::EntryId& entry) {
     Statement stores{.kind = Kind::Stores, .term = entry.term, .index = entry.index};
     for (const sim::Server& other : world_.servers) {
@@ -186,18 +190,19 @@ bool Reasons::add_displacement(NodeId node, raft::Index index) {
     if (committed == nullptr || claim_becomes_true()) return false;
     const raft::Log& log = sim::log_of(server(node));
     const raft::Index last = std::min(end.committed.index, committed->last_index());
-    const raft::Index differs = first_known_difference(log, *committed);
-    if (differs > std::min(index, last)) return false;
+    const raft::Index diverges_at = first_known_difference(log, *committed);
+    if (diverges_at > std::min(index, last)) return false;
 
-    const bool is_proved = differs <= world_.committed.index && world_.config.options.is_correct_raft() &&
+    const bool is_proved = diverges_at <= world_.committed.index && world_.config.options.is_correct_raft() &&
                            sim::Capabilities(world_).trusts_nodes();
     add({.kind = is_proved ? Kind::NeverCommitted : Kind::OtherCommitted,
          .node = node,
-         .term = committed->term_at(differs),
-         .index = differs,
-         .time = played_.commit_time(differs)});
+         .term = committed->term_at(diverges_at),
+         .index = diverges_at,
+         .time = played_.commit_time(diverges_at)});
+    // The client may have retried, so that the same request is committed as another entry.
     const raft::Entry& entry = log.at(index);
-    for (raft::Index other = differs; other <= last && entry.client != 0; ++other) {
+    for (raft::Index other = diverges_at; other <= last && entry.client != 0; ++other) {
         if (committed->at(other).client != entry.client || committed->at(other).request != entry.request) continue;
         add({.kind = Kind::RequestCommitted, .client = entry.client, .index = other});
         break;
@@ -208,9 +213,9 @@ bool Reasons::add_displacement(NodeId node, raft::Index index) {
 void Reasons::not_committed(NodeId node, raft::Index index) {
     asked_log_ = &sim::log_of(server(node));
     const sim::EntryId entry{index, asked_log_->term_at(index)};
-    const bool has_leader =
+    const bool some_leader_stores_it =
         leadership_to_quote([&](const Leadership& leadership) { return has_entry(leadership.log, entry); }) != nullptr;
-    if (!add_displacement(node, index) || has_leader) return add_commit(entry);
+    if (!add_displacement(node, index) || some_leader_stores_it) return add_commit(entry);
     add_holders(entry);
     add_if_down(node);
 }
@@ -258,8 +263,8 @@ void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
                     .term = leadership->term,
                     .index = entry.index});
     }
-    const bool knows_now = server(leadership->leader).node.commit_index >= entry.index;
-    if (knows_now || (!claim_becomes_true() && leadership->commit_index >= entry.index)) {
+    const bool leader_knows_now = server(leadership->leader).node.commit_index >= entry.index;
+    if (leader_knows_now || (!claim_becomes_true() && leadership->commit_index >= entry.index)) {
         omissions(node, {raft::Rule::CommitWhatLeaderCommitted});
         return add_follower(*leadership, node, [&](const Exchange& exchange) {
             return std::min(exchange.commit_index, exchange.last_index) >= entry.index ||
@@ -279,19 +284,20 @@ void Reasons::stale_value(NodeId node) {
 void Reasons::other_log(NodeId node) {
     const raft::Node& leader = server(*present_leader(world_)).node;
     const raft::Log& log = sim::log_of(server(node));
-    const raft::Index differs = first_known_difference(log, leader.log);
-    const bool lacks = differs > log.last_index();
-    const bool has_extra = differs > leader.log.last_index();
-    if (!lacks || !has_extra) {
+    const raft::Index diverges_at = first_known_difference(log, leader.log);
+    const bool node_log_ends = diverges_at > log.last_index();
+    const bool leader_log_ends = diverges_at > leader.log.last_index();
+    const bool logs_match = node_log_ends && leader_log_ends; // both end before any difference
+    if (!logs_match) {
         Kind kind = Kind::ConflictingEntries;
-        if (has_extra) kind = Kind::ExtraEntries;
-        if (lacks) kind = Kind::LacksEntries;
-        add({.kind = kind, .node = node, .peer = leader.id, .index = differs});
+        if (leader_log_ends) kind = Kind::ExtraEntries;
+        if (node_log_ends) kind = Kind::LacksEntries;
+        add({.kind = kind, .node = node, .peer = leader.id, .index = diverges_at});
     }
     add_if_down(node);
     omissions(node, {raft::Rule::RemoveConflicts});
     if (const Leadership* leadership = add_leader())
-        add_follower(*leadership, node, [&](const Exchange& exchange) { return exchange.last_index >= differs; });
+        add_follower(*leadership, node, [&](const Exchange& exchange) { return exchange.last_index >= diverges_at; });
 }
 
 void Reasons::not_joined(NodeId node) {
@@ -306,10 +312,11 @@ void Reasons::not_joined(NodeId node) {
         return;
     }
     add({.kind = Kind::ChangeWaits, .node = leader, .judgement = *reason});
+    // The change waits either for a server to catch up, or for an entry to be committed.
     const auto awaited = value_of(*reason, raft::Fact::Server);
     if (awaited) {
-        const auto server = static_cast<NodeId>(*awaited);
-        add_messages(leadership, server, claim_becomes_true(), [](const Exchange&) { return true; });
+        const auto awaited_node = static_cast<NodeId>(*awaited);
+        add_messages(leadership, awaited_node, claim_becomes_true(), [](const Exchange&) { return true; });
         if (!claim_becomes_true() && leadership.ended != sim::kNever)
             add({.kind = Kind::StepsDown, .node = leader, .time = leadership.ended});
     } else if (const raft::Index index =
@@ -355,6 +362,7 @@ void Reasons::no_answer(raft::ClientId id) {
     // permanent obstacle.
     const auto rank = [&](const Exchange& attempt) {
         const bool is_taken = attempt.request.was_handled() && !attempt.request.refusal;
+        // 0: the request was not accepted; 1: it was accepted; 2: it was carried out.
         int progress = is_taken ? 1 : 0;
         if (attempt.outcome == raft::Outcome::Done) progress = 2;
         const bool has_begun = !is_future(attempt.request.created);
@@ -384,16 +392,18 @@ void Reasons::no_answer(raft::ClientId id) {
         const Exchange* retry = std::find_if(attempt + 1, end, is_attempt);
         if (claim_becomes_true() && retry != end) add_progress(*retry);
     };
-    const bool is_decided = !is_future(attempt->reply.created) || attempt->outcome == raft::Outcome::Done;
+    const bool is_accepted = attempt->entry.term != 0;
+    const bool is_read = is_accepted && attempt->entry.index == 0; // a read that gets no entry in the log
+    const bool has_replied = !is_future(attempt->reply.created);
+    const bool is_decided = has_replied || attempt->outcome == raft::Outcome::Done;
     if (attempt->has_failed()) {
         add_failure(*attempt);
         if (attempt->request.has_failed() || claim_becomes_true()) add_retry();
     } else if (attempt->outcome == raft::Outcome::Lost && is_decided) {
         add({.kind = Kind::EntryRemoved, .node = attempt->to, .client = id});
-    } else if (!is_future(attempt->reply.created) || attempt->entry.term == 0 ||
-               (claim_becomes_true() && is_future(attempt->request.ended))) {
+    } else if (has_replied || !is_accepted || (claim_becomes_true() && is_future(attempt->request.ended))) {
         add_progress(*attempt);
-    } else if (attempt->entry.index == 0) {
+    } else if (is_read) {
         add_read(*attempt);
     } else {
         add({.kind = Kind::Appends,

@@ -14,6 +14,7 @@ namespace {
 using Kind = Statement::Kind;
 using raft::Rule;
 
+// For an imported trace: returns the rule that forbids the vote, judging by the reported state of the voter.
 std::optional<Rule> reported_obstacle(const sim::World& world, NodeId voter, NodeId candidate,
                                       const sim::VoteRequest& request) {
     const raft::Node& node = world.servers[voter].node;
@@ -32,7 +33,8 @@ std::optional<Statement> obstacle_to_vote(const sim::World& world, NodeId voter,
     Statement obstacle{.node = candidate, .nodes = {voter}, .peer = node.voted_for, .term = node.current_term};
     std::optional<Rule> rule;
     if (sim::Capabilities(world).knows_all_events()) {
-        node.options.extensions = {}; // whether it listens to a candidate depends on when the request arrives
+        // Only the rules of Figure 2 count. With extensions, the answer would depend on when the request arrives.
+        node.options.extensions = {};
         const sim::EntryId last = request.last_entry.value_or(sim::EntryId());
         const auto decision = history::decision_about(
             std::move(node), {candidate, voter, 0, request.term, raft::RequestVote{last.index, last.term}});
@@ -58,7 +60,7 @@ std::optional<Statement> obstacle_to_vote(const sim::World& world, NodeId voter,
 std::optional<Statement> obstacle_to_entries(const sim::World& world, NodeId follower, NodeId leader) {
     if (follower == leader || !sim::Capabilities(world).knows_all_events()) return std::nullopt;
     const raft::Node& node = world.servers[follower].node;
-    // Every log matches before its first entry.
+    // An empty AppendEntries with prevLogIndex 0 matches every log, so a rejection cannot be due to the log.
     const auto decision = history::decision_about(
         node, {leader, follower, 0, world.servers[leader].node.current_term, raft::AppendEntries{}});
     if (!decision || decision->event.kind != raft::NodeEventKind::RejectsEntries) return std::nullopt;
@@ -83,9 +85,10 @@ bool set_quorum(Statement& tally, const raft::Configuration& configuration, cons
     tally.group = quorum.group;
     tally.members = quorum.group == raft::Quorum::Group::OldMembers ? configuration.old_members : configuration.members;
     // A mistake may make half of the members enough, but only to win an election or to commit.
-    const bool decides = tally.kind == Kind::Votes || tally.kind == Kind::Copies || tally.kind == Kind::FewCopies;
+    const bool elects_or_commits =
+        tally.kind == Kind::Votes || tally.kind == Kind::Copies || tally.kind == Kind::FewCopies;
     const int needed = raft::quorum_size(options, tally.members.size());
-    if (!decides || std::cmp_equal(needed, quorum.needed)) return quorum.is_reached();
+    if (!elects_or_commits || std::cmp_equal(needed, quorum.needed)) return quorum.is_reached();
     tally.mistake = options.mistakes.with(raft::MistakeInfo::AcceptsHalf).first();
     return std::cmp_greater_equal(quorum.agreeing, needed);
 }

@@ -26,7 +26,7 @@ using raft::NodeSet;
 using raft::Role;
 using raft::Rule;
 
-// The functions that return bool say whether they have added a reason.
+// A visitor of Claim. Where quote() or an add_... function returns bool, it says whether it has found a reason.
 struct AddPresentReasons {
     const history::Run& run;
     history::BranchTime position;
@@ -38,8 +38,8 @@ struct AddPresentReasons {
     const raft::Node& state(NodeId node) const { return world.servers[node].node; }
     const raft::Log& log(NodeId node) const { return sim::log_of(world.servers[node]); }
     bool leads(NodeId node) const { return world.servers[node].up && state(node).role == Role::Leader; }
-    bool stores(NodeId node, const raft::Log& holder, raft::Index index) const {
-        return sim::has_same_entry(log(node), holder, index);
+    bool stores(NodeId node, const raft::Log& reference_log, raft::Index index) const {
+        return sim::has_same_entry(log(node), reference_log, index);
     }
 
     NodeSet nodes_where(auto matches) const {
@@ -91,20 +91,21 @@ struct AddPresentReasons {
         if (!leader && known.knows_all_events()) add({.kind = Kind::NoLeader});
     }
 
-    // A leader that lacks the committed entry at `index` of `holder` cannot tell the node that it is committed.
-    bool add_if_leader_lacks(NodeId node, const raft::Log& holder, raft::Index index) {
+    // A leader that lacks the committed entry at `index` of `reference_log` cannot tell the node that it is committed.
+    bool add_if_leader_lacks(NodeId node, const raft::Log& reference_log, raft::Index index) {
         const auto leader = newest_leader(world);
-        if (!leader || !known.knows_all_events() || state(node).commit_index >= index || stores(*leader, holder, index))
+        if (!leader || !known.knows_all_events() || state(node).commit_index >= index ||
+            stores(*leader, reference_log, index))
             return false;
         add({.kind = Kind::LeaderLacksCommitted, .node = *leader, .term = state(*leader).current_term, .index = index});
         return true;
     }
 
-    // Adds the tally if its nodes are not a majority. It also lists nodes that are not members, because the sentence
-    // says "only these nodes". The exception is a leader's count of copies: it has only the members, which need not
-    // include the leader (thesis 4.2.2).
+    // Adds the tally if its nodes are not a majority, followed by the faults that keep a majority out of reach.
     bool add_if_too_few(Statement tally, const raft::Configuration& configuration) {
         if (set_quorum(tally, configuration, world.config.options)) return false;
+        // The sentence says "only these nodes", so it normally lists non-members too. But a leader counts only the
+        // copies of members, and need not be a member itself (thesis 4.2.2).
         Statement listed = tally;
         if (tally.kind == Kind::Copies) listed.nodes = tally.nodes.intersection_with(tally.members);
         add(listed);
@@ -120,6 +121,7 @@ struct AddPresentReasons {
     // If a pending message matches, this says where it is.
     bool add_if_pending(auto matches) {
         const auto add_message = [&](const raft::Message& message, Kind request, Kind reply) {
+            // A statement describes a reply by its request, so sender and receiver change places.
             const bool is_reply = message.to == raft::kClientSide;
             add({.kind = is_reply ? reply : request,
                  .node = is_reply ? message.to : message.from,
@@ -251,7 +253,8 @@ struct AddPresentReasons {
         if (add_if_pending(is_request)) return;
         if (!state(claim.candidate).configuration.contains(voter.id)) return add_fact(Kind::NotMember);
         const sim::RecentVoteRequest& heard = world.servers[voter.id].recent.vote_requests[claim.candidate];
-        if (heard.term == request->term && (!heard.answered || heard.refused_by)) {
+        const bool was_ignored_or_refused = heard.term == request->term && (!heard.answered || heard.refused_by);
+        if (was_ignored_or_refused) {
             return add({.kind = Kind::Refused,
                         .node = claim.candidate,
                         .nodes = {voter.id},
@@ -291,7 +294,7 @@ struct AddPresentReasons {
         }
         const raft::Term term = leader.log.term_at(index);
         if (term >= leader.current_term || raft::commits_by_counting(leader, index)) return false;
-        raft::Index own = index;
+        raft::Index own = index; // advances to the first entry of the leader's own term
         while (own <= leader.log.last_index() && leader.log.term_at(own) != leader.current_term)
             ++own;
         if (own > leader.log.last_index()) {
@@ -308,6 +311,7 @@ struct AddPresentReasons {
         return add_if_down(id) || add_if_copies_are_useless(id, index) || add_if_too_few_counted(state(id), index);
     }
 
+    // Adds the disabled rule if the node knows that the entry is committed, but does not apply entries.
     bool add_if_never_applied(const raft::Node& node, raft::Index index) {
         if (node.commit_index < index || !node.options.disabled_rules.contains(Rule::ApplyWhatIsCommitted))
             return false;
@@ -330,7 +334,7 @@ struct AddPresentReasons {
         const sim::EntryId entry{index, log(node).term_at(index)};
         const NodeSet holders = nodes_where([&](NodeId other) { return stores(other, log(node), index); });
         const NodeId leader = newest_leader_among(holders);
-        // While a leader still tries, its count comes first.
+        // "Never committed" is the main reason only once no leader is trying to commit the entry.
         if (leader == raft::kNobody && quote(answer, {Kind::NeverCommitted})) return;
         if (leader != raft::kNobody && add_if_copies_are_useless(leader, index)) return;
         // Only a leader that stores the entry counts its copies.
@@ -383,7 +387,8 @@ struct AddPresentReasons {
         if (difference != answer.statements.end()) add_lack(*difference);
     }
 
-    // The leader's latest judgement is needed, and `answer` may quote a future one.
+    // `answer` may quote why the leader postpones the change in the future. To get the present reason, this asks again
+    // with a limit of 0 future events.
     void operator()(const HasVote& claim) {
         const NodeId leader = *present_leader(world);
         if (add_if_down(leader)) return;
@@ -470,6 +475,7 @@ std::vector<Statement> present_reasons(const history::Run& run, history::BranchT
                                        const Claim& claim, const Answer& answer) {
     AddPresentReasons add{run, position, world, answer};
     std::visit(add, claim);
+    // A lasting flaw replaces reasons that would wrongly suggest that waiting helps.
     const Statement* flaw = lasting_flaw(answer);
     if (flaw != nullptr && !add.statements.empty() && std::ranges::all_of(add.statements, is_temporary)) return {*flaw};
     return std::move(add.statements);

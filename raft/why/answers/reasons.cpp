@@ -67,7 +67,8 @@ void Reasons::omissions(NodeId node, raft::RuleSet rules, NodeId sender) {
     }
 }
 
-// A tally that has reached its majority explains nothing, and is left out.
+// A tally that has reached its majority explains nothing, and is left out. The exception is Kind::Stores, which says
+// where an entry is stored. It is left out only if no member stores the entry.
 void Reasons::add_tally(Statement tally, const raft::Configuration& configuration) {
     if (set_quorum(tally, configuration, world_.config.options) && tally.kind != Kind::Stores) return;
     tally.nodes = tally.nodes.intersection_with(tally.members);
@@ -81,7 +82,8 @@ void Reasons::add_failure(const Exchange& exchange) {
     const Leg& request = exchange.request;
     const Leg& reply = exchange.reply;
     if (request.is_unread() || request.lost_by == sim::LostBy::Stopped) {
-        if (add_if_down(exchange.to) || request.sent == sim::kNever || !request.is_lost()) return;
+        const bool was_never_sent = request.sent == sim::kNever;
+        if (add_if_down(exchange.to) || was_never_sent || !request.is_lost()) return;
     }
     if (request.is_lost()) return add(statement_about(exchange, request_loss(request.lost_by)));
     if (request.refusal) {
@@ -92,9 +94,10 @@ void Reasons::add_failure(const Exchange& exchange) {
         if (refused.mistake) refused.kind = Kind::RefusedByMistake;
         add(refused);
     }
-    if (reply.is_unread() || (reply.lost_by == sim::LostBy::Stopped && reply.sent != sim::kNever)) {
+    const bool requester_was_stopped = reply.lost_by == sim::LostBy::Stopped && reply.sent != sim::kNever;
+    if (reply.is_unread() || requester_was_stopped) {
         add_if_down(exchange.from);
-    } else if (reply.lost_by == sim::LostBy::Stopped) {
+    } else if (reply.lost_by == sim::LostBy::Stopped) { // the replying node crashed before it could send
         add(statement_about(exchange, Kind::ReplyUndone));
     } else if (reply.is_lost()) {
         add(statement_about(exchange, reply_loss(reply.lost_by)));
@@ -140,15 +143,16 @@ void Reasons::add_messages(const Leadership& leadership, NodeId follower, bool s
     const Exchange* last_failure = nullptr;
     bool sends_more = false;
     for (const Exchange& exchange : played_.exchanges()) {
-        const bool is_theirs = exchange.from == leadership.leader && exchange.to == follower;
-        sends_more = sends_more || (is_theirs && is_future(exchange.request.sent));
-        if (!is_theirs || !exchange.replicates || exchange.term != leadership.term) continue;
-        const bool is_open = is_future(exchange.ended());
-        if (next == nullptr && is_open && (exchange.request.has_failed() || is_relevant(exchange))) next = &exchange;
-        if (exchange.has_failed() && (is_open || is_relevant(exchange))) last_failure = &exchange;
+        const bool is_leader_to_follower = exchange.from == leadership.leader && exchange.to == follower;
+        sends_more = sends_more || (is_leader_to_follower && is_future(exchange.request.sent));
+        if (!is_leader_to_follower || !exchange.replicates || exchange.term != leadership.term) continue;
+        const bool is_unfinished = is_future(exchange.ended());
+        if (next == nullptr && is_unfinished && (exchange.request.has_failed() || is_relevant(exchange)))
+            next = &exchange;
+        if (exchange.has_failed() && (is_unfinished || is_relevant(exchange))) last_failure = &exchange;
     }
     if (next != nullptr && (succeeds || !played_.has_future())) {
-        // The reply is not needed before the request has arrived.
+        // While the request is still on its way, say where it is, even if its reply fails later.
         const bool will_arrive_later = succeeds && !next->request.has_failed() && is_future(next->request.ended);
         if (will_arrive_later) return add_progress(*next);
         return add_fate(*next);
@@ -177,6 +181,7 @@ void Reasons::not_arrived(sim::MessageId message) {
     // The network decides about a loss when it takes the message.
     const bool is_lost = in_flight.lost;
     const Kind loss = in_flight.cut ? Kind::RequestCut : Kind::RequestLost;
+    // A statement describes a reply by its request, so sender and receiver change places.
     if (content.to == raft::kClientSide) {
         return add({.kind = is_lost ? Kind::ReplyLost : Kind::ReplyInFlight,
                     .node = content.to,

@@ -20,6 +20,7 @@ void for_each_node(raft::NodeSet nodes, Visit visit) {
 }
 
 // Each function adds statements. A statement about several nodes is added once for each; app/play/text joins them.
+// An add_if_... function that returns bool says whether its condition held.
 class Reasons {
   public:
     using Kind = Statement::Kind;
@@ -106,8 +107,8 @@ class Reasons {
     const Played& played_;
     const sim::World& world_; // at the time of the question
     std::vector<Statement>& statements_;
-    // The log with the entry that is asked about. Once Log Matching is violated, an index and a term do not identify
-    // it.
+    // The log with the entry that is asked about. Other logs are compared with it, because an index and a term do not
+    // identify an entry once Log Matching is violated.
     const raft::Log* asked_log_ = nullptr;
 };
 

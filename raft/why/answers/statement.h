@@ -94,7 +94,7 @@ struct Statement {
         RequestCommitted,   // the same request is committed as entry `index`, now or later
         LeaderLacks,        // `node`, the leader of `term`, lacks entry `index`
         OldTermAlone,       // the entry is of `term`, and the leader `node` gets none of its own term
-        OldTermWith,        // the same, but it gets entry `index`
+        OldTermWith,        // like OldTermAlone, but the leader gets entry `index` of its own term
         LacksEntries,       // `node`, from `index` on, compared with the leader `peer`
         ConflictingEntries, // the same
         ExtraEntries,       // the same
@@ -112,9 +112,9 @@ struct Statement {
         CanLead,               // `node` could be elected without it by `nodes`
         CanLeadAfterCrash,     // the same, after crashes that lose what is not on disk
         CanLeadAfterUpdate,    // the same, after it has received further entries
-        OthersCanLead,         // `nodes` too
+        OthersCanLead,         // `nodes` could be elected without the entry too
         NoSpareNode,           // one more failure may prevent all elections
-        NoMajority,            // they are prevented already
+        NoMajority,            // failures already prevent all elections
         LogsLimitVotes,        // nodes and links alone would allow more failures
         CanLeadAfterAppend,    // like CanLead, after it has appended an entry as the leader of `term`
         CanLeadAfterOverwrite, // like CanLead, after leaders have overwritten entries of voters; `peer` is the first

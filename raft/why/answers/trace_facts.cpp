@@ -10,7 +10,7 @@ namespace why {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-// The terms of entries that a trace does not report are 0.
+// Returns nullopt if a trace does not report the node's last entry. An unreported entry has term 0.
 std::optional<sim::EntryId> last_entry_of(const sim::World& world, NodeId node) {
     const raft::Log& log = world.servers[node].node.log;
     const bool is_known = sim::Capabilities(world).knows_log(node) && (log.last_index() == 0 || log.last_term() != 0);
@@ -21,17 +21,18 @@ struct IsReported {
     const sim::World& world;
     sim::Capabilities known{world};
 
-    // If the index is committed, some node must also report with which entry.
+    // Returns whether the trace shows if the node's entry is committed. It is not enough that the index is committed,
+    // because a different entry may be the committed one.
     bool knows_entry(NodeId node, raft::Index index) const {
         const auto reports_commit = [&](const sim::Server& server) {
             const raft::Node& other = server.node;
             return index <= std::min(other.commit_index, other.log.last_index()) && other.log.term_at(index) != 0;
         };
-        const bool is_undecided = index <= world.committed.index &&
-                                  std::ranges::none_of(world.servers, reports_commit) &&
-                                  sim::Commitments(world).status_of(node, index) == sim::Commitment::NotCommitted;
+        const bool is_committed_entry_unknown =
+            index <= world.committed.index && std::ranges::none_of(world.servers, reports_commit) &&
+            sim::Commitments(world).status_of(node, index) == sim::Commitment::NotCommitted;
         return known.knows_log(node) && known.knows(sim::Detail::Commit) &&
-               sim::log_of(world.servers[node]).term_at(index) != 0 && !is_undecided;
+               sim::log_of(world.servers[node]).term_at(index) != 0 && !is_committed_entry_unknown;
     }
 
     bool operator()(const Committed& claim) const { return knows_entry(claim.node, claim.index); }
@@ -67,6 +68,7 @@ std::optional<sim::VoteRequest> vote_request_of(const sim::World& world, NodeId 
     if (node.role == raft::Role::Follower) return std::nullopt;
     const sim::VoteRequest own{node.current_term, last_entry_of(world, candidate)};
     if (own.last_entry) return own;
+    // The trace does not report the candidate's last entry, but its RequestVote of this term may name it.
     const auto sent = sim::last_vote_request(world, candidate);
     return sent && sent->term == own.term ? *sent : own;
 }

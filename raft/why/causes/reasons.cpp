@@ -45,32 +45,34 @@ PastEvent just_before(const Collector& c, Matches matches) {
 // A resumed node immediately catches up on what it missed. Adds the resumption if the event was part of that.
 void add_resumption(Collector& c) {
     const PastEvent resume = just_before(c, [](const PastEvent& earlier) { return earlier.is_input<sim::Resume>(); });
-    if (c.event.cause < resume.number) c.add(resume);
+    const bool was_triggered_before_resumption = c.event.cause < resume.number;
+    if (was_triggered_before_resumption) c.add(resume);
 }
 
 // Returns whether the outage blocked a message that had been due since the event numbered `since`.
 bool blocked_message(const Past& past, const PastEvent& delivery, const Outage& outage, std::uint64_t since) {
     if (outage.end <= since) return false;
-    // A stopped node sends nothing, while a cut link records lost messages.
+    // A stopped node sends nothing, so there may be no loss to find. It is enough that it was stopped at `since`.
     if (outage.begin < since && stopped_by(past.find(outage.begin).input()) != raft::kNobody) return true;
+    // Otherwise the outage must have lost a message between the same sender and receiver.
     return static_cast<bool>(past.oldest(outage.begin, outage.end, [&](const PastEvent& earlier) {
         return earlier.is_loss() && earlier.node == delivery.node && earlier.peer == delivery.peer;
     }));
 }
 
-// Adds the repairs that let the triggering message through, if the event's other reasons already existed during the
-// outage.
-void add_repairs(Collector& c) {
+// If an outage held up the message that triggered the event, adds the input that ended the outage, such as a restart.
+// The message counts as due from the time of any reason that has been collected so far.
+void add_outage_ends(Collector& c) {
     const PastEvent delivery = c.past.cause_of(c.event);
     if (!delivery.is_delivery_between_nodes() || c.reasons.empty()) return;
-    EventNumbers repairs;
+    EventNumbers outage_ends;
     for (const Outage& outage : outages_before(c.past, delivery)) {
-        const auto waited = [&](const Reason& other) {
+        const auto was_held_up = [&](const Reason& other) {
             return blocked_message(c.past, delivery, outage, other.number);
         };
-        if (std::ranges::any_of(c.reasons, waited)) repairs.push_back(outage.end);
+        if (std::ranges::any_of(c.reasons, was_held_up)) outage_ends.push_back(outage.end);
     }
-    c.add(repairs);
+    c.add(outage_ends);
 }
 
 // Returns the entry that matters in the recorded cause of a node event.
@@ -85,15 +87,33 @@ raft::Index entry_in_cause(const Collector& c) {
 }
 
 void add_node_event_reasons(Collector& c) {
-    // The next heartbeat would have had the same effect.
+    // The request made the leader send a message whose entries did not matter. The next heartbeat would have done as
+    // well, so the chain of causes ends here.
     if (c.entry_index == kNoEntry && c.event.is(AppendsRequest)) return;
     add_election_reasons(c);
     add_entry_reasons(c);
     add_request_reasons(c);
     add_membership_reasons(c);
     add_resumption(c);
-    add_repairs(c);
+    add_outage_ends(c);
     c.add(c.past.cause_of(c.event), entry_in_cause(c));
+}
+
+// Adds each input that delayed the event's message after it was sent, newest first.
+void add_message_delays(Collector& c) {
+    const std::uint64_t sending_number = c.event.cause;
+    const auto delays_message = [&](const history::Mark& mark) {
+        const auto* delay = std::get_if<sim::Delay>(&mark.input);
+        return delay != nullptr && delay->message == c.event.message();
+    };
+    const auto newest_delay_before = [&](std::uint64_t before) {
+        // The search gives up at the first input that is older than the sending.
+        const PastEvent found = c.past.newest_input(
+            before, [&](const history::Mark& mark) { return mark.number < sending_number || delays_message(mark); });
+        return found.number < sending_number ? PastEvent() : found;
+    };
+    for (PastEvent input = newest_delay_before(c.event.number); input; input = newest_delay_before(input.number))
+        c.add(input);
 }
 
 void add_message_reasons(Collector& c) {
@@ -114,14 +134,7 @@ void add_message_reasons(Collector& c) {
         if (event.is_lost_by(sim::LostBy::Chance)) c.add(last_loss_rate(c.past, event.cause, event.peer, event.node));
     } else {
         c.add(c.past.cause_of(event));
-        // Adds each input that delayed the message. Returning true ends the backward search, once it passes the
-        // sending.
-        c.past.newest_input(event.number, [&](const history::Mark& mark) {
-            if (mark.number < event.cause) return true;
-            const auto* delay = std::get_if<sim::Delay>(&mark.input);
-            if (delay != nullptr && delay->message == event.message()) c.add(c.past.find(mark.number));
-            return false;
-        });
+        add_message_delays(c);
     }
 }
 
@@ -139,9 +152,10 @@ std::vector<Reason> reasons_for(const Past& past, const PastEvent& event, raft::
             add_resumption(c);
             if (event.is_election_timeout()) add_timeout_reasons(c);
             break;
-        case Kind::Disk: { // If no entry is followed, the cause matters only if the user completed the write.
+        case Kind::Disk: { // The cause is what made the node write, or the input that completed the write.
             const PastEvent cause = past.cause_of(event);
-            if (entry_index != kNoEntry || (cause.kind == Kind::Input && cause.at == event.at)) c.add(cause);
+            const bool is_completed_by_user = cause.kind == Kind::Input && cause.at == event.at;
+            if (entry_index != kNoEntry || is_completed_by_user) c.add(cause);
             break;
         }
         case Kind::Input:
@@ -195,21 +209,21 @@ const raft::NodeEvent* node_event_by(raft::NodeId node, const sim::TraceEvent& e
 PastEvent trigger_of(const Past& past, const PastEvent& sending) {
     if (sending.cause == 0) return {};
     const std::vector<raft::NodeEventKind> kinds = trigger_kinds(sending);
-    auto best = kinds.end();
+    auto best_rank = kinds.end();
     PastEvent trigger = past.cause_of(sending);
-    // The search goes backwards through the events of the step. Returning true ends it, at the step's cause.
-    past.newest(sending.number, [&](const PastEvent& earlier) {
-        if (!earlier.is_by(sending.node) || earlier.cause != sending.cause) return earlier.number <= sending.cause;
-        const bool is_for_other = earlier.is_any(Applies, AppliesWithoutEffect, AnswersRead)
-                                      ? earlier.node_event().entry.client != sending.client
-                                      : earlier.is(SendsSnapshot) && earlier.peer != sending.peer;
+    for (const history::RecordedEvent recorded : past.between(sending.cause, sending.number)) {
+        const PastEvent earlier(recorded);
+        const bool is_of_same_step = earlier.is_by(sending.node) && earlier.cause == sending.cause;
+        if (!is_of_same_step) continue;
+        const bool is_for_other_receiver = earlier.is_any(Applies, AppliesWithoutEffect, AnswersRead)
+                                               ? earlier.node_event().entry.client != sending.client
+                                               : earlier.is(SendsSnapshot) && earlier.peer != sending.peer;
         const auto rank = std::ranges::find(kinds, static_cast<raft::NodeEventKind>(earlier.subkind));
-        if (!is_for_other && rank < best) {
-            best = rank;
+        if (!is_for_other_receiver && rank != kinds.end() && rank <= best_rank) { // of equal kinds, the newest wins
+            best_rank = rank;
             trigger = earlier;
         }
-        return false;
-    });
+    }
     return trigger;
 }
 

@@ -18,8 +18,12 @@ RAFTARIUM_ABI_BEGIN
 inline constexpr raft::Index kNoEntry = std::numeric_limits<raft::Index>::max();
 
 struct Reason {
-    std::uint64_t number = 0;    // the number of the event
-    raft::Index entry_index = 0; // the entry whose history is followed: an index, 0 for all entries, or kNoEntry
+    std::uint64_t number = 0; // the number of the event
+    // The index of the log entry whose history is followed, or one of these special values:
+    //   0                     all entries are followed
+    //   kNoEntry              no entry is followed
+    //   detail::kNotFollowed  the event is listed without its own causes
+    raft::Index entry_index = 0;
 };
 
 // Returns the earlier events that led to this one, or nothing if it starts a chain of causes. May test inputs by
@@ -32,7 +36,7 @@ std::vector<Reason> reasons_for(const Past& past, const PastEvent& event, raft::
 struct Collector {
     const Past& past;
     const PastEvent& event;
-    raft::Index entry_index;
+    raft::Index entry_index; // as in Reason
     std::vector<Reason> reasons = {};
 
     // Adding the empty event does nothing. Unless another entry is given, the same one is followed further.

@@ -47,6 +47,7 @@ TEST(WhyReport, plays_the_whole_trial_in_a_busy_cluster) {
     app::Session session(scenario);
     app_tests::seek_to(session, 2000 * sim::kMillisecond);
     const app::Language& language = app_tests::languages().get("en");
+    // The isolated leader has not heard of the later election, so it has the lowest term.
     const raft::NodeId old_leader =
         std::ranges::min_element(session.world().servers, {}, [](const sim::Server& server) {
             return server.node.current_term;
@@ -60,7 +61,9 @@ TEST(WhyReport, plays_the_whole_trial_in_a_busy_cluster) {
     ASSERT_NE(report.data.answer.value().outcome, "");
     EXPECT_EQ(app::spoken_text(report.data.answer.value()),
               app::spoken_text(app::answer_text(claim, present, full, session.world(), false, language.catalog)));
-    EXPECT_LT(why::answer_to(session.run(), session.position(), claim, 20'000).statements.at(0).time,
+    // Checks the premise: with a small budget of events, the trial stops before its full duration.
+    constexpr std::uint64_t kSmallEventBudget = 20'000;
+    EXPECT_LT(why::answer_to(session.run(), session.position(), claim, kSmallEventBudget).statements.at(0).time,
               why::kTrialDuration)
         << "it is not busy enough";
 }
@@ -84,6 +87,7 @@ TEST(WhyReport, explains_the_last_of_several_simultaneous_inputs) {
 TEST(WhyReport, explains_a_manually_delivered_message) {
     constexpr sim::Time kTime = 200 * sim::kMillisecond;
     file::Scenario scenario;
+    // A's first timer makes it the leader. Its second one sends heartbeats, the last of them to E.
     scenario.inputs = {{kTime / 2, sim::FireTimer{0}},
                        {kTime, sim::SetTimeMode{sim::TimeMode::Manual}},
                        {kTime + 1, sim::FireTimer{0}}};
@@ -105,6 +109,7 @@ TEST(WhyReport, says_why_an_input_had_no_effect) {
     EXPECT_EQ(report.data.event.value().sentence.detail, "This has no effect, because D is not a member.");
 }
 
+// Returns the explanation in a shipped scenario at `ms` milliseconds.
 app::WhyData why_in(const std::string& scenario, sim::Time ms, const std::optional<why::Claim>& claim) {
     app::Session session(std::get<file::Scenario>(
         app::load_scenario((app_tests::assets() / "scenarios" / (scenario + ".json")).string())));

@@ -50,6 +50,7 @@ TEST(CorePath, nothing_is_tested_before_it_is_taught) {
         }
         for (const app::CourseItem* item : topic.items()) {
             if (!item->has_card) order.push_back(item);
+            // Every lesson teaches ideas, and no other item does. Only the very first item needs none.
             EXPECT_EQ(item->teaches.empty(), item->kind != app::kLessonKind) << item->key();
             EXPECT_EQ(item->needs.empty(), item == course.core_path().items().front()) << item->key();
         }
@@ -70,6 +71,7 @@ TEST(CorePath, a_topic_shows_its_core_items_first_and_next_leads_through_the_res
     EXPECT_TRUE(std::ranges::is_sorted(cards, {}, position_of));
     for (std::size_t i = 0; i < cards.size(); ++i) {
         if (cards[i]->is_core) continue;
+        // The last card leads to the next topic, which is "safety".
         EXPECT_EQ(course.after(cards[i]), i + 1 < cards.size() ? cards[i + 1] : course.topic("safety")->cards().front())
             << cards[i]->key();
     }

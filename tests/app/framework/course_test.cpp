@@ -23,7 +23,7 @@ void finish_lesson(Interface& ui) {
 }
 
 TEST(Course, everything_shipped_is_in_a_topic_and_opens_from_its_card_or_from_the_list_of_its_kind) {
-    std::set<std::string> missing;
+    std::set<std::string> missing; // the keys of the shipped items that have not been opened yet
     for (const auto& [folder, prefix] : {std::pair{"lessons", "lesson="},
                                          {"scenarios", "scenario="},
                                          {"counterexamples", "breaks="},
@@ -99,6 +99,7 @@ TEST(Course, every_list_has_its_texts_and_a_lecture_plan_fits_its_time) {
         int minutes = 0;
         for (const app::CourseItem* item : course.topic("lecture-" + std::to_string(length))->items())
             minutes += item->minutes;
+        // A plan fills more than three quarters of the lecture, and leaves at least four minutes free.
         EXPECT_THAT(minutes, testing::AllOf(testing::Gt(length * 3 / 4), testing::Le(length - 4)));
     }
 }
@@ -121,6 +122,7 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
         ui.click("lesson_next");
         EXPECT_EQ(key_of_open_item(ui), "lesson=answered-then-cut-off");
 
+        // The first three items are only opened, so they must not count as done below.
         for (const char* link :
              {"#challenge=figure-8", "#breaks=commit_scan_stops", "#question=possible", "#question=safe"})
             ui.apply(app::OpenLink{link});

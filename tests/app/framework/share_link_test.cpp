@@ -40,6 +40,7 @@ std::string packed(const std::string& text) {
     return encoded;
 }
 
+// Returns the location of the problem in the link, or "" if it is valid.
 std::string problem_with(std::string_view text) {
     const auto parsed = app::read_link(text, app::features());
     const auto* problem = std::get_if<file::Problem>(&parsed);
@@ -100,6 +101,7 @@ std::string canonical_form(const std::string& link) {
 
 TEST(ShareLink, invalid_parameters_are_ignored_and_the_rest_is_used) {
     const lesson::CompiledLesson timing = timing_lesson();
+    // Mail and chat programs add punctuation to links, escape them or change their case.
     EXPECT_EQ(canonical_form("#lesson=walkthrough&beat=42."), "lesson=walkthrough&beat=42");
     EXPECT_EQ(canonical_form("(https://example.org/#lesson=walkthrough%26beat%3D42)"), "lesson=walkthrough&beat=42");
     EXPECT_EQ(canonical_form("#lesson=walkthrough&amp;beat=42"), "lesson=walkthrough&beat=42");
@@ -107,6 +109,7 @@ TEST(ShareLink, invalid_parameters_are_ignored_and_the_rest_is_used) {
     EXPECT_EQ(canonical_form("#lesson=timing&beat=9999"),
               "lesson=timing&beat=" + std::to_string(timing.steps.size()) + " without beat=9999");
     EXPECT_EQ(canonical_form("#lesson=timing&beat=0"), "lesson=timing&beat=1 without beat=0");
+    // Links count steps from 1, and step() from 0.
     EXPECT_EQ(canonical_form("#lesson=timing&beat=" + timing.step(2).id), "lesson=timing&beat=3");
     EXPECT_EQ(canonical_form("#lesson=timing&beat=no-such-beat"), "lesson=timing without beat=no-such-beat");
     EXPECT_EQ(canonical_form("#scenario=story&at=soon&tab=all&theme=blue&lang=xx&at=600"),
@@ -144,7 +147,7 @@ TEST(ShareLink, damaged_link_opens_or_is_rejected) {
             ++refused;
         }
     }
-    EXPECT_GT(refused, 1000);
+    EXPECT_GT(refused, 1000); // shows that the damage often hits a part that matters
 }
 
 TEST(ShareLink, pasted_link_opens_the_run_at_its_time) {

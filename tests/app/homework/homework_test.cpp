@@ -84,6 +84,7 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
         sign_in(student, names[solved_tasks]);
         student.click("task_elect-a-leader");
         student.choose({"timeout A", "deliver 0"});
+        // Message 2 is the deciding vote.
         if (solved_tasks > 0) {
             student.click("deliver 2");
         } else {
@@ -97,6 +98,7 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
         if (solved_tasks > 1) student.click("choice_" + right);
         student.click("practice.next");
         dropped.push_back((folder.path() / (std::to_string(solved_tasks) + ".txt")).string());
+        // With an unsolved challenge, saving asks for confirmation first.
         if (solved_tasks == 0) student.click("practice.save_answers");
         save_as(student, solved_tasks == 0 ? "practice.hand_in_anyway" : "practice.save_answers", dropped.back());
     }
@@ -105,6 +107,7 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
     wait_until_idle(teacher);
     teacher.click("marks.save");
     save_as(teacher, "marks.save_table", folder.path() / "marks.csv");
+    // The file begins with a byte order mark. Names are escaped so that they are not read as a number or formula.
     EXPECT_EQ(read_text_file(folder.path() / "marks.csv"),
               "\xEF\xBB\xBF"
               R"("student","elect-a-leader","safe-with-conflicts","total","note","file")"
@@ -132,7 +135,7 @@ TEST(Homework, nine_questions_take_one_leaf_with_the_name_and_number_on_both_sid
         assignment.exercises.push_back(
             {.id = std::to_string(count), .task = {static_cast<lesson::QuestionKind>(count % 5 + 1)}});
         const std::string sheets = app::worksheets_html(assignment, 2, false, languages().get("en"));
-        EXPECT_EQ(occurrences(sheets, "<section>"), 4U);
+        EXPECT_EQ(occurrences(sheets, "<section>"), 4U); // two sheets with two sides each
         EXPECT_EQ(occurrences(sheets, "sheet 2</h1>Name:"), 2U);
     }
     std::string row = "<tr><th>2</th>";
@@ -152,7 +155,7 @@ TEST(Homework, a_task_added_after_older_hand_ins_is_reported_and_undo_brings_bac
     ui.choose({"menu.undo", "teacher.to_marks"});
     EXPECT_THAT(totals_of(ui), testing::ElementsAre(std::nullopt));
     ui.choose({"marks.edit", "menu.undo", "teacher.to_marks"});
-    EXPECT_THAT(totals_of(ui), testing::ElementsAre(150));
+    EXPECT_THAT(totals_of(ui), testing::ElementsAre(150)); // in hundredths of a point
 }
 
 TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
@@ -269,8 +272,11 @@ TEST(Homework, is_offered_at_the_next_start_but_opens_only_with_the_name) {
     ui.click("practice.take_opened");
     EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"no"});
 
+    // The teacher replaces the question that the student has answered.
     std::string corrected = app::student_copy(assignment_in(teacher_copy()));
-    open_as_file(ui, "week.json", corrected.replace(corrected.find("one-leader"), 10, "term-order"));
+    const std::string_view old_case = "one-leader";
+    corrected.replace(corrected.find(old_case), old_case.size(), "term-order");
+    open_as_file(ui, "week.json", corrected);
     sign_in(ui, "élève и");
     EXPECT_TRUE(open_answers(ui).empty()) << "the answer was to another question";
     ui.choose({"place_learn", "dismiss_homework0"});
@@ -298,21 +304,22 @@ TEST(Homework, resumes_from_a_hand_in_on_another_computer_and_shows_no_points) {
 }
 
 TEST(Homework, can_be_edited_and_marked_with_a_finger) {
+    constexpr float kFingerPixels = 44;
     Interface ui(phone());
     ui.apply(app::OpenScenario{teacher_copy()});
-    EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
+    EXPECT_THAT(ui.controls_smaller_than(kFingerPixels), testing::IsEmpty());
     ui.apply(app::OpenScenario{stored_file("assignment-id/hand-ins")});
     wait_until_idle(ui);
-    EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
+    EXPECT_THAT(ui.controls_smaller_than(kFingerPixels), testing::IsEmpty());
     ui.apply(app::ReviewWork{{}, 0, 3});
-    EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
+    EXPECT_THAT(ui.controls_smaller_than(kFingerPixels), testing::IsEmpty());
 }
 
 // --- A whole class ---
 
 struct Cost {
     std::size_t steps = 0;
-    std::size_t peak_bytes = 0;
+    std::size_t peak_bytes = 0; // the largest growth of the heap since marking began
 };
 
 Cost grade_class(const practice::Assignment& assignment, int size) {
@@ -336,6 +343,7 @@ Cost grade_class(const practice::Assignment& assignment, int size) {
     std::set<std::size_t> students;
     for (std::size_t i = 0; i < marking.results().students.size(); ++i, count_step()) {
         const app::ExportedText page = app::feedback_page(marking, i, languages().get("en"));
+        // The student's number follows the first underscore in the file name.
         const std::size_t student = std::stoul(page.file_name.substr(page.file_name.find('_') + 1));
         students.insert(student);
         // In the sample class, every tenth student hands in nothing, and those with odd numbers lose two points.

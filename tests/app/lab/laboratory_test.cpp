@@ -29,6 +29,7 @@ void finish(app::Laboratory& laboratory) {
 TEST(Laboratory, shows_every_curve_after_a_few_slices_and_ends_with_the_trials_of_the_command_line) {
     app::Laboratory laboratory(shipped("failover"));
     show(laboratory, "trials=100&keep=nodes:3&sweep=pre-vote");
+    // The slices are shared by four curves, so each gets a few trials.
     int slices = 20;
     laboratory.work([&] { return slices-- > 0; });
     ASSERT_EQ(laboratory.plot_request().results.size(), 4U);
@@ -101,6 +102,7 @@ TEST(Laboratory, its_sentence_names_only_what_the_trials_support) {
                 testing::AllOf(testing::HasSubstr("median"), testing::Not(testing::HasSubstr("99 %"))));
     EXPECT_THAT(sentence("trials=5"), testing::HasSubstr("too few"));
     EXPECT_EQ(sentence("trials=10&nodes=1"), "**10 of 10** trials did not finish.");
+    // Amounts are in thousandths of their unit. A percentage must not be rounded up to 100.
     EXPECT_EQ(app::amount_text(99'996, lab::Unit::Percent), "99.996 %");
     EXPECT_EQ(app::amount_text(999'600, lab::Unit::Milliseconds), "1 s");
 }
@@ -131,6 +133,7 @@ TEST(Laboratory, a_curve_is_named_in_place_unless_another_one_covers_it) {
                                          return text != nullptr && text->text == plot.curves.back().name;
                                      });
     };
+    // A distinct curve is named in the legend and in place. 150-301 nearly coincides with the default, 150-300.
     EXPECT_EQ(count_names("trials=40&keep=election:600-1200"), 2);
     EXPECT_EQ(count_names("trials=40&keep=election:150-301"), 1) << "only in the legend";
 }

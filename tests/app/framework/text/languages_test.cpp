@@ -92,7 +92,7 @@ TEST(Catalog, every_scenario_has_a_title_and_a_hint_in_every_language) {
         const std::string title = "scenario." + path.stem().string();
         keys.insert({title, title + ".look"});
     }
-    EXPECT_GE(keys.size(), 2U * 16U);
+    EXPECT_GE(keys.size(), 2U * 16U); // a title and a hint for at least 16 scenarios
     for (const char* language : {"en", "zh"}) {
         const nlohmann::json texts = file_of(language);
         for (const std::string& key : keys)
@@ -173,6 +173,7 @@ TEST(Languages, adding_a_file_adds_a_language) {
     EXPECT_EQ(languages.get("de").catalog.get("app.no"), languages.get("en").catalog.get("app.no"))
         << "missing texts fall back to English";
 
+    // A damaged file and an editor's lock file, which is a dangling link, are both skipped.
     std::ofstream(folder.path() / "i18n" / "fr.json") << "{ half";
     std::filesystem::create_symlink("nowhere", folder.path() / "i18n" / ".#zh.json");
     const auto again = app::Languages::load(folder.path());

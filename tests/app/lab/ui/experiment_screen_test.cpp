@@ -122,6 +122,7 @@ TEST(ExperimentScreen, the_plot_keeps_its_scale_when_a_slider_is_released) {
 TEST(ExperimentScreen, a_setting_can_be_typed_and_stepped_with_keys) {
     Interface ui;
     open_experiment(ui, "failover&trials=10");
+    // The second text is invalid, so the first value stays.
     for (const char* text : {"150-157", "soon"}) {
         ui.click("value_election");
         ui.type(text);
@@ -129,6 +130,7 @@ TEST(ExperimentScreen, a_setting_can_be_typed_and_stepped_with_keys) {
         EXPECT_EQ(value_of(ui, Setting::Election), "150-157");
     }
     EXPECT_EQ(ui.view_state().notice.value().key, "lab.enter_range");
+    // A click in the middle of the slider chooses 5 nodes.
     ui.click("slider_nodes");
     ui.key(ImGuiKey_RightArrow);
     ui.key(ImGuiKey_RightArrow);
@@ -148,6 +150,7 @@ TEST(ExperimentScreen, a_dot_in_a_sweep_shows_its_trial_with_its_settings) {
     Interface ui;
     open_experiment(ui, "failover&trials=40&sweep=pre-vote");
     const render::Rect plot = ui.rect_of("plot").value();
+    // The trials with Pre-Vote on are in the right half of the plot.
     ui.click_at({plot.x + 0.76F * plot.width, plot.center().y});
     wait_for_trials(ui);
     EXPECT_EQ(value_of(ui, Setting::PreVote), "on");
@@ -176,7 +179,7 @@ TEST(ExperimentScreen, saves_its_plot_its_trials_its_link_and_its_file) {
     ui.apply(app::OpenScenario{path("own.json")});
     EXPECT_TRUE(ui.exists("predict0"));
     EXPECT_TRUE(std::holds_alternative<lab::Experiment>(lab::read_experiment(ui.program().link().run)));
-    ui.apply(app::PasteRun{});
+    ui.apply(app::PasteRun{}); // the link that was copied above
     EXPECT_EQ(lab_of(ui).view(), view);
 }
 
@@ -198,15 +201,16 @@ TEST(ExperimentScreen, measures_the_cluster_of_play) {
 }
 
 TEST(ExperimentScreen, on_a_phone_the_plot_stays_in_sight_and_controls_fit_a_finger) {
+    constexpr float kFingerPixels = 44;
     Interface ui({.size = {393, 660}, .pointing_device = app::PointingDevice::Touch, .page = "lab=failover"});
-    EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
+    EXPECT_THAT(ui.controls_smaller_than(kFingerPixels), testing::IsEmpty());
     open_experiment(ui, "failover&trials=40");
     for (const auto& [tab, control] :
          {std::pair{"trial", "watch"}, {"conclusion", "next_item"}, {"settings", "slider_election"}}) {
         ui.click(tab);
         EXPECT_TRUE(ui.exists(control)) << control;
         EXPECT_GT(ui.rect_of("plot").value().height, 200);
-        EXPECT_THAT(ui.controls_smaller_than(44), testing::IsEmpty());
+        EXPECT_THAT(ui.controls_smaller_than(kFingerPixels), testing::IsEmpty());
     }
 }
 

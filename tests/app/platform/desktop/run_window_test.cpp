@@ -28,7 +28,7 @@ constexpr std::chrono::seconds kTimeout{60}; // enough for a busy machine with s
 class Process {
   public:
     explicit Process(const std::string& command) : id_(::fork()) {
-        if (id_ != 0) return;
+        if (id_ != 0) return; // only the child continues
         ::execl("/bin/sh", "sh", "-c", ("exec " + command).c_str(), nullptr);
         ::_exit(127);
     }
@@ -214,20 +214,21 @@ TEST(RunWindow, responds_to_mouse_and_keyboard) {
     Driver driver;
     Interface& twin = driver.twin();
     driver.click(twin.on_stage(render::NodeTarget{2}));
-    driver.key(ImGuiKey_K, "k");
+    driver.key(ImGuiKey_K, "k"); // kills the selected node, C
     driver.expect_inputs(1);
 
     // Cut the links along a line across the stage, then undo that.
     const render::Rect stage = twin.rect_of("world").value();
     driver.drag({stage.x + stage.width * 0.02F, stage.center().y},
-                {stage.right() - stage.width * 0.02F, stage.center().y}, true);
+                {stage.right() - stage.width * 0.02F, stage.center().y}, /*with_ctrl=*/true);
     const std::size_t input_count = app_tests::inputs_of(twin.session()).size();
     ASSERT_GT(input_count, 1U);
     driver.expect_inputs(input_count);
     driver.key(ImGuiKey_Z, "ctrl+z", ImGuiMod_Ctrl);
     driver.expect_inputs(1);
 
-    // Go back to a time at which node C is still up.
+    // Go back to a time at which node C is still up. A request there starts a new branch, with itself as the only
+    // input.
     driver.drag(driver.on_timeline(600 * kMs), driver.on_timeline(400 * kMs));
     ASSERT_LT(twin.session().now(), 600 * kMs);
     driver.click(twin.rect_of("number")->center());
@@ -259,6 +260,7 @@ TEST(RunWindow, six_gestures_lose_the_write_of_a_minority) {
     const render::Point right = (node(1) + node(2)) * 0.5F;
     driver.drag(left + (left - right) * 0.15F, right);
     driver.expect_inputs(1);
+    // Write 5 to the old leader and, once the majority has had time to elect its own, 6 to the majority.
     driver.drag(memory.value.rect.center(), node(0));
     driver.expect_inputs(2);
     driver.click(driver.on_timeline(750 * kMs));
@@ -270,6 +272,7 @@ TEST(RunWindow, six_gestures_lose_the_write_of_a_minority) {
     driver.expect_inputs(4);
     driver.click(driver.on_timeline(840 * kMs));
 
+    // After the partition has healed, the old leader's entry is replaced and shown struck through.
     EXPECT_EQ(last_command(), (raft::Command{raft::Op::Set, 6}));
     ASSERT_FALSE(memory.stage.struck.empty());
     for (const render::Rect& entry : memory.stage.struck)
