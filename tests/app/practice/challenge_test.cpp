@@ -88,6 +88,7 @@ const ChallengePlayer& player_of(Interface& ui) {
     return practice_helpers::challenge_of(ui);
 }
 
+// Selects the move's node, if it has one, clicks the move, and answers any request for a prediction with yes.
 void click_move(Interface& ui, const std::string& word) {
     const std::vector<PlayerMove> moves = player_of(ui).attempt().possible_moves();
     if (const auto move = std::ranges::find(moves, word, practice::write_move); move != moves.end())
@@ -96,11 +97,11 @@ void click_move(Interface& ui, const std::string& word) {
     if (player_of(ui).prediction()) ui.click("quiz.yes");
 }
 
-// --- Thought ---
+// --- Winning takes thought ---
 
 struct Click {
     PlayerMove move;
-    bool with_reply = false;
+    bool with_reply = false; // the button also delivers the reply to the message
 };
 
 // The buttons of all nodes, in the order of the screen.
@@ -120,17 +121,20 @@ std::vector<Click> clicks_on_offer(const Attempt& attempt, const app::MoveMenu& 
     return clicks;
 }
 
-bool wins_within(std::size_t moves, Attempt attempt, const std::function<Click(const std::vector<Click>&)>& choose) {
+// Returns whether a player who always clicks the button that `choose` picks solves the challenge in time.
+bool wins_within(std::size_t max_moves, Attempt attempt,
+                 const std::function<Click(const std::vector<Click>&)>& choose) {
     app::MoveMenu menu;
-    while (!attempt.is_solved() && attempt.move_count() < moves) {
+    while (!attempt.is_solved() && attempt.move_count() < max_moves) {
         menu = app::move_menu(attempt, menu);
         const std::vector<Click> clicks = clicks_on_offer(attempt, menu);
         if (clicks.empty()) break;
         const Click click = choose(clicks);
         attempt.play(practice::write_move(click.move));
+        // Messages are numbered from 0, so the id of the reply is the number of messages sent before it.
         if (click.with_reply) attempt.play("deliver " + std::to_string(menu.messages_sent));
     }
-    return attempt.is_solved() && attempt.move_count() <= moves;
+    return attempt.is_solved() && attempt.move_count() <= max_moves;
 }
 
 TEST(Challenges, after_the_first_three_are_not_won_without_thought) {
@@ -161,10 +165,11 @@ TEST(Challenges, after_the_first_three_are_not_won_without_thought) {
     }
 }
 
+// A crux is a key delivery, whose effect the student is asked to predict.
 TEST(Challenges, are_solved_by_following_their_hint_which_passes_every_milestone_and_a_crux) {
     for (const practice::Exercise& exercise : challenges()) {
         SCOPED_TRACE(exercise.id);
-        ChallengePlayer player(exercise, {}, false, languages());
+        ChallengePlayer player(exercise, {}, /*is_homework=*/false, languages());
         for (const std::string& word : hinted_answer(exercise)) {
             player.give(word);
             if (player.prediction()) player.give("yes");
@@ -175,10 +180,13 @@ TEST(Challenges, are_solved_by_following_their_hint_which_passes_every_milestone
         const std::vector<ChallengePlayer::Turn>& turns = player.turns();
         ASSERT_TRUE(player.attempt().is_solved());
         EXPECT_TRUE(!challenge.goals.empty() || !challenge.violation.empty());
+        // Before the last move, only one goal is open. If the challenge asks for a violation, all milestones are
+        // reached.
         EXPECT_EQ(std::ranges::count(turns[turns.size() - 2].attempt.reached(), false),
                   challenge.goals.empty() ? 0 : 1);
         EXPECT_EQ(std::ranges::count(turns.front().attempt.reached(), true), 0);
         EXPECT_EQ(std::ranges::any_of(turns, &ChallengePlayer::Turn::is_crux), exercise.id != "elect-a-leader");
+        // Some move shows a flaw exactly if the cluster has one.
         EXPECT_NE(std::ranges::any_of(turns, [](const auto& turn) { return turn.reason.is_flawed; }),
                   exercise.setup.config.options.is_correct_raft());
         for (const ChallengePlayer::Turn& turn : std::span(turns).subspan(1)) {
@@ -221,7 +229,7 @@ TEST(Challenges, say_what_decided_and_in_red_what_a_missing_rule_allowed) {
     EXPECT_THAT(second.note, AllOf(HasSubstr("Figure 2"), HasSubstr("one vote per term")));
     EXPECT_EQ(second.tone, Tone::Trouble);
     EXPECT_THAT(caption_after("mistake-2", "timeout A, A>C twice").text, HasSubstr("already voted for A"));
-    EXPECT_EQ(caption_after("mistake-1", "timeout A, crash A", true).tone, Tone::Plain)
+    EXPECT_EQ(caption_after("mistake-1", "timeout A, crash A", /*is_homework=*/true).tone, Tone::Plain)
         << "homework gives nothing away";
 }
 
@@ -242,9 +250,10 @@ TEST(Challenges, announce_a_dead_end_with_the_move_that_leads_into_it) {
                                      {"figure-8", "timeout A, A>B, B>A, A>C, C>A, A>E, E>A, A>E"},
                                      {"commit-an-old-entry", "timeout A, A>B, B>A, A>C, C>A, A>C"}}) {
         SCOPED_TRACE(script);
-        EXPECT_EQ(caption_after(id, script.substr(0, script.rfind(','))).warning, "");
+        const std::string without_last_move = script.substr(0, script.rfind(','));
+        EXPECT_EQ(caption_after(id, without_last_move).warning, "");
         EXPECT_THAT(caption_after(id, script).warning, HasSubstr("Dead end"));
-        EXPECT_EQ(caption_after(id, script, true).warning, "");
+        EXPECT_EQ(caption_after(id, script, /*is_homework=*/true).warning, "");
     }
 }
 
@@ -252,7 +261,7 @@ TEST(Challenges, a_past_term_or_a_cast_vote_is_a_dead_end_without_a_search_and_g
     const practice::Exercise& exercise = challenge_named("code-1");
     for (const auto& [script, reason] : {std::pair{"timeout C, timeout C, C>A", "A has already voted in term 2"},
                                          {"timeout C, timeout C, timeout C", "C is past term 2"}}) {
-        const ChallengePlayer player(exercise, answer_of(exercise, script), false, languages());
+        const ChallengePlayer player(exercise, answer_of(exercise, script), /*is_homework=*/false, languages());
         EXPECT_THAT(caption_of(player, exercise, languages().get("en")).warning,
                     AllOf(HasSubstr(reason), HasSubstr("start again")));
         EXPECT_FALSE(player.is_searching());
@@ -263,14 +272,15 @@ TEST(Challenges, a_past_term_or_a_cast_vote_is_a_dead_end_without_a_search_and_g
 TEST(Challenges, a_cast_vote_is_no_dead_end_if_the_node_can_vote_again) {
     practice::Exercise exercise = challenge_named("code-1");
     exercise.setup.config.options.disabled_rules = {raft::Rule::VoteOncePerTerm};
-    const ChallengePlayer player(exercise, answer_of(exercise, "timeout C, timeout C, C>A"), false, languages());
+    const ChallengePlayer player(exercise, answer_of(exercise, "timeout C, timeout C, C>A"), /*is_homework=*/false,
+                                 languages());
     EXPECT_FALSE(practice::evident_dead_end(player.attempt()));
 }
 
 TEST(Challenges, the_idea_says_to_start_again_once_a_move_is_made) {
     const practice::Exercise& exercise = challenge_named("code-1");
     for (const bool is_homework : {false, true}) {
-        // In homework, a marked line ends the hints.
+        // In homework, marking a line of code ends the hints, so that case uses a challenge without code.
         const practice::Exercise& task = is_homework ? challenge_named("split-the-vote") : exercise;
         const auto note_after = [&](const std::string& script) {
             ChallengePlayer player(task, answer_of(task, script), is_homework, languages());
@@ -279,13 +289,14 @@ TEST(Challenges, the_idea_says_to_start_again_once_a_move_is_made) {
             return caption_of(player, task, languages().get("en")).note;
         };
         EXPECT_EQ(note_after(""), "");
-        EXPECT_THAT(note_after("timeout C"), HasSubstr("tart again"));
+        EXPECT_THAT(note_after("timeout C"), HasSubstr("tart again")); // "Start" or "start"
     }
 }
 
 TEST(Challenges, a_dead_end_that_a_search_proves_replaces_the_idea) {
     const practice::Exercise& exercise = challenge_named("split-the-vote");
-    ChallengePlayer player(exercise, answer_of(exercise, "timeout A, timeout B, A>C, A>D"), false, languages());
+    ChallengePlayer player(exercise, answer_of(exercise, "timeout A, timeout B, A>C, A>D"), /*is_homework=*/false,
+                           languages());
     player.ask_for_hint();
     while (player.is_searching())
         player.continue_search();
@@ -295,11 +306,12 @@ TEST(Challenges, a_dead_end_that_a_search_proves_replaces_the_idea) {
 TEST(Challenges, a_long_search_for_a_hint_soon_suggests_starting_again) {
     // Both followers now store both entries, so no leader can lack one. The search cannot prove that.
     const practice::Exercise& exercise = challenge_named("code-3");
-    ChallengePlayer player(exercise, answer_of(exercise, "A>B, A>C"), false, languages());
+    ChallengePlayer player(exercise, answer_of(exercise, "A>B, A>C"), /*is_homework=*/false, languages());
     player.ask_for_hint();
     player.ask_for_hint();
     const auto text = [&] { return caption_of(player, exercise, languages().get("en")).text; };
     EXPECT_THAT(text(), Not(HasSubstr("start again")));
+    // The suggestion appears after half a second, which is 30 frames.
     for (int frame = 0; frame < 31; ++frame)
         player.continue_search();
     EXPECT_TRUE(player.is_searching());
@@ -328,6 +340,7 @@ TEST(Challenges, a_finger_solves_figure_8_and_the_screen_says_why_e_won) {
     ui.click("node E");
     EXPECT_EQ(player_of(ui).attempt().move_count(), 0U) << "choosing a node fires no timer";
     ui.click("timeout E");
+    // Messages 0 to 3 are the vote requests to A, B, C and D. "exchange" delivers a request and its reply.
     const render::Rect row_of_a = ui.rect_of("deliver 0").value();
     const render::Rect with_reply = ui.rect_of("exchange 0").value();
     ui.click("exchange 2");
@@ -341,12 +354,12 @@ TEST(Challenges, a_finger_solves_figure_8_and_the_screen_says_why_e_won) {
     EXPECT_EQ(player_of(ui).answer(), (practice::Answer{"timeout E", "deliver 2", "deliver 4"}));
     ui.click("menu.undo");
     EXPECT_EQ(player_of(ui).answer(), practice::Answer{"timeout E"});
-    const float pitch = ui.rect_of("deliver 1")->y - row_of_a.y;
+    const float row_spacing = ui.rect_of("deliver 1")->y - row_of_a.y;
     ui.choose({"exchange 2", "quiz.yes", "exchange 1"});
     // Each exchange with a node stays in that node's row.
     for (const float row : {0.0F, 1.0F, 2.0F}) {
-        ui.click_at(with_reply.center() + render::Point{0, row * pitch});
-        ui.click_at(row_of_a.center() + render::Point{0, row * pitch});
+        ui.click_at(with_reply.center() + render::Point{0, row * row_spacing});
+        ui.click_at(row_of_a.center() + render::Point{0, row * row_spacing});
     }
     EXPECT_EQ(player_of(ui).rating(), Rating::AtPar);
     EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("E could win because"));
@@ -385,6 +398,7 @@ TEST(Challenges, hints_lead_to_the_goal_and_cost_two_stars_until_it_is_solved_wi
         ui.choose({"menu.undo", "practice.restart"});
     }
     Interface ui(setup);
+    // The first solution still counts as helped. The second has one move too many, and the third is at par.
     const std::string ending = "A>C, C>A, B>D, D>B";
     for (const auto& [detour, expected] :
          {std::pair{"", Rating::Solved}, {"A>B, ", Rating::WithoutHints}, {"", Rating::AtPar}}) {
@@ -398,6 +412,7 @@ TEST(Challenges, hints_lead_to_the_goal_and_cost_two_stars_until_it_is_solved_wi
 
 TEST(Challenges, keep_the_par_of_an_older_progress_file) {
     const TempFolder folder;
+    // That format stores only numbers of moves. The first is at par, and the second above it.
     std::ofstream(folder.path() / "old.json")
         << R"({"work": {"challenges": {"finished": {"figure-8": 14, "no-leader": 9}}}})";
     const app::PracticeProgress progress(folder.path() / "old.json");
@@ -436,7 +451,8 @@ TEST(Challenges, with_code_take_the_wrong_line_first_and_give_half_a_point_for_i
     EXPECT_EQ(practice::mark({}, *exercise, "", {answer.front()}).score, 0.5);
     answer.front() = "line 1";
     EXPECT_EQ(practice::mark({}, *exercise, "", answer).score, 0.5);
-    EXPECT_TRUE(ChallengePlayer(*exercise, answer, true, languages()).is_finished()) << "homework takes any line";
+    EXPECT_TRUE(ChallengePlayer(*exercise, answer, /*is_homework=*/true, languages()).is_finished())
+        << "homework takes any line";
 }
 
 TEST(Challenges, with_code_accept_every_line_that_repairs_it) {
@@ -447,7 +463,7 @@ TEST(Challenges, with_code_accept_every_line_that_repairs_it) {
         const bool repairs = line == 5 || line == 8 || line == 10;
         answer.front() = practice::write_line(line);
         EXPECT_EQ(practice::mark({}, exercise, "", answer).score, repairs ? 1 : 0.5);
-        EXPECT_EQ(ChallengePlayer(exercise, answer, false, languages()).rating(),
+        EXPECT_EQ(ChallengePlayer(exercise, answer, /*is_homework=*/false, languages()).rating(),
                   repairs ? Rating::AtPar : Rating::None);
     }
 }

@@ -19,6 +19,7 @@
 
 namespace app_tests::practice_helpers {
 
+// Returns whether the top screen is a T.
 template <class T>
 bool is_on(Interface& ui) {
     return dynamic_cast<const T*>(&ui.program().screen()) != nullptr;
@@ -40,7 +41,7 @@ inline const app::QuizPlayer& quiz_of(Interface& ui) {
 }
 
 inline const app::ExamScreen& exam_of(Interface& ui) {
-    return dynamic_cast<const app::ExamScreen&>(ui.program().screen());
+    return screen_as<app::ExamScreen>(ui);
 }
 
 // A student's first try at the exam has a random number, so a test begins with a stored one.
@@ -83,6 +84,7 @@ inline void save_as(Interface& ui, std::string_view button, const std::filesyste
     ui.apply(app::DismissNotice{});
 }
 
+// Returns the challenges that come with the program.
 inline const practice::Assignment& shipped() {
     static const auto kChallenges = std::get<practice::Assignment>(app::load_challenges(assets()));
     return kChallenges;

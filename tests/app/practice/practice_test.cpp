@@ -92,6 +92,7 @@ TEST(Practice, every_random_question_has_a_reason_in_every_language) {
                 for (const app::Language& language : languages().all()) {
                     const std::string reason = app::quiz_reason(quiz, language.catalog);
                     const std::string details = app::quiz_details(quiz, language.catalog);
+                    // A brace would be an unfilled placeholder, and an underscore an untranslated key.
                     EXPECT_TRUE(!reason.empty() && (reason + details).find_first_of("{_") == std::string::npos)
                         << kind << ' ' << seed << reason;
                 }
@@ -102,7 +103,7 @@ TEST(Practice, every_random_question_has_a_reason_in_every_language) {
 
 TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
     Interface ui;
-    ui.press("E");
+    ui.press("E"); // opens Practice
     ui.click("exam.title");
     ui.click("exam.clear");
     ui.click("logs_text");
@@ -121,7 +122,7 @@ TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
 
 TEST(TypedLogs, keep_their_labels_when_edited_and_get_no_answers_while_unreadable) {
     Interface ui;
-    ui.press("E");
+    ui.press("E"); // opens Practice
     ui.click("exam.title");
     ui.apply(app::EditLogs{{}, "Server 1  1 2\nServer 2  1"});
     ui.click("exam.raise_term");
@@ -135,7 +136,7 @@ TEST(TypedLogs, keep_their_labels_when_edited_and_get_no_answers_while_unreadabl
 TEST(TypedLogs, an_entry_that_conflicts_with_a_safe_one_can_be_lost) {
     app::LogsEditor editor;
     editor.edit("1 3 / 1 3 / 1 2");
-    editor.select(app::TypedEntry{2, 2});
+    editor.select(app::TypedEntry{2, 2}); // the second entry of the third log
     EXPECT_EQ(editor.table().safe, (practice::Terms{1, 3}));
     EXPECT_TRUE(editor.loss());
 }
@@ -158,7 +159,7 @@ TEST(TypedLogs, the_bar_for_safe_entries_lies_under_no_other_entry) {
         if (std::ranges::any_of(scene.shapes, is_its_bar))
             marked += raft::name_of(entry.node) + std::to_string(entry.index);
     }
-    EXPECT_EQ(marked, "A1B1B2C1C2");
+    EXPECT_EQ(marked, "A1B1B2C1C2"); // the safe log is "2 5", and A has only its first entry
 }
 
 TEST(NewChallenge, begins_at_the_present_moment_and_has_a_par) {
@@ -189,7 +190,7 @@ TEST(ShowOfHands, is_entered_twice_and_the_class_then_answers) {
         std::ranges::find_if(lesson.steps, [](const lesson::CompiledStep& step) { return step.question.has_value(); });
     ui.apply(app::GoToStep{static_cast<std::size_t>(asking - lesson.steps.begin())});
     ui.click("show_of_hands");
-    ui.click("hands_1_1");
+    ui.click("hands_1_1"); // first round, first choice
     ui.type("12");
     ui.click("other_round");
     const ImGuiWindow* stage = window_of("###stage");
@@ -199,7 +200,7 @@ TEST(ShowOfHands, is_entered_twice_and_the_class_then_answers) {
     ui.type("9");
     ui.click("accept");
     ASSERT_TRUE(ui.program().lesson()->pending_choice());
-    EXPECT_EQ(ui.program().lesson()->pending_choice()->chosen, 1U);
+    EXPECT_EQ(ui.program().lesson()->pending_choice()->chosen, 1U); // the second round decides
 }
 
 } // namespace

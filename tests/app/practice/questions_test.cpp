@@ -22,9 +22,10 @@ const app::QuizPlayer& question_in(Interface& ui) {
 }
 
 // Gives the right or a wrong answer, and returns the id of the case from which the question was generated.
-std::string_view answer_question(Interface& ui, bool rightly) {
+std::string_view answer_question(Interface& ui, bool correctly) {
     const Quiz quiz = question_in(ui).quiz();
-    ui.apply(app::GiveAnswer{{}, rightly ? quiz.correct : quiz.choices[quiz.choices[0] == quiz.correct ? 1 : 0]});
+    const auto first_wrong_choice = [&] { return quiz.choices[quiz.choices[0] == quiz.correct ? 1 : 0]; };
+    ui.apply(app::GiveAnswer{{}, correctly ? quiz.correct : first_wrong_choice()});
     return quiz.case_id;
 }
 
@@ -46,7 +47,7 @@ TEST(ShippedQuestions, are_never_solved_by_the_first_choice_and_rarely_by_chance
         }
     }
     EXPECT_GE(tasks, 10);
-    // By chance alone, three answers would be the same for every fourth seed.
+    // By chance alone, three answers would be the same for every fourth seed. The generator must mix them.
     for (std::uint64_t seed = 0; seed < 40; ++seed) {
         const auto quizzes = practice::quizzes_of_cases(std::vector<std::string>(3, "vote-once"), seed);
         EXPECT_THAT(std::ranges::count(quizzes, std::string("yes"), &Quiz::correct), testing::AnyOf(1, 2));
@@ -56,10 +57,10 @@ TEST(ShippedQuestions, are_never_solved_by_the_first_choice_and_rarely_by_chance
 TEST(Questions, a_second_try_has_other_answers_and_a_reload_resumes_it) {
     const TempFolder folder;
     const auto solve = [](Interface& ui) {
-        answer_question(ui, true);
+        answer_question(ui, /*correctly=*/true);
         while (question_in(ui).number() < question_in(ui).count()) {
             ui.click("practice.next");
-            answer_question(ui, true);
+            answer_question(ui, /*correctly=*/true);
         }
         return question_in(ui).answer();
     };
@@ -78,13 +79,13 @@ TEST(Questions, practice_goes_over_easy_and_hard_cases_keeps_its_score_and_retur
     std::vector<std::string_view> cases;
     {
         Interface ui({.folder = folder.path(), .page = "question=repair"});
-        cases.push_back(answer_question(ui, false));
-        answer_question(ui, true);
+        cases.push_back(answer_question(ui, /*correctly=*/false));
+        answer_question(ui, /*correctly=*/true);
     }
     Interface ui({.folder = folder.path(), .page = "question=repair"});
     for (int i = 0; i < 3; ++i) {
         if (i > 0) ui.click("practice.next");
-        cases.push_back(answer_question(ui, true));
+        cases.push_back(answer_question(ui, /*correctly=*/true));
     }
     EXPECT_THAT(cases, testing::ElementsAre("short-log", "long-log", "short-log", "several-terms"));
     const app::KindScore score = practice_helpers::screen_as<app::RandomQuestionScreen>(ui).score();
@@ -95,17 +96,17 @@ TEST(Questions, practice_goes_over_easy_and_hard_cases_keeps_its_score_and_retur
 TEST(Questions, a_kind_is_done_only_when_its_hardest_case_is_solved_and_then_offers_more) {
     Interface ui({.page = "question=safe"});
     const app::CourseItem& item = *ui.program().screen().item();
-    for (const bool rightly : {true, true, false, true}) {
-        answer_question(ui, rightly);
+    for (const bool correctly : {true, true, false, true}) {
+        answer_question(ui, correctly);
         EXPECT_FALSE(ui.program().course().is_done(item));
         EXPECT_FALSE(ui.exists("next_item"));
         ui.click("practice.next");
     }
-    EXPECT_EQ(answer_question(ui, true), "figure-8");
+    EXPECT_EQ(answer_question(ui, /*correctly=*/true), "figure-8");
     EXPECT_TRUE(ui.program().course().is_done(item));
 
     ui.click("quiz.another");
-    answer_question(ui, true);
+    answer_question(ui, /*correctly=*/true);
     ui.click("practice.next");
     EXPECT_EQ(ui.program().screen().item(), &item);
     ui.choose({"next_item"});
@@ -119,7 +120,7 @@ TEST(Questions, show_me_plays_the_answer_and_back_returns_to_the_question) {
         SCOPED_TRACE(link);
         ui.apply(app::OpenLink{link});
         EXPECT_FALSE(ui.enabled("quiz.show"));
-        answer_question(ui, false);
+        answer_question(ui, /*correctly=*/false);
         const Quiz quiz = question_in(ui).quiz();
         ui.click("quiz.show");
         ASSERT_NE(ui.program().lesson(), nullptr);
@@ -165,7 +166,7 @@ TEST(Questions, show_me_ends_with_the_answer_and_mentions_a_stale_leader_only_if
         }
     }
     EXPECT_GE(kinds.size(), 14U);
-    EXPECT_EQ(has_stale_leaders.size(), 2U);
+    EXPECT_EQ(has_stale_leaders.size(), 2U); // runs with and without a stale leader have occurred
 }
 
 TEST(Questions, a_run_of_typed_logs_ends_with_its_answer) {
@@ -208,6 +209,7 @@ TEST(Questions, a_repeated_vote_is_explained_by_the_earlier_vote) {
 }
 
 TEST(Questions, the_answer_highlights_the_entries_that_violate_log_matching) {
+    // The first and the last log agree at index 3, but differ at index 2.
     Quiz quiz{.logs = {{{1, 1, 3}}, {{1}}, {{1, 2, 3}}}};
     quiz.possibility = practice::possibility_of(quiz.logs);
     EXPECT_THAT(app::table_of(quiz).rows[2].highlighted, testing::IsEmpty());
@@ -216,6 +218,7 @@ TEST(Questions, the_answer_highlights_the_entries_that_violate_log_matching) {
 }
 
 TEST(Questions, the_answer_shows_the_copies_even_if_the_leader_has_removed_itself) {
+    // Finds a question in which the leader steps down.
     Quiz quiz = practice::quiz_of_case("single-change", 0);
     for (std::uint64_t seed = 1; quiz.after.role == raft::Role::Leader; ++seed)
         quiz = practice::quiz_of_case("single-change", seed);

@@ -16,6 +16,7 @@ using namespace app_tests::practice_helpers;
 using Kind = app::AccessibleRequest::Kind;
 using Role = AccessibleNode::Role;
 
+// Returns the elements that a screen reader gets once the layout has settled. They are not Raft nodes.
 std::vector<AccessibleNode> nodes_of(Interface& ui) {
     ui.run_frames(4);
     ui.program().accessibility().refresh();
@@ -47,11 +48,11 @@ void expect_named_controls(Interface& ui, const std::string& where) {
     const std::vector<AccessibleNode> nodes = nodes_of(ui);
     EXPECT_TRUE(std::ranges::any_of(nodes, &AccessibleNode::is_control));
     std::set<ImGuiID> keys;
-    std::string before;
+    std::string previous_name;
     for (const AccessibleNode& node : nodes) {
-        EXPECT_FALSE(node.name.empty()) << "after “" << before << "”";
+        EXPECT_FALSE(node.name.empty()) << "after “" << previous_name << "”";
         EXPECT_TRUE(keys.insert(node.key).second) << node.name;
-        before = node.name;
+        previous_name = node.name;
     }
 }
 
@@ -93,7 +94,7 @@ TEST_P(AccessibilityIn, every_control_of_every_screen_and_its_menus_has_a_name) 
 TEST_P(AccessibilityIn, every_control_of_the_exam_has_a_name) {
     const app_tests::TempFolder folder;
     store_exam_try(folder, 1);
-    app_tests::Setup exam = setup("exam=practice", false);
+    app_tests::Setup exam = setup("exam=practice", /*is_phone=*/false);
     exam.folder = folder.path();
     Interface ui(exam);
     while (ui.exists("practice.next")) {
@@ -106,7 +107,7 @@ TEST_P(AccessibilityIn, every_control_of_the_exam_has_a_name) {
 }
 
 TEST_P(AccessibilityIn, every_control_of_the_dialogs_panels_and_tools_has_a_name) {
-    Interface ui(setup("", false));
+    Interface ui(setup("", /*is_phone=*/false));
     ui.pause_at(900 * sim::kMillisecond);
     ui.apply(app::Select{.target = render::NodeTarget{0}, .opens_card = true});
     for (int tab = 0; tab < app::kTabCount; ++tab) {
@@ -117,6 +118,7 @@ TEST_P(AccessibilityIn, every_control_of_the_dialogs_panels_and_tools_has_a_name
         ui.press(key);
         expect_named_controls(ui, key);
     }
+    // All dialogs but Dialog::None, which is 0.
     for (int dialog = 1; dialog <= static_cast<int>(app::Dialog::Palette); ++dialog) {
         ui.apply(app::ShowDialog{static_cast<app::Dialog>(dialog)});
         expect_named_controls(ui, "dialog " + std::to_string(dialog));

@@ -31,7 +31,9 @@ file::Scenario trace() {
 
 std::vector<app::Sentence> sentences_at(app::Session& session, sim::Time at, std::string_view language) {
     app_tests::seek_to(session, at);
-    return app::text_of_moment(session.history(), at, false, app_tests::languages().get(language).catalog).sentences;
+    return app::text_of_moment(session.history(), at, /*include_minor=*/false,
+                               app_tests::languages().get(language).catalog)
+        .sentences;
 }
 
 TEST(ImportedTraceWindow, opens_and_plays_to_its_end) {
@@ -83,8 +85,9 @@ TEST(ImportedTraceWindow, steps_forward_and_back) {
 TEST(ImportedTraceWindow, refuses_changes_and_says_why) {
     Interface ui({.scenario = trace()});
     ui.pause_at(1600 * kMs);
-    ui.type("2");
+    ui.type("2"); // selects B
     const sim::World before = ui.world();
+    // Each of these keys would change a simulated cluster.
     for (const ImGuiKey key : {ImGuiKey_K, ImGuiKey_Z, ImGuiKey_T, ImGuiKey_I, ImGuiKey_H, ImGuiKey_M, ImGuiKey_C}) {
         ui.apply(app::DismissNotice{});
         ui.key(key);
@@ -104,11 +107,11 @@ TEST(ImportedTraceWindow, refuses_changes_and_says_why) {
 
 TEST(ImportedTraceWindow, lists_events_and_says_that_no_reason_was_given) {
     app::Session session(trace());
-    const auto votes = sentences_at(session, 1140 * kMs, "en");
-    ASSERT_EQ(votes.size(), 1U);
-    EXPECT_EQ(votes[0].title, "D starts an election");
-    EXPECT_EQ(votes[0].detail, "the trace does not report why");
-    EXPECT_EQ(votes[0].citation, "");
+    const auto election = sentences_at(session, 1140 * kMs, "en");
+    ASSERT_EQ(election.size(), 1U);
+    EXPECT_EQ(election[0].title, "D starts an election");
+    EXPECT_EQ(election[0].detail, "the trace does not report why");
+    EXPECT_EQ(election[0].citation, "");
     const auto partitioned = sentences_at(session, 900 * kMs, "en");
     EXPECT_THAT(partitioned.front().title, testing::HasSubstr("A E | B C D"));
     EXPECT_EQ(sentences_at(session, 1140 * kMs, "zh")[0].detail, "轨迹中没有记录原因");
@@ -171,7 +174,7 @@ TEST(ImportedTraceWindow, node_facts_are_only_the_reported_ones) {
 TEST(ImportedTraceWindow, is_saved_and_autosaved_with_the_whole_trace) {
     Interface ui({.scenario = trace()});
     ui.pause_at(1600 * kMs);
-    ui.key(ImGuiKey_B);
+    ui.key(ImGuiKey_B); // adds a bookmark
     const auto recorded = app::AutosaveFile(ui.folder() / "state" / "last.json").load_last();
     ASSERT_TRUE(recorded);
     EXPECT_EQ(recorded->config, ui.session().run().config());
@@ -190,6 +193,7 @@ TEST(ImportedTraceWindow, parse_error_names_the_line) {
 }
 
 TEST(ImportedTraceWindow, does_not_judge_a_property_without_enough_data) {
+    // Returns one symbol for each property of Figure 3: "✓" if it holds, and "–" if it cannot be judged.
     const auto verdicts = [](const std::string& lines) {
         Interface ui({.scenario = std::get<file::Scenario>(
                           raftarium::parse_run("{\"event\": \"cluster\", \"nodes\": [\"n1\", \"n2\"]}\n" + lines))});
@@ -206,6 +210,7 @@ TEST(ImportedTraceWindow, does_not_judge_a_property_without_enough_data) {
     const std::string log = R"("log": [{"term": 1, "op": "x"}])";
     EXPECT_EQ(verdicts(leads), "–––––") << "only the leader is reported";
     EXPECT_EQ(verdicts(leads + R"({"node": "n2", )" + log + "}"), "–✓–––") << "one log of two";
+    // The last JSON object is left open, so that each case can complete it.
     const std::string logs = leads + R"({"node": "n1", "term": 1, )" + log + "}\n" + R"({"node": "n2", )" + log;
     EXPECT_EQ(verdicts(logs + "}"), "✓✓✓––") << "no commit index is reported";
     EXPECT_EQ(verdicts(logs + R"(, "commit": 1})"), "✓✓✓✓✓");

@@ -9,35 +9,36 @@ namespace {
 using app_tests::Interface;
 using namespace app_tests::practice_helpers;
 
+// Presses Tab until the control has the visible focus. Returns false if it is never focused.
 bool tab_to(Interface& ui, std::string_view id) {
     for (int i = 0; i < 150 && !(ui.has_focus(id) && ImGui::GetIO().NavVisible); ++i)
         ui.key(ImGuiKey_Tab);
     return ui.has_focus(id);
 }
 
-void enter(Interface& ui, std::string_view id) {
+void tab_and_enter(Interface& ui, std::string_view id) {
     ASSERT_TRUE(tab_to(ui, id)) << id;
     ui.key(ImGuiKey_Enter);
 }
 
 void answer_question(Interface& ui) {
-    enter(ui, "choice_" + quiz_of(ui).quiz().choices.front());
+    tab_and_enter(ui, "choice_" + quiz_of(ui).quiz().choices.front());
     ASSERT_NE(quiz_of(ui).given(), nullptr);
 }
 
 TEST(KeyboardOnly, tab_works_on_a_screen_that_enter_has_opened_and_after_going_back) {
     Interface ui({.page = "place=practice"});
-    enter(ui, "question=safe");
+    tab_and_enter(ui, "question=safe");
     answer_question(ui);
-    enter(ui, "back");
-    enter(ui, "challenge=elect-a-leader");
+    tab_and_enter(ui, "back");
+    tab_and_enter(ui, "challenge=elect-a-leader");
     EXPECT_TRUE(tab_to(ui, "practice.hint"));
 }
 
 TEST(KeyboardOnly, tab_goes_on_from_a_control_that_has_become_disabled) {
     Interface ui({.page = "question=safe"});
     answer_question(ui);
-    enter(ui, "practice.next");
+    tab_and_enter(ui, "practice.next");
     ASSERT_FALSE(ui.enabled("practice.next"));
     const std::string question = ui.program().screen_reader_text();
     ui.key(ImGuiKey_Enter);
@@ -49,37 +50,37 @@ TEST(KeyboardOnly, the_solved_questions_of_a_kind_lead_to_the_next_item) {
     Interface ui({.page = "question=safe"});
     const app::CourseItem* question = ui.program().screen().item();
     while (!ui.program().screen().is_finished()) {
-        if (quiz_of(ui).given() != nullptr) enter(ui, "practice.next");
-        enter(ui, "choice_" + quiz_of(ui).quiz().correct);
+        if (quiz_of(ui).given() != nullptr) tab_and_enter(ui, "practice.next");
+        tab_and_enter(ui, "choice_" + quiz_of(ui).quiz().correct);
         ASSERT_NE(quiz_of(ui).given(), nullptr);
     }
-    enter(ui, "next_item");
+    tab_and_enter(ui, "next_item");
     EXPECT_NE(ui.program().screen().item(), question);
-    if (!ui.program().is_on_page()) ui.key(ImGuiKey_F6);
+    if (!ui.program().is_on_page()) ui.key(ImGuiKey_F6); // moves the focus to the controls
     EXPECT_TRUE(tab_to(ui, "main_menu"));
 }
 
 TEST(KeyboardOnly, a_challenge_is_solved_and_leads_to_the_next_item) {
     Interface ui({.page = "challenge=elect-a-leader"});
-    enter(ui, "timeout A");
+    tab_and_enter(ui, "timeout A");
     for (int move = 0; move < 10 && !ui.program().screen().is_finished(); ++move) {
         const auto exchange =
             std::ranges::find_if(ui.items(), [](const auto& item) { return item.label.starts_with("exchange"); });
         ASSERT_NE(exchange, ui.items().end());
-        enter(ui, ui.enabled("quiz.yes") ? "quiz.yes" : std::string(exchange->label));
+        tab_and_enter(ui, ui.enabled("quiz.yes") ? "quiz.yes" : std::string(exchange->label));
     }
     ASSERT_TRUE(ui.program().screen().is_finished());
     ui.run_frames(200); // the last message lands
     const app::CourseItem* challenge = ui.program().screen().item();
-    enter(ui, "next_item");
+    tab_and_enter(ui, "next_item");
     EXPECT_NE(ui.program().screen().item(), challenge);
 }
 
 TEST(KeyboardOnly, enter_on_the_buttons_of_a_lesson_leads_through_it_and_to_the_next_item) {
     Interface ui({.settings = {.reduced_motion = true}, .lesson = "vote-refused"});
     const app::CourseItem* lesson = ui.program().screen().item();
-    ui.key(ImGuiKey_F6);
-    enter(ui, "lesson_continue");
+    ui.key(ImGuiKey_F6); // moves the focus to the controls
+    tab_and_enter(ui, "lesson_continue");
     for (int i = 0; i < 100 && ui.program().screen().item() == lesson; ++i)
         ui.key(ImGuiKey_Enter);
     EXPECT_NE(ui.program().screen().item(), lesson);
@@ -88,14 +89,15 @@ TEST(KeyboardOnly, enter_on_the_buttons_of_a_lesson_leads_through_it_and_to_the_
 
 void answer_correctly(Interface& ui) {
     for (const std::string& id : right_buttons(quiz_of(ui).quiz()))
-        enter(ui, id);
-    if (ui.exists("quiz.check")) enter(ui, "quiz.check");
+        tab_and_enter(ui, id);
+    if (ui.exists("quiz.check")) tab_and_enter(ui, "quiz.check");
 }
 
+// Does one of three things: answers an open prediction, plays the hinted move, or asks for a hint.
 void play_hinted_move(Interface& ui) {
-    if (ui.enabled("quiz.yes")) return enter(ui, "quiz.yes");
-    if (const auto move = challenge_of(ui).hinted_move()) return enter(ui, practice::write_move(*move));
-    enter(ui, "practice.hint");
+    if (ui.enabled("quiz.yes")) return tab_and_enter(ui, "quiz.yes");
+    if (const auto move = challenge_of(ui).hinted_move()) return tab_and_enter(ui, practice::write_move(*move));
+    tab_and_enter(ui, "practice.hint");
     wait_until_idle(ui);
 }
 
@@ -110,7 +112,7 @@ void go_on(Interface& ui) {
     } else if (!is_challenge && quiz_of(ui).given() == nullptr) {
         answer_correctly(ui);
     } else {
-        enter(ui, "practice.next");
+        tab_and_enter(ui, "practice.next");
     }
 }
 
@@ -132,10 +134,10 @@ TEST(KeyboardOnly, next_leads_from_the_home_page_along_the_whole_core_path_and_t
 
     while (exam_of(ui).shown_question() != nullptr && !HasFailure()) {
         for (const std::string& id : right_buttons(*exam_of(ui).shown_question()))
-            enter(ui, id);
+            tab_and_enter(ui, id);
         ui.key(ImGuiKey_PageDown);
     }
-    enter(ui, "practice_exam.finish");
+    tab_and_enter(ui, "practice_exam.finish");
     EXPECT_EQ(ui.program().screen_reader_text(), "20 of 20 right");
     EXPECT_EQ(course.position_on_path(), nullptr);
 }

@@ -15,6 +15,7 @@ const app::LearnScreen& home_of(Interface& ui) {
     return dynamic_cast<const app::LearnScreen&>(ui.program().screen());
 }
 
+// Returns the first parameter of the screen's address, such as "place=learn".
 std::string address_of(Interface& ui) {
     const std::string address = ui.program().screen().address();
     return address.substr(0, address.find('&'));
@@ -48,6 +49,7 @@ TEST(Home, its_cluster_can_be_clicked_and_goes_on_in_play) {
     Interface ui({.page = "place=learn"});
     const app::LearnScreen& home = home_of(ui);
     const raft::NodeId leader = sim::current_leader(home.cluster().world()).value();
+    // Clicks the centre of the leader, and then the middle of the link between A and B.
     ui.click_at(app::disc_of(home.stage(), leader)->a);
     ui.click_at((app::disc_of(home.stage(), 0)->a + app::disc_of(home.stage(), 1)->a) * 0.5F);
     EXPECT_FALSE(home.cluster().world().servers[leader].up);
@@ -71,6 +73,7 @@ TEST(Home, with_less_motion_the_cluster_waits_for_a_click) {
 
 TEST(Navigation, back_retraces_the_way_and_finds_each_screen_as_it_was) {
     Interface ui({.scenario = quiet_scenario(), .at = 500'000});
+    // Selects C and kills it.
     ui.type("3");
     ui.press("K");
     const sim::World before = ui.world();
@@ -83,6 +86,7 @@ TEST(Navigation, back_retraces_the_way_and_finds_each_screen_as_it_was) {
     }
     EXPECT_EQ(address_of(ui), "scenario=leader-pauses") << "Play shows the latest run of the engine";
     for (; !titles.empty(); titles.pop_back()) {
+        // Alternates between the button and the key.
         if (titles.size() % 2 == 0) {
             ui.click("back");
         } else {
@@ -163,7 +167,7 @@ TEST(Palette, lists_every_command_and_flaw_and_runs_a_command_from_a_page) {
     Interface ui({.page = "place=teach"});
     search_palette(ui, "");
     for (const app::CommandInfo& command : app::all_commands()) {
-        // Escape has no name, and only a web page shares links.
+        // Escape has no name, only a web page shares links, and the palette does not list itself.
         const bool is_listed = command.command != app::Command::Escape && command.command != app::Command::ShareRun &&
                                command.command != app::Command::Palette;
         EXPECT_EQ(ui.exists("found_" + std::string(command.menu.empty() ? command.help : command.menu)), is_listed)
@@ -178,7 +182,6 @@ TEST(Palette, lists_every_command_and_flaw_and_runs_a_command_from_a_page) {
     EXPECT_EQ(ui.world().node_count(), 6);
 }
 
-} // namespace
 TEST(Home, rests_after_a_minute_without_input_and_wakes_when_the_mouse_moves) {
     Interface ui({.size = {800, 500}, .page = "place=learn"});
     const auto let_seconds_pass = [&](int seconds) {
@@ -195,4 +198,5 @@ TEST(Home, rests_after_a_minute_without_input_and_wakes_when_the_mouse_moves) {
     EXPECT_GT(home_of(ui).cluster().now(), rested_at);
 }
 
+} // namespace
 } // namespace app_tests

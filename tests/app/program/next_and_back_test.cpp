@@ -49,6 +49,7 @@ TEST(NextAndBack, key_that_is_held_down_does_not_run_through_a_lesson) {
 }
 
 TEST(NextAndBack, at_the_end_of_a_lesson_they_and_enter_do_what_its_highlighted_button_does) {
+    // Returns the window title after the key is pressed at the end of a lesson. An empty key clicks the button.
     const auto title_after = [](const std::string& key) {
         Interface ui({.lesson = "vote-refused"});
         ui.press("End");
@@ -89,7 +90,7 @@ TEST(NextAndBack, back_takes_back_a_move_of_a_challenge) {
     Interface ui({.page = "challenge=elect-a-leader"});
     ui.choose({"timeout A"});
     const auto& player = app_tests::practice_helpers::challenge_of(ui);
-    ASSERT_EQ(player.turns().size(), 2U);
+    ASSERT_EQ(player.turns().size(), 2U); // the start and one move
     ui.press("←");
     EXPECT_EQ(player.turns().size(), 1U);
 }
@@ -98,7 +99,7 @@ TEST(NextAndBack, digits_make_the_prediction_of_an_experiment) {
     Interface ui({.page = "place=lab"});
     ui.apply(app::OpenLink{"#lab=" + app_tests::shipped_names("experiments").front()});
     ASSERT_TRUE(ui.exists("predict0"));
-    ui.press("9");
+    ui.press("9"); // there is no ninth choice
     EXPECT_TRUE(ui.exists("predict0"));
     ui.press("1");
     EXPECT_FALSE(ui.exists("predict0"));
@@ -113,7 +114,7 @@ TEST(Replay, plays_the_step_again_and_is_beside_back_on_a_phone_too) {
         EXPECT_FALSE(ui.enabled("lesson_replay")) << "nothing moves in the first step";
         while (lesson.phase() != Phase::Playing)
             ui.press("→");
-        ui.press("→");
+        ui.press("→"); // skips to the end of the step that is playing
         const std::size_t step = lesson.step();
         ASSERT_EQ(lesson.phase(), Phase::Finished);
         EXPECT_LT(ui.rect_of("lesson_replay")->right(), ui.rect_of("lesson_back")->x);
@@ -136,7 +137,7 @@ TEST(Zoom, double_click_does_not_zoom_and_a_button_shows_all_nodes_again) {
     ui.click_at(ui.on_stage(render::NodeTarget{1}), ImGuiMouseButton_Left, 2);
     EXPECT_FALSE(ui.view_state().zoomed_node);
     EXPECT_FALSE(ui.exists("show_all_nodes"));
-    ui.press("N");
+    ui.press("N"); // zooms in on the selected node
     ASSERT_TRUE(ui.view_state().zoomed_node);
     ui.click("show_all_nodes");
     EXPECT_FALSE(ui.view_state().zoomed_node);

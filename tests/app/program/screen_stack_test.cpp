@@ -8,6 +8,7 @@
 namespace app_tests::practice_helpers {
 namespace {
 
+// The folders "assignment-id" and "practice" each hold an assignment and the hand-ins of one class.
 std::string homework_file(const std::string& folder, const std::string& name) {
     return (assets().parent_path() / "tests" / "compatibility" / folder / name).string();
 }
@@ -44,10 +45,10 @@ std::string link_of_screen(Interface& ui) {
 void expect_both_keep_their_state(const std::function<void(Interface&, bool is_first)>& work,
                                   const std::function<std::string(Interface&)>& state = title_and_spoken_text) {
     Interface ui({.settings = {.reduced_motion = true}});
-    work(ui, true);
+    work(ui, /*is_first=*/true);
     const std::string first = state(ui);
     const int first_visit = ui.program().visit();
-    work(ui, false);
+    work(ui, /*is_first=*/false);
     const std::string second = state(ui);
     ASSERT_NE(first, second);
 
@@ -99,7 +100,7 @@ TEST(TwoScreens, of_typed_logs) {
     expect_both_keep_their_state(work, [](Interface& ui) { return screen_as<app::LogsScreen>(ui).editor().text(); });
 }
 
-// The progress file has the moves, but not the hint that is shown.
+// The progress file has the moves, but not the hint that is shown. So the hint proves that the screen itself was kept.
 TEST(TwoScreens, of_challenges) {
     expect_both_keep_their_state([](Interface& ui, bool is_first) {
         ui.apply(app::OpenLink{is_first ? "#challenge=split-the-vote" : "#challenge=elect-a-leader"});
@@ -176,7 +177,7 @@ TEST(GoingBack, loses_no_typed_logs_no_unsaved_draft_and_no_hand_ins) {
     Interface ui;
     ui.choose({"place_practice", "exam.title"});
     ui.apply(app::OpenPastedText{"1 7"});
-    ui.apply(app::OpenPastedText{"1 - 7"});
+    ui.apply(app::OpenPastedText{"1 - 7"}); // not a valid log
     ui.choose({"back", "exam.title"});
     EXPECT_EQ(screen_as<app::LogsScreen>(ui).editor().text(), "1 - 7");
     EXPECT_EQ(practice::write_logs(screen_as<app::LogsScreen>(ui).editor().logs()), "1 7") << "the last valid text";

@@ -29,7 +29,7 @@ struct Holds {
     // Returns whether the node's log has the entry at or before `up_to`. `index` is the entry's index in `asked`.
     // In another branch, a client's entry may have another index. But if one of the two rules below is disabled, it may
     // be at several indexes, and then its index must match too.
-    bool has(NodeId id, raft::Index up_to, const raft::Entry& entry, raft::Index index) const {
+    bool has_entry(NodeId id, raft::Index up_to, const raft::Entry& entry, raft::Index index) const {
         const raft::Log& log = node(id).log;
         const bool by_index =
             entry.client == 0 || world.config.options.disabled_rules.has_any(
@@ -39,29 +39,35 @@ struct Holds {
         }
         return false;
     }
-    const raft::Entry& entry(NodeId id, raft::Index index) const { return sim::log_of(asked.servers[id]).at(index); }
+    const raft::Entry& asked_entry(NodeId id, raft::Index index) const {
+        return sim::log_of(asked.servers[id]).at(index);
+    }
     bool any_node(auto matches) const {
         return std::ranges::any_of(world.servers, [&](const sim::Server& server) { return matches(server.node.id); });
     }
 
+    // Returns whether the node leads and no leader has a later term. In correct Raft, it also needs a majority that has
+    // not moved on to a later term.
     bool is_current_leader(NodeId id) const {
         const bool is_newest =
             !any_node([&](NodeId other) { return leads(other) && node(other).current_term > node(id).current_term; });
-        raft::NodeSet not_later;
+        raft::NodeSet not_in_later_term;
         for (const sim::Server& server : world.servers) {
-            if (server.node.current_term <= node(id).current_term) not_later.insert(server.node.id);
+            if (server.node.current_term <= node(id).current_term) not_in_later_term.insert(server.node.id);
         }
         return leads(id) && is_newest &&
-               (node(id).configuration.quorum(not_later).is_reached() || !world.config.options.is_correct_raft());
+               (node(id).configuration.quorum(not_in_later_term).is_reached() ||
+                !world.config.options.is_correct_raft());
     }
 
     bool operator()(const why::Committed& claim) const {
-        return any_node(
-            [&](NodeId id) { return has(id, node(id).commit_index, entry(claim.node, claim.index), claim.index); });
+        return any_node([&](NodeId id) {
+            return has_entry(id, node(id).commit_index, asked_entry(claim.node, claim.index), claim.index);
+        });
     }
     bool operator()(const why::KnowsCommitted& claim) const {
         return world.servers[claim.node].up &&
-               has(claim.node, node(claim.node).commit_index, entry(claim.node, claim.index), claim.index);
+               has_entry(claim.node, node(claim.node).commit_index, asked_entry(claim.node, claim.index), claim.index);
     }
     bool operator()(const why::Leads& claim) const { return leads(claim.node); }
     bool operator()(const why::HasSteppedDown& claim) const { return !leads(claim.node); }
@@ -83,9 +89,9 @@ struct Holds {
     bool operator()(const why::IsUpToDate& claim) const {
         // With a rule disabled, the node may have applied another entry at that index.
         // And if no log has the entry any more, a later one with its index and term is another entry.
-        const bool has_it = &world == &asked || (sim::Commitments(asked).log() != nullptr &&
-                                                 has_committed_entry(node(claim.node).log, asked));
-        return has_it && node(claim.node).last_applied >= asked.committed.index;
+        const bool has_same_entry = &world == &asked || (sim::Commitments(asked).log() != nullptr &&
+                                                         has_committed_entry(node(claim.node).log, asked));
+        return has_same_entry && node(claim.node).last_applied >= asked.committed.index;
     }
     bool operator()(const why::IsAnswered& claim) const {
         const sim::Client* client = sim::find_client(world, claim.client);
@@ -106,7 +112,7 @@ struct Holds {
     bool operator()(const why::Arrives& claim) const { return world.network.find(claim.message) == nullptr; }
     // tests/why/safety checks the analysis of all futures. These are its consequences that one world shows.
     bool operator()(const why::IsSafe& claim) const {
-        const sim::EntryId id{claim.index, entry(claim.node, claim.index).term};
+        const sim::EntryId id{claim.index, asked_entry(claim.node, claim.index).term};
         return any_node([&](NodeId other) { return sim::contains_entry(world.servers[other].disk.log, id); });
     }
     bool operator()(const why::SurvivesFailure&) const { return elects_after_failures(world, 1); }
@@ -155,6 +161,7 @@ bool comes_true(const Phrase& said, const Context& context) {
     return has_time && is_delivered(context) && (held || holds(context, cursor.world()) || is_other_past);
 }
 
+// Returns whether the claim stays false without further inputs. Only the last step of each instant counts.
 bool stays_false(const Phrase&, const Context& context) {
     if (std::holds_alternative<why::Arrives>(context.detail<Asked>().claim)) return !is_delivered(context);
     const auto& steps = context.moment.future().steps;
@@ -165,6 +172,7 @@ bool stays_false(const Phrase&, const Context& context) {
     return true;
 }
 
+// Checks the sentences that answer "why not?". Findings are the changes that would make the claim true.
 void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
     const sim::World& world = moment.world();
     const history::Run& run = moment.session().run();
@@ -186,9 +194,9 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
     Recording branch;
     std::set<std::string> checked;
     // Without the present reasons, an answer also has the sentences that they replace.
-    for (const auto& first : {present, {}}) {
-        const app::AnswerText text =
-            app::answer_text(claim, first, answer, world, moment.seed() % 2 == 0, Moment::catalog());
+    for (const auto& leading_reasons : {present, {}}) {
+        const app::AnswerText text = app::answer_text(claim, leading_reasons, answer, world,
+                                                      /*omits_inputs=*/moment.seed() % 2 == 0, Moment::catalog());
         const auto check_once = [&](const std::string& sentence) {
             if (checked.insert(sentence).second) check(sentence);
         };
@@ -199,6 +207,7 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
             const Phrase said = phrases_in(reason.text).front();
             if (said.key.starts_with("answer.")) check_once(reason.text); // a timing warning has a source of its own
             if (said.key != "answer.if_timer_fired") continue;
+            // The reasons after this one describe the future in which that timer fires.
             const std::vector<sim::Input> fire{sim::SetTimeMode{sim::TimeMode::Timed},
                                                sim::FireTimer{said.node("node")}};
             if (branch.events.empty()) branch = record_future(world, why::kTrialDuration, fire);
@@ -260,6 +269,7 @@ void check_idle_inputs(Moment& moment) {
 }
 
 void add_idle_inputs(Registry& registry) {
+    // Registers a statement that is true if the input changes nothing and the stated reason holds.
     const auto idle = [&](std::string_view key, auto reason_holds) {
         registry.statement(key, [reason_holds](const Phrase& said, const Context& context) {
             sim::World after = context.world;
@@ -326,20 +336,20 @@ const Registration kAnswers([](Registry& registry) {
             return step->node == said.node("node") && step->after().voted_for == said.node("peer");
         });
     });
-    registry.statements({"ask.leader.so_over", "ask.some_leader.so_over"},
-                        [](const Phrase& said, const Context& context) {
-                            raft::NodeSet not_later;
-                            for (const sim::Server& server : context.world.servers) {
-                                if (server.node.current_term <= said.number("number")) not_later.insert(server.node.id);
-                            }
-                            const raft::Node& leader = context.world.servers[said.node("node")].node;
-                            return leader.role == Role::Leader && !leader.configuration.quorum(not_later).is_reached();
-                        });
+    registry.statements(
+        {"ask.leader.so_over", "ask.some_leader.so_over"}, [](const Phrase& said, const Context& context) {
+            raft::NodeSet not_in_later_term;
+            for (const sim::Server& server : context.world.servers) {
+                if (server.node.current_term <= said.number("number")) not_in_later_term.insert(server.node.id);
+            }
+            const raft::Node& leader = context.world.servers[said.node("node")].node;
+            return leader.role == Role::Leader && !leader.configuration.quorum(not_in_later_term).is_reached();
+        });
     registry.statement("ask.up_to_date.so_equal", [](const Phrase& said, const Context& context) {
         const auto& steps = context.moment.past().steps;
-        const bool disabled = !context.world.config.options.disabled_rules.empty();
+        const bool has_disabled_rules = !context.world.config.options.disabled_rules.empty();
         return !holds(context, context.world) &&
-               (disabled || std::ranges::any_of(steps, [&](const auto& step) {
+               (has_disabled_rules || std::ranges::any_of(steps, [&](const auto& step) {
                     return step->after().last_applied == context.world.committed.index &&
                            step->after().machine.value == context.world.servers[said.node("node")].node.machine.value;
                 }));
@@ -353,10 +363,10 @@ const Registration kAnswers([](Registry& registry) {
     registry.statement("ask.about_members", [](const Phrase& said, const Context& context) {
         const auto running = std::ranges::count_if(
             context.world.servers, [](const sim::Server& server) { return server.up && !server.paused; });
-        const bool is_all = std::cmp_equal(said.number("size"), context.world.node_count());
+        const bool all_nodes_are_members = std::cmp_equal(said.number("size"), context.world.node_count());
         return said.number("needed") == said.number("size") / 2 + 1 &&
-               (is_all ? std::cmp_equal(said.number("count"), running)
-                       : std::cmp_less_equal(said.number("count"), running));
+               (all_nodes_are_members ? std::cmp_equal(said.number("count"), running)
+                                      : std::cmp_less_equal(said.number("count"), running));
     });
     registry.rare({"answer.can_lead_after_update", "answer.can_lead_after_append", "answer.can_lead_after_overwrite",
                    "answer.loss_undecided", "answer.stale_match_index", "answer.change_waits.*",
@@ -384,12 +394,13 @@ bool has_committed_entry(const raft::Log& log, const sim::World& world) {
 }
 
 bool elects_after_failures(const sim::World& world, int failures) {
-    const auto works = [&](NodeId a, NodeId b) {
+    const auto link_works = [&](NodeId a, NodeId b) {
         return a == b || (!world.network.link(a, b).cut && world.network.link(a, b).loss_percent < 100);
     };
     const auto last_term_and_index = [](const sim::Server& server) {
         return std::pair(server.node.log.last_term(), server.node.log.last_index());
     };
+    // Tries each subset of the nodes as the failed ones.
     for (unsigned bits = 0; bits < 1U << world.node_count(); ++bits) {
         const raft::NodeSet failed(static_cast<std::uint16_t>(bits));
         const auto runs = [&](const sim::Server& server) {
@@ -399,7 +410,7 @@ bool elects_after_failures(const sim::World& world, int failures) {
             raft::NodeSet votes;
             for (const sim::Server& voter : world.servers) {
                 const bool is_linked =
-                    works(candidate.node.id, voter.node.id) && works(voter.node.id, candidate.node.id);
+                    link_works(candidate.node.id, voter.node.id) && link_works(voter.node.id, candidate.node.id);
                 if (runs(voter) && is_linked && last_term_and_index(voter) <= last_term_and_index(candidate))
                     votes.insert(voter.node.id);
             }

@@ -23,7 +23,9 @@ practice::PlayerMove random_player_move(const std::vector<practice::PlayerMove>&
 void check_moves(Moment& moment) {
     if (moment.seed() % 4 != 0) return;
     sim::Random random(moment.seed());
-    lesson::Challenge challenge{.moves = {true, true, true, true, true, true}};
+    lesson::Challenge challenge{
+        .moves = {
+            .timeouts = true, .writes = true, .duplicates = true, .crashes = true, .restarts = true, .changes = true}};
     if (random.chance(50)) // a goal that is never reached, and names a command and stopped nodes
         challenge.goals = {{lesson::NodesAre{.group = {.named = {0}}, .up = false, .value = 7}, {}}};
     lesson::WorldSetup setup;
@@ -61,6 +63,7 @@ void check_moves(Moment& moment) {
 void check_dead_ends(Moment& moment) {
     if (moment.seed() % 10 != 0) return;
     sim::Random random(moment.seed());
+    // Each goal has its own dead end: the term passes, the vote goes to another node, or the entry becomes safe.
     const lesson::NodesAre leads{.group = {.named = {0}}, .role = raft::Role::Leader, .term = 3};
     const lesson::NodesAre stores{.group = {.named = {0}}, .has_entry = {{1, raft::entry_of_term(1)}}};
     const lesson::NodesAre votes{.group = {.named = {1}}, .term = 3, .voted_for = 2};
@@ -69,20 +72,22 @@ void check_dead_ends(Moment& moment) {
     practice::Attempt attempt({.goals = {{goal, {}}}, .moves = {.timeouts = true}},
                               {.config = practice::cluster_with({{{1}}, {}, {{2}}})});
     std::string text;
-    sim::Time since = 0;
+    sim::Time dead_end_time = 0;
     for (int count = 0; count < 60 && !attempt.is_solved(); ++count) {
         const std::vector<practice::PlayerMove> moves = attempt.possible_moves();
         attempt.play(practice::write_move(moves[random.chance(80) ? 0 : random.next() % moves.size()]));
         if (const auto dead_end = practice::evident_dead_end(attempt); dead_end && text.empty()) {
             text = app::dead_end_text(*dead_end, Moment::catalog());
-            since = attempt.world().now;
+            dead_end_time = attempt.world().now;
         }
     }
     const file::Scenario scenario = attempt.scenario();
     const Recording run = record(scenario.config, scenario.inputs, *scenario.until);
-    moment.check_example(text, {.run = &run, .period = {since + 1, run.end.now}, .detail = attempt.is_solved()});
+    moment.check_example(text,
+                         {.run = &run, .period = {dead_end_time + 1, run.end.now}, .detail = attempt.is_solved()});
 }
 
+// Returns the message that the move delivers, copies or drops.
 const raft::Message& moved_message(const Context& context) {
     return std::get<Applied>(context.detail<Example>().events().front().payload).message.value();
 }
@@ -118,6 +123,7 @@ void add_moves(Registry& registry) {
         [](const Phrase& said, const auto& reply) { return reply.vote_granted == (said.key == "move.vote"); });
     add_delivery<raft::AppendEntries>(
         registry, {"move.heartbeat", "move.entry", "move.entries"}, [](const Phrase& said, const auto& request) {
+            // A heartbeat names no entry. One entry has {first} and {entry_term}; several have {first} and {last}.
             if (!said.has("first")) return request.entries.empty();
             return said.number("first") == request.prev_log_index + 1 &&
                    (said.has("last") || said.number("entry_term") == request.entries.entries()[0].term) &&
@@ -194,7 +200,8 @@ void add_fields(Registry& registry) {
 
 void add_dead_ends(Registry& registry) {
     registry.statement("move.dead_end", [](const Phrase&, const Context& context) {
-        return !std::any_cast<bool>(context.detail<Example>().detail);
+        const bool was_solved = std::any_cast<bool>(context.detail<Example>().detail);
+        return !was_solved;
     });
     registry.statement("move.dead_term", [](const Phrase& said, const Context& context) {
         return std::ranges::all_of(context.detail<Example>().events(), [&](const Event& event) {

@@ -30,12 +30,13 @@ void check_rows(Moment& moment) {
     sim::Time previous_end = -1;
     for (const history::EventRow& row : history::rows_around(highlights, moment.now(), kAllRows, 0, {}).rows) {
         if (row.to > moment.now()) break;
-        if (row.count == 0) {
+        const bool is_heartbeat_row = row.count == 0;
+        if (is_heartbeat_row) {
             moment.check(app::sentence_of_rounds(row, Moment::catalog()).title,
                          {.detail = RowPeriod{previous_end + 1, row.to}});
             continue;
         }
-        const app::MomentText text = app::text_of_moment(history, row.from, false, Moment::catalog());
+        const app::MomentText text = app::text_of_moment(history, row.from, /*include_minor=*/false, Moment::catalog());
         const Subject subject{.detail = RowPeriod{row.from, row.to}};
         if (row.count > 1)
             moment.check(app::sentence_of_grouped_row(highlights, row, text, Moment::catalog()).title, subject);
@@ -64,6 +65,7 @@ bool fits_row(const Phrase& said, const Event& event) {
     };
     const bool has_command =
         !said.has("op") || said.text("op") == app::command_text(step->after().log.at(acted.index).command);
+    // A text without {first} names at most one entry, so the event must not cover several.
     const bool has_all_entries = said.has("first") || acted.first == 0 || acted.first == acted.index;
     return has_command && has_all_entries && fits_if_stated("index", acted.index) &&
            fits_if_stated("first", acted.first) && fits_if_stated("term", acted.term) &&
@@ -86,18 +88,20 @@ void add_similar_steps(Registry& registry, Keys keys, NodeEventKind kind) {
 
 bool majority_can_answer(const Event& event) {
     const sim::World& world = *event.world;
-    const auto works = [&](raft::NodeId from, raft::NodeId to) {
+    const auto link_works = [&](raft::NodeId from, raft::NodeId to) {
         return !world.network.link(from, to).cut && world.network.link(from, to).loss_percent < 100;
     };
     raft::NodeSet reachable{event.node};
     for (const sim::Server& server : world.servers) {
         const raft::NodeId other = server.node.id;
-        if (server.up && !server.paused && works(event.node, other) && works(other, event.node))
+        if (server.up && !server.paused && link_works(event.node, other) && link_works(other, event.node))
             reachable.insert(other);
     }
     return world.servers[event.node].node.configuration.quorum(reachable).is_reached();
 }
 
+// Registers statements that {nodes} made {count} attempts, in the terms {first} to {last}, while no majority could
+// answer them.
 void add_futile_attempts(Registry& registry, Keys keys, NodeEventKind kind) {
     add_row(registry, keys, [kind](const Phrase& said, std::span<const Event> events, const Recording&) {
         raft::NodeSet nodes;
@@ -114,6 +118,7 @@ void add_futile_attempts(Registry& registry, Keys keys, NodeEventKind kind) {
     });
 }
 
+// Returns how many entries were committed during the events.
 raft::Index newly_committed(std::span<const Event> events, const Recording& past) {
     raft::Index before = 0;
     raft::Index after = 0;
@@ -192,7 +197,8 @@ void check_stories(Moment& moment) {
         cache, moment.session().history(),
         {.now = moment.now(), .expanded = none, .limits = {10'000, 0}, .world = &moment.world()}, Moment::catalog());
     for (const app::ListedEvent& line : list.lines) {
-        if (line.fold_key == 0) continue;
+        const bool is_story = line.fold_key != 0;
+        if (!is_story) continue;
         const Subject subject{.event = &moment.past().event(line.sentences.front().number)};
         std::vector<std::string> texts = line.details;
         texts.push_back(line.sentences.front().title);
@@ -211,6 +217,7 @@ bool has_acted(const Context& context, raft::NodeId node, NodeEventKind kind,
         [&](const Event& event) { return event.node == node && event.is(kind) && matches(event, *event.as<Acted>()); });
 }
 
+// Unlike std::all_of, returns false for an empty set.
 bool holds_for_each(raft::NodeSet nodes, const std::function<bool(raft::NodeId)>& holds) {
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if (nodes.contains(node) && !holds(node)) return false;
@@ -380,6 +387,7 @@ void add_repair_stories(Registry& registry) {
             const raft::Entry& entry = event.as<Acted>()->event.entry;
             const std::string op = app::command_text(entry.command);
             const std::size_t at = unexplained.find(op);
+            // "SET 1" must not match the beginning of "SET 12".
             const bool is_whole = at != std::string::npos && std::isdigit(unexplained.c_str()[at + op.size()]) == 0;
             if (is_whole && is_never_committed(context, entry)) unexplained.erase(at, op.size());
         }

@@ -59,20 +59,20 @@ void add_message_statements(Registry& registry) {
 }
 
 void add_timer_statements(Registry& registry) {
-    const auto add = [&](std::string_view key, bool leads, bool by_hand) {
+    const auto add = [&](std::string_view key, bool leads, bool is_manual) {
         registry.statement(key, about_event([=](const Phrase& said, const Event& event, const Context& context) {
                                const sim::Server& server = context.world.servers.at(said.node("node"));
                                const bool fired =
-                                   by_hand ? context.moment.past().event(event.cause).as<Applied>() != nullptr
-                                           : server.timer_due <= event.at;
+                                   is_manual ? context.moment.past().event(event.cause).as<Applied>() != nullptr
+                                             : server.timer_due <= event.at;
                                return event.as<sim::TimerFiredEvent>() != nullptr && fired &&
                                       (server.node.role == raft::Role::Leader) == leads;
                            }));
     };
-    add("event.election_timer_fires", false, false);
-    add("event.election_timer_by_hand", false, true);
-    add("event.heartbeat_timer_fires", true, false);
-    add("event.heartbeat_timer_by_hand", true, true);
+    add("event.election_timer_fires", /*leads=*/false, /*is_manual=*/false);
+    add("event.election_timer_by_hand", /*leads=*/false, /*is_manual=*/true);
+    add("event.heartbeat_timer_fires", /*leads=*/true, /*is_manual=*/false);
+    add("event.heartbeat_timer_by_hand", /*leads=*/true, /*is_manual=*/true);
 }
 
 // What a killed node had in memory, and what its disk has.
@@ -85,12 +85,14 @@ struct Crash {
 // If the disk has an earlier term, its vote is from that term, even if it is for the same candidate. That does not hold
 // for a node that never writes its term.
 bool loses_vote(const Crash& crash) {
-    const bool is_older =
+    const bool disk_has_earlier_term =
         crash.memory.current_term != crash.disk.current_term && !makes(crash.memory, raft::Mistake::TermNotPersisted);
-    return crash.memory.voted_for != raft::kNobody && (is_older || crash.memory.voted_for != crash.disk.voted_for);
+    return crash.memory.voted_for != raft::kNobody &&
+           (disk_has_earlier_term || crash.memory.voted_for != crash.disk.voted_for);
 }
 
-// Counts the messages that waited for the node's disk when it was killed.
+// Counts the messages that waited for the node's disk when it was killed: those that its steps produced, minus those
+// that reached the network.
 std::size_t held_messages(const Crash& crash, const Recording& past) {
     const raft::NodeId node = crash.event.node;
     std::size_t held = 0;
@@ -151,12 +153,14 @@ void add_crash_statements(Registry& registry) {
         return said.node("peer") == crash.memory.voted_for && loses_vote(crash);
     });
     add({"undone.entry", "undone.entries"}, [](const Phrase& said, const Crash& crash, const Context& context) {
+        // Inside "undone.back", these are entries that come back from the disk. Otherwise they are the lost ones.
         const raft::Log& log = context.parent->key == "undone.back" ? crash.disk.log : crash.memory.log;
         return said.number("first") == first_difference(crash.memory.log, crash.disk.log) &&
                said.number(said.has("last") ? "last" : "first") == log.last_index();
     });
     add({"undone.messages"}, [](const Phrase& said, const Crash& crash, const Context& context) {
-        // Messages that earlier crashes lost were not sent either.
+        // Messages that earlier crashes lost were not sent either, so after such a crash `unsent` is only an upper
+        // bound.
         const auto is_earlier_crash = [&](const Event& other) {
             const auto* applied = other.as<Applied>();
             return other.number < crash.event.number && other.node == crash.event.node && applied != nullptr &&

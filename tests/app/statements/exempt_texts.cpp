@@ -1,5 +1,5 @@
-// The texts with placeholders that state nothing about a run, in groups whose other texts a wildcard covers. Each is
-// listed by name, so that a new one needs a decision.
+// Lists texts that have placeholders but state nothing about a run, and so need no predicate. A wildcard such as
+// "menu.*" does not exempt a text with placeholders, so whoever adds one must decide whether it states a fact.
 #include "tests/app/statements/statement.h"
 
 namespace app_tests::statements {
@@ -7,7 +7,7 @@ namespace {
 
 const Registration kExemptTexts([](Registry& registry) {
     // clang-format off
-    // Frames around texts that have kinds of their own, and the titles of items.
+    // Texts that only wrap other registered texts, and the titles of items.
     registry.labels({
         "box.section_of_thesis", "break.card_of_fault", "break.card_of_mistake", "break.card_of_rule",
         "break.title_of_fault", "break.title_of_mistake", "break.title_of_rule", "break.title_of_several",

@@ -29,7 +29,7 @@ bool is_cut_off(raft::NodeId node, raft::NodeSet group, const sim::World& world)
 }
 
 // Checks "A B | C D E": each node is in one group, and no link between groups works.
-bool are_groups(const std::string& text, const sim::World& world) {
+bool names_separated_groups(const std::string& text, const sim::World& world) {
     std::vector<raft::NodeSet> groups(1);
     for (const char letter : text) {
         if (letter == '|') groups.emplace_back();
@@ -53,7 +53,7 @@ bool describes_link(const Phrase& said, const auto& link, bool cut, const sim::W
 }
 
 // Returns whether {where} names the links that the input applies to.
-bool is_scope(const Phrase& said, const auto& input) {
+bool names_affected_links(const Phrase& said, const auto& input) {
     if (!input.from && !input.to) return said.phrase("where").key == "input.everywhere";
     const auto name = [](std::optional<raft::NodeId> node) { return node ? render::node_name(*node) : ""; };
     return said.text("where") == name(input.from) + " → " + name(input.to);
@@ -70,20 +70,20 @@ bool is_percent(const Phrase& said, int percent, int implied_percent) {
                                : percent == implied_percent;
 }
 
+// Checks a {message} such as "RequestVote A → B".
+bool names_type_and_ends(const Phrase& said, const raft::Message& message) {
+    const auto name = [](raft::NodeId node) { return node == raft::kClientSide ? "" : render::node_name(node); };
+    return said.text("message") ==
+           std::string(name_of(message.body)) + " " + name(message.from) + " → " + name(message.to);
+}
+
 // Registers keys that describe an input of one type. `is_true` gets the world after the input.
 template <class Input, class Check>
 void add_input(Registry& registry, Keys keys, Check is_true) {
     registry.statements(keys, about_event([is_true](const Phrase& said, const Event& event, const Context&) {
                             const auto& applied = std::get<Applied>(event.payload);
-                            if (said.has("message")) {
-                                const raft::Message& message = applied.message.value();
-                                const auto name = [](raft::NodeId node) {
-                                    return node == raft::kClientSide ? "" : render::node_name(node);
-                                };
-                                if (said.text("message") != std::string(name_of(message.body)) + " " +
-                                                                name(message.from) + " → " + name(message.to))
-                                    return false;
-                            }
+                            if (said.has("message") && !names_type_and_ends(said, applied.message.value()))
+                                return false;
                             const auto& input = std::get<Input>(applied.input);
                             if constexpr (requires { input.node; }) {
                                 if (said.node("node") != input.node) return false;
@@ -95,6 +95,7 @@ void add_input(Registry& registry, Keys keys, Check is_true) {
                         }));
 }
 
+// Registers keys that state only the type of the input, and its node or message.
 template <class Input>
 void add_input(Registry& registry, Keys keys) {
     add_input<Input>(registry, keys, [](const Phrase&, const Input&, const sim::World&) { return true; });
@@ -149,15 +150,15 @@ void add_node_inputs(Registry& registry) {
 
 void add_network_inputs(Registry& registry) {
     add_input<sim::Cut>(registry, {"input.cut"}, [](const Phrase& said, const auto& input, const sim::World& world) {
-        return describes_link(said, input, true, world);
+        return describes_link(said, input, /*cut=*/true, world);
     });
     add_input<sim::RestoreLink>(registry, {"input.mend"},
                                 [](const Phrase& said, const auto& input, const sim::World& world) {
-                                    return describes_link(said, input, false, world);
+                                    return describes_link(said, input, /*cut=*/false, world);
                                 });
     add_input<sim::Partition>(registry, {"input.partition"},
                               [](const Phrase& said, const auto&, const sim::World& world) {
-                                  return are_groups(said.text("groups"), world);
+                                  return names_separated_groups(said.text("groups"), world);
                               });
     add_input<sim::Isolate>(registry, {"input.isolate"}, [](const Phrase&, const auto& input, const sim::World& world) {
         return is_cut_off(input.node, {input.node}, world);
@@ -167,10 +168,10 @@ void add_network_inputs(Registry& registry) {
     });
     add_input<sim::Loss>(registry, {"input.loss", "input.no_loss"},
                          [](const Phrase& said, const auto& input, const sim::World&) {
-                             return is_percent(said, input.percent, 0) && is_scope(said, input);
+                             return is_percent(said, input.percent, 0) && names_affected_links(said, input);
                          });
     add_input<sim::Latency>(registry, {"input.latency"}, [](const Phrase& said, const auto& input, const sim::World&) {
-        return said.text("range") == render::milliseconds(input.range) && is_scope(said, input);
+        return said.text("range") == render::milliseconds(input.range) && names_affected_links(said, input);
     });
     add_input<sim::Duplicate>(registry, {"input.duplicate", "input.no_duplicate"},
                               [](const Phrase& said, const auto&, const sim::World& world) {
@@ -364,10 +365,13 @@ void add_action_statements(Registry& registry) {
     add({"act.delay"}, counts_its_inputs<sim::Delay>);
     add({"act.copy"}, counts_its_inputs<sim::Copy>);
     add({"act.rejoin"}, have_rejoined);
-    add({"act.begin_loads"}, [](const Phrase& said, const Action& action) { return counts_loads(said, action, true); });
-    add({"act.end_loads"}, [](const Phrase& said, const Action& action) { return counts_loads(said, action, false); });
-    add({"act.splits"},
-        [](const Phrase& said, const Action& action) { return are_groups(said.text("groups"), action.recording.end); });
+    add({"act.begin_loads"},
+        [](const Phrase& said, const Action& action) { return counts_loads(said, action, /*started=*/true); });
+    add({"act.end_loads"},
+        [](const Phrase& said, const Action& action) { return counts_loads(said, action, /*started=*/false); });
+    add({"act.splits"}, [](const Phrase& said, const Action& action) {
+        return names_separated_groups(said.text("groups"), action.recording.end);
+    });
     add({"act.run_again"}, [](const Phrase& said, const Action& action) {
         return said.nodes("nodes") == action.nodes<sim::Restart>().union_with(action.nodes<sim::Resume>());
     });

@@ -39,15 +39,15 @@ std::ptrdiff_t count_leaders(const Measured& run) {
 
 sim::Time longest_request(const Measured& run) {
     sim::Time longest = 0;
-    const auto look_at = [&](const sim::World& world) {
+    const auto update_longest = [&](const sim::World& world) {
         for (const sim::Client& client : world.clients)
             longest = std::max(longest,
                                (client.state == sim::Client::State::Waiting ? world.now : client.ended) - client.since);
     };
     for (const Event& event : run.events) {
-        if (event.as<sim::ClientEvent>() != nullptr) look_at(*event.world);
+        if (event.as<sim::ClientEvent>() != nullptr) update_longest(*event.world);
     }
-    look_at(*run.end);
+    update_longest(*run.end);
     return longest;
 }
 
@@ -98,6 +98,7 @@ void add_sample_statements(Registry& registry) {
         return said.phrase("statistic").key == "lab.median" &&
                said.text("value") == app::amount_text(values[(values.size() - 1) / 2], lab::Unit::Milliseconds);
     });
+    // The confidence interval of a median needs six trials.
     registry.statement("lab.too_few",
                        [](const Phrase&, const Context& context) { return context.detail<Values>().size() < 6; });
 }
@@ -109,10 +110,10 @@ void check_laboratory(Moment& moment) {
     static const lab::Experiment kTimeouts = lab_tests::shipped("timeouts");
     static const app::Language kLanguage{"en", Moment::catalog(), {}};
     // Of ten seeds, four run one failover setting each, the fifth runs the timeouts experiment, and the rest nothing.
-    const std::size_t kind = moment.seed() % 10;
-    if (kind > kFailovers.size()) return;
-    const bool is_failover = kind < kFailovers.size();
-    const lab::Plan plan = is_failover ? lab_tests::plan_of(kFailover, kFailovers[kind])
+    const std::size_t variant = moment.seed() % 10;
+    if (variant > kFailovers.size()) return;
+    const bool is_failover = variant < kFailovers.size();
+    const lab::Plan plan = is_failover ? lab_tests::plan_of(kFailover, kFailovers[variant])
                                        : lab_tests::plan_of(kTimeouts, "nodes=3 duration=2s uptime=600 downtime=300");
     const lab::Recording trial = lab::record_trial(plan, moment.seed());
     const Recording run = record(trial.scenario.config, trial.scenario.inputs, trial.measurement.max);
@@ -120,6 +121,7 @@ void check_laboratory(Moment& moment) {
                  {.detail = Measured{run.between(trial.measurement.min, trial.measurement.max), &run.end}});
     if (!is_failover) return;
 
+    // With 1 to 13 trials, some samples are too small for a confidence interval.
     const lab::Sample sample = lab_tests::sample_of(plan, 1 + moment.seed() % 13, moment.seed());
     std::vector<lab::Amount> values;
     std::ranges::transform(sample.outcomes, std::back_inserter(values), &lab::Outcome::value);

@@ -37,13 +37,15 @@ std::map<std::string, std::string> documented_keys() {
     bool in_key_table = false;
     for (std::string line; std::getline(page, line);) {
         if (!line.starts_with("| ")) {
-            in_key_table = in_key_table && line.starts_with("|");
+            const bool is_header_rule = line.starts_with("|"); // "|---|---|"
+            if (!is_header_rule) in_key_table = false;
             continue;
         }
+        // A row reads "| keys | description |".
         const std::size_t middle = line.find(" | ");
         const std::string keys = line.substr(2, middle - 2);
         if (in_key_table) rows[without_separators(keys)] = line.substr(middle + 3);
-        in_key_table = in_key_table || keys == "key";
+        if (keys == "key") in_key_table = true; // this is the header row
     }
     return rows;
 }
@@ -82,6 +84,7 @@ TEST(CommandTable, matches_the_key_documentation) {
                     row->second.find(alternative_key) != std::string::npos)
             << "docs/keys.md does not name the key " << alternative_key;
     }
+    // Conversely, each row must belong to a command.
     for (const app::CommandInfo& command : app::all_commands())
         rows.erase(without_separators(command.keys_in_help()));
     for (const auto& [keys, text] : rows)
@@ -109,8 +112,8 @@ TEST(CommandTable, has_the_same_groups_as_the_key_documentation) {
 std::string why_not(const file::Scenario& scenario, Command command) {
     const app::Session session(scenario);
     const app::ViewState view_state;
-    const auto why_not = app::outcome_of(command, {session, session.world(), view_state}).why_not;
-    return why_not ? why_not->key : "";
+    const auto reason = app::outcome_of(command, {session, session.world(), view_state}).why_not;
+    return reason ? reason->key : "";
 }
 
 TEST(CommandTable, says_why_a_command_is_not_available) {

@@ -44,7 +44,7 @@ class List {
                                 {.now = session_.now(), .language = language_, .expanded = expanded_}, catalog_);
     }
     const std::vector<app::ListedEvent>& rows() { return data().rows; }
-    std::size_t past() { return data().past_count; }
+    std::size_t past_count() { return data().past_count; }
     std::vector<std::string> headings() {
         std::vector<std::string> all;
         for (const app::ListedEvent& row : rows()) {
@@ -52,7 +52,7 @@ class List {
         }
         return all;
     }
-    std::string title() { return rows()[past() - 1].sentences.front().title; }
+    std::string newest_title() { return rows()[past_count() - 1].sentences.front().title; }
     void expand(const app::ListedEvent& row) { expanded_.insert(row.expand_key); }
 
   private:
@@ -63,14 +63,15 @@ class List {
     app::EventListCache cache_;
 };
 
-file::Scenario story() {
+// C leads term 1 and commits one write. Then it is killed and restarted.
+file::Scenario write_then_kill_leader() {
     return std::get<file::Scenario>(file::read_scenario(
         R"({"raftarium": 1, "inputs": [{"at": 600, "do": "request", "client": 1, "to": "leader", "op": "SET 5"},
             {"at": 900, "do": "kill", "node": "C"}, {"at": 1200, "do": "restart", "node": "C"}]})"));
 }
 
 TEST(EventList, has_a_heading_for_each_period_of_leadership) {
-    app::Session session(story());
+    app::Session session(write_then_kill_leader());
     List list(session);
     app_tests::seek_to(session, 2000 * kMs);
     const auto headings = list.headings();
@@ -83,24 +84,24 @@ TEST(EventList, has_a_heading_for_each_period_of_leadership) {
 }
 
 TEST(EventList, rows_up_to_now_do_not_depend_on_later_events) {
-    app::Session session(story());
+    app::Session session(write_then_kill_leader());
     app_tests::seek_to(session, 3000 * kMs);
     List list(session);
     for (const sim::Time now : {100 * kMs, 200 * kMs, 640 * kMs, 900 * kMs, 905 * kMs, 1200 * kMs}) {
         app_tests::seek_to(session, now);
         const std::vector<app::ListedEvent> rows = list.rows();
-        ASSERT_GT(rows.size(), list.past()) << "later events are known and listed below";
+        ASSERT_GT(rows.size(), list.past_count()) << "later events are known and listed below";
         for (std::size_t i = 0; i < rows.size(); ++i) {
-            const bool past = i < list.past();
+            const bool past = i < list.past_count();
             EXPECT_EQ(rows[i].at <= now, past);
             EXPECT_TRUE(past || rows[i].heading.empty());
         }
         // A session that never went further shows the same past rows.
-        app::Session fresh(story());
+        app::Session fresh(write_then_kill_leader());
         app_tests::seek_to(fresh, now);
         List fresh_list(fresh);
         const std::vector<app::ListedEvent>& known = fresh_list.rows();
-        ASSERT_EQ(known.size(), list.past());
+        ASSERT_EQ(known.size(), list.past_count());
         for (std::size_t i = 0; i < known.size(); ++i) {
             EXPECT_EQ(known[i].heading, rows[i].heading) << now;
             EXPECT_EQ(known[i].sentences.front().title, rows[i].sentences.front().title) << now;
@@ -109,16 +110,16 @@ TEST(EventList, rows_up_to_now_do_not_depend_on_later_events) {
 }
 
 TEST(EventList, groups_similar_steps_into_one_row) {
-    app::Session session(story());
+    app::Session session(write_then_kill_leader());
     app_tests::seek_to(session, 880 * kMs);
     List list(session);
-    int copies = 0;
+    int matching_rows = 0;
     for (const app::ListedEvent& row : list.rows()) {
         if (row.sentences.front().title != "A, B, D and E append entry 1 (SET 5)") continue;
-        ++copies;
+        ++matching_rows;
         EXPECT_EQ(row.step_count, 4U);
     }
-    EXPECT_EQ(copies, 1);
+    EXPECT_EQ(matching_rows, 1);
 }
 
 bool has_title(std::span<const app::ListedEvent> rows, std::string_view text) {
@@ -130,10 +131,11 @@ bool has_title(std::span<const app::ListedEvent> rows, std::string_view text) {
 
 TEST(EventList, mentions_too_few_copies_only_if_no_majority_is_reachable) {
     const std::string too_few = "C cannot yet conclude that entry 1 is committed";
-    app::Session session(story());
+    app::Session session(write_then_kill_leader());
     app_tests::seek_to(session, 880 * kMs);
     EXPECT_FALSE(has_title(List(session).rows(), too_few)) << "every entry passes through that state";
-    file::Scenario scenario = story();
+    file::Scenario scenario = write_then_kill_leader();
+    // The leader C gets the write when it can reach only D.
     scenario.inputs = {{550 * kMs, sim::Partition{{1, 1, 2, 2, 1}}},
                        {600 * kMs, sim::Request{1, raft::NodeId{2}, {raft::Op::Set, 5}}}};
     app::Session partitioned(scenario);
@@ -143,12 +145,13 @@ TEST(EventList, mentions_too_few_copies_only_if_no_majority_is_reachable) {
 }
 
 TEST(EventList, groups_a_steady_load_into_one_row_that_expands_to_its_entries) {
-    file::Scenario scenario = story();
+    file::Scenario scenario = write_then_kill_leader();
+    // Ten writes a second, which makes 15 by the time that is checked.
     scenario.inputs = {{600 * kMs, sim::Load{1, 10, std::nullopt, {raft::Op::Add, 1}}}};
     app::Session session(scenario);
     app_tests::seek_to(session, 2090 * kMs);
     List list(session);
-    const app::ListedEvent row = list.rows()[list.past() - 1];
+    const app::ListedEvent row = list.rows()[list.past_count() - 1];
     EXPECT_EQ(row.sentences.front().title, "Steady load: 15 entries committed");
     EXPECT_EQ(row.step_count, 15U);
     const std::size_t collapsed_size = list.rows().size();
@@ -164,11 +167,11 @@ TEST(EventList, finds_the_newest_event_however_long_ago_it_was) {
     app_tests::seek_to(session, 1800 * sim::kSecond);
     List list(session);
     ASSERT_GE(list.rows().size(), 3U);
-    EXPECT_TRUE(list.title().find("rounds of heartbeats") != std::string::npos) << list.title();
+    EXPECT_TRUE(list.newest_title().find("rounds of heartbeats") != std::string::npos) << list.newest_title();
 }
 
 TEST(EventList, lists_a_minor_event_of_the_current_time_below_the_last_row) {
-    app::Session session(story());
+    app::Session session(write_then_kill_leader());
     app_tests::seek_to(session, 500 * kMs);
     session.apply(app::SeekForward{app::MessageTo{0}});
     session.tick(0);
@@ -184,24 +187,24 @@ TEST(EventList, lists_a_minor_event_of_the_current_time_below_the_last_row) {
 }
 
 TEST(EventList, drops_the_events_of_a_replaced_branch) {
-    app::Session session(story());
+    app::Session session(write_then_kill_leader());
     List list(session);
     app_tests::seek_to(session, 2000 * kMs);
-    list.rows();
+    list.rows(); // updates the cache
     app_tests::seek_to(session, 700 * kMs);
     session.apply(app::ApplyInputs{sim::Kill{4}});
     session.tick(0);
-    EXPECT_EQ(list.title(), "E is killed");
-    EXPECT_EQ(list.rows().size(), list.past()) << "no later events are known";
+    EXPECT_EQ(list.newest_title(), "E is killed");
+    EXPECT_EQ(list.rows().size(), list.past_count()) << "no later events are known";
     session.apply(app::Undo{});
     session.tick(0);
-    list.rows();
-    EXPECT_NE(list.title(), "E is killed");
+    list.rows(); // updates the cache
+    EXPECT_NE(list.newest_title(), "E is killed");
 }
 
 TEST(EventList, has_complete_texts_in_every_language) {
     for (const app::Language& language : app_tests::languages().all()) {
-        app::Session session(story());
+        app::Session session(write_then_kill_leader());
         app_tests::seek_to(session, 2500 * kMs);
         List list(session, language.code);
         for (const app::ListedEvent& row : list.rows()) {
@@ -235,6 +238,7 @@ std::vector<std::string> visible_lines(Interface& ui) {
     return all;
 }
 
+// A story is a line that summarizes all events of one request, election or log repair.
 TEST(EventList, tells_a_partition_and_its_repair_in_one_line_for_each_story) {
     Interface ui({.scenario = write_to_both_sides()});
     ui.pause_at(2200 * kMs);
@@ -287,7 +291,7 @@ TEST(EventList, does_not_call_a_write_lost_that_its_client_sends_again) {
 }
 
 TEST(EventList, tells_each_of_two_writes_that_reach_the_leader_at_the_same_moment) {
-    file::Scenario scenario = story();
+    file::Scenario scenario = write_then_kill_leader();
     scenario.config.timing.latency = {10 * kMs, 10 * kMs};
     scenario.inputs = {{600 * kMs, sim::Request{1, std::nullopt, {raft::Op::Set, 1}}},
                        {600 * kMs, sim::Request{2, std::nullopt, {raft::Op::Set, 2}}}};
@@ -321,7 +325,8 @@ TEST(EventList, calls_a_write_lost_only_if_it_is_never_committed) {
             const render::Catalog& catalog = app_tests::languages().get("en").catalog;
             for (const app::ListedEvent& line : app::list_events(cache, run.history(0), view, catalog).lines) {
                 const std::string& title = line.sentences.front().title;
-                if (line.fold_key == 0 || !render::contains_words(title, "lost")) continue;
+                const bool is_summary = line.fold_key != 0;
+                if (!is_summary || !render::contains_words(title, "lost")) continue;
                 ++lost_count;
                 for (raft::Index index = 1; index <= end.committed.index; ++index) {
                     EXPECT_FALSE(render::contains_words(title, app::command_text(committed->at(index).command)))
@@ -363,6 +368,7 @@ TEST(Sentence, of_the_catalog_has_a_symbol_for_each_node_and_none_for_an_article
             }
         }
     }
+    // In "A lost message. A lost it.", only the second A, at offset 16, is a node.
     const render::Catalog catalog({{"lost", "A lost message. {node} lost it."}, {"old", "{node} set it"}});
     EXPECT_EQ(render::find_mentions(catalog.fill("lost", {{"node", "A"}}), 5, &catalog).at(0).offset, 16U);
     EXPECT_EQ(render::find_mentions("A set it", 5, &catalog).size(), 1U) << "grammar alone would allow the article";
@@ -374,7 +380,7 @@ TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {
     history::Run run(config, {{10 * kMs, sim::FireTimer{0}}, {10 * kMs, sim::FireTimer{1}}});
     const std::string note = "; it ignores the rule “one vote per term” (RequestVote 2 · §5.2)";
     int second_votes = 0;
-    for (const app::Sentence& sentence : sentences_until(run, {0, 60 * kMs}, true)) {
+    for (const app::Sentence& sentence : sentences_until(run, {0, 60 * kMs}, /*with_minor=*/true)) {
         if (!sentence.detail.ends_with(note)) continue;
         ++second_votes;
         EXPECT_TRUE(sentence.title.find("grants its vote") != std::string::npos) << sentence.title;
@@ -383,10 +389,10 @@ TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {
 }
 
 TEST(Sentence, has_the_event_its_reason_and_the_rule) {
-    history::Run run(story().config, story().inputs);
+    history::Run run(write_then_kill_leader().config, write_then_kill_leader().inputs);
     bool commits = false;
     bool wins = false;
-    for (const app::Sentence& sentence : sentences_until(run, {0, 1500 * kMs}, false)) {
+    for (const app::Sentence& sentence : sentences_until(run, {0, 1500 * kMs}, /*with_minor=*/false)) {
         EXPECT_EQ(sentence.title.find('{'), std::string::npos) << sentence.title;
         EXPECT_EQ(sentence.detail.find('{'), std::string::npos) << sentence.detail;
         if (sentence.title.find("advances commitIndex to 1") != std::string::npos) {
@@ -406,7 +412,7 @@ TEST(Sentence, has_the_event_its_reason_and_the_rule) {
 }
 
 TEST(EventList, click_goes_to_the_row_and_keeps_it_visible) {
-    Interface ui({.scenario = story()});
+    Interface ui({.scenario = write_then_kill_leader()});
     ui.pause_at(2500 * kMs);
     ui.click("event"); // the first visible row
     const sim::Time clicked_time = ui.session().now();
@@ -444,7 +450,8 @@ TEST(EventList, lists_inputs_applied_during_playback) {
 }
 
 TEST(EventList, keeps_the_newest_row_visible_when_the_window_gets_smaller) {
-    file::Scenario scenario = story();
+    file::Scenario scenario = write_then_kill_leader();
+    // Enough writes to make the list scroll.
     for (int value = 0; value < 22; ++value)
         scenario.inputs.push_back({(1500 + 100 * value) * kMs, sim::Request{1, std::nullopt, {raft::Op::Set, value}}});
     Interface ui({.scenario = scenario});

@@ -28,6 +28,7 @@ TEST(Session, starts_playing_at_one_twentieth_speed) {
 TEST(Session, the_slowest_speed_loses_no_time_between_frames) {
     Session session(app_tests::quiet_scenario());
     session.apply(app::SetSpeed{app::kSlowest});
+    // At 1/1000 speed, one second simulates 1000 µs. Each frame adds only 1/6 µs, less than the unit of sim::Time.
     for (int frame = 0; frame < 6000; ++frame)
         session.tick(1.0 / 6000);
     EXPECT_NEAR(static_cast<double>(session.now()), 1000, 1);
@@ -49,7 +50,7 @@ TEST(Session, has_the_world_of_the_current_time) {
 
 TEST(Session, input_takes_effect_at_now) {
     Session session = paused_at(600 * kMs);
-    EXPECT_FALSE(session.apply(app::ApplyInputs{sim::Kill{2}}));
+    EXPECT_FALSE(session.apply(app::ApplyInputs{sim::Kill{2}})); // returns no notice
     EXPECT_FALSE(session.world().servers[2].up);
     ASSERT_EQ(app_tests::inputs_of(session).size(), 1U);
     EXPECT_EQ(app_tests::inputs_of(session)[0].at, 600 * kMs);
@@ -66,7 +67,7 @@ TEST(Session, input_that_changes_nothing_is_not_recorded) {
 
 TEST(Session, impossible_input_is_refused_with_a_message) {
     Session session = paused_at(600 * kMs);
-    const auto notice = session.apply(app::ApplyInputs{sim::Kill{8}});
+    const auto notice = session.apply(app::ApplyInputs{sim::Kill{8}}); // the cluster has no such node
     ASSERT_TRUE(notice);
     EXPECT_TRUE(notice->is_error);
     EXPECT_TRUE(app_tests::inputs_of(session).empty());
@@ -101,26 +102,27 @@ TEST(Session, counts_dropped_inputs_by_group) {
     const auto notice = session.apply(app::ApplyInputs{sim::Isolate{3}});
     ASSERT_TRUE(notice);
     EXPECT_EQ(notice->key, "app.future_cut");
-    EXPECT_EQ(notice->values.front().second, "1");
+    EXPECT_EQ(notice->values.front().second, "1"); // the three kills were one action
     EXPECT_EQ(session.undo_history().dropped_actions(), 1U);
 }
 
 TEST(Session, input_at_the_end_drops_nothing) {
     Session session = paused_at(600 * kMs);
     session.apply(app::ApplyInputs{sim::Kill{1}});
-    EXPECT_FALSE(session.apply(app::ApplyInputs{sim::Kill{2}}));
+    EXPECT_FALSE(session.apply(app::ApplyInputs{sim::Kill{2}})); // returns no notice
     EXPECT_EQ(session.undo_history().dropped_actions(), 0U);
 }
 
 // A long recording stores checkpoints of its world. A replay that differs from them is reported once.
 TEST(Session, replay_that_differs_from_its_checkpoints_is_reported) {
     Session session = paused_at(0);
+    // One call may cover only a part of a long seek.
     while (session.now() < 60 * sim::kSecond) {
         session.apply(app::GoTo{60 * sim::kSecond});
     }
     file::Scenario saved = session.scenario();
     ASSERT_GT(saved.checkpoints.size(), 1U);
-    ASSERT_LE(saved.checkpoints.size(), 16U);
+    ASSERT_LE(saved.checkpoints.size(), 16U); // kMaxCheckpoints in session.cpp
     const auto replay_notice = [&saved] {
         Session reopened(saved);
         for (int i = 0; i < 100 && reopened.now() < 60 * sim::kSecond; ++i)

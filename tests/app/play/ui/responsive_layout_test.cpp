@@ -13,6 +13,7 @@ using app_tests::Interface;
 
 constexpr float kEdgeTolerance = 1.5F;
 
+// Finds an active window by the start of its own name. ImGui names a child window "parent/child".
 const ImGuiWindow* window_of(std::string_view id) {
     for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
         const std::string_view path = window->Name;
@@ -53,6 +54,7 @@ void expect_usable(Interface& ui, std::string_view id, float min_width, const st
     expect_within({bounds.x, bounds.y, bounds.right(), bounds.bottom()}, screen(), std::string(id) + ' ' + context);
 }
 
+// The unit for lengths that grow with the text, in pixels.
 float em() {
     return ImGui::GetStyle().FontSizeBase / 1.21F;
 }
@@ -98,7 +100,7 @@ TEST(LargeText, keeps_playback_buttons_and_menus_usable) {
 TEST(LargeText, keeps_the_request_box_usable) {
     for (const Screen& config : large_text_screens()) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .settings = config.settings(), .size = config.size});
-        ui.pause_at(500'000);
+        ui.pause_at(500 * sim::kMillisecond);
         ui.key(ImGuiKey_Tab); // opens the side panel
         ui.key(ImGuiKey_C);   // opens the request box
         ui.run_frames(2);
@@ -123,7 +125,7 @@ TEST(Notice, is_unclipped_and_does_not_cover_top_bar_timeline_or_card) {
                           .settings = config.settings(),
                           .size = config.size,
                           .lesson = lesson});
-            if (std::string_view(lesson).empty()) ui.pause_at(500'000);
+            if (std::string_view(lesson).empty()) ui.pause_at(500 * sim::kMillisecond);
             const std::string message = "/somewhere/" + std::string(90, 'x') +
                                         ".json: reading: no such file, expected one "
                                         "that exists and that a person who opens it may read";
@@ -131,10 +133,10 @@ TEST(Notice, is_unclipped_and_does_not_cover_top_bar_timeline_or_card) {
             ui.run_frames(2);
             expect_unclipped("###notice", config.describe());
             expect_usable(ui, "dismiss", em(), config.describe());
-            const ImRect card = window_of("###notice")->Rect();
+            const ImRect notice = window_of("###notice")->Rect();
             for (const char* id : {"###timeline", "###lesson_card", "###top_bar"}) {
                 if (const ImGuiWindow* other = window_of(id)) {
-                    EXPECT_FALSE(card.Overlaps(other->Rect())) << id << ", " << config.describe();
+                    EXPECT_FALSE(notice.Overlaps(other->Rect())) << id << ", " << config.describe();
                 }
             }
         }
@@ -155,23 +157,24 @@ std::vector<ImRect> open_menus() {
 TEST(Menus, do_not_cover_each_other) {
     for (const Screen& config : large_text_screens()) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .settings = config.settings(), .size = config.size});
-        ui.pause_at(500'000);
+        ui.pause_at(500 * sim::kMillisecond);
         ui.click("title_menu");
         ui.run_frames(30);
         ASSERT_EQ(open_menus().size(), 1U) << config.describe();
-        const ImRect first = open_menus()[0];
-        const auto too_low = [&] { return ui.rect_of("faults").value().bottom() > first.Max.y - em(); };
+        const ImRect title_menu = open_menus()[0];
+        // Scrolls the menu until the entry "faults" is visible.
+        const auto too_low = [&] { return ui.rect_of("faults").value().bottom() > title_menu.Max.y - em(); };
         for (int turn = 0; turn < 30 && too_low(); ++turn)
-            ui.wheel({first.GetCenter().x, first.GetCenter().y}, -1);
+            ui.wheel({title_menu.GetCenter().x, title_menu.GetCenter().y}, -1);
         ui.click("faults");
         ui.run_frames(30);
         EXPECT_TRUE(ui.exists("kill_leader")) << config.describe();
         const std::vector<ImRect> menus = open_menus();
         ASSERT_FALSE(menus.empty()) << config.describe();
-        if (menus.size() < 2) continue;
-        ImRect common = menus[0];
-        common.ClipWithFull(menus[1]);
-        EXPECT_LT(common.GetWidth(), 2 * em()) << config.describe();
+        if (menus.size() < 2) continue; // the submenu has expanded inside its menu
+        ImRect shared_area = menus[0];
+        shared_area.ClipWithFull(menus[1]);
+        EXPECT_LT(shared_area.GetWidth(), 2 * em()) << config.describe();
     }
 }
 
@@ -222,10 +225,10 @@ TEST(SmallWindow, log_of_a_stopped_node_fits_in_the_side_panel) {
             Interface ui({.scenario = app_tests::quiet_scenario(),
                           .settings = {.language = language, .presenting = presenting},
                           .size = {1024, 640}});
-            ui.pause_at(500'000);
+            ui.pause_at(500 * sim::kMillisecond);
             for (const int number : {5, 8})
                 ui.program().apply(app::ApplyInputs{sim::Request{1, std::nullopt, {raft::Op::Set, number}}});
-            ui.pause_at(900'000);
+            ui.pause_at(900 * sim::kMillisecond);
             ui.program().apply(app::ApplyInputs{sim::Kill{0}});
             ui.program().apply(app::Select{render::NodeTarget{0}});
             ui.program().apply(app::ShowTab{app::Tab::Node});

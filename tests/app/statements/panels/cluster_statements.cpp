@@ -18,7 +18,7 @@ const sim::Timing& timing_of(const Seen& seen) {
     return seen.world.config.timing;
 }
 
-// Returns the value of each link between nodes, with the name of the link.
+// Returns a pair for each link between nodes: its name, such as "A → B", and value_of(from, to).
 template <class ValueOf>
 std::vector<std::pair<std::string, std::string>> link_values(const Seen& seen, ValueOf value_of) {
     std::vector<std::pair<std::string, std::string>> values;
@@ -63,10 +63,12 @@ bool names_links(const Seen& seen, const std::vector<std::pair<std::string, std:
            seen.said.phrase("links").number("count") == values.size();
 }
 
+// A vote takes two messages and two disk writes, one by the candidate and one by the voter.
 sim::Time vote_round_trip(const Seen& seen, sim::Time latency) {
     return 2 * latency + 2 * timing_of(seen).disk;
 }
 
+// Returns whether something takes longer than a node waits for it, and the warning states both times.
 bool warns_rightly(const Seen& seen, sim::Time takes, sim::Time waits) {
     return takes > waits && seen.says_duration("takes", takes) && seen.says_duration("waits", waits);
 }
@@ -89,7 +91,7 @@ bool wins_new_election(const Seen& seen) {
     return won;
 }
 
-bool describes_loads(const Seen& seen) {
+bool states_total_load_rate(const Seen& seen) {
     int rate = 0;
     for (const sim::Client& client : seen.world.clients)
         rate += client.load.per_second;
@@ -145,13 +147,13 @@ void add_setting_predicates(Registry& registry) {
              }},
             {"conditions.load",
              [](const Seen& seen) {
-                 return describes_loads(seen) &&
+                 return states_total_load_rate(seen) &&
                         required(sim::find_client(seen.world, static_cast<raft::ClientId>(seen.number("client"))))
                             .load.is_active();
              }},
             {"conditions.loads",
              [](const Seen& seen) {
-                 return describes_loads(seen) &&
+                 return states_total_load_rate(seen) &&
                         seen.says("count", std::ranges::count_if(seen.world.clients, [](const sim::Client& client) {
                                       return client.load.is_active();
                                   }));
@@ -313,18 +315,20 @@ raft::NodeSet winners_of_term(const Seen& seen) {
     return nodes;
 }
 
+// Returns whether {node} alone won {term}, and with this number of votes.
 bool won_with(const Seen& seen, std::uint64_t votes) {
     return winners_of_term(seen) == seen.said.nodes("node") && seen.any_step([&](const Step& step) {
         if (!is_win(step) || !seen.says("term", step.after().current_term)) return false;
         const raft::NodeSet granted =
             step.before.current_term == step.after().current_term ? step.before.votes_granted : raft::NodeSet{};
+        // The deciding vote came with the reply that this step handles. Without a reply, it is the node's own.
         const bool is_vote = step.message && std::holds_alternative<raft::RequestVoteReply>(step.message->body);
         const raft::NodeSet voters = granted.union_with({is_vote ? step.message->from : step.node});
         return static_cast<std::uint64_t>(voters.intersection_with(step.before.configuration.members).size()) == votes;
     });
 }
 
-bool had_election(const Seen& seen) {
+bool had_election_without_winner(const Seen& seen) {
     return winners_of_term(seen).empty() && seen.any_step([&](const Step& step) {
         return step.after().role == raft::Role::Candidate && seen.says("term", step.after().current_term);
     });
@@ -332,13 +336,13 @@ bool had_election(const Seen& seen) {
 
 bool can_hear_majority(const Seen& seen) {
     const raft::NodeId leader = seen.said.node("node");
-    const auto works = [&](raft::NodeId from, raft::NodeId to) {
+    const auto link_works = [&](raft::NodeId from, raft::NodeId to) {
         return from == to ||
                (!seen.world.network.link(from, to).cut && seen.world.network.link(from, to).loss_percent < 100);
     };
     return members_by_log(seen.named())
         .quorum(seen.nodes_that([&](const Server& other) {
-            return other.up && !other.paused && works(leader, other.node.id) && works(other.node.id, leader);
+            return other.up && !other.paused && link_works(leader, other.node.id) && link_works(other.node.id, leader);
         }))
         .is_reached();
 }
@@ -373,7 +377,7 @@ void add_heading_predicates(Registry& registry) {
                  return seen.says("count",
                                   highest_commit(seen, seen.place.to) - highest_commit(seen, seen.place.from - 1));
              }},
-            {"chapter.election chapter.election_without_winner", had_election},
+            {"chapter.election chapter.election_without_winner", had_election_without_winner},
             {"chapter.election_won", [](const Seen& seen) { return won_with(seen, seen.number("count")); }},
             {"chapter.election_won_somehow",
              [](const Seen& seen) { return winners_of_term(seen) == seen.said.nodes("node"); }},
@@ -405,14 +409,14 @@ void add_heading_predicates(Registry& registry) {
 // The dialog warns of a timing before it is applied. Few runs have such a timing of their own.
 void check_timing_warnings(Moment& moment) {
     sim::Random random(sim::mix_bits(moment.seed()));
-    const auto duration = [&](sim::Time min, sim::Time max) {
+    const auto random_tens_of_ms = [&](sim::Time min, sim::Time max) {
         return random.between(min, max) * 10 * sim::kMillisecond;
     };
     sim::Timing timing = moment.world().config.timing;
-    timing.election.min = duration(5, 20);
-    timing.election.max = timing.election.min + duration(0, 6);
-    timing.latency.min = duration(0, 10);
-    timing.latency.max = timing.latency.min + duration(0, 5);
+    timing.election.min = random_tens_of_ms(5, 20);
+    timing.election.max = timing.election.min + random_tens_of_ms(0, 6);
+    timing.latency.min = random_tens_of_ms(0, 10);
+    timing.latency.max = timing.latency.min + random_tens_of_ms(0, 5);
     sim::World world = moment.world();
     sim::apply(world, sim::SetTiming{timing});
     for (const sim::TimingWarning& warning : app::timing_warnings(moment.world(), timing))
@@ -461,6 +465,7 @@ void check_commands(Moment& moment) {
             if (outcome.why_not)
                 check(moment, app::text_of(*outcome.why_not, Moment::catalog()),
                       {.selected = selected, .inputs = inputs_meant(command.command, selected)});
+            // Only commands that change the cluster are tried with more than one selection.
             if ((command.traits & app::ChangesCluster) == 0) break;
         }
     }
@@ -479,7 +484,8 @@ void check_headings(Moment& moment) {
         if (to < from || from < cursor.now()) continue;
         const std::string text =
             app::leadership_text(highlights, i, moment.now(), moment.world().node_count(), Moment::catalog());
-        // A leader that commits and steps down in the same step does so at the last instant of its period.
+        // A leader that commits and steps down in the same step does so at the last instant of its period. So the
+        // second check comes just before `to`.
         for (const sim::Time at : {from, std::max(from, to - 1)}) {
             cursor.play(inputs, at);
             check(moment, text, {.world = &cursor.world(), .from = from, .to = to});

@@ -60,6 +60,7 @@ TEST(LessonWindow, buttons_do_not_move_between_steps) {
         ASSERT_EQ(ui.rect_of("lesson_continue"), next) << lesson_of(ui).content().id;
         ASSERT_EQ(ui.rect_of("lesson_back"), back) << lesson_of(ui).content().id;
     }
+    // Stepping takes over from the lesson. "Return" then replaces "Continue", raised by the height of the time bar.
     ui.program().apply(app::StepToNextEvent{});
     ui.run_frames();
     const auto return_button = ui.rect_of("lesson_return");
@@ -117,6 +118,7 @@ TEST(LessonWindow, pointing_at_a_node_in_the_text_lights_it_and_why_opens_an_ans
     const app::FrameMemory& memory = ui.program().memory();
     EXPECT_TRUE(memory.stage.halos.empty());
     const ImVec2 corner = app_tests::window_of("###lesson_text")->Pos;
+    // Points at the first word, "E". That highlights the node and its log.
     ui.move_to({corner.x + 12, corner.y + 16});
     ui.run_frames();
     ASSERT_EQ(memory.stage.halos.size(), 2U);
@@ -166,7 +168,7 @@ TEST(CameraMotion, reverses_from_its_current_position) {
     EXPECT_FLOAT_EQ(camera.progress, 0.25F);
     camera = app::advance_camera(camera, {}, 0);
     EXPECT_EQ(camera.to, raft::NodeSet{});
-    EXPECT_FLOAT_EQ(camera.progress, 0.75F);
+    EXPECT_FLOAT_EQ(camera.progress, 0.75F); // a quarter of the way in is three quarters of the way out
     EXPECT_FLOAT_EQ(app::advance_camera(camera, {}, app::kCameraMoveSeconds).progress, 1);
 }
 
@@ -187,6 +189,7 @@ TEST(LessonWindow, a_question_is_answered_by_a_button_or_on_the_stage) {
     for (const bool on_stage : {false, true}) {
         Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
         const lesson::CompiledLesson& compiled = lesson_of(ui).lesson();
+        // Finds the first question whose choices are nodes.
         std::size_t question_step = 0;
         while (!compiled.steps[question_step].question ||
                compiled.step(question_step).question->choices[0].kind != lesson::Choice::Kind::Node)
@@ -199,10 +202,11 @@ TEST(LessonWindow, a_question_is_answered_by_a_button_or_on_the_stage) {
         if (on_stage) {
             ui.click_at(ui.on_stage(render::NodeTarget{compiled.step(question_step).question->choices[1].node}));
         } else {
-            ui.click("choice2");
+            ui.click("choice2"); // the buttons count from 1
         }
         EXPECT_NE(lesson_of(ui).phase(), Phase::Asking);
         EXPECT_FALSE(lesson_of(ui).taken_over());
+        // The outcome may be revealed a few steps after the question.
         while (!lesson_of(ui).outcome() && lesson_of(ui).step() < question_step + 5)
             ui.key(ImGuiKey_Enter);
         ASSERT_TRUE(lesson_of(ui).outcome());
@@ -238,6 +242,7 @@ TEST(LessonWindow, next_lesson_starts_at_its_first_step) {
     app_tests::Setup setup = walkthrough();
     setup.folder = folder.path();
     Interface ui(setup);
+    // Leaves a lesson after its first step, and then reaches it again as the one that follows the walkthrough.
     ui.choose({"place_learn", "topic.elections", "lesson=why-random-timeouts"});
     finish_step(ui);
     ui.key(ImGuiKey_Enter);
@@ -368,9 +373,9 @@ render::Rect on_screen(const render::Rect& on_stage, const app::FrameMemory& mem
 
 TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
     for (const ImVec2 size : {ImVec2{1024, 640}, ImVec2{1600, 1000}, ImVec2{2560, 1440}}) {
-        for (const bool both : {false, true}) {
+        for (const bool both_languages : {false, true}) {
             app_tests::Setup options = setup();
-            options.settings.both_languages = both;
+            options.settings.both_languages = both_languages;
             options.settings.reduced_motion = true; // the camera moves instantly
             options.size = size;
             Interface ui(options);

@@ -62,7 +62,7 @@ TEST(StageControls, add_servers_up_to_nine_by_key_and_menu) {
     ui.apply(app::OpenMenu{});
     ui.click("stage_add_server");
     for (int nodes = 4; nodes < raft::kMaxNodes; ++nodes)
-        ui.press("Shift J");
+        ui.press("Shift J"); // adds a server
     EXPECT_EQ(ui.world().node_count(), raft::kMaxNodes);
     EXPECT_FALSE(ui.enabled("add_server"));
     ui.press("Shift J");
@@ -85,7 +85,8 @@ TEST(StageControls, change_several_members_jointly) {
         ui.click("member_C");
         ui.choose({"start_joint_change"});
         EXPECT_FALSE(ui.view_state().menu_open);
-        EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input, sim::Input(sim::ChangeMembers{{0, 3, 4}, false}));
+        EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input,
+                  sim::Input(sim::ChangeMembers{{0, 3, 4}, /*one_at_a_time=*/false}));
         play_for(ui, 900 * kMs);
         EXPECT_EQ(members_of(ui), "ADE");
     }
@@ -96,7 +97,7 @@ TEST(StageControls, cancel_a_change_that_waits) {
     const auto pending = [&] { return app::pending_change_text(ui.world(), ui.program().catalog()); };
     ui.pause_at(400 * kMs);
     ui.choose({"title_menu", "menu.add_server"});
-    ui.press("K");
+    ui.press("K"); // kills the new server D, which is selected
     const float stage_height = ui.rect_of("world").value().height;
     ui.click("join");
     play_for(ui, 400 * kMs);
@@ -104,10 +105,11 @@ TEST(StageControls, cancel_a_change_that_waits) {
     EXPECT_EQ(ui.rect_of("world").value().height, stage_height);
     ui.click("cancel_change");
     EXPECT_EQ(pending(), "");
-    ui.press("K");
+    ui.press("K"); // restarts D
     play_for(ui, 600 * kMs);
     EXPECT_EQ(members_of(ui), "ABC");
 
+    // Selects B and removes it from the members.
     ui.type("2");
     ui.press("J");
     EXPECT_EQ(pending(), ui.program().catalog().fill("members.waits_for_majority", {{"nodes", "A C"}}));
@@ -192,7 +194,7 @@ TEST(StageControls, lesson_and_imported_trace_refuse_a_server) {
     EXPECT_FALSE(offers_server(ui));
     ui.press("Shift J");
     EXPECT_EQ(notice_of(ui), "keys.why_told");
-    ui.type("4");
+    ui.type("4"); // tries to select a fourth node
     EXPECT_EQ(notice_of(ui), "keys.why_no_node");
 }
 
@@ -213,6 +215,7 @@ TEST(StageControls, write_of_the_minority_stays_lost_without_retries) {
     }
 }
 
+// Drags the value of the request box onto a node. The value starts at 5 and grows by one with each request.
 void drop_value_on(Interface& ui, raft::NodeId node) {
     ui.drag(ui.rect_of("number").value().center(), ui.on_stage(render::NodeTarget{node}));
 }
@@ -225,7 +228,7 @@ TEST(StageControls, request_retries_if_the_user_asks) {
         ui.choose({"retries"});
         ui.click("send");
         EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input,
-                  sim::Input(sim::Request{1, {}, {raft::Op::Set, 5}, true}))
+                  sim::Input(sim::Request{1, {}, {raft::Op::Set, 5}, /*retries=*/true}))
             << setup.size.x;
     }
 }
@@ -297,6 +300,7 @@ TEST(StageControls, hints_cover_nothing_and_go_for_good_once_used) {
             ASSERT_TRUE(ui.exists(hint)) << hint;
             for (const char* control : {"world", "request_options"})
                 EXPECT_FALSE(render::overlap(*ui.rect_of(hint), ui.rect_of(control).value())) << hint << control;
+            // Using a gesture makes way for the next hint.
             if (ui.exists("gesture.hint_write"))
                 drop_value_on(ui, 0);
             else
@@ -315,7 +319,7 @@ TEST(StageControls, hints_cover_nothing_and_go_for_good_once_used) {
 TEST(StageControls, repeating_a_request_keeps_its_choice_not_to_retry) {
     Interface ui({.scenario = three_nodes()});
     ui.pause_at(400 * kMs);
-    ui.apply(app::ApplyInputs{sim::Request{1, 0, {raft::Op::Add, 2}, false}});
+    ui.apply(app::ApplyInputs{sim::Request{1, 0, {raft::Op::Add, 2}, /*retries=*/false}});
     play_for(ui, 400 * kMs);
     ui.apply(app::OpenMenu{render::ClientTarget{1}});
     ui.click("repeat");

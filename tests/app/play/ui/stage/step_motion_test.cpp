@@ -24,7 +24,7 @@ constexpr int kMaxFramesPerStep = 150;
 struct StageFrame {
     sim::World world;
     std::map<sim::MessageId, float> messages; // 0 at the sender, 1 at the receiver
-    std::map<raft::NodeId, float> rings;      // the part that is left
+    std::map<raft::NodeId, float> rings;      // the fraction of each timer ring that is left
 
     // The fast part of a long step shows neither rings nor messages.
     bool is_time_lapse() const {
@@ -35,6 +35,7 @@ struct StageFrame {
     }
 };
 
+// Returns the round hit area of the target, or nullptr. Its member `a` is the centre.
 const render::HitArea* disc_of(const render::Scene& stage, const render::Target& target) {
     const auto found = std::ranges::find_if(
         stage.hits, [&](const render::HitArea& area) { return area.target == target && !area.rect; });
@@ -53,9 +54,9 @@ StageFrame frame_of(const render::Scene& stage, const sim::World& world) {
         const render::HitArea* sender = disc_of_end(message.from);
         const render::HitArea* receiver = disc_of_end(message.to);
         if (dot == nullptr || sender == nullptr || receiver == nullptr) continue;
-        const float behind = std::max(0.0F, render::distance(dot->a, sender->a) - sender->radius);
-        const float ahead = std::max(0.0F, render::distance(dot->a, receiver->a) - receiver->radius);
-        frame.messages[in_flight->id] = behind / (behind + ahead);
+        const float from_sender = std::max(0.0F, render::distance(dot->a, sender->a) - sender->radius);
+        const float to_receiver = std::max(0.0F, render::distance(dot->a, receiver->a) - receiver->radius);
+        frame.messages[in_flight->id] = from_sender / (from_sender + to_receiver);
     }
     for (const render::Shape& shape : stage.shapes) {
         const auto* arc = std::get_if<render::Arc>(&shape);
@@ -111,7 +112,7 @@ void expect_causes_first(const StageFrame& before, const StageFrame& after, cons
 int watch_frames(Interface& ui, int max_frames) {
     StageFrame before = frame_of(ui);
     int frames = 0;
-    int frames_since_time_lapse = kMaxFramesPerStep;
+    int frames_since_time_lapse = kMaxFramesPerStep; // starts high, so that a step without a time lapse passes
     do {
         ui.run_frames(1);
         StageFrame after = frame_of(ui);
@@ -203,17 +204,18 @@ TEST(StepMotion, comparison_steps_slowly_enough_for_the_other_branch) {
     ui.press("=");
     ui.queue(ImGuiKey_RightArrow);
     ui.run_frames(2);
-    int moves = 0;
+    int checked_frames = 0;
     while (ui.session().step() != nullptr) {
         const sim::World before = ui.program().data().comparison->world;
         ui.run_frames(1);
         if (before.network.in_flight_count() == 0 || ui.session().motion().opacity == 0) continue;
+        // In one frame, each message of the other branch covers less than a third of its path.
         const sim::Time elapsed = ui.program().data().comparison->world.now - before.now;
         for (const sim::InFlight* message : before.network.in_flight())
             EXPECT_LT(std::min(elapsed, message->due - before.now), (message->due - message->sent) / 3);
-        ++moves;
+        ++checked_frames;
     }
-    EXPECT_GT(moves, 10);
+    EXPECT_GT(checked_frames, 10);
 }
 
 TEST(StepMotion, counterexample_shows_each_cause_first_and_never_jumps) {
@@ -292,10 +294,10 @@ TEST(StepMotion, quick_presses_and_less_motion_end_where_slow_presses_do) {
             if (!reduced_motion) ui.run_frames(kMaxFramesPerStep);
             return ui.world();
         };
-        const sim::World expected = world_after_presses(kMaxFramesPerStep, false);
+        const sim::World expected = world_after_presses(kMaxFramesPerStep, /*reduced_motion=*/false);
         EXPECT_GT(expected.now, 0);
-        EXPECT_TRUE(world_after_presses(2, false) == expected);
-        EXPECT_TRUE(world_after_presses(2, true) == expected);
+        EXPECT_TRUE(world_after_presses(2, /*reduced_motion=*/false) == expected);
+        EXPECT_TRUE(world_after_presses(2, /*reduced_motion=*/true) == expected);
     }
 }
 
@@ -310,7 +312,7 @@ TEST(StepMotion, tally_of_the_new_leader_stays_until_the_next_step) {
         return dot != nullptr && dot->fill == ui.program().theme().leader &&
                render::distance(dot->center, leader.a) < leader.radius;
     };
-    EXPECT_EQ(std::ranges::count_if(picture_at_rest(ui), is_vote), 3);
+    EXPECT_EQ(std::ranges::count_if(picture_at_rest(ui), is_vote), 3); // a majority of five
 }
 
 } // namespace
