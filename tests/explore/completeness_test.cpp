@@ -24,9 +24,9 @@ class RandomWalk {
 
     // Returns a request to search for the run's violation or final state, starting a few inputs before the end. Its
     // bounds are the narrowest that allow those inputs.
-    Request question() {
+    Request search_request() {
         std::size_t first = inputs_.size();
-        for (auto count = random_.between(2, 7); count > 0 && first > 0 && is_assumed_possible(first - 1); --count)
+        for (auto count = random_.between(2, 7); count > 0 && first > 0 && is_searched_input(first - 1); --count)
             --first;
         Request request{.flaws = flaws_,
                         .from = Moment{config_, inputs_, worlds_[first].now},
@@ -120,7 +120,7 @@ class RandomWalk {
     }
 
     // Returns false if input `i` is of a kind that the explorer does not search, as its verdicts state.
-    bool is_assumed_possible(std::size_t i) const {
+    bool is_searched_input(std::size_t i) const {
         const sim::Input& input = inputs_[i].input;
         const auto* change = std::get_if<sim::ChangeMembers>(&input);
         return (change == nullptr || change->one_at_a_time) && !std::holds_alternative<sim::TakeSnapshot>(input) &&
@@ -132,7 +132,8 @@ class RandomWalk {
         const sim::Server& server = world.servers[any_node()];
         const raft::Node& node = server.node;
         lesson::NodesAre nodes{.group = {.named = {node.id}}};
-        if (random_.chance(20)) nodes.group.kind = static_cast<lesson::Group::Kind>(random_.between(1, 4));
+        if (random_.chance(20))
+            nodes.group.kind = static_cast<lesson::Group::Kind>(random_.between(1, 4)); // any kind but Named
         const raft::Index last = node.log.last_index();
         switch (random_.between(0, 13)) {
             case 0: nodes.up = server.up; break;
@@ -156,7 +157,7 @@ class RandomWalk {
         return nodes;
     }
 
-    // Joins facts that have changed with a few that have not.
+    // Returns a goal that holds at `end`. Its first part is false at `start`, as are most of the others.
     lesson::Condition goal_between(const sim::World& start, const sim::World& end) {
         lesson::AllOf goal;
         const auto size = random_.between(1, 4);
@@ -184,12 +185,14 @@ TEST(Completeness, a_run_that_was_played_is_never_proved_impossible) {
     std::uint64_t goals = 0;
     for (std::uint64_t seed = 1, run = 0; run < runs; ++seed) {
         RandomWalk walk(seed);
-        if (run % 4 == 0 && !walk.is_broken()) continue; // violations are rare
+        // Violations are rare, so every fourth run skips seeds until it has one.
+        if (run % 4 == 0 && !walk.is_broken()) continue;
         ++run;
-        const Request request = walk.question();
+        const Request request = walk.search_request();
         Explorer explorer(request);
         const bool may_prove = !explorer.proof_gap();
-        for (int turn = 0; turn < (may_prove ? 100 : 2) && !explorer.finding(); ++turn)
+        const int max_turns = may_prove ? 100 : 2;
+        for (int turn = 0; turn < max_turns && !explorer.finding(); ++turn)
             explorer.advance(1);
         EXPECT_NE(explorer.status(), Explorer::Status::Proved)
             << "seed " << seed << ", from " << request.from->at << " µs of\n"

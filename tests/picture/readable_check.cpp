@@ -95,14 +95,15 @@ void expect_not_painted_over(const Scene& scene, std::size_t index) {
     for (std::size_t i = index + 1; i < scene.shapes.size(); ++i) {
         const auto* box = std::get_if<Box>(&scene.shapes[i]);
         const auto* disc = std::get_if<Circle>(&scene.shapes[i]);
-        const bool covers = (box != nullptr && is_opaque(box->fill) && box->rect.contains(middle)) ||
-                            (disc != nullptr && is_opaque(disc->fill) && in_disc(*disc, middle));
-        if (!covers) continue;
+        const bool hides_center = (box != nullptr && is_opaque(box->fill) && box->rect.contains(middle)) ||
+                                  (disc != nullptr && is_opaque(disc->fill) && in_disc(*disc, middle));
+        if (!hides_center) continue;
         EXPECT_TRUE(follows_link(scene, bounds, box != nullptr ? box->rect.center() : disc->center))
             << "\"" << text.text << "\" is painted over";
     }
 }
 
+// Returns whether the line strikes through the text in `bounds` on purpose.
 bool is_strike(const Scene& scene, const Line& line, const Rect& bounds) {
     return std::ranges::any_of(scene.struck, [&](const Rect& struck) {
         return struck.contains(bounds.center()) &&
@@ -124,6 +125,7 @@ void expect_no_line_through(const Scene& scene, std::size_t index) {
     const Rect full_bounds = glyph_bounds(text);
     const Rect bounds{full_bounds.x + kOverhangTolerance, full_bounds.y + kOverhangTolerance,
                       full_bounds.width - 2 * kOverhangTolerance, full_bounds.height - 2 * kOverhangTolerance};
+    // Lines that were painted before the text's opaque background are hidden by it.
     std::size_t background_index = 0;
     for (std::size_t i = 0; i < index; ++i) {
         if (covers(scene.shapes[i], full_bounds)) background_index = i;

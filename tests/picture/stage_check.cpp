@@ -68,6 +68,7 @@ void expect_roles(const Scene& scene, const HitAreas& hits, const sim::World& wo
         ASSERT_TRUE(border) << "node " << raft::name_of(node) << " has no border";
         if (!view.visible.roles) continue;
         std::string name = names.find(*border).value_or("no colour of the theme");
+        // The name of a dimmed colour has a prefix, as in "quiet leader", which is dropped here.
         if (const auto space = name.find(' '); space != std::string::npos) name = name.substr(space + 1);
         const Color expected = render::colors_of(*view.theme, displayed_role_of(world.servers[i])).line;
         if (is_highlighted(view, NodeTarget{node})) {
@@ -103,14 +104,14 @@ void expect_logs(const Scene& scene, const HitAreas& hits, const sim::World& wor
         const auto node = static_cast<raft::NodeId>(i);
         const raft::Index last = log_of(world.servers[i]).last_index();
         if (!hits.entries.contains(node)) {
-            const std::string count = "+" + std::to_string(last - snapshot_of(world.servers[i]).last_index());
-            if (count == "+0") continue;
-            ++hidden_logs[count];
+            const std::string label = "+" + std::to_string(last - snapshot_of(world.servers[i]).last_index());
+            if (label == "+0") continue;
+            ++hidden_logs[label];
             const auto written = std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
                 const auto* text = std::get_if<Text>(&shape);
-                return text != nullptr && (text->text == count || text->text == "…" + count);
+                return text != nullptr && (text->text == label || text->text == "…" + label);
             });
-            EXPECT_LE(hidden_logs[count], written) << "the log of " << raft::name_of(node) << " is missing";
+            EXPECT_LE(hidden_logs[label], written) << "the log of " << raft::name_of(node) << " is missing";
             continue;
         }
         const std::set<raft::Index>& visible = hits.entries.at(node);

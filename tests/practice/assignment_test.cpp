@@ -25,16 +25,19 @@ std::variant<Assignment, file::Problem> read_assignment(const std::string& steps
     return assignment_of(std::get<lesson::Lesson>(lesson), {});
 }
 
+// Returns the JSON of a step with the id "elect".
 std::string challenge(const std::string& goal, int par, const std::string& moves = R"("timeout")") {
     return R"({"id": "elect", "task": {"title": {"en": "T"}, "moves": [)" + moves + R"(], "par": )" +
            std::to_string(par) + R"(, "goals": [{"when": )" + goal + R"(, "text": {"en": "G"}}]}})";
 }
 
+// Has two tasks of one point each: "elect" (make B the leader) and "who" (which nodes can be elected?).
 Assignment homework(const std::string& title = "Week 1") {
     return std::get<Assignment>(read_assignment(
         challenge(R"({"leader": "B"})", 3) + R"(, {"id": "who", "task": {"question": "electable"}})", title));
 }
 
+// Messages are numbered as they are sent: 0 and 1 are B's vote requests, and 2 is A's vote.
 HandIn perfect_work(const Assignment& assignment, const std::string& student) {
     return {student,
             assignment.fingerprint,
@@ -57,12 +60,13 @@ TEST(Challenge, is_checked_for_a_solution_at_its_par) {
 TEST(Challenge, is_solved_from_where_the_student_stands) {
     const Exercise exercise = homework().exercises[0];
     Attempt attempt(std::get<lesson::Challenge>(exercise.task.what), exercise.setup);
+    // A sends the vote requests 0 and 1, and B sends 2 and 3. Those that they send to each other are dropped.
     for (const char* move : {"timeout A", "drop 0", "timeout B", "drop 2"})
         ASSERT_TRUE(attempt.play(move)) << move;
-    EXPECT_EQ(attempt.move_count(), 2U);
+    EXPECT_EQ(attempt.move_count(), 2U); // dropping a message does not count as a move
     const std::optional<Solution> rest = solve(attempt);
     ASSERT_TRUE(rest);
-    EXPECT_EQ(rest->moves, (Answer{"deliver 3", "deliver 4"}));
+    EXPECT_EQ(rest->moves, (Answer{"deliver 3", "deliver 4"})); // B's request to C, and C's vote
 }
 
 TEST(Assignment, refuses_a_step_without_a_task_and_an_unknown_challenge) {
@@ -86,6 +90,8 @@ TEST(Variant, depends_on_the_student_but_not_on_letter_case_or_spacing) {
     EXPECT_GT(variants.size(), 25U);
 }
 
+// Simple guesses fail: a node with the longest log cannot be elected, impossible logs have no obvious defect, and both
+// "yes" and "no" are common.
 TEST(GeneratedQuestion, needs_thought) {
     std::multiset<std::string> answers;
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
@@ -111,11 +117,13 @@ TEST(HandIn, survives_mail_and_web_pages_but_not_a_changed_character) {
     const std::string line = write_hand_in(original);
     EXPECT_EQ(read_hand_ins("<p>Here it is: " + line.substr(0, 50) + "<wbr>\r\n> " + line.substr(50) + " Thanks.</p>"),
               std::vector{std::optional(original)});
-    // The last encoded character is left alone, because it has unused bits in which a change has no effect.
+    const std::vector<std::optional<HandIn>> one_damaged_hand_in(1); // its element is nullopt
+    // Changes each character between the colon and the final dot. The last of them is left alone, because it has
+    // unused bits in which a change has no effect.
     for (std::size_t at = line.find(':') + 1; at + 2 < line.size(); ++at) {
         std::string changed = line;
         changed[at] = changed[at] == 'A' ? 'B' : 'A';
-        EXPECT_EQ(read_hand_ins(changed), std::vector<std::optional<HandIn>>(1)) << at;
+        EXPECT_EQ(read_hand_ins(changed), one_damaged_hand_in) << at;
     }
 }
 
@@ -126,6 +134,7 @@ std::string replaced(std::string text, std::string_view from, std::string_view t
 }
 
 TEST(HandIn, is_read_in_the_forms_that_other_programs_give_it) {
+    // The name puts "-" and "_" into the base64url text of the answers.
     const HandIn original = perfect_work(homework(), ">>> ??? }");
     const std::string line = write_hand_in(original);
     const std::string without_dot = line.substr(0, line.size() - 1);
@@ -142,10 +151,12 @@ TEST(HandIn, is_read_in_the_forms_that_other_programs_give_it) {
         forms.push_back(replaced(line, "-", hyphen));
     for (const char* colon : {"：", " : ", "%3A", "&#x3a;"})
         forms.push_back(replaced(line, ":", colon));
+    // Each gap goes into the encoded answers, before every "J", and into the word "answers" of the prefix.
     for (const char* gap : {"\u00AD", "&shy;", "\u200B", "\u00A0", "&nbsp;<br>", "\n&gt; ", "=\r\n", "\\n", "\\par\n"})
         forms.push_back(replaced(replaced(line, "J", std::string(gap) + 'J'), "swers", gap + std::string("swers")));
     for (const std::string& form : forms)
         EXPECT_EQ(read_hand_ins(form), std::vector{std::optional(original)}) << form;
+    // A word processor has hyphenated the line. Offset 30 lies within the encoded answers.
     EXPECT_TRUE(read_hand_ins(write_hand_in({"1", "2", {}}).insert(30, "-\n")).at(0));
 }
 
@@ -160,6 +171,8 @@ TEST(Variant, ignores_the_case_of_other_alphabets_unless_that_would_change_an_ol
 TEST(Marks, report_a_task_that_has_changed_but_not_a_new_text_or_par) {
     const std::string steps =
         challenge(R"({"leader": "B"})", 3) + R"(, {"id": "who", "task": {"question": "electable"}})";
+    // Marks a perfect hand-in after the teacher has replaced `from` with `to` in the assignment. Returns the total in
+    // hundredths of a point.
     const auto total_after = [&](std::string_view from, std::string_view to) {
         const Assignment given = homework();
         HandInRow row{.hand_in = perfect_work(given, "1")};
@@ -170,10 +183,13 @@ TEST(Marks, report_a_task_that_has_changed_but_not_a_new_text_or_par) {
         EXPECT_EQ(row.status, total_points(edited, row) ? HandInStatus::Marked : HandInStatus::TaskChanged);
         return total_points(edited, row);
     };
+    // Another question, goal or allowed move changes the task, so there is no total.
     EXPECT_EQ(total_after("electable", "repair"), std::nullopt);
     EXPECT_EQ(total_after(R"("B")", R"("C")"), std::nullopt);
     EXPECT_EQ(total_after("timeout", "write"), std::nullopt);
+    // A changed task that is worth no points is left out, and the other one still counts.
     EXPECT_EQ(total_after(R"("electable"})", R"("repair"}, "points": 0)"), 100);
+    // With a new text or par, both tasks count.
     EXPECT_EQ(total_after(R"("G")", R"("Goal")"), 200);
     EXPECT_EQ(total_after(R"("par": 3)", R"("Par": 4)"), 200);
 }
@@ -183,6 +199,7 @@ TEST(Marks, name_the_commonest_error_across_variants_and_leave_different_totals_
     std::vector<HandInRow> rows;
     for (const char* student : {"1", "2", "3", "4"})
         rows.push_back({.hand_in = perfect_work(assignment, student)});
+    // Row 0 has no answer, rows 1 and 2 name too many nodes, and row 3 is right.
     rows[0].hand_in.answers["who"] = {""};
     rows[1].hand_in.answers["who"] = rows[2].hand_in.answers["who"] = {"ABCDE"};
     for (HandInRow& row : rows)
@@ -191,6 +208,7 @@ TEST(Marks, name_the_commonest_error_across_variants_and_leave_different_totals_
     EXPECT_EQ(summary.commonest.kind, WrongAnswer::Kind::ExtraNode);
     EXPECT_EQ(summary.commonest_rows, (std::vector<std::size_t>{1, 2}));
     EXPECT_EQ(rows[0].tasks[1].outcome, TaskOutcome::Unanswered);
+    // If one student had handed in both rows, they would give a grade only if their totals were equal.
     EXPECT_NE(deciding_row(assignment, std::vector<const HandInRow*>{&rows[1], &rows[2]}), nullptr);
     EXPECT_EQ(deciding_row(assignment, std::vector<const HandInRow*>{&rows[2], &rows[3]}), nullptr);
 }
@@ -206,6 +224,7 @@ TEST(Marks, come_from_playing_the_answers_again) {
     work.answers["who"] = {"ABCDE"};
     EXPECT_EQ(row_of(work).percents, (std::vector{0, 0}));
     EXPECT_EQ(row_of(work).status, Status::Marked);
+    // The challenge does not allow crashes.
     work.answers["elect"] = {"crash A", "timeout B", "deliver 0", "deliver 2"};
     EXPECT_EQ(row_of(work).status, Status::IllegalMove);
     EXPECT_EQ(row_of(work).percents.front(), 0);
@@ -226,17 +245,20 @@ TEST(Marks, have_a_row_for_every_bad_file) {
     for (const MarkRow& row : mark_all(assignment, files))
         statuses.push_back(row.status);
     using enum MarkRow::Status;
+    // The rows are sorted by student: 1 ("a", "copy"), 2 ("b", "b again") and 3 ("other"). The files without a student
+    // come last ("notes", "cut", "zip").
     EXPECT_EQ(statuses,
               (std::vector{Marked, Duplicate, Resubmitted, Resubmitted, Foreign, NoAnswers, Damaged, Archive}));
 }
 
 TEST(Marking, accepts_moves_after_a_stale_read_in_a_challenge_that_starts_with_logs) {
+    // The challenge has no goals, so any violation solves it. The mistake below makes a stale read possible.
     const lesson::Challenge challenge{.moves = {.timeouts = true, .writes = true}};
     Exercise exercise{.task = {challenge}};
-    exercise.setup.config = cluster_with({{{1}}, {{1}}, {{1}}});
+    exercise.setup.config = cluster_with({{{1}}, {{1}}, {{1}}}); // three nodes, each with one entry of term 1
     exercise.setup.config.options.mistakes = {raft::Mistake::LeaderReadsLocally};
     Answer answer = solve(Attempt(challenge, exercise.setup)).value().moves;
-    answer.emplace_back("timeout A");
+    answer.emplace_back("timeout A"); // an extra move after the solution
     EXPECT_EQ(mark({}, exercise, "", answer).score, 1);
 }
 

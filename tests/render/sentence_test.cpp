@@ -45,7 +45,7 @@ TEST(Sentence, fits_any_width_and_draws_an_entry_with_its_term) {
             return box != nullptr && box->fill == term_fill(light_theme(), 1);
         };
         EXPECT_EQ(std::ranges::count_if(scene.shapes, has_fill_of_term_1), 2) << "the entry and the term";
-        EXPECT_EQ(mention_under(sentence, {10, 15}).value().text, "C");
+        EXPECT_EQ(mention_under(sentence, {10, 15}).value().text, "C"); // the point lies on the first word
     }
 }
 

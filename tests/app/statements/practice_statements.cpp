@@ -24,6 +24,7 @@ struct AboutLogs {
     const Logs& logs;
     const Example& example;
 
+    // Returns the earlier sentence to which this one refers; see Example::antecedent.
     AboutLogs antecedent() const { return {*example.antecedent, logs, example}; }
     Index index() const { return said.number("index"); }
     raft::Term term() const { return said.number("term"); }
@@ -53,6 +54,7 @@ NodeSet voters_for(const AboutLogs& about, const Terms& candidate) {
     return about.nodes_whose_log([&](const Terms& voter) { return grants_vote(voter, candidate); });
 }
 
+// Returns the nodes that can win an election, among those whose log `matches` accepts.
 NodeSet winners_that(const AboutLogs& about, auto matches) {
     return about.nodes_whose_log(
         [&](const Terms& log) { return matches(log) && about.is_majority(voters_for(about, log)); });
@@ -77,17 +79,18 @@ bool ends_with(const Recording& run, const Logs& logs) {
 // Each log continues a prefix of an earlier one.
 Logs random_logs(sim::Random& random) {
     Logs logs;
-    const bool has_terms = random.chance(40);
+    const bool has_current_terms = random.chance(40);
     for (auto count = random.between(2, 4); count > 0; --count) {
         Terms terms = logs.empty() ? Terms{} : logs[random.next() % logs.size()].terms;
         if (random.chance(60)) terms.resize(random.next() % (terms.size() + 1));
+        // Terms rise by 0 to 2. Rarely they begin again at 1, which can make the log impossible.
         while (terms.size() < 4 && random.chance(terms.empty() ? 80 : 45))
             terms.push_back((terms.empty() || random.chance(4) ? 1 : terms.back()) + random.next() % 3);
         logs.push_back({terms});
     }
     const raft::Term highest = practice::highest_term(logs);
     for (practice::LogRow& row : logs) {
-        if (has_terms) row.current_term = random.chance(10) ? 1 : highest + random.next() % 3;
+        if (has_current_terms) row.current_term = random.chance(10) ? 1 : highest + random.next() % 3;
     }
     return logs;
 }
@@ -142,6 +145,7 @@ void check_quizzes(Moment& moment) {
     const render::Catalog& catalog = Moment::catalog();
     const auto kind = moment.seed() % 50 == 0 ? lesson::QuestionKind::Possible : lesson::QuestionKind::Reply;
     std::vector<practice::Quiz> quizzes = practice::generate_quizzes(kind, moment.seed());
+    // Sends the message twice, so that there are also questions about a duplicate.
     if (const practice::Quiz first = quizzes.front(); first.is_about_message())
         quizzes = practice::quizzes_of({first.node.id, {first.message, first.message}}, first.node);
     for (const practice::Quiz& quiz : quizzes) {
@@ -234,6 +238,7 @@ void add_origins(Registry& registry) {
         return std::cmp_equal(count, about.said.has("count") ? about.said.number("count") : 0);
     });
     add_about_logs(registry, {"exam.reaches"}, [](const AboutLogs& about) {
+        // The followers whose log ends at {index} after its last change in the antecedent's term.
         NodeSet reached;
         for (const auto& step : about.example.run->steps) {
             const raft::Node& node = step->after();
@@ -265,9 +270,10 @@ void add_futures(Registry& registry) {
         return winners_that(about, [&](const Terms& log) { return !about.has_entry(log); }).empty();
     });
     add_about_logs(registry, {"exam.doomed"}, [](const AboutLogs& about) {
-        return about.has_entry(about.log()) && winners_that(about, [&](const Terms& log) {
-                                                   return about.has_entry(log) || log.size() < about.index();
-                                               }).empty();
+        const auto has_no_conflict = [&](const Terms& log) {
+            return about.has_entry(log) || log.size() < about.index();
+        };
+        return about.has_entry(about.log()) && winners_that(about, has_no_conflict).empty();
     });
     add_about_logs(registry, {"exam.can_lose", "exam.end_loss"}, [](const AboutLogs& about) {
         const auto keeps_it = [&](const sim::Server& server) {
@@ -288,6 +294,7 @@ void add_futures(Registry& registry) {
                about.said.number("count") == about.logs.size();
     });
     add_about_logs(registry, {"exam.old_leader"}, [](const AboutLogs& about) {
+        // The entry that the antecedent calls safe can be lost if {node} appends one more entry of {term}.
         Logs appended = about.logs;
         appended[about.said.node("node")].terms.push_back(about.term());
         const AboutLogs safe = about.antecedent();
@@ -316,7 +323,7 @@ void add_repairs(Registry& registry) {
         return probes_of(about) == std::vector<Index>{about.log("leader").size()};
     });
     add_about_logs(registry, {"exam.backs_up"}, [](const AboutLogs& about) {
-        std::string digits; // the commas between them are phrases
+        std::string digits; // without commas, which are phrases and so are not in Phrase::text()
         for (const Index index : probes_of(about))
             digits += std::to_string(index);
         return digits == about.said.text("rejected") + about.said.text("kept");

@@ -18,7 +18,8 @@ NodeSet nodes_where(const reasons::Reason& r, auto matches) {
 // Registers the statement "because.<name>". Its {nodes} is a single node, unless it counts nodes toward a {quorum}.
 void add(Registry& registry, std::string_view name, bool (*check)(const reasons::Reason&)) {
     registry.statement("because." + std::string(name), [check](const Phrase& said, const Context& context) {
-        return check({said, context, said.has("nodes") && !said.has("quorum") ? said.node("nodes") : raft::kNobody});
+        const bool lists_one_node = said.has("nodes") && !said.has("quorum");
+        return check({said, context, lists_one_node ? said.node("nodes") : raft::kNobody});
     });
 }
 
@@ -38,9 +39,9 @@ bool are_too_few(const reasons::Reason& r, NodeSet counted, Lists lists = Lists:
         });
     };
     if (r.said.has("node")) return lacks_majority(r.state(r.node()).configuration);
-    return lacks_majority(sim::configuration_of(r.world())) || !nodes_where(r, [&](const sim::Server& server) {
-                                                                    return lacks_majority(server.node.configuration);
-                                                                }).empty();
+    // The sentence names no node, so it may refer to the configuration of the cluster or of any node.
+    const auto lacks_majority_at = [&](const sim::Server& server) { return lacks_majority(server.node.configuration); };
+    return lacks_majority(sim::configuration_of(r.world())) || !nodes_where(r, lacks_majority_at).empty();
 }
 
 bool leads(const reasons::Reason& r) {
@@ -205,9 +206,11 @@ void add_clients_and_messages(Registry& registry) {
     using reasons::Reason;
     add(registry, "request_held", [](const reasons::Reason& r) { return r.is_held(&Reason::is_request); });
     add(registry, "reply_held", [](const reasons::Reason& r) { return r.is_held(&Reason::is_reply); });
-    add(registry, "request_cut", [](const reasons::Reason& r) { return r.is_doomed(&Reason::is_request, true); });
-    add(registry, "request_lost", [](const reasons::Reason& r) { return r.is_doomed(&Reason::is_request, false); });
-    add(registry, "reply_lost", [](const reasons::Reason& r) { return r.is_doomed(&Reason::is_reply, false); });
+    add(registry, "request_cut",
+        [](const reasons::Reason& r) { return r.is_doomed(&Reason::is_request, /*cut=*/true); });
+    add(registry, "request_lost",
+        [](const reasons::Reason& r) { return r.is_doomed(&Reason::is_request, /*cut=*/false); });
+    add(registry, "reply_lost", [](const reasons::Reason& r) { return r.is_doomed(&Reason::is_reply, /*cut=*/false); });
     add(registry, "read_needs_own_term", [](const reasons::Reason& r) {
         return leads(r) && committed_term(r.state(r.node())) != r.state(r.node()).current_term;
     });

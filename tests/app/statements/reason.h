@@ -26,6 +26,7 @@ struct Reason {
     const sim::World& world() const { return context.world; }
     const Asked& asked() const { return context.detail<Asked>(); }
     const Recording& future() const { return asked().branch != nullptr ? *asked().branch : context.moment.future(); }
+    // A client appears in {node} as a phrase instead of a letter.
     NodeId node() const { return said.fact("node").phrases.empty() ? said.node("node") : raft::kClientSide; }
     NodeId peer() const { return said.node("peer"); }
     raft::Term term() const { return said.number("term"); }
@@ -39,6 +40,8 @@ struct Reason {
     }
     bool is_at_time(sim::Time time) const { return said.text("time") == app::seconds_text(time); }
 
+    // in_future() and ever() search events; future_step() and any_step() search steps. The second of each pair also
+    // searches the past.
     bool in_future(auto matches) const { return std::ranges::any_of(future().events, matches); }
     bool ever(auto matches) const {
         return std::ranges::any_of(context.moment.past().events, matches) || in_future(matches);
@@ -56,6 +59,7 @@ struct Reason {
                future_step([&](const Step& step) { return step.node == id && matches(step.after()); });
     }
 
+    // A request goes from {node} to the listed node `one`, and a reply goes back.
     bool is_request(const raft::Message& message) const {
         const bool has_type =
             !said.has("message") || message.from == raft::kClientSide || said.text("message") == name_of(message.body);
@@ -66,6 +70,7 @@ struct Reason {
     }
     // A direction is either &Reason::is_request or &Reason::is_reply.
     using Direction = bool (Reason::*)(const raft::Message&) const;
+    // If the answer is about another branch, a message that this branch transmits at the present time counts too.
     bool is_in_flight(Direction matches) const {
         const auto& all = world().network.in_flight();
         return std::any_of(all.begin(), all.end(),
@@ -93,6 +98,7 @@ struct Reason {
                    (this->*matches)(message->in_flight.message) && has_cause(event, message->in_flight);
         });
     }
+    // Returns whether such a message is in flight but will not arrive: because of a cut link if `cut`, else by chance.
     // The network decides about a loss when it takes the message, so one in flight may be lost already.
     bool is_doomed(Direction matches, bool cut) const {
         const auto& all = world().network.in_flight();
@@ -128,6 +134,7 @@ struct Reason {
             return !grants && has_cause(step, *step.message);
         });
     }
+    // Returns whether {node} has a future event of this kind that `matches` accepts.
     bool acts(NodeEventKind kind, auto matches) const {
         return in_future([&](const Event& event) {
             return event.node == node() && event.is(kind) && matches(event, event.as<Acted>()->event);
@@ -172,15 +179,17 @@ struct Reason {
     }
     // Returns whether the tally is correct when the node stops counting: when its timer fires, its role or term
     // changes, or the recording ends.
+    // `counted` maps a node to the set of nodes that it has counted.
     bool is_final_tally(auto counted) const {
-        const auto is_last = [&](const raft::Node& counter) { return is_tally_of(counter, counted(counter)); };
-        return is_last(future().end.servers[node()].node) || future_step([&](const Step& step) {
+        const auto has_stated_tally = [&](const raft::Node& counter) { return is_tally_of(counter, counted(counter)); };
+        return has_stated_tally(future().end.servers[node()].node) || future_step([&](const Step& step) {
                    const bool ends = step.timer_fired || step.before.role != step.after().role ||
                                      step.before.current_term != step.after().current_term ||
                                      is_pre_candidate(step.before) != is_pre_candidate(step.after());
-                   return step.node == node() && ends && is_last(step.before);
+                   return step.node == node() && ends && has_stated_tally(step.before);
                });
     }
+    // Returns whether the tally is correct now or, in another branch, after some step of the node.
     bool is_present_tally(auto counted) const {
         if (asked().branch == nullptr) return is_tally_of(state(node()), counted(state(node())));
         return future_step(
@@ -196,6 +205,7 @@ struct Reason {
     bool has_entry(const raft::Node& holder) const {
         const sim::EntryId id = asked().entry(world());
         if (!sim::contains_entry(holder.log, id)) return false;
+        // A claim with an index is about an entry in its node's log. The others are about the committed entry.
         const auto is_same = [&](const auto& claim) {
             if constexpr (requires { claim.index; })
                 return holder.log.at(id.index) == state(claim.node).log.at(id.index);

@@ -33,9 +33,10 @@ void add(Registry& registry, std::string_view name, Check check) {
     registry.statement("answer." + std::string(name), [check](const Phrase& said, const Context& context) {
         if (!said.has("nodes")) return check({said, context, raft::kNobody});
         const NodeSet listed = said.nodes("nodes");
-        return !listed.empty() && nodes_where([&](NodeId one) {
-                                      return listed.contains(one) && check({said, context, one});
-                                  }) == listed;
+        const auto is_listed_and_passes = [&](NodeId one) {
+            return listed.contains(one) && check({said, context, one});
+        };
+        return !listed.empty() && nodes_where(is_listed_and_passes) == listed;
     });
 }
 
@@ -53,8 +54,9 @@ void add_facts(Registry& registry) {
             const sim::Range* own = r.world().network.latency(from, to);
             return (own != nullptr ? *own : timing.latency).min + timing.disk;
         };
-        const sim::Time fastest = r.one == r.node() ? timing.disk : latency(r.node(), r.one) + latency(r.one, r.node());
-        return sim::to_node_time(r.server(r.node()), fastest) >= timing.election.max;
+        const sim::Time fastest_round_trip =
+            r.one == r.node() ? timing.disk : latency(r.node(), r.one) + latency(r.one, r.node());
+        return sim::to_node_time(r.server(r.node()), fastest_round_trip) >= timing.election.max;
     });
     add(registry, "not_member", [](const Reason& r) { return !r.state(r.node()).configuration.contains(r.one); });
     add(registry, "no_timer", [](const Reason& r) {
@@ -105,6 +107,7 @@ void add_facts(Registry& registry) {
 }
 
 void add_tallies(Registry& registry) {
+    // These map a node to the nodes that it has counted. kCopies and kConfirmations return such a function.
     static constexpr auto kVotes = [](const raft::Node& node) { return node.votes_granted; };
     static constexpr auto kPreVotes = [](const raft::Node& node) { return node.pre_votes.granted; };
     static constexpr auto kCopies = [](const Reason& r) {
@@ -173,6 +176,7 @@ void add_message_outcomes(Registry& registry) {
     add(registry, "reply_cut", [](const Reason& r) { return r.is_cut(&Reason::is_reply); });
     add(registry, "reply_lost", [](const Reason& r) { return r.is_lost_by_chance(&Reason::is_reply); });
     add(registry, "reply_dropped", [](const Reason& r) { return r.is_dropped(&Reason::is_reply); });
+    // Returns whether the listed node was or will be killed in a state that `in_state` accepts.
     static constexpr auto kCrashes = [](const Reason& r, auto in_state) {
         return r.ever([&](const Event& event) {
             return event.node == r.one && event.as<Applied>() != nullptr &&
@@ -228,7 +232,7 @@ void add_refusals(Registry& registry) {
     add(registry, "holds_vote", [](const Reason& r) {
         const auto holds_it = [&](const raft::Node& node) { return node.id == r.one && node.voted_for == r.peer(); };
         const auto held_it = [&](const auto& step) { return holds_it(step->before); };
-        const Recording& future = r.asked().branch != nullptr ? *r.asked().branch : r.context.moment.future();
+        const Recording& future = r.future();
         return r.mistake() == raft::Mistake::VoteNotCleared && makes(r.state(r.one), r.mistake()) &&
                (holds_it(r.state(r.one)) || std::ranges::any_of(r.context.moment.past().steps, held_it) ||
                 std::ranges::any_of(future.steps, held_it));
@@ -283,15 +287,19 @@ void add_refusals(Registry& registry) {
 // Returns the nodes that hear from a majority between two of their timeouts, in an election that begins in the future.
 NodeSet heard_by_majority(const Reason& r) {
     NodeSet found;
+    // For each node: who has replied since its last timeout (nullopt before the first), and its term after that
+    // timeout.
     std::array<std::optional<NodeSet>, raft::kMaxNodes> heard;
     std::array<raft::Term, raft::kMaxNodes> terms{};
     for (const auto& step : r.future().steps) {
-        if (step->timer_fired) heard[step->node] = NodeSet{step->node};
-        if (step->timer_fired) terms[step->node] = step->after().current_term;
+        if (step->timer_fired) {
+            heard[step->node] = NodeSet{step->node};
+            terms[step->node] = step->after().current_term;
+        }
         const bool is_reply = step->message && name_of(step->message->body).ends_with("VoteReply") &&
                               step->message->term == terms[step->node];
-        if (!heard[step->node] || !is_reply || step->world.now - r.world().now < r.world().config.timing.election.max)
-            continue;
+        const bool is_within_first_timeout = step->world.now - r.world().now < r.world().config.timing.election.max;
+        if (!heard[step->node] || !is_reply || is_within_first_timeout) continue;
         heard[step->node]->insert(step->message->from);
         if (step->after().configuration.quorum(*heard[step->node]).is_reached()) found.insert(step->node);
     }
@@ -304,7 +312,7 @@ void add_elections(Registry& registry) {
     add(registry, "elected", [](const Reason& r) { return r.acts_at_time(NodeEventKind::BecomesLeader); });
     add(registry, "steps_down", [](const Reason& r) { return r.acts_at_time(NodeEventKind::StepsDown); });
     add(registry, "split_vote", [](const Reason& r) {
-        NodeSet candidates;
+        NodeSet candidates; // those with a vote in the term, collected during the search for a winner
         const bool is_won = r.any_step([&](const Step& step) {
             const raft::Node& node = step.after();
             if (node.current_term == r.term() && node.voted_for != raft::kNobody) candidates.insert(node.voted_for);
@@ -315,10 +323,11 @@ void add_elections(Registry& registry) {
     add(registry, "only_one_heard", [](const Reason& r) { return heard_by_majority(r).without({r.node()}).empty(); });
     add(registry, "nobody_heard", [](const Reason& r) { return heard_by_majority(r).empty(); });
     add(registry, "timer_reset", [](const Reason& r) {
-        return std::ranges::count_if(r.future().steps, [&](const auto& step) {
-                   return step->node == r.node() && step->message && step->message->from == r.peer() &&
-                          step->world.servers[step->node].timer_armed == step->world.now;
-               }) > 1;
+        const auto is_reset_by_peer = [&](const auto& step) {
+            return step->node == r.node() && step->message && step->message->from == r.peer() &&
+                   step->world.servers[step->node].timer_armed == step->world.now;
+        };
+        return std::ranges::count_if(r.future().steps, is_reset_by_peer) > 1;
     });
     add(registry, "learns_term", [](const Reason& r) {
         return r.future_step([&](const Step& step) {
@@ -337,11 +346,13 @@ void add_entries(Registry& registry) {
     };
     add(registry, "never_committed", [](const Reason& r) {
         const raft::Index index = r.asked().entry(r.world()).index;
-        return r.index() <= index && r.any_step([&](const Step& step) {
+        const auto has_committed_other = [&](const Step& step) {
             return step.world.now <= r.world().now && kCommitsOther(r, step);
-        }) && !r.any_step([&](const Step& step) {
+        };
+        const auto commits_asked_entry = [&](const Step& step) {
             return step.after().commit_index >= index && r.has_entry(step.after());
-        });
+        };
+        return r.index() <= index && r.any_step(has_committed_other) && !r.any_step(commits_asked_entry);
     });
     add(registry, "other_committed", [](const Reason& r) {
         // If followers may append, two different entries can have the same index and term.
@@ -361,16 +372,16 @@ void add_entries(Registry& registry) {
     });
     add(registry, "request_committed", [](const Reason& r) {
         const sim::EntryId id = r.asked().entry(r.world());
-        const raft::Entry& entry = std::ranges::find_if(r.world().servers, [&](const sim::Server& server) {
-                                       return r.has_entry(server.node);
-                                   })->node.log.at(id.index);
+        const auto holder = std::ranges::find_if(r.world().servers,
+                                                 [&](const sim::Server& server) { return r.has_entry(server.node); });
+        const raft::Entry& entry = holder->node.log.at(id.index);
         return r.any_step([&](const Step& step) {
             const raft::Node& node = step.after();
             return node.commit_index >= r.index() && node.log.at(r.index()).client == entry.client &&
                    node.log.at(r.index()).request == entry.request;
         });
     });
-    // In correct Raft, a commit also outlasts the nodes that knew of it.
+    // No node that is up has committed the entry. In correct Raft a commit is final, so none may have done so earlier.
     add(registry, "not_committed", [](const Reason& r) {
         const auto has_committed = [&](const raft::Node& node) {
             return node.commit_index >= r.asked().entry(r.world()).index && r.has_entry(node);
@@ -483,6 +494,7 @@ void add_changes_and_clients(Registry& registry) {
 // Registers the reasons why an entry can still be lost, or a failure can stop the cluster. They are checked for the
 // facts that they name; tests/check and tests/practice check that no such threat is missed.
 void add_all_futures(Registry& registry) {
+    // Returns whether {nodes} is a quorum in some configuration of the run. Any set passes during joint consensus.
     static constexpr auto kIsMajority = [](const Reason& r) {
         return r.any_step([&](const Step& step) {
             return step.after().configuration.quorum(r.said.nodes("nodes")).is_reached();
@@ -514,14 +526,15 @@ void add_all_futures(Registry& registry) {
                !r.world().writes.empty() || r.world().committed.term > r.asked().entry(r.world()).term ||
                r.state(r.one).commit_index < r.asked().entry(r.world()).index;
     });
-    static constexpr auto kIsSlow = [](const Reason& r) {
+    static constexpr auto kHasUnusualTiming = [](const Reason& r) {
         return r.any_step([](const Step& step) { return step.world.config.timing != sim::Timing{}; }) ||
                app::has_link_latencies(r.world());
     };
     add(registry, "no_spare_node", [](const Reason& r) {
-        return elects_after_failures(r.world(), 0) && (!elects_after_failures(r.world(), 1) || kIsSlow(r));
+        return elects_after_failures(r.world(), 0) && (!elects_after_failures(r.world(), 1) || kHasUnusualTiming(r));
     });
-    add(registry, "no_majority", [](const Reason& r) { return !elects_after_failures(r.world(), 0) || kIsSlow(r); });
+    add(registry, "no_majority",
+        [](const Reason& r) { return !elects_after_failures(r.world(), 0) || kHasUnusualTiming(r); });
     add(registry, "logs_limit_votes", [](const Reason& r) {
         return std::ranges::any_of(r.world().servers, [&](const sim::Server& server) {
             return end_of(server.node.log) != end_of(r.state(0).log);

@@ -52,6 +52,7 @@ void check_safety_tab(Moment& moment) {
 
 // --- Why a property holds ---
 
+// Returns false for an empty set, because a sentence must name at least one node.
 template <class Test>
 bool all_nodes_pass(NodeSet nodes, Test test) {
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
@@ -96,10 +97,9 @@ bool still_leads(const Step& win, const sim::World& world) {
 bool are_voters(NodeSet named, const Step& win) {
     const raft::Configuration& configuration = win.before.configuration;
     const NodeSet counted = votes_counted(win);
-    return named.without(counted).empty() &&
-           counted.intersection_with(configuration.members.union_with(configuration.old_members))
-               .without(named)
-               .empty();
+    const NodeSet counted_members =
+        counted.intersection_with(configuration.members.union_with(configuration.old_members));
+    return named.without(counted).empty() && counted_members.without(named).empty();
 }
 
 // Returns the newest entry that was committed before the step.
@@ -117,6 +117,7 @@ bool had_committed_entry(raft::NodeId node, const Step& win, Index index, const 
     return committed.index == index && term_at(sim::log_of(win.world.servers[node]), index) == committed.term;
 }
 
+// Returns whether the winner still leads, and has only appended to its log: from {then} entries to {now}.
 bool has_kept_its_log(const Phrase& said, const Context& context) {
     const Step& win = named_win(said, context);
     const raft::Log& log = context.world.servers[win.node].node.log;
@@ -127,6 +128,7 @@ bool has_kept_its_log(const Phrase& said, const Context& context) {
            first_difference(win.before.log, log) > length_at_win && has_length;
 }
 
+// Returns whether all {holders} have the entry with {index} and {term}, and the same entries before it.
 bool is_shared(const Phrase& said, const Context& context) {
     const NodeSet holders = said.nodes("holders");
     const Index index = said.number("index");
@@ -155,6 +157,7 @@ const raft::Entry* entry_in_state(raft::NodeId node, Index index, bool with_snap
     return found;
 }
 
+// Returns whether all {holders} have applied {index}. Only "safety.see.applied" requires the entries to be equal.
 bool is_applied(const Phrase& said, const Context& context) {
     const raft::Entry* first = nullptr;
     return all_nodes_pass(said.nodes("holders"), [&](raft::NodeId node) {
@@ -225,8 +228,9 @@ void add_log_observations(Registry& registry) {
     registry.statement("safety.see.nothing_shared", [](const Phrase&, const Context& context) {
         for (const sim::Server& one : context.world.servers) {
             for (const sim::Server& other : context.world.servers) {
+                if (&one == &other) continue;
                 const Index length = std::min(sim::log_of(one).last_index(), sim::log_of(other).last_index());
-                for (Index index = 1; index <= length && &one != &other; ++index) {
+                for (Index index = 1; index <= length; ++index) {
                     if (sim::log_of(one).at(index) == sim::log_of(other).at(index)) return false;
                 }
             }
@@ -287,7 +291,8 @@ std::size_t count_answers(const Context& context) {
     const auto is_answered = [](const check::Operation& operation) {
         return operation.answered != check::kNotAnswered;
     };
-    return static_cast<std::size_t>(std::ranges::count_if(operations(context, context.world.now, true), is_answered));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(operations(context, context.world.now, /*strict=*/true), is_answered));
 }
 
 // The register may begin with the value of any entry on an initial disk, all of which are SETs.
@@ -315,7 +320,7 @@ bool any_answer(const Phrase& said, const Context& context, Test test) {
 }
 
 bool is_wrong_answer(const Event& event, const Context& context) {
-    return !may_be_linearizable(operations(context, event.at, true), context);
+    return !may_be_linearizable(operations(context, event.at, /*strict=*/true), context);
 }
 
 // Returns whether the answer is to a read that was sent after a write had been answered with another value.
@@ -325,7 +330,7 @@ bool misses_write(const Event& event, const Context& context) {
     for (const Event& earlier : context.moment.past().events) {
         const auto* other = earlier.as<sim::ClientEvent>();
         if (other == nullptr) continue;
-        if (other->client == read.client && other->request == read.request) break;
+        if (other->client == read.client && other->request == read.request) break; // the read begins here
         has_write = has_write || (other->kind == sim::ClientEvent::Kind::Done && other->command.op != raft::Op::Get &&
                                   other->result != read.result);
     }
@@ -360,7 +365,7 @@ void add_client_verdicts(Registry& registry) {
                        [](const Phrase&, const Context& context) { return count_answers(context) == 0; });
     registry.statement("safety.linearizable.holds", [](const Phrase& said, const Context& context) {
         return said.number("count") == count_answers(context) &&
-               may_be_linearizable(operations(context, context.world.now, false), context);
+               may_be_linearizable(operations(context, context.world.now, /*strict=*/false), context);
     });
     registry.statement("safety.linearizable.misfit", [](const Phrase& said, const Context& context) {
         return any_answer(said, context, [&](const Event& event) {

@@ -10,7 +10,7 @@ namespace {
 
 constexpr char kWildcard = '*';
 
-// Returns the element of a map or set that stands for the key most exactly.
+// Returns the element of a map or set that equals the key, or else the longest wildcard that matches it.
 template <class Patterns>
 auto best_match(const Patterns& patterns, std::string_view key) {
     auto found = patterns.find(key);
@@ -189,9 +189,11 @@ void Moment::check_example(std::string_view text, Example example) {
 }
 
 void Moment::check(const Phrase& phrase, const Context& context, std::string_view text) {
+    // In a text about an Example, only keys with these prefixes are checked; see check_example().
     constexpr std::array kExampleGroups{"story.", "verdict.", "exam.", "quiz.", "move."};
     const auto is_its_group = [&](const char* group) { return phrase.key.starts_with(group); };
-    if (context.subject.detail.type() == typeid(Example) && std::ranges::none_of(kExampleGroups, is_its_group)) return;
+    const bool is_about_example = context.subject.detail.type() == typeid(Example);
+    if (is_about_example && std::ranges::none_of(kExampleGroups, is_its_group)) return;
     const Context inner{*this, context.world, context.subject, &phrase};
     for (const Phrase::Fact& fact : phrase.facts) {
         for (const Phrase& nested : fact.phrases)

@@ -45,11 +45,12 @@ struct Subject {
 // The detail of a text that is not about the random run, but about a counterexample, a challenge or typed logs.
 struct Example {
     const Recording* run = nullptr;
-    sim::Range period = {};             // of the run, which the text describes
+    sim::Range period = {};             // the part of the run that the text describes
     const Phrase* antecedent = nullptr; // the last earlier sentence that names a term, to which "it" refers
     std::any detail = {};
 
     std::span<const Event> events() const { return run->between(period.min, period.max); }
+    // Returns whether the period has a node event of this kind, in a step that `matches` accepts.
     bool acts(raft::NodeEventKind kind, const std::function<bool(const Step&)>& matches) const;
 };
 

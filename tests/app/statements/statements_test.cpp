@@ -77,6 +77,7 @@ TEST(Statements, a_false_one_is_found_inside_another_text) {
     FindingsByKey findings;
     Moment moment(1, findings);
     const render::Catalog& catalog = Moment::catalog();
+    // This says that B is the only node, which is false in every run: a single node is A.
     const std::string only_node = catalog.fill("safety.see.one_node", {{"node", "B"}});
     moment.check(catalog.fill("act.part", {{"title", "B"}, {"detail", only_node}}));
     EXPECT_EQ(findings["act.part"].false_count, 0U);

@@ -18,9 +18,10 @@ void check_story(Moment& moment, const file::Scenario& scenario) {
     const explore::Story story = explore::story_of(scenario);
     const Recording run = record(scenario.config, scenario.inputs, *scenario.until);
     const std::vector<std::string> steps = app::step_texts(story, Moment::catalog());
-    for (std::size_t i = 0; i < steps.size(); ++i)
-        moment.check_example(steps[i],
-                             {.run = &run, .period = {i == 0 ? 0 : story.step_ends[i - 1] + 1, story.step_ends[i]}});
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const sim::Time start = i == 0 ? 0 : story.step_ends[i - 1] + 1;
+        moment.check_example(steps[i], {.run = &run, .period = {start, story.step_ends[i]}});
+    }
     moment.check_example(app::breakage_text(story.breakage, Moment::catalog()),
                          {.run = &run, .period = {0, run.end.now}, .detail = scenario});
 }
@@ -41,7 +42,7 @@ void check_explorer(Moment& moment) {
                              .crashes = random.chance(30),
                              .changes = random.chance(10),
                              .accepts_stalls = false};
-    if (random.chance(15)) request.max_bytes = 1000;
+    if (random.chance(15)) request.max_bytes = 1000; // provokes "verdict.out_of_memory"
     if (random.chance(30)) request.goal = lesson::RoleCount{raft::Role::Leader, 3};
     while (random.chance(70))
         explore::toggle(request.flaws, flaws[random.next() % flaws.size()]);
@@ -71,6 +72,7 @@ void add_steps(Registry& registry) {
     add(registry, {"story.wins", "story.wins_alone"}, [](const Phrase& said, const Example& example) {
         if (said.has("voters") && !std::cmp_equal(said.number("count"), said.nodes("voters").size())) return false;
         return example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
+            // The voters other than the winner. A node that wins as its timer fires has none.
             raft::NodeSet voters = step.timer_fired ? raft::NodeSet() : step.before.votes_granted.without({step.node});
             if (step.message && sim::summarize(step.message->body).positive) voters.insert(step.message->from);
             return is_in_term(said, step.after()) &&
@@ -101,11 +103,13 @@ void add_steps(Registry& registry) {
         return std::ranges::any_of(example.events(), [&](const Event& event) {
             const auto* message = event.as<Transmitted>();
             if (message == nullptr || message->kind != sim::MessageEvent::Kind::Delivered) return false;
-            const auto overtakes = [&](const auto& step) {
+            // A message is late if its sender or receiver took a step while it was in flight.
+            const auto acts_meanwhile = [&](const auto& step) {
                 return message->in_flight.sent < step->world.now && step->world.now < event.at &&
                        (step->node == said.node("from") || step->node == said.node("to"));
             };
-            return is_named(said, message->in_flight.message) && std::ranges::any_of(example.run->steps, overtakes);
+            return is_named(said, message->in_flight.message) &&
+                   std::ranges::any_of(example.run->steps, acts_meanwhile);
         });
     });
     add(registry, {"story.old_entry"}, [](const Phrase& said, const Example& example) {

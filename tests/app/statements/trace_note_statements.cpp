@@ -29,6 +29,7 @@ struct Import {
     TrueNotes notes;
     check::Verdict verdict;
 
+    // Returns whether all properties other than these have the status Unknown.
     bool judges_at_most(std::initializer_list<check::Property> allowed) const {
         for (std::size_t i = 0; i < check::kPropertyIds.size(); ++i) {
             const auto property = static_cast<check::Property>(i);
@@ -42,7 +43,7 @@ struct Import {
 // Server 0 leads. In the test that is used, some lines of server 1 say only its term, and some say nothing.
 ComposedLog lab_log(sim::Random& random) {
     const auto tests = random.between(1, 4);
-    const auto first_failed = random.between(1, 2 * tests); // perhaps none
+    const auto first_failed = random.between(1, 2 * tests); // if it is above `tests`, all pass
     ComposedLog log;
     for (int test = 1; test <= tests; ++test) {
         const auto with_term = random.between(0, 3);
@@ -51,6 +52,7 @@ ComposedLog lab_log(sim::Random& random) {
         for (int line = 0; line < with_term + without_meaning; ++line)
             log.text += fmt::format("{:06} INFO S1 {}ponders\n", 2000 + line, line < with_term ? "T1 " : "");
         log.text += test >= first_failed ? "--- FAIL\n" : "--- PASS\n";
+        // The import uses the first test that failed, or else the last test.
         if (test != std::min(first_failed, tests)) continue;
         log.notes["only_terms"] = {std::to_string(with_term)};
         log.notes["skipped"] = {std::to_string(without_meaning)};
@@ -126,6 +128,7 @@ std::string state_trace_line(std::string_view name, std::int64_t node, std::int6
                        name, node, role, term);
 }
 
+// The trace has more than the nine nodes that a cluster can have.
 ComposedLog large_state_trace(sim::Random& random) {
     const auto nodes = random.between(10, 12);
     ComposedLog log;
@@ -178,7 +181,8 @@ bool is_true_note(const Phrase& said, const Context& context) {
     for (const char* placeholder : {"first", "second"}) {
         if (said.has(placeholder)) values.push_back(said.text(placeholder));
     }
-    return values == context.detail<Import>().notes.at(said.key.substr(said.key.rfind('.') + 1));
+    const std::string note_id = said.key.substr(said.key.rfind('.') + 1);
+    return values == context.detail<Import>().notes.at(note_id);
 }
 
 const Registration kTraceNotes([](Registry& registry) {

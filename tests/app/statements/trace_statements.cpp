@@ -50,10 +50,13 @@ std::string keys_of(const Acted& acted, bool with_terms) {
     const raft::NodeEvent& event = acted.event;
     const raft::Node& node = acted.step->after();
     if (!with_terms) return event.kind == BecomesLeader ? R"("role":"leader")" : "";
-    for (NodeId learner = 0; event.kind == ChangesMembers && learner < raft::kMaxNodes; ++learner) {
-        if (!learners_of(node).contains(learner) || node.configuration.is_joint()) continue;
-        return fmt::format(R"("event":"uses_members","members":{0},"learners":[{1}],"peer":{1})",
-                           name_list(node.configuration.members), quoted_name(learner));
+    // A change of members is reported only if it has a learner. The line names the first one.
+    if (event.kind == ChangesMembers && !node.configuration.is_joint()) {
+        for (NodeId learner = 0; learner < raft::kMaxNodes; ++learner) {
+            if (!learners_of(node).contains(learner)) continue;
+            return fmt::format(R"("event":"uses_members","members":{0},"learners":[{1}],"peer":{1})",
+                               name_list(node.configuration.members), quoted_name(learner));
+        }
     }
     constexpr std::array kReported{StartsElection, BecomesLeader,    AdoptsTerm,     StepsDown,          GrantsVote,
                                    RefusesVote,    RequestsPreVotes, RefusesPreVote, DisregardsCandidate};
@@ -111,7 +114,8 @@ void check_answer(Moment& moment, const history::Run& run, const sim::World& wor
 
 void check_trace(Moment& moment) {
     if (!moment.world().config.options.is_correct_raft()) return;
-    const auto scenario = std::get<file::Scenario>(file::read_trace(trace_of(moment.past(), moment.seed() % 8 != 0)));
+    const bool with_terms = moment.seed() % 8 != 0;
+    const auto scenario = std::get<file::Scenario>(file::read_trace(trace_of(moment.past(), with_terms)));
     history::Run run(scenario.config);
     const sim::World world = run.at(moment.now());
     for (const auto& [page, record] : run.history(0).events(0, moment.now())) {
@@ -183,6 +187,7 @@ void add_events(Registry& registry) {
     });
 }
 
+// Returns whether all the nodes are down, and the trace reports at least one as silent rather than killed.
 // To the rest of the cluster, a node that is known to be stopped is silent too.
 bool are_silent(raft::NodeSet nodes, const sim::World& world) {
     bool has_silent_node = false;

@@ -40,15 +40,16 @@ TEST(Ballot, is_shown_until_the_voter_knows_the_winner) {
     const auto shows_vote = [&](sim::Time at) {
         return contains_words(text_in(stage_scene(run.at(at), render_tests::view(), kDesktop), 0), "voted C");
     };
-    EXPECT_FALSE(shows_vote(ms(101)));
+    EXPECT_FALSE(shows_vote(ms(101))); // C's request is still on its way to A
     EXPECT_TRUE(shows_vote(ms(116)));
-    EXPECT_FALSE(shows_vote(ms(200)));
+    EXPECT_FALSE(shows_vote(ms(200))); // A knows that C has won
 }
 
 TEST(Ballot, is_struck_through_only_if_a_crash_has_lost_it) {
     for (const bool is_persisted : {true, false}) {
         sim::Config config = render_tests::config(3);
         if (!is_persisted) config.options.mistakes.insert(raft::Mistake::VoteNotPersisted);
+        // B votes for C, and then crashes and restarts.
         history::Run run(config, {{ms(100), sim::FireTimer{2}}, {ms(116), sim::Kill{1}}, {ms(117), sim::Restart{1}}});
         for (const Rect area : {kDesktop, kPhone}) {
             const Scene scene = stage_scene(run.at(ms(117)), render_tests::view(), area);
@@ -58,6 +59,7 @@ TEST(Ballot, is_struck_through_only_if_a_crash_has_lost_it) {
     }
 }
 
+// The isolated leader C appends SET 3. A is elected and appends SET 8, which replaces C's entry after the heal.
 history::Run run_with_overwritten_entry() {
     return render_tests::with_leader_c({{ms(150), sim::Isolate{2}},
                                         {ms(150), sim::Request{1, 2, {raft::Op::Set, 3}, false}},
@@ -109,6 +111,7 @@ TEST(OverwrittenEntry, does_not_return_at_another_speed) {
 TEST(Leases, share_one_scale_and_keep_their_labels) {
     sim::Config config = render_tests::config(5);
     config.options.extensions.insert(raft::Rule::ReadByLease);
+    // C's clock runs at 10% of the normal speed, so it still holds its lease when its successor gets one.
     history::Run run(config,
                      {{ms(100), sim::FireTimer{2}}, {ms(200), sim::SetClock{2, 10}}, {ms(200), sim::Isolate{2}}});
     const sim::World& world = run.at(ms(700));

@@ -35,7 +35,7 @@ MessagePosition position_at(sim::World& world, sim::Time now) {
 
 TEST(Message, travels_its_path_between_send_time_and_due_time) {
     sim::World world = two_nodes();
-    world.network.send(vote_request(), ms(10), ms(20), false, false);
+    world.network.send(vote_request(), ms(10), ms(20), /*lost=*/false, /*duplicate=*/false);
     const StageLayout layout = layout_nodes(2, kArea, 16);
     const Point start = layout.nodes[0].center;
     const Point end = layout.nodes[1].center;
@@ -47,7 +47,7 @@ TEST(Message, travels_its_path_between_send_time_and_due_time) {
 
 TEST(Message, lost_message_ends_halfway) {
     sim::World world = two_nodes();
-    world.network.send(vote_request(), ms(10), ms(20), true, false);
+    world.network.send(vote_request(), ms(10), ms(20), /*lost=*/true, /*duplicate=*/false);
     const StageLayout layout = layout_nodes(2, kArea, 16);
     EXPECT_NEAR(position_at(world, ms(20)).at.x, (layout.nodes[0].center.x + layout.nodes[1].center.x) / 2, 0.5);
 }
@@ -56,7 +56,7 @@ TEST(Message, lost_message_ends_halfway) {
 TEST(Message, lost_in_flight_leaves_a_cross_until_it_would_have_arrived) {
     for (const bool is_dropped : {false, true}) {
         sim::World world = two_nodes();
-        world.network.send(vote_request(), 0, ms(20), false, false);
+        world.network.send(vote_request(), 0, ms(20), /*lost=*/false, /*duplicate=*/false);
         world.now = ms(5);
         const Point before = position_at(world, ms(5)).at;
         sim::apply(world,
@@ -100,12 +100,12 @@ TEST(Message, in_manual_mode_does_not_cover_another_one) {
     for (const int frozen_count : {0, 3}) {
         sim::World world = two_nodes();
         for (int i = 0; i < frozen_count; ++i) {
-            world.network.send(vote_request(), 0, ms(20), false, false);
+            world.network.send(vote_request(), 0, ms(20), /*lost=*/false, /*duplicate=*/false);
         }
         world.now = ms(9);
         sim::apply(world, sim::SetTimeMode{sim::TimeMode::Manual});
         for (int i = 0; i < 4; ++i)
-            world.network.send(vote_request(), world.now, sim::kNever, false, false);
+            world.network.send(vote_request(), world.now, sim::kNever, /*lost=*/false, /*duplicate=*/false);
         auto positions = positions_in(world);
         std::ranges::sort(positions, {}, [](const MessagePosition& position) { return position.at.x; });
         for (std::size_t i = 1; i < positions.size(); ++i)
@@ -151,7 +151,7 @@ TEST(Message, has_the_color_of_the_role_that_sent_it) {
     sim::World world = two_nodes();
     sim::InFlight& sent =
         world.network.send({.from = 0, .to = 1, .term = 1, .body = raft::RequestVoteReply{.vote_granted = true}},
-                           ms(10), ms(20), false, false);
+                           ms(10), ms(20), /*lost=*/false, /*duplicate=*/false);
     sent.sender_role = raft::Role::Follower;
     world.servers[0].node.role = raft::Role::Leader;
     world.now = ms(15);
@@ -166,8 +166,8 @@ TEST(Message, has_the_color_of_the_role_that_sent_it) {
 
 TEST(Message, lost_message_ends_in_a_cross) {
     sim::World world = two_nodes();
-    world.network.send(vote_request(), ms(10), ms(20), true, false);
-    const auto crosses = [&](sim::Time now) {
+    world.network.send(vote_request(), ms(10), ms(20), /*lost=*/true, /*duplicate=*/false);
+    const auto count_cross_strokes = [&](sim::Time now) {
         world.now = now;
         const Scene scene = stage_scene(world, render_tests::view(), kArea);
         return std::count_if(scene.shapes.begin(), scene.shapes.end(), [](const Shape& shape) {
@@ -176,14 +176,15 @@ TEST(Message, lost_message_ends_in_a_cross) {
             return line != nullptr && line->stroke.color.r == trouble.r && line->stroke.color.g == trouble.g;
         });
     };
-    EXPECT_EQ(crosses(ms(11)), 0);
-    EXPECT_EQ(crosses(ms(20)), 2);
+    EXPECT_EQ(count_cross_strokes(ms(11)), 0);
+    EXPECT_EQ(count_cross_strokes(ms(20)), 2);
 }
 
 TEST(Message, messages_in_opposite_directions_do_not_overlap) {
     sim::World world = two_nodes();
-    world.network.send(vote_request(), ms(10), ms(20), false, false);
-    world.network.send({.from = 1, .to = 0, .term = 1, .body = raft::RequestVote{}}, ms(10), ms(20), false, false);
+    world.network.send(vote_request(), ms(10), ms(20), /*lost=*/false, /*duplicate=*/false);
+    world.network.send({.from = 1, .to = 0, .term = 1, .body = raft::RequestVote{}}, ms(10), ms(20), /*lost=*/false,
+                       /*duplicate=*/false);
     world.now = ms(15);
     const StageLayout layout = layout_nodes(2, kArea, 16);
     const std::vector<MessagePosition> placed = place_messages(world, layout, {}, {kArea, {}, {}});
@@ -193,7 +194,7 @@ TEST(Message, messages_in_opposite_directions_do_not_overlap) {
 TEST(Message, in_manual_mode_waits_near_its_sender) {
     sim::World world = two_nodes();
     for (int i = 0; i < 4; ++i)
-        world.network.send(vote_request(), ms(1), sim::kNever, false, false);
+        world.network.send(vote_request(), ms(1), sim::kNever, /*lost=*/false, /*duplicate=*/false);
     const StageLayout layout = layout_nodes(2, kArea, 16);
     world.now = ms(5);
     const std::vector<MessagePosition> before = place_messages(world, layout, {}, {kArea, {}, {}});
@@ -213,25 +214,26 @@ TEST(Message, in_manual_mode_waits_near_its_sender) {
 
 TEST(Message, requests_are_filled_and_replies_are_hollow) {
     sim::World world = two_nodes();
-    world.network.send(vote_request(), ms(10), ms(20), false, false).sender_role = raft::Role::Candidate;
-    world.network.send({.from = 1, .to = 0, .term = 1, .body = raft::RequestVoteReply{true}}, ms(10), ms(20), false,
-                       false);
+    world.network.send(vote_request(), ms(10), ms(20), /*lost=*/false, /*duplicate=*/false).sender_role =
+        raft::Role::Candidate;
+    world.network.send({.from = 1, .to = 0, .term = 1, .body = raft::RequestVoteReply{true}}, ms(10), ms(20),
+                       /*lost=*/false, /*duplicate=*/false);
     world.now = ms(13);
     const Scene scene = stage_scene(world, render_tests::view(), kArea);
     const StageLayout layout = layout_nodes(2, kArea, 16);
     const std::vector<MessagePosition> placed = place_messages(world, layout, {}, {kArea, {}, {}});
-    const auto dot = [&](Point at) -> const Circle* {
+    const auto top_circle_at = [&](Point at) -> const Circle* {
         for (auto shape = scene.shapes.rbegin(); shape != scene.shapes.rend(); ++shape) {
             const auto* circle = std::get_if<Circle>(&*shape);
             if (circle != nullptr && circle->center == at) return circle;
         }
         return nullptr;
     };
-    ASSERT_NE(dot(placed[0].at), nullptr);
-    EXPECT_EQ(dot(placed[0].at)->fill, light_theme().candidate);
-    ASSERT_NE(dot(placed[1].at), nullptr);
-    EXPECT_EQ(dot(placed[1].at)->fill, light_theme().surface);
-    EXPECT_EQ(dot(placed[1].at)->stroke.color, light_theme().follower);
+    ASSERT_NE(top_circle_at(placed[0].at), nullptr);
+    EXPECT_EQ(top_circle_at(placed[0].at)->fill, light_theme().candidate);
+    ASSERT_NE(top_circle_at(placed[1].at), nullptr);
+    EXPECT_EQ(top_circle_at(placed[1].at)->fill, light_theme().surface);
+    EXPECT_EQ(top_circle_at(placed[1].at)->stroke.color, light_theme().follower);
 }
 
 std::ptrdiff_t count_texts_with(const Scene& scene, std::string_view words) {
@@ -284,6 +286,7 @@ TEST(Message, labels_overlap_nothing) {
             label_count += is_label ? 1 : 0;
         }
         for (std::size_t i = 0; i < labels.size(); ++i) {
+            // Boxes may overlap vertically by two pixels.
             const auto apart = [&](const Rect& a, const Rect& b) {
                 return a.right() <= b.x || b.right() <= a.x || a.bottom() <= b.y + 2 || b.bottom() <= a.y + 2;
             };
@@ -321,6 +324,7 @@ TEST(Message, label_far_from_its_message_is_not_next_to_another_node) {
                 const Scene scene = stage_scene(world, view, area);
                 for (const Shape& shape : scene.shapes) {
                     const auto* text = std::get_if<Text>(&shape);
+                    // Only the labels of the followers' acknowledgements are checked.
                     if (text == nullptr || !text->text.starts_with("stored")) continue;
                     const Rect box = text_box(*text);
                     const HitArea* nearest = nullptr;

@@ -65,7 +65,7 @@ TEST(Partition, line_between_the_upper_and_the_lower_nodes_is_horizontal) {
         int lines = 0;
         for (const Shape& shape : stage_scene(world, render_tests::view(), area).shapes) {
             const auto* line = std::get_if<Polyline>(&shape);
-            if (line == nullptr || line->stroke.dash == 0) continue;
+            if (line == nullptr || line->stroke.dash == 0) continue; // partition lines are dashed
             ++lines;
             for (const Point point : line->points)
                 EXPECT_NEAR(point.y, line->points.front().y, 0.1) << area.height;
@@ -125,7 +125,7 @@ TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
         LayoutCache cache;
         const sim::World whole = sim::make_world(render_tests::config(nodes));
         const std::vector<HitArea> node_areas = node_areas_in(stage_scene(whole, view, area, cache));
-        std::optional<Rect> heal_button;
+        std::optional<Rect> heal_button; // as drawn for the previous partition
         for (sim::Partition partition{}; next_partition(partition, nodes);) {
             sim::World world = whole;
             sim::apply(world, partition);
@@ -143,7 +143,7 @@ TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
             std::vector<std::vector<bool>> sides(node_areas.size());
             for (const Shape& shape : scene.shapes) {
                 const auto* line = std::get_if<Polyline>(&shape);
-                if (line == nullptr || line->stroke.dash == 0) continue;
+                if (line == nullptr || line->stroke.dash == 0) continue; // partition lines are dashed
                 for (std::size_t node = 0; node < node_areas.size(); ++node)
                     sides[node].push_back(is_inside(line->points, node_areas[node].a));
             }
@@ -158,7 +158,7 @@ TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
 
 INSTANTIATE_TEST_SUITE_P(Nodes, EveryPartition, testing::Range(2, 10));
 
-// A single node may sit too close to its neighbours for a straight line.
+// Each arc has at least two nodes, because a single node may sit too close to its neighbours for a straight line.
 TEST(Partition, two_arcs_of_the_ring_get_one_straight_line) {
     for (int nodes = 4; nodes <= 7; ++nodes) {
         const StageLayout layout = layout_nodes(nodes, {0, 0, 900, 700}, 14, {.log_space = false, .log_table = true});

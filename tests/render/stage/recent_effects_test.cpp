@@ -36,7 +36,8 @@ Rect box_of_entry(const Scene& scene, raft::NodeId node, raft::Index index) {
     return entry->rect.value();
 }
 
-float border_of_entry(const Scene& scene, raft::NodeId node) {
+// Returns the border width of the node's first entry, which must be drawn as a committed entry of term 1.
+float entry_border_width(const Scene& scene, raft::NodeId node) {
     const Rect rect = box_of_entry(scene, node, 1);
     const std::vector<Box> boxes = shapes_of<Box>(scene);
     const auto box = std::ranges::find(boxes, rect, &Box::rect);
@@ -54,6 +55,7 @@ struct Playback {
 
     Scene scene_at(sim::Time time) { return stage_scene(run.at(time), view, kArea); }
 
+    // Returns the first time at which C satisfies the condition.
     sim::Time first_time_when(auto condition) {
         sim::Time time = ms(100);
         while (!condition(run.at(time).servers[kC]))
@@ -71,18 +73,18 @@ struct Playback {
 TEST(CommitEffect, border_flashes_for_a_quarter_of_a_second) {
     Playback playback;
     const sim::Time commit = playback.commit_time();
-    const float settled = border_of_entry(playback.scene_at(commit + ms(200)), kC);
-    float previous = 3 * settled;
+    const float settled = entry_border_width(playback.scene_at(commit + ms(200)), kC);
+    float previous = 3 * settled; // an upper bound for the first width
     for (const double seconds : {0.0, 0.03, 0.08, 0.15}) {
         const auto later = static_cast<sim::Time>(seconds * playback.view.speed * static_cast<double>(sim::kSecond));
         const Scene scene = playback.scene_at(commit + later);
-        const float width = border_of_entry(scene, kC);
+        const float width = entry_border_width(scene, kC);
         EXPECT_GT(width, settled) << seconds;
         EXPECT_LT(width, previous) << seconds;
         previous = width;
         picture_tests::expect_readable(scene, *playback.view.theme);
     }
-    EXPECT_EQ(border_of_entry(playback.scene_at(commit + ms(13)), kC), settled);
+    EXPECT_EQ(entry_border_width(playback.scene_at(commit + ms(13)), kC), settled);
 }
 
 // The new value appears at the instant of the commit, so a run that is paused there does not show a stale value.
@@ -101,8 +103,8 @@ TEST(CommitEffect, is_deterministic_and_spans_more_simulated_time_at_higher_spee
     const sim::Time commit = playback.commit_time();
     EXPECT_EQ(playback.scene_at(commit + ms(4)), playback.scene_at(commit + ms(4)));
     playback.view.speed = 1;
-    EXPECT_GT(border_of_entry(playback.scene_at(commit + ms(13)), kC),
-              border_of_entry(playback.scene_at(commit + ms(300)), kC));
+    EXPECT_GT(entry_border_width(playback.scene_at(commit + ms(13)), kC),
+              entry_border_width(playback.scene_at(commit + ms(300)), kC));
 }
 
 TEST(CommitEffect, is_skipped_with_reduced_motion) {
@@ -111,7 +113,7 @@ TEST(CommitEffect, is_skipped_with_reduced_motion) {
     const sim::Time commit = playback.commit_time();
     const Scene scene = playback.scene_at(commit);
     EXPECT_FALSE(has_text(scene, "0 →"));
-    EXPECT_EQ(border_of_entry(scene, kC), border_of_entry(playback.scene_at(commit + ms(13)), kC));
+    EXPECT_EQ(entry_border_width(scene, kC), entry_border_width(playback.scene_at(commit + ms(13)), kC));
     EXPECT_EQ(std::ranges::count(shapes_of<Text>(scene), std::string("0"), &Text::text), 4)
         << "the values of the other four nodes";
 }
@@ -155,7 +157,7 @@ TEST(ElectionEffect, deciding_votes_stay_for_a_moment) {
             return circle.fill == kNone && circle.stroke.color == light_theme().leader && circle.radius < 12;
         });
     };
-    // The new leader's first messages have the same colour, but both scenes contain the same number of them.
+    // The new leader's first messages have the same colour, so the counts subtract a scene without the effect.
     const Scene at_election = playback.scene_at(election);
     const Scene just_after = playback.scene_at(election + 1);
     playback.view.reduced_motion = true;

@@ -67,7 +67,8 @@ void add_general_texts(Registry& registry) {
 }
 
 void add_reasons_of_commands(Registry& registry) {
-    // A new reason why a command is unavailable must not pass as a general text.
+    // A new reason why a command is unavailable would match the general texts "keys.*". This longer wildcard
+    // makes it fail until it is registered itself.
     registry.statement("keys.why_*", [](const Phrase&, const Context&) { return false; });
 }
 

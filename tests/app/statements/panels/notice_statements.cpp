@@ -34,6 +34,7 @@ void check_traces(Moment& moment) {
             text += line.name;
         if (const auto reason = app::read_only_reason(*world)) text += app::text_of(*reason, catalog);
         for (const Phrase& phrase : phrases_in(text)) {
+            // The keys of texts about imported traces contain "told".
             if (phrase.key.find("told") != std::string::npos) moment.check_part(phrase, text, {.world = world});
         }
     }
@@ -62,11 +63,13 @@ void check_effect_of_rule(Moment& moment) {
     config.options.disabled_rules.insert(rule);
     const why::RuleEffect effect =
         why::effect_of_rule(rule, config, sim::InputSequence(moment.run().inputs), moment.now());
+    const sim::Time same_until = effect.matters ? effect.at - 1 : effect.at;
     moment.check(Moment::catalog().fill(effect.matters ? "rules.matters_at" : "rules.matters_not",
                                         {{"time", app::seconds_text(effect.at)}}),
-                 {.detail = std::pair(rule, effect.matters ? effect.at - 1 : effect.at)});
+                 {.detail = std::pair(rule, same_until)});
 }
 
+// Returns whether the runs with and without a rule reach the same state. The detail has the rule and the time.
 bool is_same_without_rule(const Phrase&, const Context& context) {
     const auto outcome = [&context](bool disabled) {
         const auto& [rule, until] = context.detail<std::pair<raft::Rule, sim::Time>>();
@@ -83,7 +86,7 @@ bool is_same_without_rule(const Phrase&, const Context& context) {
             nodes.emplace_back(server.disk, server.node.role, server.node.commit_index, server.timer_due);
         return std::pair(nodes, cursor.world().network.next_id());
     };
-    return outcome(true) == outcome(false);
+    return outcome(/*disabled=*/true) == outcome(/*disabled=*/false);
 }
 
 void add_rule_predicates(Registry& registry) {
@@ -108,7 +111,7 @@ bool has_leader(const sim::World& world) {
     });
 }
 
-// The run ends at its moment, so that the searches look at the recorded future.
+// The session gets no inputs after the moment, so its searches see the same events as Moment::future().
 void check_search_notices(Moment& moment) {
     if (moment.seed() % 4 != 0) return; // searches take long
     app::Session session({.config = moment.run().config,

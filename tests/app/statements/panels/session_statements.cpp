@@ -13,7 +13,7 @@ using sim::Server;
 
 // --- Searches and rules ---
 
-constexpr sim::Time kSearched = sim::kSecond;
+constexpr sim::Time kForwardSearchDuration = sim::kSecond;
 
 bool never_in_period(const Seen& seen, auto predicate) {
     const Recording& recording = seen.place.recording != nullptr ? *seen.place.recording : seen.past();
@@ -108,6 +108,7 @@ app::Session session_of(const Moment& moment) {
     return session;
 }
 
+// Only every fourth seed runs check_searches(), so the division lets those seeds cycle through all rules.
 raft::Rule rule_of(const Moment& moment) {
     return raft::kAllRules.at(moment.seed() / 4 % raft::kAllRules.size()).rule;
 }
@@ -116,7 +117,8 @@ void check_searches(Moment& moment) {
     if (moment.seed() % 4 != 1) return; // searches take long
     const sim::Time now = moment.now();
     app::Session session = session_of(moment);
-    const Recording whole = record(moment.run().config, moment.run().inputs, now + kSearched);
+    const Recording whole = record(moment.run().config, moment.run().inputs, now + kForwardSearchDuration);
+    // Searches from the time `start`. A notice that nothing was found must be true of the period [from, to].
     const auto search = [&](const app::SessionAction& action, sim::Time start, sim::Time from, sim::Time to) {
         apply_and_settle(session, app::GoTo{start});
         if (const auto notice = apply_and_settle(session, action))
@@ -125,7 +127,7 @@ void check_searches(Moment& moment) {
     };
     const auto search_both_ways = [&](auto target) {
         search(app::SeekBackward{target}, now / 3, 0, now / 3 - 1);
-        search(app::SeekForward{target, true, kSearched}, now, now + 1, now + kSearched);
+        search(app::SeekForward{target, true, kForwardSearchDuration}, now, now + 1, now + kForwardSearchDuration);
     };
     const auto node = static_cast<raft::NodeId>(moment.seed() % moment.world().servers.size());
     for (int kind = 0; kind < history::kEventKindCount; ++kind)
@@ -156,6 +158,7 @@ void check_rule_uses(Moment& moment) {
 }
 
 // --- Two branches ---
+// Here Place::before is the world of the other branch, and Place::recording has its events.
 
 // A row of the comparison that is about a request has its command as the label, which is passed in Place::value.
 bool is_command_of_row(const Seen& seen, const raft::Command& command) {
@@ -244,6 +247,7 @@ void add_comparison_predicates(Registry& registry) {
             {"compared.nobody_leads", [](const Seen& seen) { return !seen.any_node(leads); }},
             {"compared.stopped",
              [](const Seen& seen) {
+                 // The value is either a list of nodes or a phrase, which has its own predicate.
                  return !phrases_in(seen.place.value).empty() ||
                         seen.place.value ==
                             app::spaced_names(seen.nodes_that([](const Server& server) { return !server.up; }));
@@ -264,9 +268,9 @@ void add_comparison_predicates(Registry& registry) {
                  });
              }},
             {"compared.committed compared.committed.everywhere",
-             [](const Seen& seen) { return locates_entry(seen, true); }},
+             [](const Seen& seen) { return locates_entry(seen, /*committed=*/true); }},
             {"compared.uncommitted compared.uncommitted.everywhere",
-             [](const Seen& seen) { return locates_entry(seen, false); }},
+             [](const Seen& seen) { return locates_entry(seen, /*committed=*/false); }},
             {"compared.committed_before",
              [](const Seen& seen) {
                  return any_entry(seen.world, [&](raft::Index index, const raft::Entry& entry) {
@@ -347,6 +351,7 @@ void check_branch_name(Moment& moment, const history::Run& run, history::BranchI
 // Compares the run with one that lacks one of its actions.
 void check_comparison(Moment& moment) {
     const sim::InputSequence inputs(moment.run().inputs);
+    // The seed picks an input, and the loop goes back to the first input of the same action.
     std::size_t first = moment.seed() % inputs.size();
     while (inputs[first].same_action)
         --first;

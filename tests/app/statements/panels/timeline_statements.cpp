@@ -48,6 +48,8 @@ bool names_nodes_of(const Seen& seen) {
     return nodes == seen.said.nodes("node");
 }
 
+// Returns whether the link {from}→{to} is cut or intact, as given. The opposite direction must be the same if `both`,
+// and otherwise unchanged.
 bool link_is(const Seen& seen, bool cut, bool both) {
     const raft::NodeId from = seen.said.node("from");
     const raft::NodeId to = seen.said.node("to");
@@ -140,14 +142,14 @@ void add_timeline_predicates(Registry& registry) {
             {"timeline.snapshot", names_nodes_of<sim::TakeSnapshot>},
             {"timeline.written", names_nodes_of<sim::EndWrite>},
             {"timeline.clock", [](const Seen& seen) { return seen.says("percent", seen.named().clock_percent); }},
-            {"timeline.isolate", [](const Seen& seen) { return links_of_nodes_are(seen, true); }},
-            {"timeline.rejoin", [](const Seen& seen) { return links_of_nodes_are(seen, false); }},
-            {"timeline.cut", [](const Seen& seen) { return link_is(seen, true, true); }},
-            {"timeline.cut_one_way", [](const Seen& seen) { return link_is(seen, true, false); }},
-            {"timeline.mend", [](const Seen& seen) { return link_is(seen, false, true); }},
-            {"timeline.mend_one_way", [](const Seen& seen) { return link_is(seen, false, false); }},
-            {"timeline.cuts", [](const Seen& seen) { return counts_changed_links(seen, true); }},
-            {"timeline.mends", [](const Seen& seen) { return counts_changed_links(seen, false); }},
+            {"timeline.isolate", [](const Seen& seen) { return links_of_nodes_are(seen, /*cut=*/true); }},
+            {"timeline.rejoin", [](const Seen& seen) { return links_of_nodes_are(seen, /*cut=*/false); }},
+            {"timeline.cut", [](const Seen& seen) { return link_is(seen, /*cut=*/true, /*both=*/true); }},
+            {"timeline.cut_one_way", [](const Seen& seen) { return link_is(seen, /*cut=*/true, /*both=*/false); }},
+            {"timeline.mend", [](const Seen& seen) { return link_is(seen, /*cut=*/false, /*both=*/true); }},
+            {"timeline.mend_one_way", [](const Seen& seen) { return link_is(seen, /*cut=*/false, /*both=*/false); }},
+            {"timeline.cuts", [](const Seen& seen) { return counts_changed_links(seen, /*cut=*/true); }},
+            {"timeline.mends", [](const Seen& seen) { return counts_changed_links(seen, /*cut=*/false); }},
             {"timeline.heal", [](const Seen& seen) { return count_cuts(seen.world) == 0; }},
             {"timeline.partition",
              [](const Seen& seen) { return describes_groups(seen.said.text("groups"), seen.world); }},
@@ -191,11 +193,12 @@ void add_timeline_predicates(Registry& registry) {
             {"timeline.end_load", [](const Seen& seen) { return has_load(seen, 0); }},
             {"timeline.begin_loads timeline.end_loads",
              [](const Seen& seen) {
-                 return seen.says("count", std::ranges::count_if(seen.world.clients, [&](const sim::Client& client) {
-                                      const sim::Client* before = sim::find_client(before_inputs(seen), client.id);
-                                      return client.load.is_active() == (seen.said.key == "timeline.begin_loads") &&
-                                             (before == nullptr || before->load != client.load);
-                                  }));
+                 const auto has_changed_as_stated = [&](const sim::Client& client) {
+                     const sim::Client* before = sim::find_client(before_inputs(seen), client.id);
+                     return client.load.is_active() == (seen.said.key == "timeline.begin_loads") &&
+                            (before == nullptr || before->load != client.load);
+                 };
+                 return seen.says("count", std::ranges::count_if(seen.world.clients, has_changed_as_stated));
              }},
             {"timeline.timing",
              [](const Seen& seen) {
@@ -334,9 +337,9 @@ void check_timeline(Moment& moment) {
     const sim::Time to = std::max<sim::Time>(moment.now(), 1);
     const render::Timeline timeline = render::timeline_of(moment.session().history(), 0, to);
     const render::View view = marker_view();
+    const float width = moment.seed() % 2 == 0 ? 4000.0F : 900.0F;
     for (const render::Text& text :
-         texts_of(render::timeline_scene(timeline, view, {0, 0, moment.seed() % 2 == 0 ? 4000.0F : 900.0F, 600}, 0, to,
-                                         moment.now(), {.items = &areas}))) {
+         texts_of(render::timeline_scene(timeline, view, {0, 0, width, 600}, 0, to, moment.now(), {.items = &areas}))) {
         if (begins_with_key(text, "timeline.term")) check(moment, text.text);
     }
     check_cards(moment, areas);
