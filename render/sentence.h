@@ -10,13 +10,13 @@
 
 namespace render {
 
-// Splits the runs, so that each mention (mentions.h) is a run of its own. For `catalog`, see find_mentions().
+// Splits the text so that each mention of a node, entry or term is its own TextRun. For `catalog`, see find_mentions().
 std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes, const Catalog* catalog = nullptr);
 
 // Returns the space in pixels that a symbol takes in a sentence of this font size.
 float symbol_advance(const TextRun& symbol, float size);
 
-// Lays out the result of with_symbols() as a paragraph. The layout does not depend on any world, so a sentence keeps
+// Splits `runs` with with_symbols(), and lays them out. The layout does not depend on any world, so a sentence keeps
 // its lines while the run plays. With 0 `nodes` the text stays plain.
 Paragraph layout_sentence(const std::vector<TextRun>& runs, int nodes, float size, float width,
                           const Catalog* catalog = nullptr);

@@ -30,7 +30,7 @@ class QuizPlayer {
     // Empty until the question is answered.
     const lesson::Texts& reason() const { return reason_; }
     const lesson::Texts& details() const { return details_; }
-    // The run that shows the answer about logs. That of a question about a message is Quiz::scenario.
+    // For a question about logs, a run that shows the answer. A question about a message has Quiz::scenario instead.
     const std::optional<practice::PlayedRun>& run() const { return run_; }
     bool can_show_run() const { return !reason_.empty() && (run_ || quiz().scenario); }
     const render::TermTable& table() const { return table_; }
@@ -38,7 +38,7 @@ class QuizPlayer {
     void give(const std::string& choice);
     // Returns false after the last question.
     bool show_next();
-    // Returns to the question that `earlier` shows, if it has the same answers.
+    // Goes to the question that `earlier` shows, if both players have the same answers.
     void return_to(const QuizPlayer& earlier);
 
   private:

@@ -1,7 +1,7 @@
 // Checks after each answer whether the clients' history is still linearizable.
 //
 // It first tries the order of the committed log, in constant time on average. A write takes effect at its entry. A read
-// takes effect at the first position that has its result and does not precede any answer given before its request. If
+// takes effect at the first index that has its result, but not before any request that was answered before it began. If
 // an answer does not fit there, another order may still explain it, and the monitor searches for one.
 #pragma once
 
@@ -53,7 +53,7 @@ class ClientMonitor {
     void try_other_orders(const sim::World& world, const sim::ClientEvent& answer, bool answer_fits_log);
 
     raft::StateMachine machine_;
-    raft::Log values_;               // for each committed entry, a SET of the value after it
+    raft::Log values_;               // the number in entry i is the value after committed entry i
     raft::Index answered_up_to_ = 0; // the highest position of an answer
     std::vector<Client> clients_;    // sorted by id
     std::size_t request_count_ = 0;

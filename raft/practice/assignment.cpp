@@ -55,6 +55,7 @@ std::string definition_of(nlohmann::json& chapter, std::size_t step, std::size_t
 }
 
 // Hand-ins store digests, so this must never change.
+// `definition` counts only for a task that the file spells out. Other tasks use their shipped id or their kind.
 std::string digest_of(const lesson::Step& step, std::string_view definition) {
     if (const auto* shipped = std::get_if<lesson::ShippedTask>(&step.task->what)) definition = shipped->id;
     if (const auto* kind = std::get_if<lesson::QuestionKind>(&step.task->what))
@@ -176,7 +177,8 @@ std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exerc
     const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
     if (kind == nullptr) return {};
     const std::vector<std::string>& cases = exercise.task.cases;
-    // The fingerprint of the shipped challenges changes when one is added, and a stored attempt must outlast that.
+    // Practice does not use the fingerprint as its seed. Adding a shipped challenge changes the fingerprint, and stored
+    // answers would then no longer match their questions.
     const bool is_practice_with_cases = !cases.empty() && !assignment.is_homework;
     std::uint64_t seed = is_practice_with_cases ? restarts : hash_of_text(0, assignment.fingerprint);
     seed = hash_of_text(hash_of_text(seed, exercise.id), variant_name(assignment, student));

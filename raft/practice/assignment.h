@@ -66,8 +66,8 @@ std::optional<std::size_t> read_line(const lesson::Challenge& challenge, std::st
 // Removes spaces, and converts ASCII letters to lower case.
 std::string normalized_student(std::string_view name);
 
-// Returns the form of the name that chooses the variant. Spacing and letter case do not matter; in an assignment
-// without an id, that holds only for ASCII letters, because its variants must not change.
+// Returns the name as it seeds the variant, which ignores spacing and letter case. An assignment without an id ignores
+// the case of ASCII letters only, so that it keeps its existing variants.
 std::string variant_name(const Assignment& assignment, std::string_view student);
 
 // Returns the student's variant of an exercise; empty for a challenge.

@@ -16,7 +16,7 @@ bool is_key_of_button(const PageKeys& keys, const ActionButton& button) {
 } // namespace
 
 ScreenLayout PageScreen::draw(const Style& style, const WindowContext& window, Actions& actions) {
-    // Dear ImGui keeps the scroll position and the text that is being typed by id, so each screen needs its own ids.
+    // Dear ImGui stores scroll positions and unfinished input under ids, so each screen needs its own ids.
     if (!id_) id_ = window.visit;
     ImGui::PushID(*id_);
     push_task_spacing(style);
@@ -35,7 +35,7 @@ bool PageScreen::apply(const Action& action, Actions& consequences) {
 
 std::optional<std::size_t> typed_digit(const PageContext& context) {
     if (context.keys.choice) return *context.keys.choice + 1;
-    // The table of commands has no key 0, because no node has that number.
+    // The keys 1 to 9 arrive as commands. The key 0 has no command, so it is read from Dear ImGui.
     if (context.window.dialog == Dialog::None && ImGui::GetIO().InputQueueCharacters.contains('0')) return 0;
     return std::nullopt;
 }

@@ -21,7 +21,7 @@ namespace app {
 inline constexpr std::size_t kMaxAnswerLines = 8;
 
 struct AnswerText {
-    // The first majority that a reason counts.
+    // The first count of votes or copies among the reasons.
     struct Tally {
         raft::NodeSet counted;
         raft::NodeSet members;
@@ -44,7 +44,7 @@ std::string question_text(const why::Claim& claim, const sim::World& world, cons
 AnswerText true_claim_text(const why::Claim& claim, const sim::World& world, const render::Catalog& catalog);
 
 // `present` is the result of why::present_reasons().
-// `omits_inputs`: the run has further inputs before the outcome, so that waiting would not lead to it.
+// `omits_inputs`: the forecast ignores later inputs of the branch, so the text must not say that waiting leads to it.
 AnswerText answer_text(const why::Claim& claim, std::span<const why::Statement> present, const why::Answer& answer,
                        const sim::World& world, bool omits_inputs, const render::Catalog& catalog);
 

@@ -142,7 +142,7 @@ std::optional<LogsProblem> find_other_notation(const Grid& grid, const Cell& mod
                 if (has_separate_command) model_text += ' ' + text_of(model.command);
                 return LogsProblem{Refusal::OtherNotation, row + 1, text_of(cell.tokens), model_text};
             }
-            // In "4 | 1 1 2", some column is not an entry.
+            // Refuse a row with "|" between only some cells. In "4 | 1 1 2", the 4 is probably not an entry.
             if (i > 1 && has_border(i) != has_border(1)) {
                 const std::size_t border = has_border(1) ? 1 : i;
                 return LogsProblem{Refusal::OtherColumns, row + 1,

@@ -83,24 +83,24 @@ const Leadership* Reasons::add_leader() {
     return leadership;
 }
 
-// Quotes a leader's count of replies, and the messages of the members that it lacks.
+// Adds a leader's tally of replies and, for each member that is missing from it, what happened to its messages.
 // `counted_now` is the count at the time of the question, and `counted` is the count that the leader finally reaches.
 void Reasons::add_replies(const Leadership& leadership, Statement tally, raft::NodeSet counted_now,
                           raft::NodeSet counted, const IsRelevant& is_relevant) {
     const NodeId leader = leadership.leader;
     const bool succeeds = leadership.configuration.quorum(counted).is_reached();
-    if (succeeds && is_future(leadership.started)) return;
+    if (succeeds && is_future(leadership.started)) return; // a future leader that succeeds is no obstacle
     tally.is_final = played_.has_future() && !succeeds;
     tally.node = leader;
     tally.term = leadership.term;
     tally.nodes = tally.is_final ? counted : counted_now;
     const raft::Configuration& configuration =
         tally.is_final ? leadership.configuration : server(leader).node.configuration;
-    if (configuration.quorum(tally.nodes).is_reached()) return;
+    if (configuration.quorum(tally.nodes).is_reached()) return; // the majority is already there
     add_tally(tally, configuration);
     if (add_if_down(leader)) return;
     for_each_node(all_members(configuration).without(tally.nodes), [&](NodeId member) {
-        if (succeeds && !counted.contains(member)) return;
+        if (succeeds && !counted.contains(member)) return; // the majority is reached without this member
         if (!succeeds && tally.kind == Kind::Copies) omissions(leader, {raft::Rule::MatchWhatIsAcknowledged}, member);
         if (member != leader) return add_messages(leadership, member, succeeds, is_relevant);
         if (server(leader).node.options.slow_disk) add({.kind = Kind::OwnDisk, .node = leader});
@@ -237,6 +237,7 @@ void Reasons::add_follower(const Leadership& leadership, NodeId follower, const 
         add_messages(leadership, follower, claim_becomes_true(), is_relevant);
 }
 
+// Says why the node does not know that the entry is committed.
 void Reasons::commit_unknown(NodeId node, const sim::EntryId& entry) {
     add_if_down(node);
     if (asked_log_ == nullptr) asked_log_ = &sim::log_of(server(node));

@@ -80,7 +80,7 @@ struct Statement {
         OnlyOneHeard,   // of all candidates, only `node` gets replies from a majority
         NobodyHeard,
         TimerReset,   // of `node`, again and again, by `peer`
-        IfTimerFired, // of `node`; all later statements quote that branch
+        IfTimerFired, // supposes that the timer of `node` fires; all later statements describe that run
         Elected,      // `node` for `term`, at `time`
         StepsDown,    // `node` at `time`
         LearnsTerm,   // `node` learns of `term` from `peer`, at `time`
@@ -93,7 +93,7 @@ struct Statement {
         OtherCommitted,     // an entry of `term` is committed at `index` by `time`
         RequestCommitted,   // the same request is committed as entry `index`, now or later
         LeaderLacks,        // `node`, the leader of `term`, lacks entry `index`
-        OldTermAlone,       // the entry is of `term`, and the leader `node` gets none of its own term
+        OldTermAlone,       // the entry is from the earlier `term`, and the leader `node` appends none in its own
         OldTermWith,        // like OldTermAlone, but the leader gets entry `index` of its own term
         LacksEntries,       // `node`, from `index` on, compared with the leader `peer`
         ConflictingEntries, // the same
@@ -115,7 +115,7 @@ struct Statement {
         OthersCanLead,         // `nodes` could be elected without the entry too
         NoSpareNode,           // one more failure may prevent all elections
         NoMajority,            // failures already prevent all elections
-        LogsLimitVotes,        // nodes and links alone would allow more failures
+        LogsLimitVotes,        // outdated logs limit how many failures the cluster survives
         CanLeadAfterAppend,    // like CanLead, after it has appended an entry as the leader of `term`
         CanLeadAfterOverwrite, // like CanLead, after leaders have overwritten entries of voters; `peer` is the first
         LossUndecided, // `node` could be elected after such overwriting, but no order of leaders was found for it
@@ -158,7 +158,7 @@ struct Statement {
     raft::Quorum::Group group = raft::Quorum::Group::Members;
     bool is_final = false; // the count at the end of an attempt that fails, instead of the present one
 
-    std::optional<raft::Mistake> mistake = {}; // also set in a tally if half of `members` are enough
+    std::optional<raft::Mistake> mistake = {}; // in a tally: the mistake that takes half for a majority
 };
 
 constexpr bool is_outcome(Statement::Kind kind) {
