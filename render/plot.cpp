@@ -119,9 +119,10 @@ class PlotPainter {
                 scene_.shapes.emplace_back(Line{center - half, center + half, stroke_of(curve)});
             });
         }
-        for (const Plot::Reference& reference : plot_.references)
+        for (const Plot::Reference& reference : plot_.references) {
             add_item(reference.name, 1.1F * em_,
                      [&](Point center) { draw_reference_mark(center, reference.is_theory); });
+        }
         if (!names_dots_below())
             add_item(plot_.dot_name, 0.5F * em_, [&](Point center) { draw_dot(center, false, 0.2F * em_, 0.7F); });
         add_item(plot_.unfinished_name, 0.6F * em_, [&](Point center) { draw_dot(center, true, 0.22F * em_, 1); });

@@ -39,9 +39,10 @@ std::shared_ptr<AssignmentWork> StudentHomework::open(practice::Assignment assig
     for (const auto& earlier : open_work()) {
         if (earlier->assignment().source == assignment.source) work = earlier;
     }
-    if (!work)
+    if (!work) {
         work = std::make_shared<AssignmentWork>(std::move(assignment), AssignmentWork::Source::File, progress_,
                                                 languages_);
+    }
     std::erase_if(opened_, [&](const auto& other) { return other.expired() || other.lock() == work; });
     opened_.insert(opened_.begin(), work);
     last_shown_ = work;

@@ -109,9 +109,10 @@ std::vector<PaletteEntry> palette_entries(const Style& style, const MenuContext&
     for (const Language& language : style.languages.all()) {
         const auto translated =
             entries_in_language({style.theme, style.languages, language.code, language.catalog, style.fonts}, context);
-        for (std::size_t i = 0; i < entries.size(); ++i)
+        for (std::size_t i = 0; i < entries.size(); ++i) {
             entries[i].keywords +=
                 search_form(' ' + translated[i].title + ' ' + translated[i].remark + ' ' + translated[i].keywords);
+        }
     }
     return entries;
 }

@@ -192,9 +192,10 @@ StageLayout divide_area(const LayoutCandidate& candidate, int nodes, Rect area, 
 Rect label_of(const StageLayout& layout, const NodeLayout& node_layout, float width) {
     const float height = label_height(layout.detail) * layout.em;
     if (layout.detail == LabelDetail::None) return rect_around(node_layout.center, 0, 0);
-    if (node_layout.side == Side::Below)
+    if (node_layout.side == Side::Below) {
         return {node_layout.center.x - width / 2, node_layout.center.y + layout.radius + kRoleDistance * layout.em,
                 width, height};
+    }
     // The entries are level with the node's centre, as far as the row allows.
     float above_center = height / 2;
     if (layout.has_logs_in_labels()) {
