@@ -3,7 +3,6 @@
 #pragma once
 
 #include <any>
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -16,6 +15,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/framework/tab.h"
 #include "raft/check/property.h"
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
@@ -77,51 +77,6 @@ struct PropertyViolated { // one of the five properties of Figure 3 is violated
 
 // The targets that the user can seek to, other than the next row of the event list.
 using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, PropertyViolated, lesson::Condition>;
-
-// The views of the side panel. Its tab bar groups them: Events with Why, Node with Clients, and Rules with Safety.
-// Logs is not a view of the panel, but stored settings and links may name it.
-enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Rules, Safety };
-inline constexpr int kTabCount = 7;
-// In the order of Tab. These names must stay stable: files, links, control ids and catalog keys ("panel.NAME") use
-// them.
-inline constexpr std::array<std::string_view, kTabCount> kTabNames{"events",  "why",   "node",  "logs",
-                                                                   "clients", "rules", "safety"};
-constexpr std::string_view name_of(Tab tab) {
-    return kTabNames[static_cast<std::size_t>(tab)];
-}
-
-class TabSet {
-  public:
-    static constexpr TabSet all() {
-        TabSet tabs;
-        const unsigned every_tab = (1U << static_cast<unsigned>(kTabCount)) - 1;
-        tabs.bits_ = every_tab & ~bit_of(Tab::Logs);
-        return tabs;
-    }
-
-    constexpr void insert(Tab tab) { bits_ |= bit_of(tab); }
-    constexpr bool contains(Tab tab) const { return (bits_ & bit_of(tab)) != 0; }
-    constexpr bool empty() const { return bits_ == 0; }
-
-    // Returns the next tab in the set, or nullopt after the last.
-    constexpr std::optional<Tab> after(Tab tab) const { return first_from(static_cast<int>(tab) + 1); }
-
-    // Returns `tab` if it is in the set, otherwise the first tab. The set must not be empty.
-    constexpr Tab or_first(Tab tab) const { return contains(tab) ? tab : *first_from(0); }
-
-    friend constexpr bool operator==(const TabSet&, const TabSet&) = default;
-
-  private:
-    static constexpr unsigned bit_of(Tab tab) { return 1U << static_cast<unsigned>(tab); }
-    constexpr std::optional<Tab> first_from(int first) const {
-        for (int tab = first; tab < kTabCount; ++tab) {
-            if (contains(static_cast<Tab>(tab))) return static_cast<Tab>(tab);
-        }
-        return std::nullopt;
-    }
-
-    unsigned bits_ = 0;
-};
 
 // --- Actions on the run and its current time, handled by Session ---
 
