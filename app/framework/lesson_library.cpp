@@ -116,9 +116,8 @@ bool LessonProgress::record_step(std::string_view lesson, const lesson::Compiled
     return position != before;
 }
 
-LessonProgress LessonProgress::read(std::string_view json) {
+LessonProgress LessonProgress::read(const nlohmann::json& root) {
     LessonProgress progress;
-    const nlohmann::json root = parse_user_json(json);
     if (const nlohmann::json& last = member_of(root, "last"); last.is_string()) progress.last_item = last;
     for (const std::string& key : strings_in(member_of(root, "done")))
         progress.done_items.insert(key);
@@ -129,22 +128,16 @@ LessonProgress LessonProgress::read(std::string_view json) {
     return progress;
 }
 
-std::string LessonProgress::write() const {
-    nlohmann::ordered_json lessons = nlohmann::ordered_json::object();
-    for (const auto& [lesson, position] : positions_) {
-        nlohmann::ordered_json seen = nlohmann::ordered_json::object();
-        for (const auto& [chapter, count] : position.seen)
-            seen[chapter] = count;
-        lessons[lesson] = {{"beat", position.step}, {"seen", seen}};
-    }
-    const nlohmann::ordered_json root{{"lessons", lessons}, {"last", last_item}, {"done", done_items}};
-    // The name of a lesson from a file may not be UTF-8; without `replace`, dump() would throw.
-    return root.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+nlohmann::json LessonProgress::write() const {
+    nlohmann::json lessons = nlohmann::json::object();
+    for (const auto& [lesson, position] : positions_)
+        lessons[lesson] = {{"beat", position.step}, {"seen", position.seen}};
+    return {{"lessons", lessons}, {"last", last_item}, {"done", done_items}};
 }
 
 LessonLibrary::LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file)
-    : assets_(assets), file_(std::move(progress_file)) {
-    if (const auto text = read_user_file(file_)) progress_ = LessonProgress::read(*text);
+    : SharedFile(std::move(progress_file)), assets_(assets) {
+    sync();
 }
 
 std::vector<std::string> LessonLibrary::names() const {
@@ -201,25 +194,29 @@ std::size_t LessonLibrary::resume_step(std::string_view name, const lesson::Comp
     return entry == nullptr ? 0 : lesson.find_step(entry->step).value_or(0);
 }
 
-std::optional<FileProblem> LessonLibrary::save_progress(std::string_view name, const lesson::CompiledLesson& lesson,
-                                                        std::size_t step) {
-    return progress_.record_step(name, lesson, step) ? write_progress() : std::nullopt;
+void LessonLibrary::save_progress(std::string_view name, const lesson::CompiledLesson& lesson, std::size_t step) {
+    if (progress_.record_step(name, lesson, step)) sync();
 }
 
-std::optional<FileProblem> LessonLibrary::save_item(const std::string& key, bool is_done) {
+void LessonLibrary::save_item(const std::string& key, bool is_done) {
     const bool is_newly_done = is_done && progress_.done_items.insert(key).second;
-    if (progress_.last_item == key && !is_newly_done) return std::nullopt;
+    if (own_last_item_ == key && !is_newly_done) return;
+    own_last_item_ = key;
     progress_.last_item = key;
-    return write_progress();
+    sync();
 }
 
-std::optional<FileProblem> LessonLibrary::write_progress() {
-    if (file_.empty()) return std::nullopt;
-    auto problem = write_user_file(file_, progress_.write());
-    // Report the problem only once.
-    if (!problem || problem_reported_) return std::nullopt;
-    problem_reported_ = true;
-    return problem;
+nlohmann::json LessonLibrary::to_json() const {
+    return progress_.write();
+}
+
+nlohmann::json LessonLibrary::merge(const JsonVersions& root) const {
+    nlohmann::json merged = merge_members(root);
+    merged["done"] = merge_string_lists(root.member("done"));
+    for (const auto& [name, position] : merged["lessons"].items()) {
+        if (position.is_object()) position["seen"] = merge_maxima(root.member("lessons").member(name).member("seen"));
+    }
+    return merged;
 }
 
 } // namespace app

@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/framework/shared_file.h"
 #include "app/system/file_system.h"
 #include "raft/file/text/problem.h"
 #include "raft/lesson/compile.h"
@@ -61,8 +62,8 @@ class LessonProgress {
     bool record_step(std::string_view lesson, const lesson::CompiledLesson& compiled, std::size_t step);
 
     // Skips invalid parts, because a damaged file must not prevent the program from starting.
-    static LessonProgress read(std::string_view json);
-    std::string write() const;
+    static LessonProgress read(const nlohmann::json& root);
+    nlohmann::json write() const;
 
     friend bool operator==(const LessonProgress&, const LessonProgress&) = default;
     const auto& positions() const { return positions_; }
@@ -95,7 +96,7 @@ struct LibraryLesson {
 inline constexpr std::string_view kFirstLesson = "walkthrough";
 
 // The lessons that come with the program, and the user's progress in each.
-class LessonLibrary {
+class LessonLibrary final : public SharedFile {
   public:
     // With an empty `progress_file`, progress is not persisted.
     LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file);
@@ -121,20 +122,20 @@ class LessonLibrary {
     // This overload is for a lesson that is not open. It also returns 0 if the user left at the last step.
     std::size_t resume_step(std::string_view name) const;
 
-    // Records that the user has reached this step. Reports only the first problem.
-    std::optional<FileProblem> save_progress(std::string_view name, const lesson::CompiledLesson& lesson,
-                                             std::size_t step);
+    // Records that the user has reached this step.
+    void save_progress(std::string_view name, const lesson::CompiledLesson& lesson, std::size_t step);
     // Records that the user is at this item of the course.
-    std::optional<FileProblem> save_item(const std::string& key, bool is_done);
+    void save_item(const std::string& key, bool is_done);
 
   private:
-    std::optional<FileProblem> write_progress();
+    nlohmann::json to_json() const override;
+    void load(const nlohmann::json& root) override { progress_ = LessonProgress::read(root); }
+    nlohmann::json merge(const JsonVersions& root) const override;
 
     std::filesystem::path assets_;
     mutable std::map<std::string, std::optional<LibraryLesson>> lessons_;
-    std::filesystem::path file_;
     LessonProgress progress_;
-    bool problem_reported_ = false;
+    std::string own_last_item_; // the last item of this window; that of the progress may come from another one
 };
 
 } // namespace app

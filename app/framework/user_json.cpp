@@ -16,8 +16,13 @@ std::optional<std::string> read_user_file(const std::filesystem::path& path) {
 }
 
 nlohmann::json parse_user_json(std::string_view text) {
+    // Copying or comparing a deeply nested value would overflow the stack, so what is deeper is skipped.
+    const auto is_kept = [](int depth, nlohmann::json::parse_event_t, const nlohmann::json&) {
+        constexpr int kMaxDepth = 32;
+        return depth <= kMaxDepth;
+    };
     nlohmann::json root =
-        nlohmann::json::parse(file::tidy_json(text), nullptr, /*allow_exceptions=*/false, /*ignore_comments=*/true);
+        nlohmann::json::parse(file::tidy_json(text), is_kept, /*allow_exceptions=*/false, /*ignore_comments=*/true);
     if (root.is_discarded()) return nullptr;
     return root;
 }
@@ -26,9 +31,9 @@ nlohmann::json read_user_json(const std::filesystem::path& path) {
     return parse_user_json(read_user_file(path).value_or(""));
 }
 
-const nlohmann::json& member_of(const nlohmann::json& object, const char* key) {
+const nlohmann::json& member_of(const nlohmann::json& object, std::string_view key) {
     static const nlohmann::json kNull;
-    const auto member = object.find(key);
+    const auto member = object.find(std::string(key));
     return member == object.end() ? kNull : *member;
 }
 

@@ -22,7 +22,7 @@ nlohmann::json parse_user_json(std::string_view text);
 nlohmann::json read_user_json(const std::filesystem::path& path);
 
 // Returns null if `object` is not an object or lacks the key.
-const nlohmann::json& member_of(const nlohmann::json& object, const char* key);
+const nlohmann::json& member_of(const nlohmann::json& object, std::string_view key);
 
 // Returns those elements of a list that are strings.
 std::vector<std::string> strings_in(const nlohmann::json& list);

@@ -9,6 +9,7 @@
 #include "app/framework/lesson_library.h"
 #include "app/framework/text/languages.h"
 #include "app/framework/user_settings.h"
+#include "app/framework/user_storage.h"
 
 namespace app {
 
@@ -40,6 +41,7 @@ struct Workspace {
     UserFolders folders;
     const Languages& languages;
     const Settings& settings;
+    UserStorage& storage;
     LessonLibrary& lessons;
     const Course& course;
     const std::vector<Feature>& features;

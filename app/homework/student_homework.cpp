@@ -25,11 +25,19 @@ void drop_outdated_answers(AssignmentWork& work) {
 } // namespace
 
 StudentHomework::StudentHomework(const Workspace& workspace)
-    : progress_(practice_state(workspace).progress), languages_(workspace.languages) {
-    for (const std::string& text : progress_.homework()) {
-        LoadedAssignment loaded = read_assignment(text, shipped_challenges(workspace));
+    : progress_(practice_state(workspace).progress),
+      languages_(workspace.languages),
+      shipped_(shipped_challenges(workspace)) {}
+
+const std::vector<practice::Assignment>& StudentHomework::begun() const {
+    if (begun_files_ == progress_.homework()) return begun_;
+    begun_files_ = progress_.homework();
+    begun_.clear();
+    for (const std::string& text : begun_files_) {
+        LoadedAssignment loaded = read_assignment(text, shipped_);
         if (auto* assignment = std::get_if<practice::Assignment>(&loaded)) begun_.push_back(std::move(*assignment));
     }
+    return begun_;
 }
 
 std::shared_ptr<AssignmentWork> StudentHomework::open(practice::Assignment assignment) {
@@ -67,10 +75,10 @@ void StudentHomework::sign_in(AssignmentWork& work, const std::string& name) {
     work.set_student(name);
     drop_outdated_answers(work);
 
-    std::erase_if(begun_, [&](const auto& begun) { return begun.fingerprint == assignment.fingerprint; });
-    begun_.insert(begun_.begin(), assignment);
-    if (begun_.size() > kMaxRemembered) begun_.pop_back();
-    store_begun();
+    std::vector<std::string> files = begun_files_except(assignment.fingerprint);
+    files.insert(files.begin(), assignment.source);
+    if (files.size() > kMaxRemembered) files.resize(kMaxRemembered);
+    progress_.set_homework(std::move(files));
 }
 
 void StudentHomework::sign_out() {
@@ -89,13 +97,13 @@ const practice::Assignment* StudentHomework::find(const std::string& fingerprint
     for (const auto& work : open_work()) {
         if (work->assignment().is_homework && work->assignment().fingerprint == fingerprint) return &work->assignment();
     }
-    const auto found = std::ranges::find(begun_, fingerprint, &practice::Assignment::fingerprint);
-    return found == begun_.end() ? nullptr : &*found;
+    const auto found = std::ranges::find(begun(), fingerprint, &practice::Assignment::fingerprint);
+    return found == begun().end() ? nullptr : &*found;
 }
 
 std::vector<const practice::Assignment*> StudentHomework::unfinished() const {
     std::vector<const practice::Assignment*> result;
-    for (const practice::Assignment& assignment : begun_) {
+    for (const practice::Assignment& assignment : begun()) {
         // The key of a student's work is the fingerprint, a space, and the name.
         if (!progress_.is_handed_in(assignment.fingerprint + ' ')) result.push_back(&assignment);
     }
@@ -103,21 +111,15 @@ std::vector<const practice::Assignment*> StudentHomework::unfinished() const {
 }
 
 void StudentHomework::dismiss(const std::string& fingerprint) {
-    std::erase_if(begun_, [&](const auto& begun) { return begun.fingerprint == fingerprint; });
-    store_begun();
+    progress_.set_homework(begun_files_except(fingerprint));
 }
 
-void StudentHomework::store_begun() {
-    std::vector<std::string> files(begun_.size());
-    std::ranges::transform(begun_, files.begin(), &practice::Assignment::source);
-    progress_.set_homework(std::move(files));
-}
-
-std::string hand_in_text(const AssignmentWork& work) {
-    practice::HandIn hand_in{work.student(), work.assignment().fingerprint, work.stored().answers};
-    for (const auto& [id, digest] : work.stored().digests)
-        hand_in.digests.push_back(digest);
-    return practice::write_hand_in(hand_in) + '\n';
+std::vector<std::string> StudentHomework::begun_files_except(const std::string& fingerprint) const {
+    std::vector<std::string> files;
+    for (const practice::Assignment& assignment : begun()) {
+        if (assignment.fingerprint != fingerprint) files.push_back(assignment.source);
+    }
+    return files;
 }
 
 practice::Answers merge_hand_in(AssignmentWork& work, const practice::HandIn& hand_in) {

@@ -32,18 +32,21 @@ class StudentHomework {
   private:
     std::vector<std::shared_ptr<AssignmentWork>> open_work() const;
     void sign_out_of(const std::string& fingerprint);
-    void store_begun();
+    // Parses PracticeProgress::homework() again if it has changed.
+    const std::vector<practice::Assignment>& begun() const;
+    std::vector<std::string> begun_files_except(const std::string& fingerprint) const;
 
     PracticeProgress& progress_;
     const Languages& languages_;
-    std::vector<practice::Assignment> begun_;           // see PracticeProgress::homework()
+    const practice::Assignment& shipped_;
+    mutable std::vector<std::string> begun_files_; // those from which `begun_` was parsed
+    mutable std::vector<practice::Assignment> begun_;
     std::vector<std::weak_ptr<AssignmentWork>> opened_; // the latest first; their screens own them
     std::shared_ptr<AssignmentWork> last_shown_;
 };
 
 // The following functions require that a student is signed in.
 
-std::string hand_in_text(const AssignmentWork& work);
 // Takes the hand-in's answers to the tasks that have none yet. Returns those that differ from the stored ones.
 practice::Answers merge_hand_in(AssignmentWork& work, const practice::HandIn& hand_in);
 // Replaces the stored answers to these tasks.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/practice/assignment_files.h"
 #include "raft/practice/hand_in.h"
 
 namespace app {
@@ -24,6 +25,19 @@ bool AssignmentWork::needs_student() const {
     return assignment_.is_homework && practice::normalized_student(student_).empty();
 }
 
+void AssignmentWork::set_student(std::string name) {
+    student_ = std::move(name);
+    earlier_tries_.clear();
+}
+
+OfferTextFile AssignmentWork::hand_in_file(std::string_view language) const {
+    practice::HandIn hand_in{student_, assignment_.fingerprint, stored().answers};
+    for (const auto& [id, digest] : stored().digests)
+        hand_in.digests.push_back(digest);
+    return {file_stem(assignment_.title.in(language)) + '-' + file_stem(student_) + ".txt",
+            practice::write_hand_in(hand_in) + '\n'};
+}
+
 bool AssignmentWork::is_challenge(std::size_t task) const {
     return std::holds_alternative<lesson::Challenge>(assignment_.exercises[task].task.what);
 }
@@ -39,8 +53,24 @@ void AssignmentWork::store_answer(std::size_t task, const practice::Answer& answ
     Work& work = edit();
     work.answers[id] = answer;
     work.is_unfinished = assignment_.is_homework;
+    if (!assignment_.is_homework) return;
+    // Another window may have signed in with another version of the assignment.
+    work.digests[id] = assignment_.exercises[task].digest;
     // For homework only the current answer counts, because that is what the student hands in.
-    if (assignment_.is_homework) work.finished.erase(id);
+    work.finished.erase(id);
+}
+
+bool AssignmentWork::can_undo_restart(std::size_t task) const {
+    return earlier_tries_.contains(task) && !earlier_tries_.at(task).empty() && stored_answer(task).empty();
+}
+
+void AssignmentWork::undo_restart(std::size_t task) {
+    const std::string& id = assignment_.exercises[task].id;
+    const EarlierTry& earlier = earlier_tries_[task].back();
+    store_answer(task, earlier.answer);
+    if (earlier.restarts != restart_count(task)) edit().restarts[id] = earlier.restarts;
+    if (earlier.was_helped) edit().helped.insert(id);
+    earlier_tries_[task].pop_back();
 }
 
 // --- Challenges ---
@@ -51,7 +81,8 @@ ChallengePlayer AssignmentWork::resume_challenge(std::size_t task) const {
     return {exercise, stored_answer(task), assignment_.is_homework, *languages_, was_helped};
 }
 
-ChallengePlayer AssignmentWork::restart_challenge(std::size_t task, const ChallengePlayer& last_try) const {
+ChallengePlayer AssignmentWork::restart_challenge(std::size_t task, const ChallengePlayer& last_try) {
+    earlier_tries_[task].push_back({.answer = last_try.answer(), .was_helped = last_try.was_helped()});
     // A hint counts until the challenge is solved. Only then does starting again begin a try without hints.
     const bool was_helped = last_try.was_helped() && !last_try.is_finished();
     return {assignment_.exercises[task], {}, assignment_.is_homework, *languages_, was_helped};
@@ -95,6 +126,7 @@ QuizPlayer AssignmentWork::resume_questions(std::size_t task) const {
 QuizPlayer AssignmentWork::restart_questions(std::size_t task) {
     const practice::Exercise& exercise = assignment_.exercises[task];
     std::uint32_t restarts = restart_count(task);
+    earlier_tries_[task].push_back({.answer = stored_answer(task), .restarts = restarts});
     std::vector<practice::Quiz> quizzes = quizzes_of_try(task, restarts);
     const bool can_vary = !assignment_.is_homework && !exercise.task.cases.empty();
     if (can_vary) {

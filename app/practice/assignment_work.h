@@ -2,6 +2,7 @@
 // so all screens of a task see the same ones.
 #pragma once
 
+#include "app/framework/action.h"
 #include "app/practice/challenge_player.h"
 #include "app/practice/practice_progress.h"
 #include "app/practice/quiz_player.h"
@@ -27,7 +28,9 @@ class AssignmentWork {
     // The name is empty until the student signs in. Homework needs it first, because it chooses the questions.
     const std::string& student() const { return student_; }
     bool needs_student() const;
-    void set_student(std::string name) { student_ = std::move(name); }
+    void set_student(std::string name);
+    // Returns the student's hand-in. `language` chooses the title in the name of the file.
+    OfferTextFile hand_in_file(std::string_view language) const;
 
     // --- Tasks, by their index in the assignment. A task is either a challenge or a series of questions. ---
 
@@ -38,8 +41,12 @@ class AssignmentWork {
     ChallengePlayer resume_challenge(std::size_t task) const;
     QuizPlayer resume_questions(std::size_t task) const;
     // These two begin a new try.
-    ChallengePlayer restart_challenge(std::size_t task, const ChallengePlayer& last_try) const;
+    ChallengePlayer restart_challenge(std::size_t task, const ChallengePlayer& last_try);
     QuizPlayer restart_questions(std::size_t task);
+    // Returns whether the task has been restarted, and has no new answer that undo_restart() would discard.
+    bool can_undo_restart(std::size_t task) const;
+    // Brings back the try before the last restart. The caller then resumes and records the task.
+    void undo_restart(std::size_t task);
 
     // These store the answer, and whether it finishes the task.
     void record(std::size_t task, const ChallengePlayer& player);
@@ -56,6 +63,13 @@ class AssignmentWork {
     PracticeProgress* progress_;
     const Languages* languages_;
     std::string student_; // never stored, because the next user of the computer may be somebody else
+
+    struct EarlierTry {
+        practice::Answer answer;
+        std::uint32_t restarts = 0;
+        bool was_helped = false;
+    };
+    std::map<std::size_t, std::vector<EarlierTry>> earlier_tries_; // by task; the latest is last
 };
 
 } // namespace app

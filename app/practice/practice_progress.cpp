@@ -60,6 +60,42 @@ json write_work(const Work& work) {
     return object;
 }
 
+// Makes `target` have the same entry for this task as `source`, or none.
+template <class Map>
+void copy_entry(const Map& source, Map& target, const std::string& id) {
+    target.erase(id);
+    if (const auto entry = source.find(id); entry != source.end()) target.insert(*entry);
+}
+
+json merge_work(const JsonVersions& versions) {
+    json members = merge_members(versions);
+    if (!members.is_object()) return versions.stored;
+    members["ratings"] = merge_maxima(versions.member("ratings"));
+    members["helped"] = merge_string_lists(versions.member("helped"));
+    Work merged = read_work(members);
+    const Work own = read_work(versions.own);
+    const bool is_homework = !own.digests.empty();
+    // Where this window's answer wins, so does everything that describes that answer.
+    const JsonVersions answers = versions.member("answers");
+    for (const auto& [id, answer] : own.answers) {
+        if (!answers.member(id).has_own_change()) continue;
+        copy_entry(own.restarts, merged.restarts, id);
+        copy_entry(own.digests, merged.digests, id);
+        if (is_homework) copy_entry(own.finished, merged.finished, id);
+    }
+    // A hand-in is complete only if it was made from all of the merged answers.
+    const auto has_handed_in = [&](const Work& side) { return !side.is_unfinished && side.answers == merged.answers; };
+    merged.is_unfinished = !has_handed_in(own) && !has_handed_in(read_work(versions.stored));
+    return write_work(merged);
+}
+
+// Different tries have different questions, so their answers must not be mixed.
+json merge_exam(const JsonVersions& versions) {
+    const JsonVersions number = versions.member("number");
+    if (number.own == number.stored) return merge_members(versions);
+    return number.has_own_change() && count_in(number.own) != 0 ? versions.own : versions.stored;
+}
+
 ExamTry read_exam(const json& object) {
     ExamTry exam{count_in(member_of(object, "number")), member_of(object, "finished") == json(true)};
     for (const auto& [id, answer] : member_of(object, "answers").items()) {
@@ -87,32 +123,39 @@ Rating Work::rating_of(const practice::Exercise& exercise) const {
     return finished.at(exercise.id) <= challenge->par ? Rating::AtPar : Rating::Solved;
 }
 
-PracticeProgress::PracticeProgress(std::filesystem::path file) : file_(std::move(file)) {
-    const json root = read_user_json(file_);
+PracticeProgress::PracticeProgress(std::filesystem::path file) : SharedFile(std::move(file)) {
+    sync();
+}
+
+json PracticeProgress::to_json() const {
+    json all = json::object();
+    for (const auto& [key, work] : work_)
+        all[key] = write_work(work);
+    return {{"homework", homework_}, {"work", all}, {"exam", write_exam(exam_)}};
+}
+
+json PracticeProgress::merge(const JsonVersions& root) const {
+    json merged = merge_members(root);
+    merged["homework"] = merge_string_lists(root.member("homework"));
+    merged["exam"] = merge_exam(root.member("exam"));
+    for (const auto& [key, work] : merged["work"].items()) {
+        const JsonVersions versions = root.member("work").member(key);
+        if (versions.has_own_change() && versions.has_stored_change()) work = merge_work(versions);
+    }
+    return merged;
+}
+
+void PracticeProgress::load(const json& root) {
+    work_.clear();
     homework_ = strings_in(member_of(root, "homework"));
     exam_ = read_exam(member_of(root, "exam"));
     for (const auto& [key, work] : member_of(root, "work").items())
         work_[key] = read_work(work);
 }
 
-Work& PracticeProgress::edit(const std::string& key) {
-    edited_key_ = key;
-    return work_[key];
-}
-
 const Work& PracticeProgress::find(const std::string& key) const {
     const auto work = work_.find(key);
     return work == work_.end() ? no_work_ : work->second;
-}
-
-void PracticeProgress::set_homework(std::vector<std::string> files) {
-    homework_ = std::move(files);
-    is_homework_edited_ = true;
-}
-
-void PracticeProgress::set_exam(ExamTry exam) {
-    exam_ = std::move(exam);
-    is_exam_edited_ = true;
 }
 
 bool PracticeProgress::is_handed_in(const std::string& key_prefix) const {
@@ -123,26 +166,6 @@ bool PracticeProgress::is_handed_in(const std::string& key_prefix) const {
         has_answers |= !work->second.answers.empty();
     }
     return has_answers;
-}
-
-std::optional<FileProblem> PracticeProgress::save() {
-    if (file_.empty()) return std::nullopt;
-    const json stored = read_user_json(file_);
-    json all = member_of(stored, "work");
-    if (!all.is_object()) all = json::object();
-    for (const auto& [key, work] : work_) {
-        if (key == edited_key_ || !all.contains(key)) all[key] = write_work(work);
-    }
-    edited_key_.clear();
-    const json homework = is_homework_edited_ ? json(homework_) : member_of(stored, "homework");
-    const json exam = is_exam_edited_ ? write_exam(exam_) : member_of(stored, "exam");
-    is_homework_edited_ = false;
-    is_exam_edited_ = false;
-    const json root{{"homework", homework}, {"work", all}, {"exam", exam}};
-    auto problem = write_user_file(file_, root.dump(-1, ' ', false, json::error_handler_t::replace) + '\n');
-    if (!problem || problem_reported_) return std::nullopt;
-    problem_reported_ = true;
-    return problem;
 }
 
 std::string stars_text(Rating rating) {

@@ -7,8 +7,8 @@
 #include <set>
 #include <string>
 
+#include "app/framework/shared_file.h"
 #include "app/practice/case_scores.h"
-#include "app/system/file_system.h"
 #include "raft/practice/assignment.h"
 
 namespace app {
@@ -46,38 +46,34 @@ struct ExamTry {
     std::string answer_to(std::string_view id) const;
 };
 
-class PracticeProgress {
+// After a change, the caller stores it with sync().
+class PracticeProgress final : public SharedFile {
   public:
     // With an empty path, nothing is persisted. Invalid parts of the file are skipped.
     explicit PracticeProgress(std::filesystem::path file);
 
     // Returns an empty Work if there is none.
     const Work& find(const std::string& key) const;
-    Work& edit(const std::string& key);
-
-    // Writes the work that was edited last, and keeps what another window has written about other assignments. Reports
-    // only the first problem.
-    std::optional<FileProblem> save();
+    Work& edit(const std::string& key) { return work_[key]; }
 
     // The files of the homework that was begun last, the latest first.
     const std::vector<std::string>& homework() const { return homework_; }
-    void set_homework(std::vector<std::string> files);
+    void set_homework(std::vector<std::string> files) { homework_ = std::move(files); }
     // Looks at all work whose key has this prefix. Returns whether some of it has answers and none is unfinished.
     bool is_handed_in(const std::string& key_prefix) const;
 
     const ExamTry& exam() const { return exam_; }
-    void set_exam(ExamTry exam);
+    void set_exam(ExamTry exam) { exam_ = std::move(exam); }
 
   private:
-    std::filesystem::path file_;
+    nlohmann::json to_json() const override;
+    void load(const nlohmann::json& root) override;
+    nlohmann::json merge(const JsonVersions& root) const override;
+
     std::map<std::string, Work> work_;
-    std::string edited_key_;
     std::vector<std::string> homework_;
-    bool is_homework_edited_ = false;
     ExamTry exam_;
-    bool is_exam_edited_ = false;
     Work no_work_;
-    bool problem_reported_ = false;
 };
 
 } // namespace app

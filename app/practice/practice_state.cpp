@@ -5,7 +5,9 @@ namespace app {
 PracticeState::PracticeState(const Workspace& workspace, practice::Assignment shipped)
     : progress(workspace.folders.practice_file()),
       challenges(std::make_shared<AssignmentWork>(std::move(shipped), AssignmentWork::Source::Shipped, progress,
-                                                  workspace.languages)) {}
+                                                  workspace.languages)) {
+    workspace.storage.add(progress);
+}
 
 PracticeState& practice_state(const Workspace& workspace) {
     return workspace.shared.get<PracticeState>();
@@ -15,9 +17,8 @@ const practice::Assignment& shipped_challenges(const Workspace& workspace) {
     return practice_state(workspace).challenges->assignment();
 }
 
-void save_practice_progress(const Workspace& workspace, Actions& consequences) {
-    if (const auto problem = practice_state(workspace).progress.save())
-        consequences.emplace_back(ShowNotice{error_notice("error.settings", problem->message)});
+void save_practice_progress(const Workspace& workspace) {
+    practice_state(workspace).progress.sync();
 }
 
 } // namespace app

@@ -26,7 +26,6 @@ struct PracticeState {
 PracticeState& practice_state(const Workspace& workspace);
 const practice::Assignment& shipped_challenges(const Workspace& workspace);
 
-// Writes the progress file. If that fails, it adds the action that tells the user.
-void save_practice_progress(const Workspace& workspace, Actions& consequences);
+void save_practice_progress(const Workspace& workspace);
 
 } // namespace app

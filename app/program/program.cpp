@@ -42,8 +42,11 @@ Program::Program(Startup startup)
       settings_(startup.settings, startup.saved_settings.value_or(startup.settings), startup.folders.settings_file()),
       lessons_(startup.assets, startup.folders.progress_file()),
       recent_files_(startup.folders.recent_file()),
-      workspace_{startup.assets, startup.folders, languages_, settings(), lessons_, course_, features(), shared_},
+      workspace_{startup.assets, startup.folders, languages_, settings(), storage_,
+                 lessons_,       course_,         features(), shared_},
       play_(shared_.emplace<PlayState>(workspace_, startup.offers_last_run)) {
+    storage_.add(lessons_);
+    storage_.set_is_volatile(startup.lacks_user_folder);
     play_.run = std::make_shared<RunScreen>(workspace_);
     view_state_.tab = settings().tab;
     play_.autosave.refresh_earlier(session());
@@ -194,13 +197,12 @@ void Program::frame(double seconds) {
     if (search_) continue_search();
     const double elapsed = std::clamp(seconds, 0.0, kMaxFrameSeconds);
     Screen& top = *stack_.back().screen;
+    refresh_storage(elapsed);
     advance(elapsed);
     top.tick(style(), elapsed);
     course_.prepare_picture();
-    if (const CourseItem* item = top.item(); item != nullptr && course_.kind_of(*item).counts_as_progress()) {
-        if (const auto problem = lessons_.save_item(item->key(), top.is_finished()))
-            show_error(view_state_, "error.settings", problem->message);
-    }
+    if (const CourseItem* item = top.item(); item != nullptr && course_.kind_of(*item).counts_as_progress())
+        lessons_.save_item(item->key(), top.is_finished());
 
     Actions actions = actions_of_keys(command_state());
     draw_window(elapsed, actions);
@@ -246,19 +248,31 @@ void Program::advance(double seconds) {
     text_.glossary.advance(seconds);
 }
 
+// Returns whether another window has changed the stored work.
+bool Program::refresh_storage(double seconds) {
+    const bool has_changed = storage_.refresh(seconds);
+    if (has_changed) stack_.back().screen->reload();
+    const std::string error = storage_.write_error();
+    const bool is_new_error = !error.empty() && error != reported_write_error_;
+    if (is_new_error && !screen().storage_warning()) show_error(view_state_, "error.storage", error);
+    reported_write_error_ = error;
+    return has_changed;
+}
+
 double Program::seconds_until_change() const {
     const bool is_busy = film_ || (search_ && search_->is_running()) || course_.lacks_picture();
     const bool has_hover_changed = text_.symbols.hovered != text_.symbols.last_hovered;
     if (is_busy || has_hover_changed) return 0;
     return std::min({screen().seconds_until_change(), seconds_until_view_change(view_state_),
-                     text_.glossary.seconds_until_change(), seconds_until_tooltip()});
+                     text_.glossary.seconds_until_change(), seconds_until_tooltip(), storage_.seconds_until_retry()});
 }
 
 bool Program::idle(double seconds) {
     const bool changed = seconds >= seconds_until_change();
+    const bool has_reloaded = refresh_storage(seconds);
     advance(seconds);
     stack_.back().screen->idle(seconds);
-    return changed;
+    return changed || has_reloaded;
 }
 
 std::optional<FileProblem> Program::close() {

@@ -62,6 +62,7 @@ class Program {
     const ViewState& view_state() const { return view_state_; }
     const Settings& settings() const { return settings_.current(); }
     const Screen& screen() const { return *stack_.back().screen; }
+    UserStorage& storage() { return storage_; }
     const Course& course() const { return course_; }
     bool is_on_page() const { return &screen() != play_.run.get(); }
     bool can_go_back() const { return stack_.size() > 1; }
@@ -104,6 +105,7 @@ class Program {
     CommandState command_state() const;
     void draw_window(double seconds, Actions& actions);
     void advance(double seconds);
+    bool refresh_storage(double seconds);
     void delay_input_on_focus_change();
     std::string suggested_path(Dialog dialog) const;
     Style style() const;
@@ -176,6 +178,8 @@ class Program {
     bool has_reading_pages_;
     bool is_embedded_;
     SettingsFile settings_;
+    UserStorage storage_;
+    std::string reported_write_error_; // see UserStorage::write_error
     LessonLibrary lessons_;
     RecentFiles recent_files_;
     std::optional<LiveSearch> search_; // for a counterexample, while its dialog is open

@@ -125,6 +125,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     Startup startup{.assets = *assets, .languages = std::get<Languages>(std::move(languages))};
     const UserFolders folders = user_folders(os::environment_variable);
     if (!request.picture) startup.folders = folders; // taking a picture must not change the user's files
+    startup.lacks_user_folder = !request.picture && folders.state.empty();
     startup.settings = stored_settings(folders, startup.languages, request);
     startup.saved_settings = startup.settings;
     startup.is_embedded = request.is_embedded;

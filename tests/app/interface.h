@@ -90,7 +90,7 @@ class Interface {
     void apply(const app::Action& action);
     const std::filesystem::path& folder() const { return folder_; }
 
-    // Draws frames of 1/60 s.
+    // Draws frames of 1/60 s. If a test has several interfaces, the input goes to the one that has drawn last.
     void run_frames(int count = 3);
 
     // Pauses the run and goes to this time.

@@ -50,7 +50,7 @@ TEST(Stored, settings_are_still_in_force) {
 TEST(Stored, places_in_lessons_are_still_known) {
     for (const fs::path& path : all_kept("lessons")) {
         const std::string text = stored::text_of(path);
-        const auto read = json::parse(app::LessonProgress::read(text).write());
+        const auto read = app::LessonProgress::read(json::parse(text)).write();
         expect_all_of(json::parse(text).at("lessons"), read.at("lessons"));
     }
 }

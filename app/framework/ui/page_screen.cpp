@@ -2,6 +2,8 @@
 
 #include <imgui.h>
 
+#include <cmath>
+
 #include "app/framework/ui/cards.h"
 #include "app/framework/ui/widgets.h"
 
@@ -13,6 +15,26 @@ bool is_key_of_button(const PageKeys& keys, const ActionButton& button) {
     return (keys.enter && button.is_primary) || (keys.next && button.key == "practice.next");
 }
 
+// Draws a band across the top of the page, and leaves the cursor below it.
+void draw_storage_warning(const PageContext& context, const StorageWarning& warning, const std::string& reason) {
+    const Style& style = context.style;
+    ImGui::PushStyleColor(ImGuiCol_ChildBg, to_u32(render::mixed(style.theme.trouble, style.theme.surface, 0.14F)));
+    ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {std::round(style.em * 0.8F), std::round(style.em * 0.5F)});
+    ImGui::PushStyleVar(ImGuiStyleVar_ChildRounding, 0);
+    ImGui::BeginChild(
+        "###storage_warning", {0, 0},
+        ImGuiChildFlags_AutoResizeY | ImGuiChildFlags_AlwaysUseWindowPadding | ImGuiChildFlags_NavFlattened);
+    ImGui::PopStyleVar(2);
+    ImGui::PopStyleColor();
+    prose(style, style.text(warning.key), style.theme.text);
+    if (!reason.empty()) prose(style, reason, style.theme.muted_text, kSmall);
+    // This is not a page_button, because Enter belongs to the page below.
+    if (warning.save && primary_button(style, style.imgui_label("storage.save", "storage.save").c_str()))
+        context.actions.push_back(*warning.save);
+    ImGui::EndChild();
+    ImGui::SetCursorScreenPos({ImGui::GetItemRectMin().x, ImGui::GetItemRectMax().y});
+}
+
 } // namespace
 
 ScreenLayout PageScreen::draw(const Style& style, const WindowContext& window, Actions& actions) {
@@ -20,7 +42,12 @@ ScreenLayout PageScreen::draw(const Style& style, const WindowContext& window, A
     if (!id_) id_ = window.visit;
     ImGui::PushID(*id_);
     push_task_spacing(style);
-    draw_page({style, window, keys_, actions});
+    const PageContext context{style, window, keys_, actions};
+    if (workspace().storage.is_failing()) {
+        if (const auto warning = storage_warning())
+            draw_storage_warning(context, *warning, workspace().storage.write_error());
+    }
+    draw_page(context);
     ImGui::PopStyleVar();
     ImGui::PopID();
     keys_ = {};

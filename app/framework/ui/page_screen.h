@@ -31,6 +31,8 @@ class PageScreen : public Screen {
 
     ScreenLayout draw(const Style& style, const WindowContext& window, Actions& actions) final;
     bool apply(const Action& action, Actions& consequences) final;
+    // A page reads the stored work whenever it is entered, because another screen may have changed it too.
+    void reload() final { enter(); }
 
   private:
     // These two are like draw() and apply(), which take care of the keys and then call them.

@@ -16,6 +16,11 @@ struct ScreenLayout {
     bool focuses_top_bar = false;
 };
 
+struct StorageWarning {
+    std::string_view key;       // of the catalog
+    std::optional<Action> save; // saves the work as a file, if there is a format for it
+};
+
 class Screen {
   public:
     explicit Screen(const Workspace& workspace) : workspace_(workspace) {}
@@ -51,10 +56,16 @@ class Screen {
     virtual void enter() {}
     virtual std::optional<FileProblem> leave() { return std::nullopt; }
 
+    // Called for the top screen when another window has changed the stored work.
+    virtual void reload() {}
+
     // Returns whether what the screen shows has ceased to exist while it was lower in the stack. Back then skips it.
     virtual bool is_obsolete() const { return false; }
     // Returns whether the screen stores work that is so valuable that a browser should be asked never to delete it.
     virtual bool needs_persistent_storage() const { return false; }
+
+    // Returns the warning that the screen shows while work cannot be stored, or nullopt if it has nothing to lose.
+    virtual std::optional<StorageWarning> storage_warning() const { return std::nullopt; }
 
     // Lets real time pass before a frame, or without one.
     virtual void tick(const Style& /*style*/, double /*seconds*/) {}

@@ -87,6 +87,10 @@ Action open_as_student(const Workspace& workspace, practice::Assignment assignme
     return PushScreen{std::make_shared<AssignmentScreen>(workspace, work)};
 }
 
+std::optional<StorageWarning> AssignmentScreen::storage_warning() const {
+    return storage_warning_of(*work_, workspace());
+}
+
 // --- Actions ---
 
 bool AssignmentScreen::handle(const Action& action, Actions& consequences) {
@@ -96,22 +100,23 @@ bool AssignmentScreen::handle(const Action& action, Actions& consequences) {
             consequences.emplace_back(PushScreen{make_task_screen(workspace(), work_, go->step)});
     } else if (const auto* student = action.get_if<SignInStudent>()) {
         sign_in(student->name);
-        save_practice_progress(workspace(), consequences);
+        save_practice_progress(workspace());
     } else if (action.is<SignOutStudent>()) {
         workspace().shared.get<StudentHomework>().sign_out();
     } else if (const auto* resume = action.get_if<ResumeFromHandIn>()) {
         sign_in(resume->hand_in.student);
         conflicts_ = {.student = work_->student(), .answers = merge_hand_in(*work_, resume->hand_in)};
         consequences = {ShowDialog{Dialog::None}, ShowNotice{{.key = "practice.resumed"}}};
-        save_practice_progress(workspace(), consequences);
+        save_practice_progress(workspace());
     } else if (const auto* choice = action.get_if<ResolveConflicts>()) {
         if (choice->takes_hand_in) adopt_answers(*work_, conflicts_.answers);
         conflicts_ = {};
-        save_practice_progress(workspace(), consequences);
+        save_practice_progress(workspace());
     } else if (const auto* request = action.get_if<HandInAnswers>()) {
         hand_in(request->destination, consequences);
-    } else if (action.is<TextFileSaved>()) {
-        note_handed_in(consequences);
+    } else if (const auto* saved = action.get_if<TextFileSaved>()) {
+        // Another window may have changed an answer while the dialog was open.
+        if (saved->text == work_->hand_in_file(workspace().settings.language).text) note_handed_in();
     } else {
         return false;
     }
@@ -127,22 +132,21 @@ void AssignmentScreen::sign_in(const std::string& name) {
 
 void AssignmentScreen::hand_in(Destination destination, Actions& consequences) {
     unconfirmed_hand_in_.reset();
-    const std::string text = hand_in_text(*work_);
+    const OfferTextFile file = work_->hand_in_file(workspace().settings.language);
     if (destination == Destination::File) {
-        const std::string stem = file_stem(work_->assignment().title.in(workspace().settings.language));
-        consequences.emplace_back(OfferTextFile{stem + '-' + file_stem(work_->student()) + ".txt", text});
+        consequences.emplace_back(file);
     } else {
-        ImGui::SetClipboardText(text.c_str());
+        ImGui::SetClipboardText(file.text.c_str());
         consequences.emplace_back(ShowNotice{{.key = "practice.copied"}});
-        note_handed_in(consequences);
+        note_handed_in();
     }
 }
 
 // After a complete hand-in, the home page no longer reminds the student of the assignment.
-void AssignmentScreen::note_handed_in(Actions& consequences) {
+void AssignmentScreen::note_handed_in() {
     if (work_->open_task_count() > 0) return;
     work_->edit().is_unfinished = false;
-    save_practice_progress(workspace(), consequences);
+    save_practice_progress(workspace());
 }
 
 // --- Drawing ---
@@ -200,7 +204,7 @@ void AssignmentScreen::draw_student(const PageContext& context) const {
     action_button(context, {"practice.sign_out"}, SignOutStudent{});
     if (conflicts_.student == work_->student() && !conflicts_.answers.empty())
         conflict_question(context, conflicts_.answers.size());
-    if (!context.window.is_in_browser) return;
+    if (!context.window.is_in_browser || workspace().storage.is_failing()) return;
     // Safari deletes a site's storage after seven days without a visit, even if the page has asked it not to.
     tinted_box(style, style.theme.candidate, [&] {
         prose(style, style.text("practice.backup_about"), style.theme.text, kSmall);

@@ -22,6 +22,7 @@ class AssignmentScreen final : public PageScreen {
     // An empty address leaves the link of the assignment in the address bar, so that a reload opens it again.
     std::string address() const override { return ""; }
     bool needs_persistent_storage() const override { return !work_->student().empty(); }
+    std::optional<StorageWarning> storage_warning() const override;
     void enter() override { workspace().shared.get<StudentHomework>().note_shown(work_); }
 
     const AssignmentWork& work() const { return *work_; }
@@ -36,7 +37,7 @@ class AssignmentScreen final : public PageScreen {
     bool handle(const Action& action, Actions& consequences) override;
     void sign_in(const std::string& name);
     void hand_in(Destination destination, Actions& consequences);
-    void note_handed_in(Actions& consequences);
+    void note_handed_in();
 
     void draw_contents(const PageContext& context);
     void draw_sign_in_form(const PageContext& context);

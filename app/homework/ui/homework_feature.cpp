@@ -150,7 +150,7 @@ bool apply_homework_action(const Workspace& workspace, const Screen* top, const 
         consequences = {open_as_student(workspace, *homework.find(unfinished->fingerprint))};
     } else if (const auto* dismissed = action.get_if<DismissHomework>()) {
         homework.dismiss(dismissed->fingerprint);
-        save_practice_progress(workspace, consequences);
+        save_practice_progress(workspace);
     } else {
         return false;
     }

@@ -222,8 +222,24 @@ EMSCRIPTEN_KEEPALIVE void raftarium_go(Page* page, const char* link, int visit) 
     page->go(link, visit);
 }
 
-// Called when the browser cannot store the program's files.
+// Called when another tab has changed a file, and when the browser begins or ceases to store the program's files.
+EMSCRIPTEN_KEEPALIVE void raftarium_storage_changed(Page* page, bool is_failing) {
+    page->program().storage().set_is_volatile(is_failing);
+    page->wake();
+}
+
+// See SharedFile::merge_texts. Returns an empty text for any other file. The text is valid until the next call.
+EMSCRIPTEN_KEEPALIVE const char* raftarium_merge(Page* page, const char* path, const char* base, const char* own,
+                                                 const char* stored) {
+    static std::string merged;
+    const app::SharedFile* file = page->program().storage().find(path);
+    merged = file != nullptr ? file->merge_texts(base, own, stored) : "";
+    return merged.c_str();
+}
+
+// Called when the user has changed a run that the browser cannot store.
 EMSCRIPTEN_KEEPALIVE void raftarium_not_kept(Page* page) {
+    if (page->program().screen().storage_warning()) return;
     show_error(page, {.is_error = true, .key = "error.browser_keeps_nothing", .values = {}});
 }
 

@@ -36,10 +36,18 @@ function call(name, ...values) {
     texts.forEach((text) => raftarium._free(text));
   }
 }
-// A page may have several frames. Only the first one stores its files; the others do not report this as an error.
-const keep = (acted, at_once) => storage.keep(() => in_frame || send_event("not_kept"), acted, at_once);
-// Passes an event of the user to the program. It may change the saved files.
-const send_event = (name, ...values) => { if (page) { call(name, page, ...values); wake(); keep(); } };
+// Passes an event to the program.
+const send_event = (name, ...values) => { if (page) { call(name, page, ...values); wake(); } };
+
+// Screens of tasks show a lasting warning themselves. A run gets one notice, once the user has changed it. A frame in a
+// course page gets none, because browsers often deny storage to frames.
+let has_changed_run = false, has_warned = in_frame;
+function store_files() {
+  storage.sync();
+  if (has_warned || !has_changed_run || !storage.is_failing()) return;
+  has_warned = true;
+  send_event("not_kept");
+}
 
 // --- time -----------------------------------------------------------------------------------------------------------
 
@@ -63,6 +71,7 @@ function draw() {
   const still = call("frame", page, performance.now() / 1000, width, height, scale);
   if (still <= 0) wake();
   else frame_timer = setTimeout(wake, still * 1000);
+  store_files();
 }
 
 // --- files ----------------------------------------------------------------------------------------------------------
@@ -189,7 +198,7 @@ const services = {
     const is_step = place.includes("beat="), now = location.hash.slice(1);
     // The address that has opened a screen may say more than `place`, such as a whole run.
     const arrives = returning || !visit_of_entry();
-    keep(!arrives && !is_step && visit === visit_of_entry()); // on the same screen, the user has changed something
+    if (!arrives && !is_step && visit === visit_of_entry()) has_changed_run = true;
     const parameters = !place || (arrives && !is_step) ? now : [place, as_opened].filter(Boolean).join("&");
     const same_place = visit === visit_of_entry() && (!is_step || without(now, "lang") === without(parameters, "lang"));
     if (same_place && now === parameters) return;
@@ -401,11 +410,15 @@ async function start() {
   GL.makeContextCurrent(GL.createContext(canvas, drawing));
   remember_answers(GL.currentContext.GLctx);
   FS.chdir("/tmp"); // a saved file has only a name and no folder
-  await storage.load(FS).catch(() => {}); // the error is reported as soon as there is something to store
+  await storage.load(FS);
   const likes = (what) => Number(matchMedia(what).matches);
   page = call("open", location.hash && (await unpack(location.hash)),
     likes("(prefers-color-scheme: dark)"), likes("(prefers-reduced-motion: reduce)"), Number(in_frame));
   if (!page) return;
+  storage.connect({
+    merge: (...texts) => raftarium.UTF8ToString(call("merge", page, ...texts)),
+    update: (is_failing) => send_event("storage_changed", is_failing),
+  });
   matchMedia("(prefers-color-scheme: dark)").onchange = ({ matches }) => only(location.hash, "theme") || send_event("system_theme", matches);
   listen_to_mouse();
   by_finger.onchange = () => send_event("fingers", by_finger.matches);
@@ -430,7 +443,7 @@ async function start() {
   new ResizeObserver(wake).observe(canvas);
   // A phone's keyboard covers the lower part of the page without resizing it.
   visualViewport?.addEventListener("resize", () => { if (visualViewport.scale === 1) canvas.style.height = visualViewport.height + "px"; });
-  addEventListener("visibilitychange", () => (document.hidden ? keep(false, true) : wake()));
+  addEventListener("visibilitychange", () => document.hidden || wake());
   // Dear ImGui learns the sizes of its windows in the first frames. Show the canvas only once the layout is stable.
   for (let frame = 0; frame < 3; ++frame) draw();
   document.getElementById("wait").hidden = true;

@@ -1,13 +1,13 @@
 // Keeps the program's files between visits. While the page is open they are in memory, in the folder `home`; a database
-// of the browser holds a copy. If several pages are open, only the first one writes to it: each has its own files in
-// memory and would overwrite those of the others.
+// of the browser holds a copy. Each tab and frame has its own files in memory, so it reads the database before it writes,
+// lets the program merge a file that both sides have changed, and then notifies the others.
 "use strict";
 
 const home = "/raftarium"; // the program's HOME
 
 const storage = (() => {
   const kDatabase = "raftarium", kFiles = "files";
-  const kPatience = 1000; // ms: a page that is reloaded may still be closing
+  const kRetryDelay = 2000; // ms
   const below = (folder, path) => path.slice(folder.length + 1);
 
   const result_of = (request) => new Promise((done, fail) => {
@@ -73,116 +73,148 @@ const storage = (() => {
     }
   }
 
-  // Web Locks exist only on https and on this machine. They last until the page is closed.
-  const is_first_page = () => new Promise((done) => {
-    if (!navigator.locks) return is_first_to_open_database(done).catch(() => done(false));
-    const late = new AbortController();
-    // In short steps: while a slow phone is busy with the program, the answer waits, and the time must not run out.
-    const wait = (steps) => (steps ? setTimeout(wait, kPatience / 10, steps - 1) : late.abort());
-    wait(10);
-    navigator.locks.request("raftarium", { signal: late.signal }, () => { done(true); return new Promise(() => {}); })
-      .catch(() => done(false));
-  });
-
-  // Without Web Locks, the first page is the one that raises the version of a database and keeps it open: the browser
-  // lets no other page raise it then.
-  let held = null;
-  async function is_first_to_open_database(done) {
-    const name = kDatabase + ".open";
-    let late = false;
-    const give_up = () => { late = true; done(false); };
-    setTimeout(give_up, 4 * kPatience); // the browser tells only the second page that it is blocked, not a third one
-    const now = await result_of(indexedDB.open(name));
-    const opening = indexedDB.open(name, now.version + 1);
-    now.close();
-    opening.onblocked = () => setTimeout(give_up, kPatience);
-    opening.onerror = give_up;
-    opening.onupgradeneeded = () => {
-      if (late) return opening.transaction.abort();
-      held = opening.result;
-      held.onclose = take_place_again; // the user has cleared the site's data, for example
-      done(true);
-    };
-  }
-
-  function take_place_again() {
-    may_write = false;
-    stored.clear(); // nothing may be left of them
-    is_first_to_open_database((first) => { may_write = first; }).catch(() => {});
-  }
-
-  let may_write = false, FS = null;
-  const stored = new Map(); // the files in the database: path → version
-  const version_of = ({ mtime, size }) => size + " " + mtime.getTime();
-
-  async function read() {
-    const first = await is_first_page();
-    const files = await access("readonly", (stored_files) => entries_of(stored_files));
-    const is_new = !files.length;
-    return { first, is_new, files: is_new ? await files_of_earlier_versions() : files };
-  }
   // Start reading while the program loads, because the browser is slow to answer.
-  const reading = read();
-  reading.catch(() => {}); // load() fails, too
+  const reading = access("readonly", (files) => entries_of(files)).then(async (files) =>
+    ({ is_new: !files.length, files: files.length ? files : await files_of_earlier_versions() }));
+  reading.catch(() => {}); // load() reports it
 
-  async function load(file_system) {
-    FS = file_system;
-    FS.mkdirTree(home);
-    const { first, is_new, files } = await reading;
-    for (const [path, { contents, timestamp }] of files) {
-      const target = home + "/" + path;
-      FS.mkdirTree(target.slice(0, target.lastIndexOf("/")));
-      FS.writeFile(target, contents);
-      FS.utime(target, Number(timestamp), Number(timestamp));
-      if (!is_new) stored.set(path, version_of(FS.stat(target)));
-    }
-    may_write = first;
-  }
+  // --- The files in memory. An entry is { contents, timestamp }, and undefined stands for a missing file. ---
 
+  let FS = null;
   const files_in = (folder) => FS.readdir(folder).filter((name) => name !== "." && name !== "..").flatMap((name) => {
     const path = folder + "/" + name;
     return FS.isDir(FS.stat(path).mode) ? files_in(path) : [path];
   });
-
-  async function write() {
-    const now = new Map(), changed = [], time = Date.now();
-    for (const path of files_in(home)) {
-      const status = FS.stat(path), name = below(home, path), version = version_of(status);
-      if (stored.get(name) !== version) changed.push([name, { contents: FS.readFile(path), timestamp: status.mtime }]);
-      now.set(name, status.mtime < time ? version : ""); // it may change again within this millisecond
-    }
-    const gone = [...stored.keys()].filter((name) => !now.has(name));
-    if (!changed.length && !gone.length) return;
-    await access("readwrite", (files) => {
-      for (const [name, entry] of changed) files.put(entry, name);
-      for (const name of gone) files.delete(name);
-    });
-    stored.clear();
-    for (const [name, version] of now) stored.set(name, version);
+  const status_of = (name) => (FS.analyzePath(home + "/" + name).exists ? FS.stat(home + "/" + name) : undefined);
+  // The program either replaces a file or appends to it, so this reveals every change.
+  function version_of(name) {
+    const status = status_of(name);
+    return status && `${status.ino} ${status.size} ${status.mtime.getTime()}`;
+  }
+  function read_entry(name) {
+    const status = status_of(name);
+    return status && { contents: FS.readFile(home + "/" + name), timestamp: status.mtime };
+  }
+  function write_entry(name, entry) {
+    const path = home + "/" + name;
+    if (status_of(name)) FS.unlink(path); // the program notices a new inode, even if the size and the time are the same
+    if (!entry) return;
+    FS.mkdirTree(path.slice(0, path.lastIndexOf("/")));
+    FS.writeFile(path, entry.contents);
+    FS.utime(path, Number(entry.timestamp), Number(entry.timestamp));
   }
 
-  let waits = 0, writes = false;
-  const complaints = new Set(); // opening a scenario stores progress, but the warning matters most after the first change
-  function keep(complain, acted, at_once) {
-    const trouble = (reason) => { if (!complaints.has(reason)) { complaints.add(reason); complain(); } };
-    const start = async () => {
-      waits = 0;
-      if (writes) return keep(complain);
-      writes = true;
-      await write().catch(() => { may_write = false; trouble("full"); });
-      writes = false;
-    };
-    if (!may_write) return acted && trouble("acted");
-    if (at_once) clearTimeout(waits), start();
-    else waits ||= setTimeout(start, 500);
+  // --- Synchronizing them with the database ---
+
+  // For each name: the entry that this page has last seen in the database, and the version of the file in memory that
+  // equals that entry.
+  const known = new Map();
+  const all_names = () => [...new Set([...files_in(home).map((path) => below(home, path)), ...known.keys()])];
+  const has_own_change = (name) => version_of(name) !== known.get(name)?.version;
+  const is_same = (a, b) => (a && b ? indexedDB.cmp(a.contents, b.contents) === 0 : a === b);
+  const text_of = (entry) => new TextDecoder().decode(entry?.contents);
+
+  let program = null; // see connect()
+  let is_loaded = false, is_failing = false, is_busy = false, may_be_outdated = false;
+  const other_pages = new BroadcastChannel(kDatabase);
+
+  async function load(file_system) {
+    FS = file_system;
+    FS.mkdirTree(home);
+    try {
+      const { is_new, files } = await reading;
+      for (const [name, entry] of files) {
+        write_entry(name, entry);
+        if (!is_new) known.set(name, { entry, version: version_of(name) });
+      }
+      is_loaded = true;
+    } catch {
+      is_failing = true;
+    }
+  }
+
+  // Takes over what another page has stored. If this page has changed the file too and it cannot be merged, this page wins.
+  function take_over(name, stored) {
+    if (!has_own_change(name)) {
+      write_entry(name, stored);
+      known.set(name, { entry: stored, version: version_of(name) });
+      return;
+    }
+    const merged = program.merge(home + "/" + name, ...[known.get(name)?.entry, read_entry(name), stored].map(text_of));
+    if (merged) write_entry(name, { contents: new TextEncoder().encode(merged), timestamp: new Date() });
+    known.set(name, { entry: stored, version: "" });
+  }
+
+  // Runs in one transaction, so no other page writes in between. Returns the new members of `known`.
+  async function exchange(files, reads_all) {
+    const stored_names = await result_of(files.getAllKeys());
+    if (!stored_names.length) known.clear(); // the browser has deleted everything, so store it again
+    const names = reads_all ? [...new Set([...all_names(), ...stored_names])] : all_names().filter(has_own_change);
+    const stored = await Promise.all(names.map((name) => result_of(files.get(name))));
+    const written = new Map();
+    names.forEach((name, i) => {
+      if (!is_same(stored[i], known.get(name)?.entry)) {
+        take_over(name, stored[i]);
+        program.update(is_failing);
+      }
+      if (!has_own_change(name)) return;
+      const entry = read_entry(name);
+      if (entry) files.put(entry, name);
+      else files.delete(name);
+      written.set(name, { entry, version: version_of(name) });
+    });
+    return written;
+  }
+
+  function set_failing(fails) {
+    if (fails === is_failing) return;
+    is_failing = fails;
+    program.update(is_failing);
+  }
+
+  async function sync() {
+    if (!is_loaded || !program || is_busy) return;
+    is_busy = true;
+    while (may_be_outdated || all_names().some(has_own_change)) {
+      const reads_all = may_be_outdated;
+      may_be_outdated = false;
+      try {
+        const written = await access("readwrite", (files) => exchange(files, reads_all));
+        written.forEach((file, name) => known.set(name, file));
+        if (written.size) other_pages.postMessage("changed");
+        set_failing(false);
+      } catch {
+        may_be_outdated = true;
+        set_failing(true);
+        await new Promise((done) => setTimeout(done, kRetryDelay));
+      }
+    }
+    is_busy = false;
+  }
+
+  function refresh() {
+    may_be_outdated = true;
+    sync();
+  }
+
+  function connect(callbacks) {
+    program = callbacks;
+    program.update(is_failing);
+    other_pages.onmessage = refresh;
+    // A browser may deliver no messages to a tab in the background, or between files that are opened from the disk.
+    for (const type of ["focus", "visibilitychange"]) addEventListener(type, refresh);
+    refresh();
   }
 
   return {
     // Reads the stored files. If that fails, nothing is written either, so that what is stored stays as it is.
     load,
-    // To be called after every event: writes what has changed, after a short time or `at_once`. If nothing is kept, `complain` is
-    // called once when the user has `acted`, and once when the browser has no space left.
-    keep,
+    // Call when the program runs. `merge(path, base, own, stored)` returns the merged text, or "" if that file cannot be
+    // merged. `update(is_failing)` is called when a file has arrived, and when storing begins or ceases to fail.
+    connect,
+    // Call after each frame. Stores the files that have changed, and keeps trying if that fails.
+    sync,
+    is_failing: () => is_failing,
     // Asks the browser not to delete the files. Firefox asks the user in turn, so this waits until there is homework to lose.
     persist: () => navigator.storage?.persist?.().catch(() => {}),
   };

@@ -265,7 +265,8 @@ void set_aside(const std::filesystem::path& autosave) {
 
 } // namespace
 
-Autosave::Autosave(std::filesystem::path file, bool offer_last_run) : writer_(std::move(file)) {
+Autosave::Autosave(std::filesystem::path file, bool offer_last_run)
+    : writer_(std::move(file)), own_status_(os::status_of(writer_.file().string())) {
     if (offer_last_run) offered_ = writer_.load_last();
 }
 
@@ -284,7 +285,10 @@ std::optional<FileProblem> Autosave::resume(const Session& session) {
 
 std::optional<FileProblem> Autosave::resume_earlier(const EarlierRun& earlier, const Session& session) {
     // If the user chose the run in the autosave file itself, it is continued and not set aside.
-    if (earlier.path == writer_.file()) run_ = session.run().identity(0);
+    if (earlier.path == writer_.file()) {
+        run_ = session.run().identity(0);
+        own_status_ = os::status_of(earlier.path);
+    }
     auto problem = save(session);
     refresh_earlier(session);
     return problem;
@@ -298,25 +302,47 @@ std::optional<FileProblem> Autosave::close(const Session& session) {
     if (!records(session)) return std::nullopt;
     file::Scenario scenario = session.scenario();
     scenario.until = session.now();
-    return writer_.save(scenario);
+    return write(scenario);
 }
 
-// Assigns the autosave file to `run`. The run that it held becomes an earlier run, unless it has no inputs.
-void Autosave::set_aside_unless_empty(const history::Run& run) {
-    const bool is_from_last_session = run_ == history::Identity();
+// The run in the autosave file becomes an earlier run, unless it has no inputs.
+void Autosave::set_aside_unless_empty() {
+    const bool knows_contents = run_ != history::Identity() && is_own_file(writer_.file());
     bool has_inputs = writer_.input_count() > 0;
-    if (is_from_last_session) {
+    if (!knows_contents) {
         const auto saved = writer_.load_last();
         has_inputs = saved && !file::current_inputs(*saved).empty();
     }
-    run_ = run.identity(0);
-    if (!has_inputs) return;
-    set_aside(writer_.file());
+    if (has_inputs) set_aside(writer_.file());
+}
+
+// The size and the time of a file stay the same when another window renames it, even in a browser.
+bool Autosave::is_own_file(const std::filesystem::path& path) const {
+    const std::optional<os::FileStatus> status = os::status_of(path.string());
+    return status && own_status_ && status->size == own_status_->size && status->seconds == own_status_->seconds &&
+           status->nanoseconds == own_status_->nanoseconds;
+}
+
+std::optional<FileProblem> Autosave::write(const file::Scenario& scenario) {
+    const bool holds_other_run = own_status_ && !is_own_file(writer_.file());
+    if (holds_other_run) set_aside_unless_empty();
+    if (auto problem = writer_.save(scenario)) return problem;
+    if (holds_other_run) {
+        // The other window has set this run aside. Without this, two windows would fill the list with their copies.
+        for (const EarlierRun& earlier : earlier_runs(writer_.file(), false)) {
+            std::error_code ignored;
+            if (is_own_file(earlier.path)) std::filesystem::remove(earlier.path, ignored);
+        }
+    }
+    own_status_ = os::status_of(writer_.file().string());
+    return std::nullopt;
 }
 
 std::optional<FileProblem> Autosave::save(const Session& session) {
     if (!records(session)) {
-        set_aside_unless_empty(session.run());
+        set_aside_unless_empty();
+        run_ = session.run().identity(0);
+        own_status_.reset();
         refresh_earlier(session);
     }
     // The change was a pure append if there was exactly one change since the last call and the same input sequence grew
@@ -329,9 +355,12 @@ std::optional<FileProblem> Autosave::save(const Session& session) {
     const bool same_format = inputs.empty() || file::required_format(inputs.back().input) == 1;
     inputs_identity_ = session.identity();
     version_ = session.version();
-    if (appended && starts_group && same_format && writer_.append(inputs.back(), session.end())) return std::nullopt;
+    if (appended && starts_group && same_format && writer_.append(inputs.back(), session.end())) {
+        own_status_ = os::status_of(writer_.file().string());
+        return std::nullopt;
+    }
 
-    auto problem = writer_.save(session.scenario());
+    auto problem = write(session.scenario());
     // Report the problem only once, until saving works again.
     const bool was_reported = problem_reported_;
     problem_reported_ = problem.has_value();

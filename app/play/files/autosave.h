@@ -104,7 +104,8 @@ struct EarlierRun {
 std::vector<EarlierRun> earlier_runs(const std::filesystem::path& autosave, bool include_autosave);
 
 // Saves the open run after every change, so that the next start can offer it. Tracks the file's contents to detect when
-// a change only appends an input. A run never overwrites another run: the older one is set aside first.
+// a change only appends an input. A run never overwrites another run, not even that of another window: the older one is
+// set aside first.
 class Autosave {
   public:
     // An empty path saves nothing. If `offer_last_run` is set, reads the run of the last session in order to offer it.
@@ -137,9 +138,12 @@ class Autosave {
     const AutosaveFile& writer() const { return writer_; }
 
   private:
-    void set_aside_unless_empty(const history::Run& run);
+    void set_aside_unless_empty();
+    bool is_own_file(const std::filesystem::path& path) const;
+    std::optional<FileProblem> write(const file::Scenario& scenario);
 
     AutosaveFile writer_;
+    std::optional<os::FileStatus> own_status_; // of the file that this window has last written, or found at the start
     std::vector<EarlierRun> earlier_;
     history::Identity run_; // identifies the saved run; default: the file is from the last session
     std::optional<file::Scenario> offered_;

@@ -454,9 +454,7 @@ void RunScreen::handle_after_lesson(const LessonAction& action, Actions& consequ
 
 void RunScreen::save_progress() {
     if (document_.origin().name.empty()) return; // a pasted lesson has no name to save the progress under
-    const auto problem =
-        workspace().lessons.save_progress(document_.origin().name, lesson()->lesson(), lesson()->step());
-    if (problem) show_error(view_state_, "error.settings", problem->message);
+    workspace().lessons.save_progress(document_.origin().name, lesson()->lesson(), lesson()->step());
 }
 
 } // namespace app

@@ -125,7 +125,7 @@ bool ChallengeScreen::handle(const Action& action, Actions& consequences) {
     const bool was_finished = player_.is_finished();
     if (!change_answer(action)) return false;
     work().record(task(), player_);
-    save_practice_progress(workspace(), consequences);
+    save_practice_progress(workspace());
 
     constexpr double kSecondsBeforeReplay = 3;
     if (!player_.is_finished()) {
@@ -140,6 +140,9 @@ bool ChallengeScreen::handle(const Action& action, Actions& consequences) {
 bool ChallengeScreen::change_answer(const Action& action) {
     if (const auto* answer = action.get_if<GiveAnswer>()) {
         player_.give(answer->text, answer->with_reply);
+    } else if (action.is<Undo>() && work().can_undo_restart(task())) {
+        work().undo_restart(task());
+        player_ = work().resume_challenge(task());
     } else if (action.is<Undo>() || (action.is<LessonBack>() && !player_.is_finished())) {
         player_.undo();
     } else if (action.is<RestartTask>()) {
@@ -267,7 +270,8 @@ void ChallengeScreen::draw_result(const PageContext& context, bool is_compact) c
 }
 
 void ChallengeScreen::draw_buttons(const PageContext& context, const ChallengeView& view) const {
-    action_button(context, {.key = "menu.undo", .is_enabled = player_.can_undo(), .begins_row = true}, Undo{});
+    const bool can_undo = player_.can_undo() || work().can_undo_restart(task());
+    action_button(context, {.key = "menu.undo", .is_enabled = can_undo, .begins_row = true}, Undo{});
     action_button(context, {.key = "practice.restart", .is_enabled = player_.can_undo()}, RestartTask{});
     if (player_.is_finished()) {
         view.draw_replay_button();

@@ -94,19 +94,19 @@ void ExamScreen::follow_try() {
         reviews_.push_back(review_exam_answer(question, exam.answer_to(question.id), workspace().languages));
 }
 
-void ExamScreen::save(ExamTry changed, Actions& consequences) {
+void ExamScreen::save(ExamTry changed) {
     practice_state(workspace()).progress.set_exam(std::move(changed));
-    save_practice_progress(workspace(), consequences);
+    save_practice_progress(workspace());
     follow_try();
 }
 
 bool ExamScreen::handle(const Action& action, Actions& consequences) {
     if (action.is<BeginTry>()) {
-        save(next_try(current_try()), consequences);
+        save(next_try(current_try()));
     } else if (const auto* given = action.get_if<AnswerExamQuestion>()) {
         ExamTry changed = current_try();
         if (const ExamQuestion* question = shown_question()) changed.answers[question->id] = given->answer;
-        save(std::move(changed), consequences);
+        save(std::move(changed));
     } else if (const auto* turn = action.get_if<TurnToPage>()) {
         page_ = turn->page;
     } else if (action.is<LessonBack>()) {
@@ -114,7 +114,7 @@ bool ExamScreen::handle(const Action& action, Actions& consequences) {
     } else if (action.is<FinishTry>()) {
         ExamTry changed = current_try();
         changed.is_finished = true;
-        save(std::move(changed), consequences);
+        save(std::move(changed));
     } else if (const auto* watch = action.get_if<WatchExamAnswer>()) {
         consequences.emplace_back(
             WatchLesson{answer_lesson(questions_[watch->question], reviews_[watch->question], workspace().languages)});

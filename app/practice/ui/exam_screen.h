@@ -18,6 +18,7 @@ class ExamScreen final : public PageScreen {
     const CourseItem* item() const override { return workspace().course.exam(); }
     bool is_finished() const override { return !questions_.empty() && current_try().is_finished; }
     void enter() override { follow_try(); }
+    std::optional<StorageWarning> storage_warning() const override { return StorageWarning{"storage.progress"}; }
 
     // Empty before the first try.
     const std::vector<ExamQuestion>& questions() const { return questions_; }
@@ -33,7 +34,7 @@ class ExamScreen final : public PageScreen {
     std::size_t answered_count() const;
     std::string answered_text(const render::Catalog& catalog) const;
     std::string total_text(const render::Catalog& catalog) const;
-    void save(ExamTry changed, Actions& consequences);
+    void save(ExamTry changed);
     void follow_try();
 
     void draw_introduction(const PageContext& context);

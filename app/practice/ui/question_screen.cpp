@@ -11,18 +11,22 @@ void QuestionScreen::enter() {
     player_.return_to(earlier);
 }
 
-void QuestionScreen::save(Actions& consequences) {
+void QuestionScreen::save() {
     work().record(task(), player_);
-    save_practice_progress(workspace(), consequences);
+    save_practice_progress(workspace());
 }
 
 bool QuestionScreen::handle(const Action& action, Actions& consequences) {
     if (const auto* answer = action.get_if<GiveAnswer>()) {
         player_.give(answer->text);
-        save(consequences);
+        save();
     } else if (action.is<RestartTask>()) {
         player_ = work().restart_questions(task());
-        save(consequences);
+        save();
+    } else if (action.is<Undo>() && work().can_undo_restart(task())) {
+        work().undo_restart(task());
+        player_ = work().resume_questions(task());
+        save();
     } else if (action.is<ContinueTask>()) {
         if (!player_.show_next()) consequences.push_back(action_after_task());
     } else if (action.is<WatchAnswer>()) {
@@ -49,8 +53,9 @@ void QuestionScreen::draw_ending(const PageContext& context) const {
     if (player_.is_homework()) {
         // A decision about a message becomes final when the student goes on to the next message.
         const bool becomes_final = std::holds_alternative<lesson::Decisions>(exercise().task.what);
-        prose(style, style.text(becomes_final ? "quiz.recorded_for_now" : "quiz.recorded"), style.theme.muted_text,
-              kSmall);
+        const char* key = becomes_final ? "quiz.recorded_for_now" : "quiz.recorded";
+        if (workspace().storage.is_failing()) key = "quiz.not_stored";
+        prose(style, style.text(key), style.theme.muted_text, kSmall);
         return;
     }
     if (player_.number() < player_.count()) return;
@@ -63,8 +68,13 @@ void QuestionScreen::draw_ending(const PageContext& context) const {
 
 void QuestionScreen::draw_buttons(const PageContext& context) const {
     if (!player_.is_homework()) {
-        action_button(context, {.key = "practice.restart", .is_enabled = !player_.answer().empty(), .begins_row = true},
-                      RestartTask{});
+        if (work().can_undo_restart(task())) {
+            action_button(context, {.key = "menu.undo", .begins_row = true}, Undo{});
+        } else {
+            action_button(context,
+                          {.key = "practice.restart", .is_enabled = !player_.answer().empty(), .begins_row = true},
+                          RestartTask{});
+        }
         action_button(context, {.key = "quiz.show", .is_enabled = player_.can_show_run()}, WatchAnswer{});
     }
     if (view_.draw_check_button(context, player_)) return;

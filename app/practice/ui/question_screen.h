@@ -20,7 +20,7 @@ class QuestionScreen final : public TaskScreen {
   private:
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
-    void save(Actions& consequences);
+    void save();
     void draw_ending(const PageContext& context) const;
     void draw_buttons(const PageContext& context) const;
 

@@ -43,17 +43,17 @@ KindScore RandomQuestionScreen::score() const {
     return score_of(stored_scores(workspace()), kind_);
 }
 
-void RandomQuestionScreen::answer(const std::string& choice, Actions& consequences) {
+void RandomQuestionScreen::answer(const std::string& choice) {
     if (player_.is_final()) return;
     player_.give(choice);
     CaseScores& scores = practice_state(workspace()).progress.edit(kRandomWork).scores;
     count_answer(scores, kind_, player_.quiz().case_id, player_.right_count() > 0);
-    save_practice_progress(workspace(), consequences);
+    save_practice_progress(workspace());
 }
 
 bool RandomQuestionScreen::handle(const Action& action, Actions& consequences) {
     if (const auto* given = action.get_if<GiveAnswer>()) {
-        answer(given->text, consequences);
+        answer(given->text);
     } else if (action.is<ContinueTask>()) {
         player_ = next_random_question(workspace(), kind_);
     } else if (action.is<WatchAnswer>()) {

@@ -22,7 +22,7 @@ class RandomQuestionScreen final : public PageScreen {
   private:
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
-    void answer(const std::string& choice, Actions& consequences);
+    void answer(const std::string& choice);
     void draw_score(const Style& style) const;
     void draw_buttons(const PageContext& context);
 

@@ -6,6 +6,12 @@
 
 namespace app {
 
+std::optional<StorageWarning> storage_warning_of(const AssignmentWork& work, const Workspace& workspace) {
+    if (work.needs_student()) return std::nullopt;
+    if (!work.assignment().is_homework) return StorageWarning{"storage.progress"};
+    return StorageWarning{"storage.answers", work.hand_in_file(workspace.settings.language)};
+}
+
 std::string TaskScreen::title() const {
     const Language& language = workspace().language();
     return exercise_title(exercise(), language.code, language.catalog);

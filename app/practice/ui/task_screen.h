@@ -13,6 +13,9 @@ struct GiveAnswer : ScreenAction {
 struct RestartTask : ScreenAction {};
 struct ContinueTask : ScreenAction {}; // Goes on to the next question or task.
 
+// Offers to save the hand-in of homework. Other tasks have no file for their answers.
+std::optional<StorageWarning> storage_warning_of(const AssignmentWork& work, const Workspace& workspace);
+
 class TaskScreen : public PageScreen {
   public:
     // `task` is an index into the assignment's exercises.
@@ -26,6 +29,7 @@ class TaskScreen : public PageScreen {
     const CourseItem* item() const override;
     // Back must not show the answers of a student who has signed out.
     bool is_obsolete() const override { return work_->student() != student_; }
+    std::optional<StorageWarning> storage_warning() const override { return storage_warning_of(*work_, workspace()); }
 
     const practice::Exercise& exercise() const { return work_->assignment().exercises[task_]; }
 

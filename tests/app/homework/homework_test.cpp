@@ -6,8 +6,8 @@
 #include "app/homework/feedback.h"
 #include "app/homework/worksheet.h"
 #include "app/practice/quiz_text.h"
+#include "tests/app/homework/homework_helpers.h"
 #include "tests/app/homework/sample_class.h"
-#include "tests/app/practice/practice_helpers.h"
 #include "tests/heap_size.h"
 
 namespace app_tests::practice_helpers {
@@ -16,42 +16,6 @@ namespace {
 using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
-
-std::string stored_file(const std::string& name) {
-    return (assets().parent_path() / "tests" / "compatibility" / name).string();
-}
-
-std::string teacher_copy() {
-    return stored_file("assignment-id/assignment.json");
-}
-
-practice::Assignment assignment_in(const std::filesystem::path& path) {
-    return std::get<practice::Assignment>(app::read_assignment(read_text_file(path), shipped()));
-}
-
-void open_as_file(Interface& ui, const std::string& name, const std::string& text) {
-    app::write_whole_file((ui.folder() / name).string(), text);
-    ui.apply(app::OpenScenario{(ui.folder() / name).string()});
-}
-
-void sign_in(Interface& ui, std::string_view name) {
-    ui.click("student");
-    ui.type(name);
-    ui.press("Enter");
-}
-
-const practice::Answers& open_answers(Interface& ui) {
-    return screen_as<app::AssignmentScreen>(ui).work().stored().answers;
-}
-
-std::vector<std::optional<int>> totals_of(Interface& ui) {
-    wait_until_idle(ui);
-    const app::Marking& marking = screen_as<app::MarksScreen>(ui).marking();
-    std::vector<std::optional<int>> totals;
-    for (const app::MarkRow& row : marking.rows())
-        totals.push_back(total_points(*marking.assignment(), row));
-    return totals;
-}
 
 std::size_t occurrences(std::string_view text, std::string_view part) {
     std::size_t count = 0;

@@ -135,7 +135,7 @@ TEST(TwoScreens, of_assignments) {
         begin_homework(ui, is_first ? "assignment-id" : "practice", "Student 1");
     };
     expect_both_keep_their_state(
-        work, [](Interface& ui) { return app::hand_in_text(screen_as<app::AssignmentScreen>(ui).work()); });
+        work, [](Interface& ui) { return screen_as<app::AssignmentScreen>(ui).work().hand_in_file("en").text; });
 }
 
 TEST(TwoScreens, of_marks) {
@@ -212,7 +212,7 @@ TEST(GoingBack, skips_the_review_of_a_hand_in_that_was_removed) {
 TEST(GoingBack, finds_the_task_after_a_backup_was_opened_but_not_after_another_student) {
     Interface ui;
     begin_homework(ui, "assignment-id", "Student 1");
-    ImGui::SetClipboardText(app::hand_in_text(screen_as<app::AssignmentScreen>(ui).work()).c_str());
+    ImGui::SetClipboardText(screen_as<app::AssignmentScreen>(ui).work().hand_in_file("en").text.c_str());
     ui.click("task_possible");
     ui.apply(app::PasteRun{});
     ui.click("back");

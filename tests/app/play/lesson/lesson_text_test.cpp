@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <fstream>
+#include <nlohmann/json.hpp>
 
 #include "app/framework/lesson_library.h"
 #include "app/framework/text/text_analysis.h"
+#include "app/framework/user_json.h"
 #include "app/play/files/open_document.h"
 #include "raft/lesson/lesson.h"
 #include "render/text_layout.h"
@@ -184,9 +186,9 @@ TEST(LessonProgress, round_trips_through_its_file) {
 TEST(LessonProgress, valid_parts_of_a_damaged_file_are_read) {
     const app::LessonProgress none;
     for (const char* text : {"", "{", "[]", "3", R"({"lessons": 4})", R"({"lessons": []})", "\xFF\xFE"})
-        EXPECT_EQ(app::LessonProgress::read(text), none) << text;
-    const auto loaded = app::LessonProgress::read(
-        R"({"lessons": {"a": 1, "b": {"beat": 3, "seen": {"x": -1, "y": 2, "z": "3"}}, "c": {"beat": "k", "seen": []}}})");
+        EXPECT_EQ(app::LessonProgress::read(app::parse_user_json(text)), none) << text;
+    const auto loaded = app::LessonProgress::read(app::parse_user_json(
+        R"({"lessons": {"a": 1, "b": {"beat": 3, "seen": {"x": -1, "y": 2, "z": "3"}}, "c": {"beat": "k", "seen": []}}})"));
     EXPECT_EQ(loaded.seen("b", "x"), 0U);
     EXPECT_EQ(loaded.seen("b", "y"), 2U);
     ASSERT_NE(loaded.find("c"), nullptr);

@@ -1,0 +1,169 @@
+#include "app/framework/shared_file.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <set>
+
+#include "app/framework/user_json.h"
+#include "app/system/os/atomic_file.h"
+#include "raft/file/text/text_encoding.h"
+
+namespace app {
+namespace {
+
+using nlohmann::json;
+
+std::set<std::string> keys_of_either_side(const JsonVersions& versions) {
+    std::set<std::string> keys;
+    for (const json* side : {&versions.own, &versions.stored}) {
+        if (!side->is_object()) continue;
+        for (const auto& member : side->items())
+            keys.insert(member.key());
+    }
+    return keys;
+}
+
+// A name that comes from a file may not be UTF-8; without `replace`, dump() would throw.
+std::string shared_file_text(const json& root) {
+    return root.dump(-1, ' ', false, json::error_handler_t::replace) + '\n';
+}
+
+// Returns null if the file is missing or damaged. A file that cannot be read may still hold work, so that is a problem.
+std::variant<json, FileProblem> read_shared_file(const std::string& path) {
+    if (!os::status_of(path)) return json();
+    auto bytes = read_whole_file(path);
+    if (const auto* problem = std::get_if<FileProblem>(&bytes)) return *problem;
+    const auto text = file::decode_text(std::get<std::string>(std::move(bytes)));
+    return std::holds_alternative<std::string>(text) ? parse_user_json(std::get<std::string>(text)) : json();
+}
+
+// Writes the text to disk. The file gets its name with commit().
+std::variant<os::AtomicFile, std::string> prepare_replacement(const std::filesystem::path& path,
+                                                              std::string_view text) {
+    if (const std::error_code error = create_user_folder(path.parent_path())) return error.message();
+    auto opened = os::AtomicFile::open(path.string());
+    if (auto* output = std::get_if<os::AtomicFile>(&opened)) {
+        output->write(text);
+        if (const auto message = output->sync()) return *message;
+    }
+    return opened;
+}
+
+} // namespace
+
+// --- Merging ---
+
+JsonVersions JsonVersions::member(const std::string& key) const {
+    return {member_of(base, key), member_of(own, key), member_of(stored, key)};
+}
+
+bool JsonVersions::has_own_change() const {
+    return own != base;
+}
+
+bool JsonVersions::has_stored_change() const {
+    return stored != base;
+}
+
+json merge_members(const JsonVersions& versions) {
+    if (!versions.has_own_change()) return versions.stored;
+    if (!versions.own.is_object() || !versions.stored.is_object()) return versions.own;
+    json merged = json::object();
+    for (const std::string& key : keys_of_either_side(versions)) {
+        json value = merge_members(versions.member(key));
+        if (!value.is_null()) merged[key] = std::move(value);
+    }
+    return merged;
+}
+
+json merge_string_lists(const JsonVersions& versions) {
+    const auto contains = [](const json& list, const std::string& text) {
+        return std::find(list.begin(), list.end(), json(text)) != list.end();
+    };
+    if (!versions.has_own_change()) return strings_in(versions.stored);
+    json merged = json::array();
+    for (const std::string& text : strings_in(versions.own)) {
+        const bool is_removed_elsewhere = contains(versions.base, text) && !contains(versions.stored, text);
+        if (!is_removed_elsewhere) merged.push_back(text);
+    }
+    for (const std::string& text : strings_in(versions.stored)) {
+        if (!contains(versions.base, text) && !contains(merged, text)) merged.push_back(text);
+    }
+    return merged;
+}
+
+json merge_maxima(const JsonVersions& versions) {
+    json merged = json::object();
+    for (const std::string& key : keys_of_either_side(versions)) {
+        const JsonVersions number = versions.member(key);
+        merged[key] = number.stored.is_number() ? std::max(number.own, number.stored) : number.own;
+    }
+    return merged;
+}
+
+// --- The file ---
+
+SharedFile::SharedFile(std::filesystem::path path) : path_(std::move(path)) {}
+
+SharedFile::~SharedFile() = default;
+
+bool SharedFile::has_changed_on_disk() const {
+    return !path_.empty() && os::status_of(path_.string()) != status_;
+}
+
+json SharedFile::merge_roots(const JsonVersions& root) const {
+    // A missing or damaged file does not mean that another window has removed all work.
+    if (!root.stored.is_object() || !root.has_stored_change()) return root.own;
+    return root.has_own_change() && root.own.is_object() ? merge(root) : root.stored;
+}
+
+std::string SharedFile::merge_texts(std::string_view base, std::string_view own, std::string_view stored) const {
+    return shared_file_text(merge_roots({parse_user_json(base), parse_user_json(own), parse_user_json(stored)}));
+}
+
+void SharedFile::sync() {
+    constexpr int kMaxTries = 10;
+    if (path_.empty()) return;
+    if (!base_) base_ = std::make_unique<json>(to_json());
+    for (int tries = 0; tries < kMaxTries; ++tries) {
+        problem_.reset();
+        if (try_to_sync()) return;
+    }
+    problem_ = {"keeps changing, expected no other program to write it all the time"};
+}
+
+// Returns false if another window has written the file between reading and writing.
+bool SharedFile::try_to_sync() {
+    const json own = to_json();
+    const bool has_changes = own != *base_;
+    status_ = os::status_of(path_.string());
+    const auto contents = read_shared_file(path_.string());
+    if (const auto* problem = std::get_if<FileProblem>(&contents)) {
+        if (has_changes) problem_ = *problem;
+        return true;
+    }
+    const json& stored = std::get<json>(contents);
+    const json merged = merge_roots({*base_, own, stored});
+    if (merged != own) {
+        load(merged);
+        was_reloaded_ |= to_json() != own;
+    }
+    if (has_changes) {
+        *base_ = stored; // until the write has succeeded
+        // The slow part of the write comes before the last check, which leaves another window almost no time.
+        auto replacement = prepare_replacement(path_, shared_file_text(merged));
+        auto* output = std::get_if<os::AtomicFile>(&replacement);
+        if (output != nullptr && has_changed_on_disk()) return false;
+        const std::optional<std::string> error =
+            output != nullptr ? output->commit() : std::get<std::string>(replacement);
+        if (error) {
+            problem_ = {*error};
+            return true;
+        }
+    }
+    *base_ = to_json();
+    return true;
+}
+
+} // namespace app

@@ -1,0 +1,42 @@
+#include "app/framework/user_storage.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace app {
+namespace {
+
+constexpr double kSecondsBetweenWriteRetries = 2;
+
+} // namespace
+
+const SharedFile* UserStorage::find(const std::filesystem::path& path) const {
+    const auto found = std::ranges::find(files_, path, &SharedFile::path);
+    return found == files_.end() ? nullptr : *found;
+}
+
+bool UserStorage::refresh(double seconds) {
+    seconds_since_retry_ += seconds;
+    const bool retries = seconds_since_retry_ >= kSecondsBetweenWriteRetries;
+    if (retries) seconds_since_retry_ = 0;
+    bool has_changed = false;
+    for (SharedFile* file : files_) {
+        if (file->has_changed_on_disk() || (retries && file->problem())) file->sync();
+        has_changed |= file->take_was_reloaded();
+    }
+    return has_changed;
+}
+
+double UserStorage::seconds_until_retry() const {
+    if (write_error().empty()) return std::numeric_limits<double>::infinity();
+    return kSecondsBetweenWriteRetries - seconds_since_retry_;
+}
+
+std::string UserStorage::write_error() const {
+    for (const SharedFile* file : files_) {
+        if (file->problem()) return file->path().string() + ": " + file->problem()->message;
+    }
+    return {};
+}
+
+} // namespace app
