@@ -8,6 +8,7 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/framework/lesson_library.h"
+#include "app/framework/lesson_parts.h"
 #include "app/framework/text/languages.h"
 #include "app/play/lesson/lesson_page.h"
 #include "app/practice/assignment_files.h"
@@ -16,6 +17,7 @@
 #include "app/system/os/atomic_file.h"
 #include "raft/core/join.h"
 #include "raft/lesson/compile.h"
+#include "raft/lesson/lesson_json.h"
 #include "raft/lesson/print.h"
 
 namespace app {
@@ -42,12 +44,21 @@ std::optional<Language> load_ui_language(std::string_view code) {
     return loaded == nullptr ? std::nullopt : std::optional(loaded->get(code));
 }
 
+int report_all(const std::string& path, std::span<const file::Problem> problems) {
+    for (const file::Problem& problem : problems)
+        report_bad_input(path, problem);
+    return kExitBadInput;
+}
+
 // The lesson with all its translations, or the exit code if something is wrong with a file.
 std::variant<lesson::Lesson, int> load_complete_lesson(const std::string& path) {
-    auto loaded = load_lesson(path);
-    if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
+    const auto text = read_text_file(lesson_path(path));
+    if (const auto* problem = std::get_if<file::Problem>(&text)) return report_bad_input(path, *problem);
+    auto loaded = read_lesson(std::get<std::string>(text), lesson_path(path));
+    if (std::holds_alternative<file::Problem>(loaded))
+        return report_all(path, lesson::find_problems(std::get<std::string>(text), lesson_parts()));
     auto& found = std::get<LoadedLesson>(loaded);
-    if (!found.skipped.empty()) return report_bad_input(path, found.skipped.front());
+    if (!found.skipped.empty()) return report_all(path, found.skipped);
     return std::move(found.lesson);
 }
 

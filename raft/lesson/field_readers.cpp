@@ -85,9 +85,14 @@ raft::NodeSet read_nodes(const Field& field, int nodes) {
 
 Texts read_texts(const Field& field, const std::vector<std::string>& languages) {
     Texts texts;
-    const Fields fields(field);
     const auto* members = field.present() ? std::get_if<file::JsonValue::Object>(&field.value()->value) : nullptr;
-    if (members == nullptr) return texts;
+    if (members == nullptr) {
+        const std::string& text = field.text("a text, or an object with one for each language");
+        for (const std::string& language : languages)
+            texts.add(language, text);
+        return texts;
+    }
+    const Fields fields(field);
     for (const file::JsonMember& member : *members) {
         if (file::find_name(languages, member.key) != languages.end()) continue;
         field.problem().add(field.path() + '.' + file::printable(member.key),

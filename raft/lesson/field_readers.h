@@ -49,8 +49,8 @@ Group read_group(const file::Field& field, int nodes, bool allow_majority = fals
 // Reads one or more nodes: "AB".
 raft::NodeSet read_nodes(const file::Field& field, int nodes);
 
-// Reads a text by language: { "en": …, "zh": … }. A language that the lesson does not have is a problem; a missing
-// translation is not.
+// Reads a text by language: { "en": …, "zh": … }, or a plain string for all languages. A language that the lesson does
+// not have is a problem; a missing translation is not.
 Texts read_texts(const file::Field& field, const std::vector<std::string>& languages);
 
 // Reads { "type": …, "from": …, "to": …, "client": …, "entries": …, "granted": … }; every field is optional.

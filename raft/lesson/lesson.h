@@ -35,6 +35,9 @@ using HiddenParts = std::set<std::string, std::less<>>;
 
 // --- Steps and chapters ---
 
+// The limit for each time in an Until. It also bounds the time needed to check a faulty lesson.
+inline constexpr sim::Time kMaxStepDuration = 60 * sim::kSecond;
+
 // When a step ends.
 struct Until {
     // Exactly one of the two is set.

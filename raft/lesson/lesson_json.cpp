@@ -24,9 +24,6 @@ using file::Field;
 using file::Fields;
 using file::FirstProblem;
 
-// This limit also bounds the time needed to check a faulty lesson.
-constexpr sim::Time kMaxStepDuration = 60 * sim::kSecond;
-
 constexpr std::array<Keyword<Choice::Kind>, 2> kAnswers{{{"yes", Choice::Kind::Yes}, {"no", Choice::Kind::No}}};
 
 // The parts of the lesson that are needed to read a step.
@@ -35,6 +32,28 @@ struct StepContext {
     const std::vector<std::string>& languages;
     int nodes;
     sim::Timing& current_timing; // the timing before the step; read_step updates it
+};
+
+// An object whose members can be read independently of each other, so that a problem in one does not hide those in the
+// others.
+class IndependentFields {
+  public:
+    IndependentFields(const Field& object, std::initializer_list<std::string_view> keys) : fields_(begin_part(object)) {
+        is_object_ = !object.problem().found();
+        fields_.allow_only(keys);
+    }
+
+    // If the value is not an object at all, its missing members are not worth naming.
+    Field operator[](std::string_view key) const { return is_object_ ? begin_part(fields_[key]) : fields_[key]; }
+
+  private:
+    static Field begin_part(const Field& field) {
+        field.problem().end_part();
+        return field;
+    }
+
+    Fields fields_;
+    bool is_object_ = false;
 };
 
 // Returns the form in which ids are compared, stored and used in links: "Leader Election" becomes "leader-election".
@@ -94,13 +113,13 @@ Choice read_choice(const Field& field, const StepContext& context) {
 }
 
 Question read_question(const Field& field, const StepContext& context, const std::string& step_id) {
-    const Fields fields(field);
-    fields.allow_only({"question", "choices", "decided_at", "why"});
+    const IndependentFields fields(field, {"question", "choices", "decided_at", "why"});
     Question question;
     question.text = read_texts(fields["question"], context.languages);
-    for_each_element(fields["choices"], "a list of choices",
+    const Field choices = fields["choices"];
+    for_each_element(choices, "a list of choices",
                      [&](const Field& choice) { question.choices.push_back(read_choice(choice, context)); });
-    if (question.choices.size() < 2) fields["choices"].reject("a list of at least two choices");
+    if (question.choices.size() < 2) choices.reject("a list of at least two choices");
     question.decided_at = fields["decided_at"].present() ? read_id(fields["decided_at"]) : step_id;
     question.explanation = read_texts(fields["why"], context.languages);
     return question;
@@ -163,12 +182,12 @@ std::string read_kept_label(const Field& field) {
 }
 
 Step read_step(const Field& field, const StepContext& context, bool dims_by_default) {
-    const Fields fields(field);
-    fields.allow_only({"id",     "world",  "text",  "point",     "dim_rest", "log_view", "camera",
-                       "speed",  "inputs", "until", "waits_for", "goes_on",  "show",     "hide",
-                       "expect", "ask",    "task",  "points",    "subject",  "marks",    "keep_as"});
+    const IndependentFields fields(field,
+                                   {"id",     "world",  "text",  "point",     "dim_rest", "log_view", "camera",
+                                    "speed",  "inputs", "until", "waits_for", "goes_on",  "show",     "hide",
+                                    "expect", "ask",    "task",  "points",    "subject",  "marks",    "keep_as"});
     Step step;
-    step.id = read_id(fields["id"]);
+    if (fields["id"].present()) step.id = read_id(fields["id"]);
     if (fields["task"].present()) step.task = read_task(fields["task"], context.nodes, context.languages);
     if (fields["points"].present()) step.points = static_cast<int>(fields["points"].integer(0, kMaxPoints));
     if (!step.task || fields["text"].present()) step.text = read_texts(fields["text"], context.languages);
@@ -211,6 +230,8 @@ WorldSetup read_world_setup(const Field& field, sim::Timing& current_timing) {
                        "mistakes", "additions", "members", "spare_servers", "pace", "disks", "inputs", "begin"});
     WorldSetup setup;
     setup.config = file::read_config(fields);
+    // If the cluster is unknown, the steps may name any node.
+    if (field.problem().found()) setup.config.options.nodes = raft::kMaxNodes;
     current_timing = setup.config.timing;
     setup.inputs = file::read_inputs(fields["inputs"], setup.config.options.nodes, current_timing, file::kLessonFormat);
     if (fields["begin"].present()) setup.begin = read_until(fields["begin"], setup.config.options.nodes);
@@ -221,9 +242,19 @@ WorldSetup read_world_setup(const Field& field, sim::Timing& current_timing) {
 class UniqueIds {
   public:
     void add(const Field& field, const std::string& id) {
+        if (id.empty()) return;
+        field.problem().end_part();
         const auto first = std::ranges::find(used_, id, &UsedId::id);
         if (first != used_.end()) field.reject("a unique name: " + first->path + " already has it");
         used_.push_back({id, field.path()});
+    }
+
+    // Returns an id such as "step-3" for a part that has none. Call it after all ids of the file have been added.
+    std::string make(std::string_view kind, std::size_t number) const {
+        std::string id = std::string(kind) + '-' + std::to_string(number);
+        while (std::ranges::find(used_, id, &UsedId::id) != used_.end())
+            id += "-b";
+        return id;
     }
 
   private:
@@ -236,10 +267,9 @@ class UniqueIds {
 
 Chapter read_chapter(const Field& field, const std::vector<std::string>& languages, const PartNames& part_names,
                      bool dims_by_default, UniqueIds& step_ids) {
-    const Fields fields(field);
-    fields.allow_only({"id", "title", "world", "hide", "beats"});
+    const IndependentFields fields(field, {"id", "title", "world", "hide", "beats"});
     Chapter chapter;
-    chapter.id = read_id(fields["id"]);
+    if (fields["id"].present()) chapter.id = read_id(fields["id"]);
     chapter.title = read_texts(fields["title"], languages);
     for (std::string& name : read_parts(fields["hide"], part_names))
         chapter.hidden.insert(std::move(name));
@@ -252,6 +282,10 @@ Chapter read_chapter(const Field& field, const std::vector<std::string>& languag
     for (std::size_t i = 0; i < count && !field.problem().found(); ++i) {
         const Field step = steps.element(i);
         const Fields step_fields(step);
+        if (field.problem().found()) {
+            field.problem().end_part();
+            continue;
+        }
         if (const Field world = step_fields["world"]; world.present()) {
             if (i == 0) world.problem().add(world.path(), "is in a chapter's first step, expected it in the chapter");
             chapter.episodes.push_back({read_world_setup(world, current_timing), i});
@@ -259,8 +293,23 @@ Chapter read_chapter(const Field& field, const std::vector<std::string>& languag
         const int nodes = chapter.episodes.back().setup.config.options.nodes;
         chapter.steps.push_back(read_step(step, {part_names, languages, nodes, current_timing}, dims_by_default));
         step_ids.add(step_fields["id"], chapter.steps.back().id);
+        field.problem().end_part();
     }
     return chapter;
+}
+
+void add_missing_ids(Lesson& lesson, const UniqueIds& chapter_ids, const UniqueIds& step_ids) {
+    std::size_t chapter_number = 0;
+    std::size_t step_number = 0;
+    for (Chapter& chapter : lesson.chapters) {
+        ++chapter_number;
+        if (chapter.id.empty()) chapter.id = chapter_ids.make("chapter", chapter_number);
+        for (Step& step : chapter.steps) {
+            ++step_number;
+            if (step.id.empty()) step.id = step_ids.make("step", step_number);
+            if (step.question && step.question->decided_at.empty()) step.question->decided_at = step.id;
+        }
+    }
 }
 
 void read_misconceptions(const Field& field, Lesson& lesson) {
@@ -270,7 +319,7 @@ void read_misconceptions(const Field& field, Lesson& lesson) {
         lesson.misconceptions.push_back(read_texts(field.element(i), lesson.languages));
 }
 
-HomeworkSettings read_homework_settings(const Fields& fields) {
+HomeworkSettings read_homework_settings(const IndependentFields& fields) {
     HomeworkSettings settings;
     if (fields["id"].present()) settings.id = read_id(fields["id"]);
     if (const Field fingerprint = fields["fingerprint"]; fingerprint.present()) {
@@ -308,24 +357,23 @@ void check_format(const Field& format, FirstProblem& problem) {
     }
 }
 
-} // namespace
-
-std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, const PartNames& parts) {
-    const auto parsed = file::parse_json(json_text);
-    if (const auto* problem = std::get_if<file::Problem>(&parsed)) return *problem;
-    const auto& root = std::get<file::JsonValue>(parsed);
+// The result is meaningless after a problem.
+Lesson read_lesson_object(const file::JsonValue& root, const PartNames& parts, FirstProblem& problem) {
     if (!std::holds_alternative<file::JsonValue::Object>(root.value)) {
-        return file::Problem{"lesson", "is " + file::describe(root) + ", expected an object"};
+        problem.add("lesson", "is " + file::describe(root) + ", expected an object");
+        return {};
     }
-
-    FirstProblem problem;
-    const Fields fields(Field(&root, "", problem));
-    check_format(fields["raftarium"], problem);
-    fields.allow_only({"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "homework",
-                       "dim_rest", "symbols", "log_view", "id", "fingerprint", "original_tasks", "sign_in",
-                       "for_students", "chapters"});
+    const Field object(&root, "", problem);
+    const Field format = Fields(object)["raftarium"];
+    check_format(format, problem);
+    if (format.present() && problem.found()) return {}; // the rest may be right in that format
+    const IndependentFields fields(
+        object, {"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "homework", "dim_rest",
+                 "symbols", "log_view", "id", "fingerprint", "original_tasks", "sign_in", "for_students", "chapters"});
     Lesson lesson;
     read_languages(fields["languages"], lesson.languages);
+    // Without the languages, every text would be reported. So the check goes on with those of the program.
+    if (problem.found()) lesson.languages = {"en", "zh"};
     lesson.title = read_texts(fields["title"], lesson.languages);
     if (fields["about"].present()) lesson.about = read_texts(fields["about"], lesson.languages);
     read_misconceptions(fields["misconceptions"], lesson);
@@ -346,7 +394,31 @@ std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, cons
         lesson.chapters.push_back(
             read_chapter(chapters.element(i), lesson.languages, parts, dims_by_default, step_ids));
         chapter_ids.add(Fields(chapters.element(i))["id"], lesson.chapters.back().id);
+        problem.end_part();
     }
+    add_missing_ids(lesson, chapter_ids, step_ids);
+    return lesson;
+}
+
+} // namespace
+
+std::vector<file::Problem> find_problems(std::string_view json_text, const PartNames& parts) {
+    const auto parsed = file::parse_json(json_text);
+    if (const auto* problem = std::get_if<file::Problem>(&parsed)) return {*problem};
+    // If the file is something else, one problem says enough.
+    std::vector<file::Problem> problems;
+    FirstProblem last = is_lesson(json_text) ? FirstProblem(problems) : FirstProblem();
+    read_lesson_object(std::get<file::JsonValue>(parsed), parts, last);
+    if (last.found()) problems.push_back(*last.get());
+    return problems;
+}
+
+std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, const PartNames& parts) {
+    const auto parsed = file::parse_json(json_text);
+    if (const auto* problem = std::get_if<file::Problem>(&parsed)) return *problem;
+    const auto& root = std::get<file::JsonValue>(parsed);
+    FirstProblem problem;
+    Lesson lesson = read_lesson_object(root, parts, problem);
     if (problem.found()) return *problem.get();
     const bool begins_with_task = static_cast<bool>(lesson.chapters.front().steps.front().task);
     if (begins_with_task) lesson.source = file::compact_json(with_normalized_keys(root));

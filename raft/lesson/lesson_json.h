@@ -18,6 +18,10 @@ RAFTARIUM_ABI_BEGIN
 // compile.h does. `parts` names the parts of the user interface that a lesson may hide or point at.
 std::variant<Lesson, file::Problem> read_lesson(std::string_view json_text, const PartNames& parts);
 
+// Returns up to 50 problems that keep read_lesson() from reading the text, beginning with the one that it returns. Each
+// input, condition and other value contributes only its first one.
+std::vector<file::Problem> find_problems(std::string_view json_text, const PartNames& parts);
+
 // True if the text is a lesson and not a scenario: a JSON object with "chapters".
 bool is_lesson(std::string_view json_text);
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/framework/lesson_library.h"
+#include "app/framework/lesson_parts.h"
 #include "app/play/lesson/counterexample.h"
 #include "app/system/file_system.h"
 #include "raft/core/join.h"
@@ -110,9 +111,20 @@ std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<c
 
 namespace {
 
+// Joins as many problems as fit into a notice. There must be at least one.
+file::Problem joined_problems(std::span<const file::Problem> problems) {
+    constexpr std::size_t kMaxListed = 4;
+    file::Problem joined = problems.front();
+    for (std::size_t i = 1; i < std::min(problems.size(), kMaxListed); ++i)
+        joined.message += ". Also " + problem_line("", problems[i]);
+    if (problems.size() > kMaxListed) joined.message += ". \"raftarium lesson check\" lists more problems";
+    return joined;
+}
+
 OpenedFile open_lesson(std::string_view text, const std::string& path) {
     auto parsed = read_lesson(text, path);
-    if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
+    if (std::holds_alternative<file::Problem>(parsed))
+        return joined_problems(lesson::find_problems(text, lesson_parts()));
     return lesson::compile(std::get<LoadedLesson>(std::move(parsed)).lesson);
 }
 

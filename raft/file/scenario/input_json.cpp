@@ -141,26 +141,33 @@ struct ReadField {
     }
 };
 
-// Records a problem for the first key that is not in `keys`. The last key must be kSameAction, which format 1 does not
-// allow.
-void allow_input_keys(const Fields& fields, std::span<const std::string_view> keys, int format) {
-    fields.allow_only(keys.first(keys.size() - (format == 1 ? 1 : 0)));
+// What differs between the inputs of scenarios, of their older formats, and of the steps of lessons.
+struct InputSyntax {
+    int format = 1; // the file's version (format.h)
+    std::string_view time_key = "at";
+};
+
+// Records a problem for a key that is neither in `own_keys` nor common to all inputs.
+void allow_input_keys(const Fields& fields, std::span<const std::string_view> own_keys, InputSyntax syntax) {
+    std::vector<std::string_view> keys{syntax.time_key, "do"};
+    keys.insert(keys.end(), own_keys.begin(), own_keys.end());
+    if (syntax.format > 1) keys.push_back(kSameAction);
+    fields.allow_only(keys);
 }
 
 // The keys of an input of this kind.
 template <class InputType>
 std::vector<std::string_view> keys_of() {
-    std::vector<std::string_view> keys{"at", "do"};
+    std::vector<std::string_view> keys;
     InputType input{};
     sim::each_field(input, [&](std::string_view name, const auto&) { keys.push_back(name); });
-    keys.push_back(kSameAction);
     return keys;
 }
 
 template <class InputType>
-sim::Input read_input_of_kind(const Fields& fields, int nodes, int format) {
+sim::Input read_input_of_kind(const Fields& fields, int nodes, InputSyntax syntax) {
     static const std::vector<std::string_view> kKeys = keys_of<InputType>();
-    allow_input_keys(fields, kKeys, format);
+    allow_input_keys(fields, kKeys, syntax);
     InputType input{};
     sim::each_field(input, ReadField{fields, nodes});
     if constexpr (requires { input.from == input.to; }) {
@@ -172,17 +179,16 @@ sim::Input read_input_of_kind(const Fields& fields, int nodes, int format) {
 }
 
 // Accepts the timing keys either directly in the input or nested in a "timing" object.
-TimingChange read_timing_input(const Fields& fields, int format) {
+TimingChange read_timing_input(const Fields& fields, InputSyntax syntax) {
     if (const Field nested = fields["timing"]; nested.present()) {
-        allow_input_keys(fields, std::array<std::string_view, 4>{"at", "do", "timing", kSameAction}, format);
+        allow_input_keys(fields, std::array<std::string_view, 1>{"timing"}, syntax);
         const Fields inner(nested);
         inner.allow_only(kTimingKeys);
         return read_timing(inner);
     }
-    std::vector<std::string_view> keys{"at", "do", "timing"};
+    std::vector<std::string_view> keys{"timing"};
     keys.insert(keys.end(), kTimingKeys.begin(), kTimingKeys.end());
-    keys.push_back(kSameAction);
-    allow_input_keys(fields, keys, format);
+    allow_input_keys(fields, keys, syntax);
     return read_timing(fields);
 }
 
@@ -195,8 +201,8 @@ std::string expected_input_names() {
     return "one of " + raft::join(names, ", ");
 }
 
-// `format` is the file's version (format.h). Problems are recorded through the field; the result is then meaningless.
-ParsedInput read_input(const Field& field, int nodes, int format) {
+// Problems are recorded through the field; the result is then meaningless.
+ParsedInput read_input(const Field& field, int nodes, InputSyntax syntax) {
     const Fields fields(field);
     ParsedInput parsed;
     const Field kind = fields["do"];
@@ -204,15 +210,15 @@ ParsedInput read_input(const Field& field, int nodes, int format) {
     const bool known = sim::any_input_kind([&]<class InputType>(const InputType*) {
         if (name != sim::InputSchema<InputType>::kName) return false;
         if constexpr (std::is_same_v<InputType, sim::SetTiming>) {
-            parsed.timing = read_timing_input(fields, format);
+            parsed.timing = read_timing_input(fields, syntax);
             parsed.input.input = sim::SetTiming{};
         } else {
-            parsed.input.input = read_input_of_kind<InputType>(fields, nodes, format);
+            parsed.input.input = read_input_of_kind<InputType>(fields, nodes, syntax);
         }
         return true;
     });
     if (!known) kind.reject(expected_input_names());
-    parsed.input.at = fields["at"].time(0, sim::kLatest);
+    parsed.input.at = fields[syntax.time_key].time(0, sim::kLatest);
     if (fields[kSameAction].present()) parsed.input.same_action = fields[kSameAction].boolean();
     return parsed;
 }
@@ -327,17 +333,11 @@ std::vector<sim::TimedInput> sort_and_complete(std::vector<ParsedInput>&& parsed
     return inputs;
 }
 
-// Reads the input as if "after" were "at". The time is validated first so that an error names the key "after".
 ParsedInput read_relative_input(const Field& field, int nodes) {
     const Fields fields(field);
     fields["after"].time(0, sim::kLatest);
     if (fields["at"].present()) fields["at"].reject("\"after\", a time since the step's start");
-    if (field.problem().found()) return {};
-    JsonValue renamed = *field.value();
-    for (JsonMember& member : std::get<JsonValue::Object>(renamed.value)) {
-        if (is_same_name(member.key, "after")) member.key = "at";
-    }
-    return read_input(Field(&renamed, field.path(), field.problem()), nodes, kLessonFormat);
+    return read_input(field, nodes, {kLessonFormat, "after"});
 }
 
 // The inputs of a group must be adjacent and have the same time.
@@ -358,6 +358,7 @@ std::vector<sim::TimedInput> read_input_list(const Field& list, sim::Timing& cur
     for (std::size_t i = 0; i < count && !list.problem().found(); ++i) {
         parsed.push_back(read_element(list.element(i)));
         check_input_group(parsed, list.element(i));
+        list.problem().end_part();
     }
     std::vector<sim::TimedInput> inputs = sort_and_complete(std::move(parsed), current_timing);
     if (format == 1) guess_input_groups(inputs);
@@ -378,7 +379,7 @@ bool update_timing(const sim::Input& input, sim::Timing& current_timing) {
 
 std::vector<sim::TimedInput> read_inputs(const Field& list, int nodes, sim::Timing& current_timing, int format) {
     return read_input_list(list, current_timing, format,
-                           [&](const Field& field) { return read_input(field, nodes, format); });
+                           [&](const Field& field) { return read_input(field, nodes, {format}); });
 }
 
 std::vector<sim::TimedInput> read_relative_inputs(const Field& list, int nodes, sim::Timing& current_timing) {

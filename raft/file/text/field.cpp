@@ -155,17 +155,19 @@ Fields::Fields(const Field& object) : object_(object), members_(nullptr) {
 void Fields::allow_only(std::span<const std::string_view> keys) const {
     if (members_ == nullptr) return;
     const std::string prefix = object_.path().empty() ? "" : object_.path() + '.';
+    bool has_wrong_key = false;
     for (const JsonMember& member : *members_) {
         if (std::ranges::find(keys, member.key) != keys.end()) continue;
         // A key in another letter case is allowed, unless another member has the same key.
         const auto known = find_name(keys, member.key);
         if (known != keys.end() && find(*known) == &member) continue;
-        if (known != keys.end()) {
-            return object_.problem().add(prefix + printable_key(member.key), "the key appears twice, expected it once");
-        }
-        const std::string list = raft::join(keys, ", ");
-        return object_.problem().add(prefix + printable_key(member.key),
-                                     "unknown key, expected " + (keys.size() > 1 ? "one of " + list : list));
+        FirstProblem& problem = object_.problem();
+        if (has_wrong_key) problem.end_part();
+        if (problem.found()) return;
+        has_wrong_key = true;
+        const std::string expected = (keys.size() > 1 ? "one of " : "") + raft::join(keys, ", ");
+        problem.add(prefix + printable_key(member.key), known != keys.end() ? "the key appears twice, expected it once"
+                                                                            : "unknown key, expected " + expected);
     }
 }
 

@@ -72,7 +72,7 @@ class Fields {
     // Records a problem if the value is not an object; all its fields are then missing. The path of the root is empty.
     explicit Fields(const Field& object);
 
-    // Records a problem for the first key that is not in `keys`.
+    // Records a problem for each key that is not in `keys`.
     void allow_only(std::span<const std::string_view> keys) const;
     void allow_only(std::initializer_list<std::string_view> keys) const {
         allow_only(std::span(keys.begin(), keys.size()));

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "raft/core/abi.h"
 
@@ -28,14 +29,27 @@ std::string printable_key(std::string_view key);
 // Keeps the first problem found while reading a file and ignores later ones.
 class FirstProblem {
   public:
+    FirstProblem() = default;
+    // Keeps the first problem of each part of the file instead; see end_part(). `earlier` must outlive the object.
+    explicit FirstProblem(std::vector<Problem>& earlier) : earlier_(&earlier) {}
+
     void add(std::string location, std::string message) {
         if (!problem_) problem_ = Problem{std::move(location), std::move(message)};
     }
     bool found() const { return problem_.has_value(); }
     const std::optional<Problem>& get() const { return problem_; }
 
+    // A reader calls this where the rest of the file makes sense even after a problem. The problem moves to the list of
+    // earlier ones, and found() is false again. Does nothing if there is no such list, or if that is full.
+    void end_part() {
+        constexpr std::size_t kMaxEarlier = 49;
+        if (!problem_ || earlier_ == nullptr || earlier_->size() >= kMaxEarlier) return;
+        earlier_->push_back(*std::exchange(problem_, std::nullopt));
+    }
+
   private:
     std::optional<Problem> problem_;
+    std::vector<Problem>* earlier_ = nullptr;
 };
 
 RAFTARIUM_ABI_END
