@@ -164,6 +164,7 @@ enum class Dialog {
     RunUntil,
     BreakIt,
     SaveText,
+    SaveLesson,
     ShowOfHands,
     Palette
 };
@@ -384,6 +385,7 @@ struct SaveScenario {
 struct OfferTextFile { // Asks where to save this text.
     std::string file_name;
     std::string text;
+    bool opens_when_saved = false;
 };
 struct SaveTextFile { // Saves the text of the last OfferTextFile.
     std::string path;

@@ -106,6 +106,8 @@ class LessonLibrary final : public SharedFile {
     std::string path_of(std::string_view name) const;
     // Reads the lesson on the first call, which keeps startup fast. Returns nullptr if it cannot be read.
     const LibraryLesson* find(std::string_view name) const;
+    // Makes find() read the lesson again.
+    void forget(const std::string& name) { lessons_.erase(name); }
     const LessonProgress& progress() const { return progress_; }
 
     // Returns whether a lesson of this name comes with the program.

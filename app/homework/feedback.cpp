@@ -6,6 +6,7 @@
 #include "app/homework/question_html.h"
 #include "app/homework/review.h"
 #include "app/practice/quiz_text.h"
+#include "app/system/file_system.h"
 #include "render/svg.h"
 
 namespace app {

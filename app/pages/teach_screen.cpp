@@ -23,7 +23,8 @@ ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context,
                    tool_card(style, "teach.picture", {show_run, ShowDialog{Dialog::Export}}),
                    tool_card(style, "teach.present", {TogglePresenting{}})},
                   actions);
-        std::vector own{tool_card(style, "teach.open", {ShowDialog{Dialog::Open}})};
+        std::vector own{tool_card(style, "teach.lesson", {ShowPlace{"play"}, ShowDialog{Dialog::SaveLesson}}),
+                        tool_card(style, "teach.open", {ShowDialog{Dialog::Open}})};
         for (const CourseItem* item : course.topic("own")->items())
             own.push_back(card_of(style, course, *item));
         card_grid(style, course, style.text("topic.own"), own, actions);

@@ -4,9 +4,9 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <cctype>
 
 #include "app/framework/lesson_library.h"
+#include "app/play/lesson/run_as_lesson.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/format.h"
 #include "raft/file/text/json_writer.h"
@@ -24,18 +24,6 @@ Json texts_json(const lesson::Texts& texts) {
     for (const auto& [language, text] : texts.all())
         object[language] = text;
     return object;
-}
-
-// Converts a scenario to the "world" of a lesson that begins at the end of the scenario.
-Json challenge_world_json(file::Scenario start) {
-    // A lesson does not group its inputs into actions.
-    for (sim::TimedInput& input : start.inputs)
-        input.same_action = false;
-    Json world = Json::parse(file::write_scenario(start));
-    world["begin"] = file::time_json(start.until.value_or(0));
-    for (const char* key : {"raftarium", "name", "until", "now", "fingerprint"})
-        world.erase(key);
-    return world;
 }
 
 } // namespace
@@ -67,21 +55,6 @@ LoadedAssignment read_assignment(std::string_view text, const practice::Assignme
 }
 
 // --- Writing ---
-
-std::string file_stem(std::string_view text) {
-    std::string stem;
-    for (const char c : file::printable(file::normalize_text(text))) {
-        const auto byte = static_cast<unsigned char>(c);
-        const bool is_ascii = byte < 0x80;
-        if (!is_ascii || std::isalnum(byte) != 0) {
-            stem += c;
-        } else if (!stem.empty() && stem.back() != '-') {
-            stem += '-';
-        }
-    }
-    if (stem.ends_with('-')) stem.pop_back();
-    return stem.empty() ? "raftarium" : stem;
-}
 
 std::string indented_json(const Json& json) {
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
@@ -120,7 +93,7 @@ std::vector<OfferedGoal> offered_goals(const sim::World& world, const Languages&
 
 std::string write_challenge(const ChallengeDraft& draft, const OfferedGoal& goal, file::Scenario start,
                             std::size_t par) {
-    const Json world = challenge_world_json(std::move(start));
+    const Json world = lesson_world_json(std::move(start));
     lesson::Texts title;
     for (const auto& [language, text] : goal.text.all())
         title.add(language, file::normalize_text(draft.title).empty() ? text : draft.title);

@@ -33,10 +33,6 @@ struct ExportedText {
     std::string text;
 };
 
-// Makes a file name, without an extension, from a text. It keeps letters of any script, and leaves out what a file
-// system may forbid.
-std::string file_stem(std::string_view text);
-
 std::string indented_json(const file::Json& json);
 
 struct OfferedGoal {

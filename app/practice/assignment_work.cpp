@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/practice/assignment_files.h"
+#include "app/system/file_system.h"
 #include "raft/practice/hand_in.h"
 
 namespace app {

@@ -37,6 +37,7 @@ void MainWindow::draw_dialog(const Style& style, const FrameContext& frame, Acti
         case Dialog::RunUntil: return until_dialog_.show(style, context, actions);
         case Dialog::BreakIt: return break_dialog_.show(style, context, actions);
         case Dialog::Film: return film_dialog_.show(style, context, actions);
+        case Dialog::SaveLesson: return lesson_dialog_.show(style, context, actions);
         case Dialog::Palette: return palette_.show(style, frame.menus, actions);
         default: file_dialog_.show(style, dialog, context.suggested_path, context.saved_file, actions);
     }

@@ -196,6 +196,7 @@ void Program::open_lesson(lesson::CompiledLesson lesson, const std::string& file
     // A finished lesson restarts from the beginning.
     const std::size_t resumed_step = saved_step + 1 == steps ? 0 : saved_step;
     const std::size_t step = chapter ? lesson.first_step(*chapter) : resumed_step;
+    if (name == file) lessons_.forget(name); // the user may have changed the file
     course_.add_own_lesson(name);
     const CourseItem* item = name.empty() ? course_.item_at(file) : course_.find(item_key(kLessonKind, name));
     push(std::make_shared<RunScreen>(workspace_,

@@ -32,6 +32,7 @@ void Program::save_offered_file(const std::string& path) {
     if (const auto problem = write_whole_file(path, offered_file_.text))
         return show_error(view_state_, "error.save", path + ": " + problem->message);
     view_state_.dialog = Dialog::None;
+    if (offered_file_.opens_when_saved && !open_path(path, /*chapter=*/0)) return;
     show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
     apply(TextFileSaved{{}, offered_file_.text});
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cerrno>
 #include <system_error>
 
@@ -9,6 +10,7 @@
 
 #include "app/system/os/atomic_file.h"
 #include "raft/file/text/text_encoding.h"
+#include "raft/file/text/typed_text.h"
 
 namespace app {
 namespace {
@@ -151,6 +153,21 @@ std::variant<std::string, file::Problem> read_text_file_or_line(const std::strin
 std::string problem_line(const std::string& path, const file::Problem& problem) {
     const std::string prefix = path.empty() ? "" : path + ": ";
     return prefix + problem.location + ": " + problem.message;
+}
+
+std::string file_stem(std::string_view text) {
+    std::string stem;
+    for (const char c : file::printable(file::normalize_text(text))) {
+        const auto byte = static_cast<unsigned char>(c);
+        const bool is_ascii = byte < 0x80;
+        if (!is_ascii || std::isalnum(byte) != 0) {
+            stem += c;
+        } else if (!stem.empty() && stem.back() != '-') {
+            stem += '-';
+        }
+    }
+    if (stem.ends_with('-')) stem.pop_back();
+    return stem.empty() ? "raftarium" : stem;
 }
 
 } // namespace app

@@ -83,4 +83,8 @@ std::variant<std::string, file::Problem> read_text_file(const std::string& path,
 std::variant<std::string, file::Problem> read_text_file_or_line(const std::string& path,
                                                                 const std::function<bool(std::string_view)>& suffices);
 
+// Makes a file name, without an extension, from a text. It keeps letters of any script, and leaves out what a file
+// system may forbid.
+std::string file_stem(std::string_view text);
+
 } // namespace app

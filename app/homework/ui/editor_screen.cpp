@@ -7,6 +7,7 @@
 #include "app/homework/ui/assignment_screen.h"
 #include "app/homework/ui/marks_screen.h"
 #include "app/homework/worksheet.h"
+#include "app/system/file_system.h"
 
 namespace app {
 namespace {

@@ -8,6 +8,7 @@
 #include "app/homework/ui/assignment_screen.h"
 #include "app/homework/ui/editor_screen.h"
 #include "app/practice/ui/task_screen.h"
+#include "app/system/file_system.h"
 
 namespace app {
 namespace {

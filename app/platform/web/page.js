@@ -138,11 +138,12 @@ function save(blob, path) {
 // The program writes the file as soon as it knows the name. Then the browser downloads it.
 function download(path) {
   const name = path.split("/").pop() || "raftarium.json";
+  const { FS } = raftarium;
+  if (FS.analyzePath(name).exists) FS.unlink(name); // an older file must not be downloaded if writing fails
   send_event("answer", name);
-  if (!raftarium.FS.analyzePath(name).exists) return;
-  const bytes = raftarium.FS.readFile(name);
-  raftarium.FS.unlink(name);
-  save(new Blob([bytes]), name);
+  if (!FS.analyzePath(name).exists) return;
+  save(new Blob([FS.readFile(name)]), name);
+  if (!name.endsWith(".json")) FS.unlink(name); // the program may read a lesson or a run again
 }
 
 // --- what the program asks of the page ------------------------------------------------------------------------------

@@ -281,6 +281,10 @@ Outcome go_to_cause(const CommandState& state) {
     return outcome;
 }
 
+Outcome save_as_lesson(const CommandState& state) {
+    return only_if(!state.has_lesson, ShowDialog{Dialog::SaveLesson}, "keys.why_already_lesson");
+}
+
 // Closes or ends what was opened last.
 Outcome escape(const CommandState& state) {
     const ViewState& view_state = state.view_state;
@@ -399,6 +403,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::Escape, {"Esc"}, "", "", escape, WorksInHelp | WorksInDialogs},
     {Command::SelectAll, {}, "", "menu.select_all", select_all},
     {Command::ShareRun, {}, "", "menu.share", always<ShareRun>, WorksOnPages},
+    {Command::SaveLesson, {}, "", "menu.save_lesson", save_as_lesson, ChangesCluster},
     {Command::PointerHalo, {}, "", "menu.pointer_halo", always<TogglePointerHalo>, WorksOnPages},
     {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>, WorksOnPages},
     {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>, WorksOnPages},

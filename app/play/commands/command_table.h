@@ -87,6 +87,7 @@ enum class Command : std::uint8_t {
     Escape,
     SelectAll,
     ShareRun,
+    SaveLesson,
     PointerHalo,
     PressedKeys,
     ReducedMotion,

@@ -83,6 +83,7 @@ void run_menu_items(const Style& style, const RunContext& context, std::span<con
         command_item(style, context, Command::AddServer, actions);
         for (const FeatureCommand& command : feature_commands)
             feature_item(style, context, command, actions);
+        command_item(style, context, Command::SaveLesson, actions);
         menu_rows(style, {{style.imgui_label("topic.scenarios", "scenarios"), ShowTopic{"scenarios"}}}, actions);
         recent_submenu(style, context.window.recent_files, context.earlier_runs, actions);
     }
