@@ -23,6 +23,8 @@ add_dependencies(installable raftarium)
 set_target_properties(raftarium PROPERTIES INSTALL_RPATH $ORIGIN/../lib/raftarium)
 install(TARGETS raftarium)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/assets/ DESTINATION ${CMAKE_INSTALL_DATADIR}/raftarium)
+# "Save as a web page" needs this file, which `./dev web` builds with another compiler.
+install(FILES ${PROJECT_SOURCE_DIR}/build-web/raftarium.html DESTINATION ${CMAKE_INSTALL_DATADIR}/raftarium OPTIONAL)
 install(FILES ${icon} DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 install(FILES ${manual} DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES org.raftarium.Raftarium.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)

@@ -37,7 +37,8 @@ try_linux() {
     tar -C "$folder" --strip-components=1 -xzf "$out"/*-linux-*.tar.gz
     needed=$(ldd "$folder/bin/raftarium" | grep -vF "$folder" | grep -vE 'vdso|ld-linux|lib(c|m|z|stdc\+\+|gcc_s)\.so' || true)
     [[ -z $needed ]] || fail "the Linux archive needs more than it says: $needed"
-    diff -r "$root/assets" "$folder/share/raftarium" # without them, the program would find those of the source
+    diff -r -x raftarium.html "$root/assets" "$folder/share/raftarium" # without them, the program would find those of the source
+    cmp "$root/build-web/raftarium.html" "$folder/share/raftarium/raftarium.html"
     HOME=$folder "$folder/raftarium" --picture "$folder/window.png"
     [[ -s $folder/window.png ]] || fail "the program of the Linux archive opened no window"
 }
@@ -45,7 +46,7 @@ try_linux() {
 pack_page() {
     local name=raftarium-$version-page
     cp -r "$root/build-web" "$work/$name"
-    mv "$work/$name/raftarium.html" "$out/raftarium-$version.html"
+    cp "$work/$name/raftarium.html" "$out/raftarium-$version.html"
     rm -f "$work/$name"/raftarium.html.*
     cp "$root/LICENSE" "$work/$name/LICENSE.txt"
     (cd "$work" && cmake -E tar cf "$out/$name.zip" --format=zip "$name")
@@ -55,7 +56,7 @@ pack_page() {
 try_page() {
     mkdir "$work/unpacked"
     (cd "$work/unpacked" && cmake -E tar xf "$out"/*-page.zip)
-    cp "$out"/*.html "$work/unpacked/raftarium-$version-page/raftarium.html"
+    cmp "$out"/*.html "$work/unpacked/raftarium-$version-page/raftarium.html"
     if [[ -n ${RAFTARIUM_ADDRESS:-} ]]; then
         grep -q 'og:image' "$work"/unpacked/*/index.html || fail "the page names no preview picture"
     fi

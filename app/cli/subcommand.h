@@ -133,8 +133,10 @@ void add_lesson(Subcommand& program);
 void add_logs(Subcommand& program);
 void add_mark(Subcommand& program);
 void add_worksheet(Subcommand& program);
+void add_page(Subcommand& program);
 // In the order of --help.
-inline constexpr std::array kSubcommands{add_run, add_shot,    add_film,   add_explain, add_check, add_explore,
-                                         add_lab, add_convert, add_lesson, add_logs,    add_mark,  add_worksheet};
+inline constexpr std::array kSubcommands{add_run,     add_shot,      add_film,    add_explain, add_check,
+                                         add_explore, add_lab,       add_convert, add_lesson,  add_logs,
+                                         add_mark,    add_worksheet, add_page};
 
 } // namespace app

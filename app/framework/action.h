@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "app/framework/tab.h"
+#include "app/framework/web_page.h"
 #include "raft/check/property.h"
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
@@ -386,11 +387,17 @@ struct OfferTextFile { // Asks where to save this text.
     std::string file_name;
     std::string text;
     bool opens_when_saved = false;
+    std::string known_path = {}; // if this is set, the text is saved there without asking, except in a browser
 };
 struct SaveTextFile { // Saves the text of the last OfferTextFile.
     std::string path;
 };
-struct OpenLink { // see share_link.h
+struct SaveWebPage {}; // Saves the run or the lesson as a web page, unless the top screen has something else to save.
+struct OfferWebPage {  // Asks where to save a web page with this content.
+    WebPageContent content;
+};
+struct BlankPageFetched {}; // Follows Startup::fetch_blank_page, even if that has failed.
+struct OpenLink {           // see share_link.h
     std::string text;
 };
 struct OpenPastedText { // Opens a text that is not a link.
@@ -463,7 +470,8 @@ using FileAction =
     std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun, PasteRun,
                  ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun, ContinueEarlierRun,
                  CreateCluster, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch, PlayOn, WatchRun,
-                 WatchLesson, OfferTextFile, SaveTextFile, ReadLesson, OpenPastedText, ShareText, OpenPausedRun>;
+                 WatchLesson, OfferTextFile, SaveTextFile, ReadLesson, OpenPastedText, ShareText, OpenPausedRun,
+                 SaveWebPage, OfferWebPage, BlankPageFetched>;
 
 // --- Navigation between screens, handled by Program ---
 
@@ -495,6 +503,7 @@ struct ApplyLinkParameters : ScreenAction { // Follows the link that has opened 
 };
 struct TextFileSaved : ScreenAction { // Follows an OfferTextFile if the user has saved its text.
     std::string text;
+    std::string path;
 };
 
 // --- Actions handled by the window ---

@@ -15,20 +15,6 @@
 namespace app {
 namespace {
 
-// A translation is stored next to its lesson: "walkthrough.de.json" belongs to "walkthrough.json".
-bool is_translation(const std::filesystem::path& path) {
-    return path.extension() == ".json" && !path.stem().extension().empty();
-}
-
-std::vector<std::filesystem::path> translations_of(const std::filesystem::path& lesson) {
-    const auto folder = lesson.has_parent_path() ? lesson.parent_path() : std::filesystem::path(".");
-    std::vector<std::filesystem::path> files = json_files(folder);
-    std::erase_if(files, [&](const std::filesystem::path& file) {
-        return !is_translation(file) || file.stem().stem() != lesson.stem();
-    });
-    return files;
-}
-
 std::optional<file::Problem> translate(lesson::Lesson& lesson, const std::filesystem::path& path) {
     const auto in_file = [&](const file::Problem& problem) {
         return file::Problem{path.filename().string(), problem.location + ": " + problem.message};
@@ -66,6 +52,19 @@ LibraryLesson summarize_lesson(const std::filesystem::path& path, const lesson::
 }
 
 } // namespace
+
+bool is_translation(const std::filesystem::path& path) {
+    return path.extension() == ".json" && !path.stem().extension().empty();
+}
+
+std::vector<std::filesystem::path> translations_of(const std::filesystem::path& lesson) {
+    const auto folder = lesson.has_parent_path() ? lesson.parent_path() : std::filesystem::path(".");
+    std::vector<std::filesystem::path> files = json_files(folder);
+    std::erase_if(files, [&](const std::filesystem::path& file) {
+        return !is_translation(file) || file.stem().stem() != lesson.stem();
+    });
+    return files;
+}
 
 std::string lesson_path(const std::string& path_or_name) {
     std::error_code error;

@@ -25,6 +25,10 @@ namespace app {
 // Returns the path of the bundled lesson with this name ("walkthrough"), or the argument itself if there is none.
 std::string lesson_path(const std::string& path_or_name);
 
+// A translation is stored next to its lesson: "walkthrough.de.json" belongs to "walkthrough.json".
+bool is_translation(const std::filesystem::path& path);
+std::vector<std::filesystem::path> translations_of(const std::filesystem::path& lesson);
+
 // A lesson with its translations. A translation with an error is skipped and reported in `skipped`; the lesson still
 // opens.
 struct LoadedLesson {

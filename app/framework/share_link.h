@@ -39,7 +39,7 @@ struct LinkedTask {
 inline constexpr std::string_view kAllTasks = "all";
 
 struct ShareLink {
-    // What the link opens. If it names nothing, it opens the first lesson.
+    // What the link opens. If it names nothing, it opens the file that the web page carries, or the first lesson.
     std::string run;            // the unpacked text of a file
     std::string lesson;         // the name of a shipped file
     std::string scenario;       // likewise

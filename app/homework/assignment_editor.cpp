@@ -168,6 +168,11 @@ std::string student_copy(const practice::Assignment& assignment) {
     return indented_json(root);
 }
 
+WebPageContent student_page(const practice::Assignment& assignment, std::string_view language) {
+    return {std::string(assignment.title.in(language)),
+            assignment.is_homework ? student_copy(assignment) : assignment.source};
+}
+
 DraftTask shipped_task(const std::string& id) {
     return {.id = id, .step = Json{{"id", id}, {"task", {{"challenge", id}}}}.dump()};
 }

@@ -1,6 +1,7 @@
 // The assignment that a teacher is making or changing, and its file.
 #pragma once
 
+#include "app/framework/web_page.h"
 #include "app/practice/assignment_files.h"
 
 namespace app {
@@ -58,6 +59,9 @@ class AssignmentEditor {
 
 // Returns the file that students get.
 std::string student_copy(const practice::Assignment& assignment);
+
+// Returns the content of the web page that students get. For homework, that is always the students' copy.
+WebPageContent student_page(const practice::Assignment& assignment, std::string_view language);
 
 DraftTask shipped_task(const std::string& id);
 // Returns a new question of this kind. Of the kind's cases (practice::cases_of), it takes the one whose difficulty

@@ -43,7 +43,7 @@ std::optional<Action> assignment_in_lesson(const Workspace& workspace, const les
     auto assignment = practice::assignment_of(lesson, shipped_challenges(workspace).exercises);
     if (const auto* problem = std::get_if<file::Problem>(&assignment))
         return ShowNotice{error_notice("error.open", problem_line(path, *problem))};
-    return OpenAssignment{{}, std::get<practice::Assignment>(std::move(assignment))};
+    return OpenAssignment{{}, std::get<practice::Assignment>(std::move(assignment)), path};
 }
 
 SortedPaths find_assignment_among(std::span<const std::string> paths) {

@@ -8,6 +8,7 @@ namespace app {
 
 struct OpenAssignment : ScreenAction {
     practice::Assignment assignment;
+    std::string path = {}; // of its file, if it has one
 };
 
 struct OpenHandIns : ScreenAction {

@@ -19,11 +19,13 @@ void UndoableEditor::open(const practice::Assignment& assignment) {
     if (current_.has_unsaved_tasks()) keep_for_undo();
     has_replaced_changes_ = current_.has_unsaved_tasks();
     current_.open(assignment);
+    file_ = {};
 }
 
 void UndoableEditor::renew_id() {
     keep_for_undo();
     current_.renew_id();
+    file_ = {}; // the old file is still needed to mark the old hand-ins
 }
 
 void UndoableEditor::edit(const AssignmentDraft& draft) {

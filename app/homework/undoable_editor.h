@@ -3,6 +3,7 @@
 
 #include <deque>
 
+#include "app/framework/user_files.h"
 #include "app/homework/assignment_editor.h"
 
 namespace app {
@@ -25,12 +26,18 @@ class UndoableEditor {
     void add_tasks_of(const practice::Assignment& other);
     void note_saved();
 
+    // Remembers the file from which the assignment has just been opened, or to which it has just been saved.
+    void set_file(const std::string& path) { file_ = SavedFile(path, /*version=*/0); }
+    // Returns that path, or an empty text if there is none or another program has changed the file.
+    std::string replaceable_file() const { return file_.is_changed_externally() ? "" : file_.path(); }
+
   private:
     void keep_for_undo();
 
     AssignmentEditor current_;
     std::deque<AssignmentEditor> earlier_;
     bool has_replaced_changes_ = false;
+    SavedFile file_;
 };
 
 } // namespace app

@@ -24,7 +24,8 @@ ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context,
                    tool_card(style, "teach.present", {TogglePresenting{}})},
                   actions);
         std::vector own{tool_card(style, "teach.lesson", {ShowPlace{"play"}, ShowDialog{Dialog::SaveLesson}}),
-                        tool_card(style, "teach.open", {ShowDialog{Dialog::Open}})};
+                        tool_card(style, "teach.open", {ShowDialog{Dialog::Open}}),
+                        tool_card(style, "teach.web_page", {show_run, SaveWebPage{}})};
         for (const CourseItem* item : course.topic("own")->items())
             own.push_back(card_of(style, course, *item));
         card_grid(style, course, style.text("topic.own"), own, actions);

@@ -35,6 +35,7 @@ Program::Program(Startup startup)
       show_desktop_dialog_(std::move(startup.open_desktop_dialog)),
       share_(std::move(startup.share)),
       open_clipboard_(std::move(startup.open_clipboard)),
+      fetch_blank_page_(std::move(startup.fetch_blank_page)),
       downloads_files_(startup.downloads_files),
       has_full_screen_(startup.has_full_screen),
       has_reading_pages_(startup.has_reading_pages),
@@ -183,6 +184,7 @@ CommandState Program::command_state() const {
                        .has_lesson = lesson() != nullptr,
                        .is_on_page = is_on_page(),
                        .has_own_picture = !screen().picture_name().empty()};
+    state.page_commands = screen().own_commands();
     if (!is_on_page()) {
         state.lesson = lesson();
         state.why = data().why;

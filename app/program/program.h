@@ -148,9 +148,13 @@ class Program {
 
     // --- Saving (program_saving.cpp) ---
 
+    void offer_file(const OfferTextFile& file);
     void save_offered_file(const std::string& path);
     void save();
     void save(const std::string& path);
+    void save_web_page();
+    void offer_web_page(const WebPageContent& content);
+    void complete_web_page();
     void read_lesson();
     void copy_run();
     void export_picture(const ExportPicture& picture);
@@ -173,6 +177,7 @@ class Program {
     OpenDesktopDialog show_desktop_dialog_;
     ShowShareLink share_;
     OpenClipboard open_clipboard_;
+    std::function<void()> fetch_blank_page_;
     bool downloads_files_;
     bool has_full_screen_;
     bool has_reading_pages_;
@@ -182,8 +187,9 @@ class Program {
     std::string reported_write_error_; // see UserStorage::write_error
     LessonLibrary lessons_;
     RecentFiles recent_files_;
-    std::optional<LiveSearch> search_; // for a counterexample, while its dialog is open
-    OfferTextFile offered_file_;       // waits for its file dialog
+    std::optional<LiveSearch> search_;           // for a counterexample, while its dialog is open
+    OfferTextFile offered_file_;                 // waits for its file dialog
+    std::optional<WebPageContent> offered_page_; // waits for the blank page
     Course course_;
     SharedState shared_;
     Workspace workspace_;

@@ -21,10 +21,10 @@ void Program::handle(const FileAction& action) {
                    [&](const OpenDropped& files) { open_dropped(files.paths); },
                    [&](const Save&) { save(); },
                    [&](const SaveScenario& file) { save(file.path); },
-                   [&](const OfferTextFile& file) {
-                       offered_file_ = file;
-                       apply(ShowDialog{Dialog::SaveText});
-                   },
+                   [&](const OfferTextFile& file) { offer_file(file); },
+                   [&](SaveWebPage) { save_web_page(); },
+                   [&](const OfferWebPage& page) { offer_web_page(page.content); },
+                   [&](BlankPageFetched) { complete_web_page(); },
                    [&](const SaveTextFile& file) { save_offered_file(file.path); },
                    [&](ReadLesson) { read_lesson(); },
                    [&](const WatchRun& run) { watch(run); },

@@ -1,6 +1,7 @@
-// The actions of Program that save or export something: runs, texts, pictures and films.
+// The actions of Program that save or export something: runs, texts, web pages, pictures and films.
 #include <filesystem>
 
+#include "app/framework/user_json.h"
 #include "app/play/lesson/lesson_page.h"
 #include "app/program/program.h"
 #include "app/system/file_system.h"
@@ -28,13 +29,50 @@ void Program::save(const std::string& path) {
     add_recent_file(path);
 }
 
+void Program::offer_file(const OfferTextFile& file) {
+    offered_file_ = file;
+    if (!file.known_path.empty() && !downloads_files_) return save_offered_file(file.known_path);
+    apply(ShowDialog{Dialog::SaveText});
+}
+
 void Program::save_offered_file(const std::string& path) {
     if (const auto problem = write_whole_file(path, offered_file_.text))
         return show_error(view_state_, "error.save", path + ": " + problem->message);
     view_state_.dialog = Dialog::None;
     if (offered_file_.opens_when_saved && !open_path(path, /*chapter=*/0)) return;
     show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
-    apply(TextFileSaved{{}, offered_file_.text});
+    apply(TextFileSaved{{}, offered_file_.text, path});
+}
+
+// A run opens at its current moment, and a lesson at its beginning. Both open in the reader's language.
+void Program::save_web_page() {
+    const std::string title = play_.run->name();
+    ShareLink link = play_.run->link();
+    link.language.clear();
+    link.step.reset();
+    const bool is_own_lesson = document().lesson_in_control() && !link.run.empty();
+    if (!is_own_lesson) return offer_web_page({title, link.run, link_parameters(link)});
+    const std::string& path = document().origin().file;
+    const std::optional<std::string> text = path == "-" ? std::nullopt : read_user_file(path);
+    if (!text) return show_notice(view_state_, {.is_error = true, .key = "web_page.no_lesson_file"});
+    offer_web_page(lesson_page_content(title, text_in_web_page(*text).value_or(*text), path));
+}
+
+void Program::offer_web_page(const WebPageContent& content) {
+    offered_page_ = content;
+    if (!fetch_blank_page_) return complete_web_page();
+    show_notice(view_state_, {.key = "web_page.preparing"});
+    fetch_blank_page_();
+}
+
+void Program::complete_web_page() {
+    const std::optional<WebPageContent> content = std::exchange(offered_page_, std::nullopt);
+    if (!content) return;
+    const std::filesystem::path blank_page = blank_page_path(workspace_.assets);
+    if (auto html = make_web_page(blank_page, *content))
+        return offer_file({file_stem(content->title) + ".html", std::move(*html)});
+    if (fetch_blank_page_) return show_notice(view_state_, {.is_error = true, .key = "web_page.not_served"});
+    show_error(view_state_, "error.no_blank_page", blank_page.string());
 }
 
 // A browser translates only pages that have an address, so a page that is served is preferred to a generated one.

@@ -72,9 +72,9 @@ StartupError start_with_file(Startup& startup, const std::string& path) {
 StartupError choose_first_screen(Startup& startup, StartupRequest& request) {
     if (request.file && is_link(*request.file, features())) return start_with_link(startup, request);
     if (request.file) return start_with_file(startup, lesson_path(*request.file));
-    const bool implies_first_lesson =
-        request.step || request.at || request.picture || request.present || request.is_embedded;
-    if (implies_first_lesson) return start_with_file(startup, file_of({}, startup.assets));
+    const bool skips_home_page = request.step || request.at || request.picture || request.present ||
+                                 request.is_embedded || !carried_file(startup.assets).empty();
+    if (skips_home_page) return start_with_file(startup, file_of({}, startup.assets));
     startup.page = "place=learn";
     return std::nullopt;
 }

@@ -44,8 +44,10 @@ struct Startup {
     OpenDesktopDialog open_desktop_dialog = {}; // shows the desktop's file dialogs; may be empty
     ShowShareLink share = {};                   // shows a link for sharing; may be empty
     OpenClipboard open_clipboard = {};          // may be empty
-    bool downloads_files = false;               // files are downloaded: a saved file cannot be written again
-    bool lacks_user_folder = false;             // the system names no folder in which work could be stored
+    // Begins to fetch the file at blank_page_path(), where a browser does not have it from the start. May be empty.
+    std::function<void()> fetch_blank_page = {};
+    bool downloads_files = false;   // files are downloaded: a saved file cannot be written again
+    bool lacks_user_folder = false; // the system names no folder in which work could be stored
     bool has_full_screen = true;
     bool has_reading_pages = false; // the folder reading/ beside the web page has the shipped lessons as HTML
     bool is_embedded = false;       // in a frame of another web page

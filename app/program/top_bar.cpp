@@ -43,8 +43,8 @@ void view_items(const Style& style, const MenuContext& context, Actions& actions
 void file_items(const Style& style, const MenuContext& context, Actions& actions) {
     command_item(style, context.commands, Command::Open, actions);
     recent_submenu(style, context.window.recent_files, play_state(context.workspace).autosave.earlier(), actions);
-    for (const Command command :
-         {Command::Save, Command::SaveAs, Command::SaveLesson, Command::CopyRun, Command::PasteRun})
+    for (const Command command : {Command::Save, Command::SaveAs, Command::SaveLesson, Command::SaveWebPage,
+                                  Command::CopyRun, Command::PasteRun})
         command_item(style, context.commands, command, actions);
 }
 

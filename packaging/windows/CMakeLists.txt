@@ -17,6 +17,7 @@ raftarium_licences(${CMAKE_CURRENT_BINARY_DIR}/licences.txt
 
 install(TARGETS raftarium launcher DESTINATION .)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/assets DESTINATION .)
+install(FILES ${PROJECT_SOURCE_DIR}/build-web/raftarium.html DESTINATION assets OPTIONAL) # see ../CMakeLists.txt
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION . RENAME LICENSE.txt)
 install(FILES README.txt ${CMAKE_CURRENT_BINARY_DIR}/licences.txt DESTINATION .)
 

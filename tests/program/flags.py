@@ -17,6 +17,7 @@ HOMEWORK = str(pathlib.Path("tests/compatibility/practice/assignment.json").reso
 TRIALS = str(pathlib.Path("tests/compatibility/lab/trials/reads.csv").resolve())
 CANVAS = str(pathlib.Path("tests/program/downloads/canvas.csv").resolve())
 FILLED = "mark HOMEWORK LOGS --gradebook CANVAS --filled a.csv"
+BLANK_PAGE = str(pathlib.Path("app/platform/web/index.html").resolve())
 NO_THREADS = "--threads 0" # ends with 2
 
 FLAGS = {
@@ -124,6 +125,8 @@ FLAGS = {
     "worksheet --out": ("worksheet HOMEWORK --out a.html", "worksheet HOMEWORK"),
     "worksheet --key": ("worksheet HOMEWORK --key a.html", "worksheet HOMEWORK"),
     "worksheet --lang": ("worksheet HOMEWORK --lang zh", "worksheet HOMEWORK"),
+    "page --help": ("page --help", "--help"),
+    "page --out": ("page HOMEWORK --out a.html", "page HOMEWORK --out -"),
     "lab --help": ("lab --help", "--help"),
     "lab --trials": ("lab reads --trials 2", "lab reads --trials 1"),
     "lab --trial": ("lab reads --trial 2", "lab reads --trial 1"),
@@ -153,7 +156,7 @@ def answer(line, display):
     with tempfile.TemporaryDirectory() as folder:
         alone = {name: value for name, value in os.environ.items() if name not in ("WAYLAND_DISPLAY", "DBUS_SESSION_BUS_ADDRESS")}
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
-                        "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache"}
+                        "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache", "RAFTARIUM_PAGE": BLANK_PAGE}
         words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS, "CANVAS": CANVAS,
                   "EXPERIMENT": EXPERIMENT}.get(word, word)
                  for word in line.split(" ")]

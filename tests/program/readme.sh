@@ -1,6 +1,8 @@
 # The commands and files that the README and the manual show work as they stand there.
 source "$(dirname "$0")/expectations.bash"
 
+export RAFTARIUM_PAGE=$source/app/platform/web/index.html # the web version may not be built
+
 # So many of them each page shows at least; a page that shows none is not here.
 declare -A expected=([README.md]=2 [assets/lessons/README.md]=5 [docs/command-line.md]=10 [docs/events.md]=5
     [docs/explorer.md]=5 [docs/homework.md]=3 [docs/lab.md]=10 [docs/performance.md]=5 [docs/rules.md]=2 [docs/scenario-files.md]=5)
@@ -28,6 +30,7 @@ find_reason_to_skip() {
         *.png*) reason="needs OpenGL; shot.sh looks after it" ;;
         raftarium\ convert\ *) reason="needs a log of the reader's own; convert.sh has one" ;;
         raftarium\ run\ * | raftarium\ shot\ * | raftarium\ explain\ * | raftarium\ check\ * | raftarium\ lesson\ * | raftarium\ --*) ;;
+        raftarium\ page\ *) ;;
         raftarium\ logs\ * | raftarium\ mark\ * | raftarium\ worksheet\ * | raftarium\ explore\ * | raftarium\ lab*) ;;
         raftarium\ *) reason="opens a window" ;;
         *) reason="unknown" && fail "$page: neither run nor known as a line to skip: $1" ;;

@@ -51,15 +51,15 @@ def files_that_an_earlier_version_stored_are_all_there(page):
                 return [new TextDecoder().decode(raftarium.FS.readFile(path)), raftarium.FS.stat(path).mtime.getTime()]""",
                            path.removeprefix("/home/web_user"))
             assert now == [text, 1e12], (visit, path, now)
-        page.ask("return storage.keep(() => {}, false, true)")
+        page.ask("return storage.sync()")
         page.rests()
     assert page.ask("return " + read_old.replace("FILES", "{}")) == all_stored, "the old folder is as it was"
 
 
 @test()
 def a_run_is_kept_on_a_phone_that_is_slow_to_begin(page):
-    page.browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": """const own = LockManager.prototype.request;
-        LockManager.prototype.request = function (...values) {
+    page.browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": """const own = IDBFactory.prototype.open;
+        IDBFactory.prototype.open = function (...values) {
             const answer = own.apply(this, values), begun = Date.now();
             while (Date.now() < begun + 1500);
             return answer;
@@ -70,7 +70,7 @@ def a_run_is_kept_on_a_phone_that_is_slow_to_begin(page):
 
 
 @test(link="#scenario=story&at=300", site=True)
-def the_second_tab_on_a_plain_http_site_keeps_nothing_and_says_so(page):
+def two_tabs_on_a_plain_http_site_keep_both_runs(page):
     assert not page.ask("return isSecureContext")
     page.press("2", "k")
     page.has_stored('"kill"')
@@ -78,13 +78,14 @@ def the_second_tab_on_a_plain_http_site_keeps_nothing_and_says_so(page):
     page.browser.switch_to.new_window("tab")
     page.open(address + "?second#scenario=story&at=300")
     page.press("3", "z")
-    page.notes("cannot store your run")
+    page.has_stored('"pause"')
+    page.has_stored('"kill"', "last.1.json")
     page.browser.close()
     page.browser.switch_to.window(first)
-    page.open(address + "?again#scenario=story&at=300")
-    assert '"kill"' in page.stored_run() and '"pause"' not in page.stored_run(), page.stored_run()
-    page.press("3", "z")
-    page.has_stored('"pause"')
+    page.until(lambda: '"pause"' in page.stored_run(), "the first tab hears of it")
+    page.press("4", "k")
+    page.has_stored('"kill"')
+    page.has_stored('"pause"', "last.1.json")
 
 
 @test(link="#scenario=story&at=300")

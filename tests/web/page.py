@@ -92,18 +92,18 @@ class Page:
         self.until(lambda: self.ask("return window.shared"), "the page hands over a link")
         return self.ask("return window.shared")
 
-    def has_stored(self, words):
-        """Waits until the browser's database holds the words in the run, whatever the page has in memory."""
+    def has_stored(self, words, name="last.json"):
+        """Waits until the browser's database holds the words in that file, whatever the page has in memory."""
         self.until(lambda: self.ask("""return new Promise((done) => {
             const opened = indexedDB.open("raftarium");
             opened.onsuccess = () => {
-                const file = opened.result.transaction("files").objectStore("files").get(".local/state/raftarium/last.json");
+                const file = opened.result.transaction("files").objectStore("files").get(".local/state/raftarium/" + arguments[1]);
                 file.onsuccess = () => {
                     opened.result.close();
                     done(Boolean(file.result) && new TextDecoder().decode(file.result.contents).includes(arguments[0]));
                 };
             };
-        })""", words), f"the browser has stored {words}")
+        })""", words, name), f"the browser has stored {words}")
 
     def stored_run(self):
         return self.ask("return new TextDecoder().decode(raftarium.FS.readFile(home + '/.local/state/raftarium/last.json'))")

@@ -17,6 +17,7 @@ import accessibility_test  # noqa: F401 (marks its tests)
 import film_test  # noqa: F401 (marks its tests)
 import kept_files_test  # noqa: F401 (marks its tests)
 import lab_test  # noqa: F401 (marks its tests)
+import one_file_test  # noqa: F401 (marks its tests)
 import practice_test  # noqa: F401 (marks its tests)
 import stage_test  # noqa: F401 (marks its tests)
 from page import Page

@@ -170,6 +170,12 @@ def the_licence_texts_are_complete(windows):
     assert "/usr/share" not in licences and "TERMS AND CONDITIONS" in licences
 
 
+def a_lesson_is_saved_as_a_web_page(windows):
+    assert windows.run("page", "walkthrough", "--out", "课.html").returncode == 0
+    page = (windows.documents / "课.html").read_bytes()
+    assert b"How Raft works" in page and b'id="raftarium.wasm"' in page
+
+
 def assets_are_read_from_a_network_share(windows):
     share = pathlib.Path(windows.environment["WINEPREFIX"]) / "dosdevices" / "unc" / "server"
     share.mkdir(parents=True)
@@ -264,7 +270,8 @@ def main():
     tests = [the_command_line_reads_and_writes_files, wildcards_work_in_every_part_of_a_path,
              a_locked_file_is_said_to_be_open_in_another_program, the_licence_texts_are_complete,
              a_hand_in_is_found_behind_a_long_path_and_a_gbk_name, stored_homework_gets_the_same_marks,
-             stored_trials_are_the_same_on_several_threads, every_stored_run_ends_in_the_same_state]
+             stored_trials_are_the_same_on_several_threads, every_stored_run_ends_in_the_same_state,
+             a_lesson_is_saved_as_a_web_page]
     if isinstance(windows, Wine):
         tests += [assets_are_read_from_a_network_share, pictures_are_painted_or_the_message_helps,
                   the_first_window_fits_takes_chinese_only_in_fields_and_saves_in_documents,

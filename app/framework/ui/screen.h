@@ -74,6 +74,8 @@ class Screen {
     virtual double seconds_until_change() const { return std::numeric_limits<double>::infinity(); }
     // Fills the current ImGui window from its cursor down.
     virtual ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) = 0;
+    // Returns the commands, such as Save, that a page applies to its own contents instead of the last run.
+    virtual std::vector<Command> own_commands() const { return {}; }
     // Adds rows to the menu under the title.
     virtual void menu_items(const Style& /*style*/, const WindowContext& /*context*/, Actions& /*actions*/) const {}
     // The top screen sees each action first, also those that open a file. It returns false to leave the action to the

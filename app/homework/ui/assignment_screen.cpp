@@ -6,6 +6,7 @@
 
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/homework/assignment_editor.h"
 #include "app/homework/review.h"
 #include "app/practice/assignment_files.h"
 #include "app/practice/practice_text.h"
@@ -114,6 +115,8 @@ bool AssignmentScreen::handle(const Action& action, Actions& consequences) {
         save_practice_progress(workspace());
     } else if (const auto* request = action.get_if<HandInAnswers>()) {
         hand_in(request->destination, consequences);
+    } else if (action.is<SaveWebPage>()) {
+        consequences.emplace_back(OfferWebPage{student_page(work_->assignment(), workspace().settings.language)});
     } else if (const auto* saved = action.get_if<TextFileSaved>()) {
         // Another window may have changed an answer while the dialog was open.
         if (saved->text == work_->hand_in_file(workspace().settings.language).text) note_handed_in();

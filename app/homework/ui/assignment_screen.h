@@ -3,6 +3,7 @@
 
 #include "app/framework/ui/page_screen.h"
 #include "app/homework/student_homework.h"
+#include "app/play/commands/command_table.h"
 
 namespace app {
 
@@ -19,6 +20,7 @@ class AssignmentScreen final : public PageScreen {
     std::string place() const override { return "practice"; }
     std::string title() const override { return catalog_text("practice.assignment"); }
     std::string spoken_text() const override { return catalog_text("practice.title"); }
+    std::vector<Command> own_commands() const override { return {Command::SaveWebPage}; }
     // An empty address leaves the link of the assignment in the address bar, so that a reload opens it again.
     std::string address() const override { return ""; }
     bool needs_persistent_storage() const override { return !work_->student().empty(); }

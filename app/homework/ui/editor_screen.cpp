@@ -3,7 +3,6 @@
 #include <imgui.h>
 
 #include "app/framework/ui/widgets.h"
-#include "app/homework/homework_files.h"
 #include "app/homework/ui/assignment_screen.h"
 #include "app/homework/ui/marks_screen.h"
 #include "app/homework/worksheet.h"
@@ -12,7 +11,6 @@
 namespace app {
 namespace {
 
-struct UndoEdit : ScreenAction {};
 struct RenewAssignmentId : ScreenAction {}; // Makes it a new assignment, which does not accept the old hand-ins.
 struct ShareStudentCopy : ScreenAction {};
 struct TryAssignment : ScreenAction {};
@@ -24,7 +22,13 @@ bool EditorScreen::handle(const Action& action, Actions& consequences) {
     if (change_assignment(action)) {
         teaching_.update_marks(editor_);
     } else if (const auto* open = action.get_if<OpenAssignment>()) {
-        open_file(open->assignment, consequences);
+        open_file(*open, consequences);
+    } else if (action.is<Save>()) {
+        consequences.push_back(save_teacher_copy(editor_.replaceable_file()));
+    } else if (const auto* show = action.get_if<ShowDialog>(); show != nullptr && show->dialog == Dialog::Save) {
+        consequences.push_back(save_teacher_copy(""));
+    } else if (action.is<SaveWebPage>()) {
+        consequences.push_back(save_student_page());
     } else if (const auto* save = action.get_if<SaveAssignmentFile>()) {
         consequences.emplace_back(file_to_save(save->which));
     } else if (action.is<ShareStudentCopy>()) {
@@ -45,12 +49,13 @@ bool EditorScreen::handle(const Action& action, Actions& consequences) {
 bool EditorScreen::change_assignment(const Action& action) {
     if (const auto* change = action.get_if<ChangeAssignment>()) {
         editor_.edit(change->draft);
-    } else if (action.is<UndoEdit>()) {
+    } else if (action.is<Undo>() && editor_.can_undo()) {
         editor_.undo();
     } else if (action.is<RenewAssignmentId>()) {
         editor_.renew_id();
     } else if (const auto* saved = action.get_if<TextFileSaved>(); saved != nullptr && saved->text == editor().text()) {
         editor_.note_saved();
+        editor_.set_file(saved->path);
     } else {
         return false;
     }
@@ -58,7 +63,8 @@ bool EditorScreen::change_assignment(const Action& action) {
 }
 
 // A file of challenges adds its tasks to this assignment. Another assignment gets a screen of its own.
-void EditorScreen::open_file(const practice::Assignment& opened, Actions& consequences) {
+void EditorScreen::open_file(const OpenAssignment& open, Actions& consequences) {
+    const practice::Assignment& opened = open.assignment;
     consequences.emplace_back(ShowDialog{Dialog::None});
     if (opened.settings.is_for_students) {
         consequences.emplace_back(ShowNotice{{.is_error = true, .key = "marks.students_copy"}});
@@ -67,9 +73,22 @@ void EditorScreen::open_file(const practice::Assignment& opened, Actions& conseq
         teaching_.update_marks(editor_);
     } else {
         UndoableEditor& its_editor = teaching_.open_in_editor(opened);
+        its_editor.set_file(open.path);
         if (&its_editor != &editor_)
             consequences.emplace_back(PushScreen{std::make_shared<EditorScreen>(workspace(), its_editor)});
     }
+}
+
+Action EditorScreen::save_teacher_copy(std::string known_path) const {
+    if (!editor().is_complete()) return ShowNotice{{.key = "teacher.incomplete"}};
+    OfferTextFile file = file_to_save(AssignmentFile::TeacherCopy);
+    file.known_path = std::move(known_path);
+    return file;
+}
+
+Action EditorScreen::save_student_page() const {
+    if (!editor().is_saved()) return ShowNotice{{.key = "teacher.save_first"}};
+    return OfferWebPage{student_page(editor().assignment(), workspace().settings.language)};
 }
 
 OfferTextFile EditorScreen::file_to_save(AssignmentFile which) const {
@@ -104,8 +123,10 @@ void EditorScreen::draw_buttons(const PageContext& context) const {
     action_button(context,
                   {.key = "teacher.save_own", .is_enabled = is_complete, .is_primary = !is_saved, .begins_row = true},
                   SaveAssignmentFile{{}, AssignmentFile::TeacherCopy});
-    action_button(context, {.key = "teacher.save_students", .is_enabled = is_saved, .is_primary = true},
+    action_button(context, {.key = "teacher.save_page", .is_enabled = is_saved, .is_primary = true}, SaveWebPage{});
+    action_button(context, {.key = "teacher.save_students", .is_enabled = is_saved},
                   SaveAssignmentFile{{}, AssignmentFile::StudentCopy});
+    item_tooltip(context.style, context.style.text("teacher.save_students.about"));
     if (context.window.can_share)
         action_button(context, {.key = "teacher.share_students", .is_enabled = is_saved}, ShareStudentCopy{});
     action_button(context, {.key = "teacher.try", .is_enabled = is_complete}, TryAssignment{});
@@ -113,7 +134,7 @@ void EditorScreen::draw_buttons(const PageContext& context) const {
     action_button(context, {"teacher.open"}, ShowDialog{Dialog::Open});
     action_button(context, {.key = "teacher.copy", .is_enabled = editor().was_ever_saved()}, RenewAssignmentId{});
     item_tooltip(context.style, context.style.text("teacher.copy.about"));
-    action_button(context, {.key = "menu.undo", .is_enabled = editor_.can_undo()}, UndoEdit{});
+    action_button(context, {.key = "menu.undo", .is_enabled = editor_.can_undo()}, Undo{});
 }
 
 void EditorScreen::draw_status(const Style& style) const {

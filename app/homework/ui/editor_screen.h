@@ -2,8 +2,10 @@
 #pragma once
 
 #include "app/framework/ui/page_screen.h"
+#include "app/homework/homework_files.h"
 #include "app/homework/teaching.h"
 #include "app/homework/ui/assignment_form.h"
+#include "app/play/commands/command_table.h"
 
 namespace app {
 
@@ -16,6 +18,9 @@ class EditorScreen final : public PageScreen {
     std::string place() const override { return "teach"; }
     std::string title() const override { return catalog_text("teacher.editor"); }
     std::string spoken_text() const override { return title(); }
+    std::vector<Command> own_commands() const override {
+        return {Command::Save, Command::SaveAs, Command::SaveWebPage};
+    }
     void enter() override { teaching_.make_current(editor_); }
 
     const AssignmentEditor& editor() const { return editor_.current(); }
@@ -24,7 +29,9 @@ class EditorScreen final : public PageScreen {
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
     bool change_assignment(const Action& action);
-    void open_file(const practice::Assignment& opened, Actions& consequences);
+    void open_file(const OpenAssignment& open, Actions& consequences);
+    Action save_teacher_copy(std::string known_path) const;
+    Action save_student_page() const;
     OfferTextFile file_to_save(AssignmentFile which) const;
     void draw_buttons(const PageContext& context) const;
     void draw_status(const Style& style) const;

@@ -78,13 +78,17 @@ std::vector<Reminder> homework_reminders(const Workspace& workspace, std::string
 }
 
 // Returns the action that opens a teacher's copy in the editor, and any other assignment as a student sees it.
-Action route_assignment(const Workspace& workspace, const practice::Assignment& assignment) {
+Action route_assignment(const Workspace& workspace, const OpenAssignment& open) {
+    const practice::Assignment& assignment = open.assignment;
     const bool is_teacher_copy = assignment.is_homework && !assignment.settings.is_for_students;
     if (!is_teacher_copy) return open_as_student(workspace, assignment);
     auto& teaching = workspace.shared.get<Teaching>();
     MarkingJob& job = teaching.choose_job(assignment);
-    if (assignment.has_stored_identity())
-        return PushScreen{std::make_shared<EditorScreen>(workspace, teaching.open_in_editor(assignment))};
+    if (assignment.has_stored_identity()) {
+        UndoableEditor& editor = teaching.open_in_editor(assignment);
+        editor.set_file(open.path);
+        return PushScreen{std::make_shared<EditorScreen>(workspace, editor)};
+    }
     // An older file has no identity of its own, and is the copy of the teacher and the students alike.
     teaching.mark_with(job, assignment);
     return open_as_student(workspace, assignment);
@@ -141,7 +145,7 @@ bool apply_homework_action(const Workspace& workspace, const Screen* top, const 
     } else if (action.is<MarkHandIns>()) {
         consequences = {PushScreen{std::make_shared<MarksScreen>(workspace, teaching.current_job())}};
     } else if (const auto* open = action.get_if<OpenAssignment>()) {
-        consequences = {route_assignment(workspace, open->assignment)};
+        consequences = {route_assignment(workspace, *open)};
     } else if (const auto* hand_ins = action.get_if<OpenHandIns>()) {
         consequences = route_hand_ins(workspace, top, *hand_ins);
     } else if (action.is<ReturnToAssignment>()) {

@@ -16,7 +16,6 @@ namespace {
 struct ChangeChallenge : ScreenAction {
     ChallengeDraft draft;
 };
-struct SaveChallenge : ScreenAction {};
 struct ShareChallenge : ScreenAction {};
 struct TryChallenge : ScreenAction {};
 struct AddChallengeToAssignment : ScreenAction {};
@@ -30,7 +29,7 @@ file::Scenario scenario_until_now(const Session& session) {
 
 void draft_buttons(const PageContext& context, bool is_ready) {
     action_button(context, {.key = "teacher.save", .is_enabled = is_ready, .is_primary = true, .begins_row = true},
-                  SaveChallenge{});
+                  Save{});
     if (context.window.can_share) action_button(context, {"teacher.share", is_ready}, ShareChallenge{});
     action_button(context, {"teacher.try", is_ready}, TryChallenge{});
 }
@@ -103,7 +102,11 @@ practice::Assignment NewChallengeScreen::as_assignment() const {
 bool NewChallengeScreen::handle(const Action& action, Actions& consequences) {
     if (const auto* change = action.get_if<ChangeChallenge>()) {
         maker_.edit(change->draft);
-    } else if (action.is<SaveChallenge>()) {
+    } else if ((action.is<Save>() || action.is<SaveWebPage>()) && maker_.status() != ChallengeMaker::Status::Ready) {
+        consequences.emplace_back(ShowNotice{{.key = std::string(maker_status_key(maker_.status()))}});
+    } else if (action.is<SaveWebPage>()) {
+        consequences.emplace_back(OfferWebPage{student_page(as_assignment(), workspace().settings.language)});
+    } else if (action.is<Save>()) {
         const std::string stem = file_stem(as_assignment().title.in(workspace().settings.language));
         consequences.emplace_back(OfferTextFile{stem + ".json", maker_.lesson_text()});
     } else if (action.is<TextFileSaved>()) {

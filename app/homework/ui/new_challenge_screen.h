@@ -3,6 +3,7 @@
 
 #include "app/framework/ui/page_screen.h"
 #include "app/homework/challenge_maker.h"
+#include "app/play/commands/command_table.h"
 #include "app/play/session/session.h"
 
 namespace app {
@@ -15,6 +16,7 @@ class NewChallengeScreen final : public PageScreen {
     std::string place() const override { return "teach"; }
     std::string title() const override { return catalog_text("teacher.challenge"); }
     std::string spoken_text() const override { return title(); }
+    std::vector<Command> own_commands() const override { return {Command::Save, Command::SaveWebPage}; }
     void tick(const Style& style, double seconds) override;
     double seconds_until_change() const override { return is_searching() ? 0 : Screen::seconds_until_change(); }
 

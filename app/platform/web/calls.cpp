@@ -257,6 +257,11 @@ EMSCRIPTEN_KEEPALIVE void raftarium_share_run(Page* page) {
     page->program().apply(app::ShareRun{});
 }
 
+EMSCRIPTEN_KEEPALIVE void raftarium_blank_page_fetched(Page* page) {
+    page->program().apply(app::BlankPageFetched{});
+    page->wake();
+}
+
 // The answer to a file dialog; an empty path means cancelled.
 EMSCRIPTEN_KEEPALIVE void raftarium_answer(Page* page, const char* path) {
     using Answer = app::FileDialogAnswer::Answer;

@@ -8,9 +8,18 @@ import re
 import sys
 
 
+def packed(contents: bytes) -> str:
+    return base64.b64encode(gzip.compress(contents, 9, mtime=0)).decode("ascii")
+
+
+def with_files(page: str, files: dict[str, str]) -> str:
+    elements = "".join(f'<script type="text/plain" id="{name}">{text}</script>\n' for name, text in files.items())
+    return page.replace("<noscript>", elements + "<noscript>", 1)
+
+
 def main(folder, out):
     folder = pathlib.Path(folder)
-    within = {name: base64.b64encode(gzip.compress((folder / name).read_bytes(), 9, mtime=0)).decode("ascii")
+    within = {name: packed((folder / name).read_bytes())
               for name in ("raftarium.wasm", "raftarium.data", "chinese.otf", "chinese-bold.otf")}
     page = (folder / "index.html").read_text(encoding="utf-8")
 
@@ -25,9 +34,10 @@ def main(folder, out):
     page = page.replace("</body>", '<script src="qrcode.js"></script>\n</body>', 1)  # links.js would fetch it
     page = re.sub(r'<script src="([\w.]+)"></script>', script, page)
     within["licences"] = (folder / "licences.txt").read_text(encoding="utf-8").replace("</script", "<\\/script")
-    files = "".join(f'<script type="text/plain" id="{name}">{text}</script>\n' for name, text in within.items())
-    page = page.replace("<noscript>", files + "<noscript>", 1)
-    pathlib.Path(out).write_text(page, encoding="utf-8")
+    # From this copy and the embedded files, the page can write itself again: see blank_page() in page.js.
+    skeleton = with_files(page, dict.fromkeys([*within, "skeleton.html"], ""))
+    within["skeleton.html"] = packed(skeleton.encode())
+    pathlib.Path(out).write_text(with_files(page, within), encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -44,6 +44,7 @@ std::variant<std::unique_ptr<Page>, std::string> Page::open(const StartupRequest
     startup.open_desktop_dialog = script::open_file_dialog;
     startup.share = script::share;
     startup.open_clipboard = script::open_copied;
+    startup.fetch_blank_page = script::fetch_blank_page;
     startup.downloads_files = true;
     startup.has_full_screen = script::has_full_screen();
     startup.has_reading_pages = script::has_reading_pages();

@@ -146,6 +146,29 @@ function download(path) {
   if (!name.endsWith(".json")) FS.unlink(name); // the program may read a lesson or a run again
 }
 
+// Passes on the file that this page carries, with its translations. The program opens it unless a link names something else.
+function unpack_carried_files() {
+  if (!carried?.text) return;
+  raftarium.FS.mkdirTree("/assets/carried");
+  for (const [ending, text] of Object.entries({ ...carried.translations, ".json": carried.text }))
+    raftarium.FS.writeFile("/assets/carried/" + carried.stem + ending, text);
+}
+
+// Returns the HTML of the page in one file, without any content. A file on the disk may not read itself, and its elements
+// have changed since it was loaded. So it has a copy of its own HTML, in which only the embedded files are left empty.
+async function blank_page() {
+  if (!is_single_file) return (await open_file("raftarium.html")).text();
+  const skeleton = await (await open_file("skeleton.html")).text();
+  return skeleton.replace(/^<script type="text\/plain" id="([\w.-]+)">/gm, (tag, id) => tag + document.getElementById(id).textContent);
+}
+
+async function fetch_blank_page() {
+  try {
+    raftarium.FS.writeFile("/assets/raftarium.html", await blank_page());
+  } catch { /* the program reports that the file is missing */ }
+  send_event("blank_page_fetched");
+}
+
 // --- what the program asks of the page ------------------------------------------------------------------------------
 
 const cursors = ["default", "text", "move", "ns-resize", "ew-resize", "nesw-resize", "nwse-resize", "pointer", "wait", "progress", "not-allowed"];
@@ -173,6 +196,7 @@ const services = {
   mirror,
   hasReadingPages: () => !is_single_file,
   probeEncoders: () => films.probe(() => send_event("redraw")),
+  fetchBlankPage: () => setTimeout(fetch_blank_page), // not during a frame of the program
   persist: () => storage.persist(),
   // Moves the hidden text field, where an input method shows its candidates. On a phone it stays, or the page would scroll.
   placeTextCursor(x, y, height) {
@@ -413,7 +437,9 @@ async function start() {
   FS.chdir("/tmp"); // a saved file has only a name and no folder
   await storage.load(FS);
   const likes = (what) => Number(matchMedia(what).matches);
-  page = call("open", location.hash && (await unpack(location.hash)),
+  unpack_carried_files();
+  const first_link = location.hash || (carried?.link ? "#" + carried.link : "");
+  page = call("open", await unpack(first_link),
     likes("(prefers-color-scheme: dark)"), likes("(prefers-reduced-motion: reduce)"), Number(in_frame));
   if (!page) return;
   storage.connect({
@@ -434,7 +460,9 @@ async function start() {
     // Going back keeps the settings that the user has changed since. A new address sets everything that it names.
     if (!history.state) as_opened = only(location.hash, "theme", "panels");
     const link = history.state ? without(location.hash, "lang", "theme", "panels") : location.hash.slice(1);
-    send_event("go", await unpack("#" + (link || "place=learn")), visit_of_entry());
+    // A link that names only the language opens the carried file.
+    const home_link = carried ? carried.link || "lang=" + document.documentElement.lang : "place=learn";
+    send_event("go", await unpack("#" + (link || home_link)), visit_of_entry());
     returning = true;
     draw();
     returning = false;

@@ -15,6 +15,7 @@ EM_JS(void, raftarium_copy, (const char* text), { Module.page.copy(UTF8ToString(
 EM_JS(void, raftarium_read_clipboard, (), { Module.page.openCopied(); });
 EM_JS(void, raftarium_place_text_cursor, (float x, float y, float height),
       { Module.page.placeTextCursor(x, y, height); });
+EM_JS(void, raftarium_fetch_blank_page, (), { Module.page.fetchBlankPage(); });
 EM_JS(void, raftarium_persist, (), { Module.page.persist(); });
 EM_JS(bool, raftarium_has_full_screen, (), { return Boolean(document.fullscreenEnabled); });
 EM_JS(bool, raftarium_has_reading_pages, (), { return Module.page.hasReadingPages(); });
@@ -121,6 +122,10 @@ void show_fatal_error(const std::string& message) {
 bool open_file_dialog(const FileDialogRequest& request) {
     if (request.dialog != Dialog::None) raftarium_ask(request.dialog == Dialog::Open, request.path.c_str());
     return true;
+}
+
+void fetch_blank_page() {
+    raftarium_fetch_blank_page();
 }
 
 void share(const ShareLink& link) {

@@ -404,6 +404,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::SelectAll, {}, "", "menu.select_all", select_all},
     {Command::ShareRun, {}, "", "menu.share", always<ShareRun>, WorksOnPages},
     {Command::SaveLesson, {}, "", "menu.save_lesson", save_as_lesson, ChangesCluster},
+    {Command::SaveWebPage, {}, "", "menu.web_page", always<SaveWebPage>},
     {Command::PointerHalo, {}, "", "menu.pointer_halo", always<TogglePointerHalo>, WorksOnPages},
     {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>, WorksOnPages},
     {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>, WorksOnPages},

@@ -2,6 +2,7 @@
 // palette, the help and docs/keys.md are all based on it.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -88,6 +89,7 @@ enum class Command : std::uint8_t {
     SelectAll,
     ShareRun,
     SaveLesson,
+    SaveWebPage,
     PointerHalo,
     PressedKeys,
     ReducedMotion,
@@ -107,14 +109,15 @@ struct CommandState {
     // The open lesson, if it is shown. The run's own menus and buttons leave it null: they control the run, and the
     // lesson's card has its own buttons.
     const LessonPlayer* lesson = nullptr;
-    const WhyData* why = nullptr;        // nullptr while its tab is not open
-    raft::NodeSet nodes = {};            // the nodes whose menu is open; empty: the selected nodes
-    std::size_t digit = 0;               // which of the keys 1 … 9 was pressed
-    bool has_lesson = lesson != nullptr; // a lesson is open, even if `lesson` was left null
-    bool is_on_page = false;             // the screen shows no run
-    bool has_own_picture = false;        // the page has a picture that can be exported
-    bool offers_next_item = false;       // the run is at its end, and a button leads to the next item of the course
-    bool is_repeat = false;              // the key is being held down
+    const WhyData* why = nullptr;            // nullptr while its tab is not open
+    raft::NodeSet nodes = {};                // the nodes whose menu is open; empty: the selected nodes
+    std::size_t digit = 0;                   // which of the keys 1 … 9 was pressed
+    bool has_lesson = lesson != nullptr;     // a lesson is open, even if `lesson` was left null
+    bool is_on_page = false;                 // the screen shows no run
+    bool has_own_picture = false;            // the page has a picture that can be exported
+    bool offers_next_item = false;           // the run is at its end, and a button leads to the next item of the course
+    bool is_repeat = false;                  // the key is being held down
+    std::vector<Command> page_commands = {}; // see Screen::own_commands
 
     // Returns whether the lesson, rather than the user, decides what comes next.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }
@@ -148,6 +151,7 @@ struct CommandInfo {
     // False if the command needs a run, and the screen shows none.
     bool works_on_screen(const CommandState& state) const {
         if (!state.is_on_page || (traits & (WorksInHelp | WorksOnPages)) != 0) return true;
+        if (std::ranges::count(state.page_commands, command) > 0) return true;
         return state.has_own_picture && (traits & WorksOnPictures) != 0;
     }
     const char* menu_key() const { return keys.front().data(); } // a literal, so null-terminated

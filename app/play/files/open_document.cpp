@@ -157,7 +157,12 @@ OpenedFile open_file(const std::string& path, Features features) {
     if (is_folder(path)) return as_imported(load_scenario(path));
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
-    return open_contents(std::get<std::string>(text), path, features);
+    const std::optional<std::string> carried = text_in_web_page(std::get<std::string>(text));
+    if (!carried) return open_contents(std::get<std::string>(text), path, features);
+    OpenedFile opened = open_contents(*carried, path, features);
+    // Saving the run must not overwrite the web page.
+    if (auto* scenario = std::get_if<file::Scenario>(&opened)) return EventFileRun{std::move(*scenario)};
+    return opened;
 }
 
 void convert_to_lesson(OpenedFile& opened, const Languages& languages) {

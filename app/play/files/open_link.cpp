@@ -45,6 +45,7 @@ std::string file_of(const ShareLink& link, const std::filesystem::path& assets) 
     if (link.task) return link.task->key.task_file(assets).string();
     if (!link.counterexample.empty()) return counterexample_path(assets, link.counterexample).string();
     if (!link.scenario.empty()) return (assets / "scenarios" / (link.scenario + ".json")).string();
+    if (std::string carried = carried_file(assets); link.lesson.empty() && !carried.empty()) return carried;
     const std::string lesson = link.lesson.empty() ? std::string(kFirstLesson) : link.lesson;
     return (assets / "lessons" / (lesson + ".json")).string();
 }

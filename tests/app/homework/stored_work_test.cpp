@@ -164,6 +164,24 @@ TEST(StoredWork, the_screen_warns_and_offers_a_file_for_as_long_as_answers_canno
     EXPECT_THAT(open_answers(later), ElementsAre(Key("safe")));
 }
 
+TEST(StoredWork, ctrl_s_saves_the_assignment_and_asks_only_if_it_has_no_file_of_its_own) {
+    Interface ui;
+    const std::filesystem::path path = ui.folder() / "week.json";
+    open_as_file(ui, "week.json", read_text_file(teacher_copy()));
+    ui.click("title");
+    ui.type("changed");
+    ui.press("Ctrl S");
+    EXPECT_THAT(read_text_file(path), HasSubstr("changed"));
+
+    ui.click("teacher.copy");
+    ui.press("Ctrl S");
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::SaveText) << "the old file still has to mark its hand-ins";
+    ui.apply(app::SaveTextFile{path.string()});
+    app::write_whole_file(path.string(), "written by another program");
+    ui.press("Ctrl S");
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+}
+
 TEST(StoredWork, start_again_can_be_undone_in_a_challenge) {
     Interface ui;
     begin_homework(ui);

@@ -1,0 +1,73 @@
+// `raftarium page`: saves an assignment, a lesson or a run as a web page in one file.
+#include "app/cli/report.h"
+#include "app/cli/subcommand.h"
+#include "app/framework/lesson_library.h"
+#include "app/framework/web_page.h"
+#include "app/homework/assignment_editor.h"
+#include "app/system/assets.h"
+#include "app/system/os/atomic_file.h"
+#include "raft/lesson/lesson_json.h"
+#include "raft/raftarium/checked_run.h"
+
+namespace app {
+namespace {
+
+struct WebPageOptions {
+    std::string file;
+    std::string out;
+};
+
+using ContentOrProblem = std::variant<WebPageContent, file::Problem>;
+
+ContentOrProblem content_of_lesson(const std::string& text, const std::string& path,
+                                   const std::filesystem::path& assets) {
+    const auto loaded = read_lesson(text, path);
+    if (const auto* problem = std::get_if<file::Problem>(&loaded)) return *problem;
+    const auto& [lesson, skipped] = std::get<LoadedLesson>(loaded);
+    if (!skipped.empty()) return skipped.front();
+    WebPageContent content = lesson_page_content(std::string(lesson.title.in({})), text, path);
+    if (!practice::has_tasks(lesson)) return content;
+    const LoadedAssignment assignment = assignment_of(lesson, assets);
+    if (const auto* problem = std::get_if<file::Problem>(&assignment)) return *problem;
+    content.text = student_page(std::get<practice::Assignment>(assignment), {}).text;
+    return content;
+}
+
+ContentOrProblem content_of_file(const std::string& path, const std::filesystem::path& assets) {
+    const auto read = read_text_file(path);
+    if (const auto* problem = std::get_if<file::Problem>(&read)) return *problem;
+    const auto& text = std::get<std::string>(read);
+    if (lesson::is_lesson(text)) return content_of_lesson(text, path, assets);
+    const auto run = raftarium::parse_run(text);
+    if (const auto* problem = std::get_if<file::Problem>(&run)) return *problem;
+    return WebPageContent{std::get<file::Scenario>(run).name, file::write_compactly(std::get<file::Scenario>(run))};
+}
+
+int write_web_page(const WebPageOptions& options) {
+    if (options.file != "-" && os::same_file(options.out, options.file))
+        return report_bad_usage("--out", "is FILE itself, expected another file");
+    const std::filesystem::path assets = find_assets().value_or("assets");
+    const ContentOrProblem content = content_of_file(lesson_path(options.file), assets);
+    if (const auto* problem = std::get_if<file::Problem>(&content)) return report_bad_input(options.file, *problem);
+    const std::filesystem::path blank_page = blank_page_path(assets);
+    if (const auto html = make_web_page(blank_page, std::get<WebPageContent>(content)))
+        return write_output(options.out, *html, kExitSuccess);
+    return report_bad_input(blank_page.string(), "reading",
+                            "is missing or too old, expected the web version of the program: build it with ./dev web, "
+                            "or copy the .html file of this release there");
+}
+
+} // namespace
+
+void add_page(Subcommand& program) {
+    Subcommand& command = program.add_subcommand("page", "Save a file as a web page that opens it");
+    auto& options = command.make_options<WebPageOptions>();
+    command.parser()
+        .add_option("FILE", options.file,
+                    "An assignment, of which the page gets the students' copy; a lesson; or a run. - is standard input")
+        ->required();
+    command.option("--out", "OUT", "The .html file to write; - is standard output", options.out)->required();
+    command.set_handler([&](const MediaBackend&) { return write_web_page(options); });
+}
+
+} // namespace app

@@ -1,0 +1,88 @@
+#include "app/framework/web_page.h"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "app/framework/lesson_library.h"
+#include "app/framework/user_json.h"
+#include "app/system/os/system.h"
+#include "raft/practice/assignment.h"
+
+namespace app {
+namespace {
+
+// index.html has this element.
+constexpr std::string_view kContentStartTag = R"(<script type="application/json" id="content">)";
+
+// Returns the text inside that element.
+std::optional<std::string_view> content_element_of(std::string_view html) {
+    const std::size_t tag = html.find(kContentStartTag);
+    const std::size_t end = html.find("</script>", tag);
+    if (end == std::string_view::npos) return std::nullopt;
+    const std::size_t start = tag + kContentStartTag.size();
+    return html.substr(start, end - start);
+}
+
+// The result is ASCII without any "<". So no text can end the element, and a server that names the wrong character set
+// does no harm.
+std::string content_as_json(const WebPageContent& content) {
+    // Progress in a lesson is stored under the name of its file, and two lessons may have the same title.
+    const std::string stem =
+        fmt::format("{}-{}", file_stem(content.title), practice::hash_of_text(0, content.text) % 100'000);
+    const nlohmann::json root{
+        {"link", content.link}, {"stem", stem}, {"text", content.text}, {"translations", content.translations}};
+    std::string escaped;
+    for (const char c : root.dump(-1, ' ', /*ensure_ascii=*/true, nlohmann::json::error_handler_t::replace)) {
+        if (c == '<') {
+            escaped += "\\u003c";
+        } else {
+            escaped += c;
+        }
+    }
+    return escaped;
+}
+
+} // namespace
+
+WebPageContent lesson_page_content(std::string title, std::string text, const std::string& path) {
+    WebPageContent content{std::move(title), std::move(text)};
+    for (const std::filesystem::path& translation : translations_of(path)) {
+        if (auto translated = read_user_file(translation))
+            content.translations[translation.stem().extension().string() + ".json"] = std::move(*translated);
+    }
+    return content;
+}
+
+std::filesystem::path blank_page_path(const std::filesystem::path& assets) {
+    if (const std::string chosen = os::environment_variable("RAFTARIUM_PAGE"); !chosen.empty()) return chosen;
+    const std::filesystem::path packaged = assets / "raftarium.html";
+    const std::filesystem::path built = assets.parent_path() / "build-web" / "raftarium.html";
+    return !os::status_of(packaged.string()) && os::status_of(built.string()) ? built : packaged;
+}
+
+std::optional<std::string> make_web_page(const std::filesystem::path& blank_page, const WebPageContent& content) {
+    auto bytes = read_whole_file(blank_page.string());
+    auto* html = std::get_if<std::string>(&bytes);
+    const auto element = html != nullptr ? content_element_of(*html) : std::nullopt;
+    if (!element) return std::nullopt;
+    html->replace(static_cast<std::size_t>(element->data() - html->data()), element->size(), content_as_json(content));
+    return std::move(*html);
+}
+
+std::optional<std::string> text_in_web_page(std::string_view html) {
+    const auto element = html.starts_with("<!") ? content_element_of(html) : std::nullopt;
+    if (!element) return std::nullopt;
+    const nlohmann::json root = parse_user_json(*element);
+    const auto* text = member_of(root, "text").get_ptr<const std::string*>();
+    if (text == nullptr || text->empty()) return std::nullopt;
+    return *text;
+}
+
+std::string carried_file(const std::filesystem::path& assets) {
+    for (const std::filesystem::path& path : json_files(assets / "carried")) {
+        if (!is_translation(path)) return path.string();
+    }
+    return {};
+}
+
+} // namespace app

@@ -1,0 +1,54 @@
+// Saving a web page from the window, and opening it there again.
+#include <gmock/gmock.h>
+
+#include "tests/app/homework/homework_helpers.h"
+
+namespace app_tests::practice_helpers {
+namespace {
+
+// Lays out the assets as a package does. raftarium.html is made from index.html, but may not be built.
+Setup packaged_in(const TempFolder& folder, bool has_blank_page = true) {
+    const std::filesystem::path packaged = folder.path() / "assets";
+    std::filesystem::copy(assets(), packaged, std::filesystem::copy_options::recursive);
+    if (has_blank_page) std::filesystem::copy(assets() / "../app/platform/web/index.html", packaged / "raftarium.html");
+    return {.scenario = quiet_scenario(), .assets = packaged};
+}
+
+void save_and_open_web_page(Interface& ui) {
+    const std::string path = (ui.folder() / "page.html").string();
+    ui.choose({"main_menu", "file", "menu.web_page"});
+    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+    ui.apply(app::SaveTextFile{path});
+    ui.apply(app::OpenLink{"#scenario=story"});
+    ui.apply(app::OpenScenario{path});
+}
+
+TEST(WebPage, carries_a_run_a_lesson_or_the_students_copy) {
+    const TempFolder folder;
+    Interface ui(packaged_in(folder));
+    ui.apply(app::ApplyInputs{sim::Kill{1}});
+    const std::vector<sim::TimedInput> inputs = inputs_of(ui.session());
+    save_and_open_web_page(ui);
+    EXPECT_EQ(inputs_of(ui.session()), inputs);
+    ui.press("Ctrl S");
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save) << "the run must not replace the page";
+
+    open_as_file(ui, "mine.json", read_text_file(assets() / "templates" / "lesson.json"));
+    save_and_open_web_page(ui);
+    EXPECT_EQ(ui.program().screen().title(), "My lesson");
+    EXPECT_NE(ui.program().lesson(), nullptr);
+
+    ui.apply(app::OpenScenario{teacher_copy()});
+    save_and_open_web_page(ui);
+    EXPECT_TRUE(screen_as<app::AssignmentScreen>(ui).work().assignment().settings.is_for_students);
+}
+
+TEST(WebPage, a_build_without_the_blank_page_says_how_to_get_it) {
+    const TempFolder folder;
+    Interface ui(packaged_in(folder, false));
+    ui.apply(app::SaveWebPage{});
+    EXPECT_THAT(text_of(ui.view_state().notice.value(), ui.program().catalog()), testing::HasSubstr("./dev web"));
+}
+
+} // namespace
+} // namespace app_tests::practice_helpers

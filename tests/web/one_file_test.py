@@ -1,0 +1,187 @@
+"""Homework, lessons and runs that a teacher gives out as one HTML file, and the answers that students give there."""
+
+import base64
+import contextlib
+import functools
+import http.server
+import json
+import pathlib
+import tempfile
+import threading
+
+from practice_test import drop
+from promise import test
+
+TITLE = "Week </script><!-- 3 周"
+ASSIGNMENT = json.dumps({
+    "raftarium": 1, "languages": ["en"], "homework": True, "id": "week-3", "title": TITLE,
+    "chapters": [{"title": "Tasks", "world": {}, "beats": [
+        {"id": name, "task": {"question": "possible", "cases": ["one-leader"]}} for name in ("a", "b", "c", "d")]}],
+}).encode()
+
+
+def shows(page, words):
+    return page.ask("return document.getElementById('mirror').textContent.includes(arguments[0])", words)
+
+
+def reads(page, words):
+    page.until(lambda: shows(page, words), f"the page shows “{words}”", looks=300)
+
+
+def press(page, label):
+    """Presses the button whose label begins so. Unlike the accessibility tree, this works in frames and in Firefox."""
+    page.until(lambda: page.ask("""const button = [...document.querySelectorAll("#mirror button:not([aria-disabled])")]
+            .find((element) => element.textContent.startsWith(arguments[0]));
+        button?.click();
+        return Boolean(button)""", label), f"a button “{label}”", looks=300)
+    page.settles()
+    page.settles()
+
+
+def download(page, *labels):
+    """Presses the buttons, and returns the file that the browser is then asked to download."""
+    page.ask("window.downloaded = null; save = (blob) => { window.downloaded = blob; }")
+    for label in labels:
+        press(page, label)
+    page.until(lambda: page.ask("return Boolean(downloaded)"), "a download")
+    return page.ask("return downloaded.text()")
+
+
+def download_web_page(page):
+    return download(page, "Menu", "File", "Save as a web page")
+
+
+def open_from_disk(page, folder, html):
+    path = pathlib.Path(folder, "from a mail.html")
+    path.write_text(html, encoding="utf-8")
+    page.open(path.as_uri())
+
+
+def students_page(page):
+    drop(page, {"teacher.json": ASSIGNMENT})
+    return download(page, "Save the students’ web page")
+
+
+def sign_in(page):
+    reads(page, TITLE)
+    page.ask("send_event('text', '7')")
+    press(page, "Open my tasks")
+
+
+def answer(page, task):
+    press(page, f"{task}. ")
+    press(page, "Yes")
+    press(page, "Back")
+
+
+def tasks_in(hand_in):
+    payload = base64.urlsafe_b64decode(hand_in.strip(".\n").split(":")[-1] + "==")
+    return [answer[0] for answer in json.loads(payload[payload.index(b"{"):])["answers"]]
+
+
+class QuietHandler(http.server.SimpleHTTPRequestHandler):
+    def log_message(self, *_):
+        pass
+
+
+@contextlib.contextmanager
+def course_site(page, html):
+    """Serves the file as a learning platform does: by itself, and in a frame of the course's page."""
+    with tempfile.TemporaryDirectory() as folder:
+        pathlib.Path(folder, "homework.html").write_text(html, encoding="utf-8")
+        pathlib.Path(folder, "course.html").write_text('<iframe src="homework.html" width="1000" height="700">')
+        handler = functools.partial(QuietHandler, directory=folder)
+        with http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+            yield f"http://{page.host}:{server.server_address[1]}/"
+            server.shutdown()
+
+
+@test(link="#place=teach", site=True)
+def homework_in_two_tabs_and_a_frame_keeps_every_answer(page):
+    browser = page.browser
+    with course_site(page, students_page(page)) as site:
+        page.open(site + "homework.html")
+        sign_in(page)
+        first = browser.current_window_handle
+        browser.switch_to.new_window("tab")
+        second = browser.current_window_handle
+        # This tab hears nothing of the others, as if all answered at once. So it has to merge when it writes.
+        browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": """
+            window.BroadcastChannel = class extends BroadcastChannel { set onmessage(_) {} };
+            for (const type of ["focus", "visibilitychange"])
+                addEventListener(type, (event) => event.stopImmediatePropagation(), true)"""})
+        page.open(site + "homework.html")
+        sign_in(page)
+
+        browser.switch_to.new_window("tab")
+        browser.get(site + "course.html")
+        browser.switch_to.frame(0)
+        sign_in(page)
+        answer(page, 1)
+        browser.switch_to.window(first)
+        answer(page, 2)
+        reads(page, "2 of 4")
+        browser.switch_to.window(second)
+        reads(page, "0 of 4")
+        answer(page, 3)
+        reads(page, "3 of 4")
+
+        for window in first, second:
+            browser.switch_to.window(window)
+            browser.refresh()
+            sign_in(page)
+            assert tasks_in(download(page, "Save a copy")) == ["a", "b", "c"]
+
+
+@test(link="file:", firefox=True)
+def homework_in_one_file_is_done_from_the_disk_and_marked(page):
+    blank = page.browser.current_url.split("#")[0]
+    html = students_page(page)
+    with tempfile.TemporaryDirectory() as folder:
+        open_from_disk(page, folder, html)
+        assert page.ask("return JSON.parse(carried.text).for_students")
+        sign_in(page)
+        answer(page, 2)
+        page.has_stored('"b":["', "practice.json")
+        page.open(page.browser.current_url + "?again")
+        sign_in(page)
+        hand_in = download(page, "Save a copy")
+        assert download_web_page(page) == html, "a page writes itself exactly, and without any answers"
+    assert tasks_in(hand_in) == ["b"]
+    page.open(blank)
+    drop(page, {"teacher.json": ASSIGNMENT, "answers.txt": hand_in.encode()})
+    page.tells("7: ")
+
+
+@test(link="#place=teach")
+def homework_warns_for_as_long_as_the_browser_stores_nothing(page):
+    drop(page, {"teacher.json": ASSIGNMENT})
+    press(page, "Try it")
+    sign_in(page)
+    page.ask("""window.put = IDBObjectStore.prototype.put;
+        IDBObjectStore.prototype.put = function () { this.transaction.abort(); }""")
+    answer(page, 4)
+    reads(page, "cannot be stored")
+    assert tasks_in(download(page, "Save a file")) == ["d"]
+    assert shows(page, "cannot be stored")
+    page.ask("IDBObjectStore.prototype.put = put")
+    page.has_stored('"d":["', "practice.json")
+    page.until(lambda: not shows(page, "cannot be stored"), "the warning goes")
+
+
+@test(link="#scenario=story&at=600")
+def a_run_and_a_lesson_made_from_it_open_from_one_file(page):
+    page.press("2", "k")
+    page.has_stored('"kill"')
+    state = page.state()
+    with tempfile.TemporaryDirectory() as folder:
+        open_from_disk(page, folder, download_web_page(page))
+        assert page.state()[0] == state[0] and '"kill","node":"B"' in page.state()[1], (state, page.state())
+        for label in "Menu", "File", "Save this run as a lesson":
+            press(page, label)
+        page.ask("send_event('text', 'B is down.')")
+        download(page, "Save and play")
+        page.tells("B is down.")
+        open_from_disk(page, folder, download_web_page(page))
+        page.tells("B is down.")
