@@ -1,8 +1,10 @@
 #include "app/homework/accounts.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
+#include <utility>
 
+#include "raft/core/join.h"
+#include "raft/file/text/field.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/student_names.h"
 
@@ -56,11 +58,32 @@ std::optional<Account> chaoxing_account(std::string_view name) {
     return Account{.platform = "chaoxing", .id = number, .name = std::string(name.substr(dash + 1)), .number = number};
 }
 
+bool is_canvas_download(std::string_view folder) {
+    return folder.ends_with("submissions.zip/");
+}
+
+// Gradescope's ids are long, unlike the number in a teacher's own folder "submission_2".
+bool is_gradescope_folder(std::string_view name) {
+    constexpr std::string_view kPrefix = "submission_";
+    constexpr std::size_t kMinDigits = 6;
+    return name.starts_with(kPrefix) && name.size() >= kPrefix.size() + kMinDigits &&
+           is_number(name.substr(kPrefix.size()));
+}
+
+// Returns the names in a path, the outermost first. An entry of an archive may have thousands, but a platform's name
+// is never that deep.
+std::vector<std::string_view> outer_parts_of(std::string_view path) {
+    constexpr std::size_t kMaxParts = 48;
+    std::vector<std::string_view> parts = file::split_at(path, '/');
+    parts.resize(std::min(parts.size(), kMaxParts));
+    return parts;
+}
+
 // Returns the accounts that Moodle's names or Gradescope's metadata give to a path. The outermost part of the path
 // decides, because a student chooses the inner ones.
 std::vector<Account> certain_accounts(std::string_view path, const Submitters& submitters) {
     std::size_t end = 0;
-    for (const std::string_view part : file::split_at(path, '/')) {
+    for (const std::string_view part : outer_parts_of(path)) {
         if (const auto account = moodle_account(part)) return {*account};
         if (const auto found = submitters.find(path.substr(0, end + part.size())); found != submitters.end())
             return found->second;
@@ -81,7 +104,7 @@ struct Guess {
 std::vector<Guess> guesses_for(const MarkRow& row) {
     std::vector<Guess> guesses;
     std::size_t begin = 0;
-    for (const std::string_view part : file::split_at(row.file, '/')) {
+    for (const std::string_view part : outer_parts_of(row.file)) {
         const bool is_file = part.find('.') != std::string_view::npos || (!row.is_folder && row.file.ends_with(part));
         for (const auto& account : {canvas_account(part), chaoxing_account(part)}) {
             if (account && is_file) guesses.push_back({*account, std::string_view(row.file).substr(0, begin)});
@@ -105,9 +128,9 @@ std::set<std::string> trusted_folders(std::span<const MarkRow> rows, const std::
         for (const Guess& guess : guesses_for(row)) {
             const Account& account = guess.account;
             const std::string key = guess.folder_key();
-            const bool is_canvas_download = account.platform == "canvas" && guess.folder.ends_with("submissions.zip/");
+            const bool is_from_canvas = account.platform == "canvas" && is_canvas_download(guess.folder);
             if (matches_typed_name(account.name) || matches_typed_name(account.number) ||
-                listed.contains(account.key()) || is_canvas_download)
+                listed.contains(account.key()) || is_from_canvas)
                 confirmed.insert(key);
             const auto earlier = names_seen.emplace(key + account.id, account.name).first;
             if (earlier->second != account.name) refuted.insert(key);
@@ -149,11 +172,17 @@ ColumnKind column_kind(std::string_view header) {
 
 // --- Gradescope ---
 
+constexpr std::size_t kMaxGroupMembers = 50;
+constexpr std::size_t kMaxSubmitterFieldBytes = 300;
+
 // Removes the quotes from a value. Double quotes work as in JSON; within single quotes, '' stands for one.
 std::string yaml_scalar(std::string_view text) {
     std::string value = file::normalize_text(text);
-    const auto parsed = nlohmann::json::parse(value, nullptr, false);
-    if (parsed.is_string()) return parsed.get<std::string>();
+    if (value.starts_with('"')) {
+        const auto parsed = file::parse_json(value);
+        const auto* json = std::get_if<file::JsonValue>(&parsed);
+        if (const auto* unquoted = json == nullptr ? nullptr : std::get_if<std::string>(&json->value)) return *unquoted;
+    }
     if (value.size() < 2 || !value.starts_with('\'')) return value;
     value = value.substr(1, value.size() - 2);
     for (std::size_t at = value.find("''"); at != std::string::npos; at = value.find("''", at + 1))
@@ -162,6 +191,7 @@ std::string yaml_scalar(std::string_view text) {
 }
 
 void set_field(Account& account, std::string_view key, const std::string& value) {
+    if (value.size() > kMaxSubmitterFieldBytes) return;
     if (key == "name") account.name = value;
     if (key == "sid") account.number = value;
     if (key == "email") account.email = value;
@@ -173,11 +203,16 @@ void set_field(Account& account, std::string_view key, const std::string& value)
 //     :submitters:
 //     - :name: Ada Lovelace
 //       :sid: '1815'
-Submitters read_export_metadata(std::string_view yaml) {
+std::optional<Submitters> read_export_metadata(std::string_view yaml, std::size_t max_submitters) {
+    constexpr std::size_t kMaxLineBytes = 3 * kMaxSubmitterFieldBytes; // allows for escapes
+    std::size_t count = 0;
     Submitters submitters;
     std::string folder;
     bool is_in_list = false;
-    for (const std::string_view line : file::split_at(yaml, '\n')) {
+    while (!yaml.empty()) {
+        const std::size_t length = std::min(yaml.find('\n'), yaml.size());
+        const std::string_view line = yaml.substr(0, std::min(length, kMaxLineBytes));
+        yaml.remove_prefix(std::min(length + 1, yaml.size()));
         const std::vector<std::string_view> parts = file::split_at(line, ':');
         if (parts.size() < 2) continue;
         if (!line.starts_with(' ')) folder = parts[0];
@@ -185,7 +220,10 @@ Submitters read_export_metadata(std::string_view yaml) {
         const std::string_view key = parts[1];
         if (indentation == "  ") is_in_list = key == "submitters";
         if (!is_in_list || parts.size() < 3) continue;
-        if (indentation == "  - ") submitters[folder].emplace_back();
+        if (indentation == "  - ") {
+            if (++count > max_submitters) return std::nullopt;
+            submitters[folder].emplace_back();
+        }
         const std::string_view value = line.substr(indentation.size() + key.size() + 2); // after both colons
         if (submitters.contains(folder)) set_field(submitters[folder].back(), key, yaml_scalar(value));
     }
@@ -193,24 +231,70 @@ Submitters read_export_metadata(std::string_view yaml) {
 }
 
 // An autograder gets a single submission, in a folder named "submission".
-Submitters read_autograder_metadata(const nlohmann::json& metadata) {
+std::optional<Submitters> read_autograder_metadata(std::string_view json, std::size_t max_submitters) {
+    const auto parsed = file::parse_json(json);
+    if (const auto* problem = std::get_if<file::Problem>(&parsed)) {
+        const bool exceeds_limit = problem->message.starts_with("too "); // deeply nested, many keys or many values
+        return exceeds_limit ? std::nullopt : std::optional(Submitters());
+    }
+    file::FirstProblem ignored; // a value that is missing or of another type is read as empty
+    const file::Field users = file::Fields(file::Field(&std::get<file::JsonValue>(parsed), "", ignored))["users"];
+    const std::size_t count = users.list("a list").size();
+    if (count > max_submitters) return std::nullopt;
     Submitters submitters;
-    if (!metadata.contains("users")) return submitters;
-    for (const auto& user : metadata["users"]) {
+    for (std::size_t i = 0; i < count; ++i) {
+        const file::Fields user(users.element(i));
         Account& account = submitters["submission"].emplace_back();
-        for (const auto& [key, value] : user.items()) {
-            if (value.is_string()) set_field(account, key, value.get<std::string>());
-        }
+        for (const std::string_view key : {"name", "sid", "email"})
+            set_field(account, key, user[key].text("a text"));
     }
     return submitters;
 }
 
+// Limits the copies that repeating a group's rows for each of its members makes.
+class GroupCopies {
+  public:
+    // Returns whether the row is to be repeated. The first row past the limit is changed into one that says so.
+    bool admit(MarkRow& row, std::size_t members) {
+        constexpr std::size_t kMaxBytes = std::size_t{2} << 20U;
+        constexpr std::size_t kBytesPerRow = 1024;
+        // The table shows at most one of a student's files and folders without answers.
+        if (row.status == MarkStatus::NoAnswers)
+            return !std::exchange(row.is_folder ? has_folder_ : has_other_file_, true);
+        if (bytes_ > kMaxBytes) return false;
+        bytes_ += members * (kBytesPerRow + row.path.size() + practice::write_hand_in(row.hand_in).size());
+        if (bytes_ > kMaxBytes) row = {.file = row.file, .path = row.path, .status = MarkStatus::TooLarge};
+        return true;
+    }
+
+  private:
+    std::size_t bytes_ = 0;
+    bool has_folder_ = false;
+    bool has_other_file_ = false;
+};
+
 } // namespace
 
-Submitters read_gradescope_metadata(std::string_view text) {
-    const auto parsed = nlohmann::json::parse(text, nullptr, false);
-    Submitters submitters = parsed.is_object() ? read_autograder_metadata(parsed) : read_export_metadata(text);
-    for (auto& [folder, accounts] : submitters) {
+std::string_view submission_path(std::string_view path) {
+    std::size_t begin = 0;
+    for (const std::string_view part : outer_parts_of(path)) {
+        const bool is_from_canvas = is_canvas_download(path.substr(0, begin)) && canvas_account(part);
+        if (moodle_account(part) || is_from_canvas || is_gradescope_folder(part))
+            return path.substr(0, begin + part.size());
+        begin += part.size() + 1;
+    }
+    return {};
+}
+
+std::optional<Submitters> read_gradescope_metadata(std::string_view text, std::size_t max_submitters) {
+    if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    const bool is_json = first != std::string_view::npos && text[first] == '{';
+    std::optional<Submitters> submitters =
+        is_json ? read_autograder_metadata(text, max_submitters) : read_export_metadata(text, max_submitters);
+    if (!submitters) return std::nullopt;
+    for (auto& [folder, accounts] : *submitters) {
+        if (accounts.size() > kMaxGroupMembers) return std::nullopt;
         for (Account& account : accounts) {
             account.platform = "gradescope";
             account.id = account.number.empty() ? account.email : account.number;
@@ -242,7 +326,7 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
             account.number = cell;
         if ((kind == Name || kind == PartOfName) && account.name.empty()) {
             account.name = cell;
-        } else if (kind == PartOfName) {
+        } else if (kind == PartOfName && account.name.size() <= practice::kMaxNameBytes) {
             account.name += ' ' + cell;
         }
     }
@@ -253,6 +337,7 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
 void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, const std::set<std::string>& listed) {
     const std::set<std::string> trusted = trusted_folders(rows, listed);
     std::vector<MarkRow> assigned;
+    std::map<std::string, GroupCopies> copies; // by the ids of the members
     for (MarkRow& row : rows) {
         std::vector<Account> accounts = certain_accounts(row.path, submitters);
         for (const Guess& guess : guesses_for(row)) {
@@ -263,6 +348,8 @@ void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, c
         } else {
             row.line = 0; // a table that one student has uploaded is not a form, so its lines mean nothing
         }
+        if (accounts.size() > 1 && !copies[raft::join(accounts, "\n", &Account::id)].admit(row, accounts.size()))
+            continue;
         row.is_group = accounts.size() > 1;
         for (Account& account : accounts) {
             row.account = std::move(account);

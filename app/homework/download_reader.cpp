@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/system/file_system.h"
+#include "raft/core/join.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
 
@@ -11,12 +12,8 @@ namespace {
 
 using practice::add_rows;
 
-// docs/homework.md states these limits.
-constexpr std::size_t kMaxFiles = 200'000;
-constexpr std::size_t kMaxNestedFiles = 20'000;
-constexpr std::uint64_t kMaxUnpackedBytes = std::uint64_t{16} << 30U;
-constexpr std::uint64_t kMaxNestedBytes = std::uint64_t{256} << 20U;
-constexpr int kMaxNesting = 16;
+constexpr int kMaxNesting = 16; // docs/homework.md states it
+constexpr std::size_t kFileSignatureBytes = 8;
 
 // macOS adds the folder __MACOSX to the archives that it packs, and Office a lock file beside an open document.
 bool is_hidden_path(std::string_view path) {
@@ -44,6 +41,42 @@ const ZipReader::Entry* document_body(const ZipReader& archive) {
     return body != nullptr ? body : find_entry(archive, "word/document2.xml"); // Word for the web
 }
 
+// Removes the contents of all elements of this name. They must not nest in themselves.
+std::string with_emptied_elements(std::string_view xml, const std::string& name) {
+    const std::string opening = '<' + name;
+    const std::string closing = "</" + name + '>';
+    std::string kept;
+    for (std::size_t begin = xml.find(opening); begin != std::string_view::npos; begin = xml.find(opening)) {
+        const std::size_t end = xml.find('>', begin);
+        if (end == std::string_view::npos) break;
+        const std::string_view tag = xml.substr(begin, end + 1 - begin);
+        const bool is_whole_name = tag.find_first_of("> \t\r\n") == opening.size();
+        kept += xml.substr(0, end + 1);
+        xml.remove_prefix(end + 1);
+        if (is_whole_name && !tag.ends_with("/>")) xml.remove_prefix(std::min(xml.find(closing), xml.size()));
+    }
+    kept += xml;
+    return kept;
+}
+
+ReadingCost cost_of_hand_ins(std::string_view text) {
+    const practice::HandInsSize size = practice::measure_hand_ins(text);
+    return {.rows = size.count, .hand_in_bytes = size.bytes};
+}
+
+ReadingCost cost_of_archive(const ZipReader& archive, std::string_view path) {
+    ReadingCost cost{.files = archive.entries().size()};
+    for (const ZipReader::Entry& entry : archive.entries()) {
+        if (entry.size <= kMaxFileSize) cost.unpacked_bytes += entry.size;
+        cost.text_bytes += path.size() + entry.name.size();
+    }
+    return cost;
+}
+
+std::size_t max_sheet_size(const ReadingBudget& budget) {
+    return static_cast<std::size_t>(budget.available().table_bytes);
+}
+
 // Joins the cells with dots. A dot ends a hand-in, so no hand-in runs on into the next cell.
 std::string record_text(const Sheet::Record& record) {
     std::string text;
@@ -52,7 +85,10 @@ std::string record_text(const Sheet::Record& record) {
     return text;
 }
 
+// Returns 0 for a text that holds too much to be read.
 std::ptrdiff_t count_whole_hand_ins(std::string_view text) {
+    const ReadingCost cost = cost_of_hand_ins(text);
+    if (cost.rows == 0 || !cost.is_within(reading_limits::kFile)) return 0;
     return std::ranges::count_if(practice::read_hand_ins(text),
                                  [](const auto& hand_in) { return hand_in.has_value(); });
 }
@@ -63,10 +99,12 @@ bool has_hand_in(const Sheet::Record& record) {
 
 // Returns whether splitting the text into this sheet has broken a hand-in that is wrapped over several lines.
 bool breaks_hand_ins(const Sheet& sheet, std::string_view text) {
+    const std::ptrdiff_t in_text = count_whole_hand_ins(text);
+    if (in_text == 0) return false;
     std::ptrdiff_t in_records = 0;
     for (const Sheet::Record& record : sheet.records)
         in_records += count_whole_hand_ins(record_text(record));
-    return in_records < count_whole_hand_ins(text);
+    return in_records < in_text;
 }
 
 struct FormLayout {
@@ -77,8 +115,11 @@ struct FormLayout {
 // The header may be anywhere before the first whole hand-in: a title may stand above it, and it may itself quote the
 // marker with which hand-ins begin.
 FormLayout form_layout_of(const Sheet& sheet) {
+    constexpr std::size_t kMaxSearchedCells = 20'000;
+    std::size_t searched_cells = 0;
     for (std::size_t i = 0; i < sheet.records.size(); ++i) {
-        if (count_whole_hand_ins(record_text(sheet.records[i])) > 0) break;
+        searched_cells += sheet.records[i].cells.size();
+        if (searched_cells > kMaxSearchedCells || count_whole_hand_ins(record_text(sheet.records[i])) > 0) break;
         std::vector<ColumnKind> columns = column_kinds(sheet.records[i]);
         if (!columns.empty()) return {.columns = std::move(columns), .first_response = i + 1};
     }
@@ -88,26 +129,23 @@ FormLayout form_layout_of(const Sheet& sheet) {
 
 } // namespace
 
-bool DownloadReader::Budget::take(const Budget& cost) {
-    if (cost.bytes > bytes || cost.files > files) return false;
-    bytes -= cost.bytes;
-    files -= cost.files;
-    return true;
-}
-
 DownloadReader::Item DownloadReader::Item::child(const std::string& name) const {
-    return {
-        .file = file + '/' + name, .path = path + '/' + name, .depth = depth + 1, .archive = archive, .budget = budget};
+    return {.file = file + '/' + name,
+            .path = path + '/' + name,
+            .depth = depth + 1,
+            .archive = archive,
+            .budget = budget,
+            .is_of_one_student = is_of_one_student};
 }
 
 DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out)
-    : budget_{kMaxUnpackedBytes, kMaxFiles} {
+    : download_budget_(std::make_shared<ReadingBudget>(reading_limits::kDownload)) {
     for (const std::string& text : paths) {
         std::filesystem::path path(text);
         if (!path.has_filename()) path = path.parent_path();
         std::string with_slashes = path.string(); // generic_string() would spoil the start of a network path
         std::ranges::replace(with_slashes, static_cast<char>(std::filesystem::path::preferred_separator), '/');
-        pending_.push_back({path.filename().string(), with_slashes});
+        pending_.push_back({.file = path.filename().string(), .path = with_slashes, .budget = download_budget_});
     }
     std::ranges::reverse(pending_);
     for (const std::string& path : left_out) {
@@ -116,8 +154,9 @@ DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<con
 }
 
 void DownloadReader::read_next() {
-    const Item item = std::move(pending_.back());
+    Item item = std::move(pending_.back());
     pending_.pop_back();
+    use_student_budget(item);
     if (!item.archive) {
         read_from_disk(item);
     } else if (item.entry->name.ends_with('/') || is_hidden_path(item.entry->name)) {
@@ -132,6 +171,47 @@ void DownloadReader::note_folder(const Item& item) {
     MarkRow row = item.row();
     row.is_folder = true;
     download_.rows.push_back(std::move(row));
+}
+
+// --- Budgets ---
+
+// The files of a submission share a budget, or a student could multiply it by uploading many.
+void DownloadReader::use_student_budget(Item& item) {
+    if (item.is_of_one_student) return;
+    const std::string submission(submission_path(item.path));
+    if (submission.empty()) return;
+    std::shared_ptr<ReadingBudget>& budget = student_budgets_[submission];
+    if (!budget) budget = std::make_shared<ReadingBudget>(reading_limits::kStudent, item.budget);
+    item.budget = budget;
+    item.is_of_one_student = true;
+}
+
+// Gives the item a budget of its own, unless it is part of a file or submission that has one.
+void DownloadReader::use_file_budget(Item& item) const {
+    if (item.budget == download_budget_)
+        item.budget = std::make_shared<ReadingBudget>(reading_limits::kFile, download_budget_);
+}
+
+// Reports that the item exceeds its budget. One row says that for all files of a student.
+void DownloadReader::refuse(const Item& item) {
+    const bool is_reported = item.is_of_one_student && !exceeded_budgets_.insert(item.budget).second;
+    if (!is_reported) report(item, MarkStatus::TooLarge);
+}
+
+// Takes the cost from the item's budget, or else refuses the item and returns false.
+bool DownloadReader::charge(const Item& item, const ReadingCost& cost) {
+    ReadingCost with_paths = cost;
+    with_paths.text_bytes += cost.rows * item.path.size(); // each row has a copy
+    const bool is_covered = item.budget->take(with_paths);
+    if (!is_covered) refuse(item);
+    return is_covered;
+}
+
+// Like charge(), but a sheet that is refused uses up the budget too, because it has already been expanded.
+bool DownloadReader::charge_sheet(const Item& item, const Sheet& sheet) {
+    item.budget->take({.table_bytes = std::min(sheet.size, max_sheet_size(*item.budget))});
+    if (sheet.is_cut_off) refuse(item);
+    return !sheet.is_cut_off;
 }
 
 // --- Folders ---
@@ -157,7 +237,8 @@ void DownloadReader::read_from_disk(const Item& item) {
 void DownloadReader::read_folder(const Item& item) {
     std::optional<std::vector<std::string>> names = os::list_folder(item.path);
     if (!names) return report(item, MarkStatus::Unreadable);
-    if (item.depth >= kMaxNesting || !budget_.take({.files = names->size()})) return report(item, MarkStatus::TooLarge);
+    if (item.depth >= kMaxNesting) return refuse(item);
+    if (!charge(item, {.files = names->size()})) return;
     std::erase_if(*names, is_hidden_path);
     if (names->empty()) note_folder(item);
     std::ranges::sort(*names, std::greater()); // pending_ is read from its end
@@ -178,29 +259,22 @@ std::optional<std::string> DownloadReader::unpack(const Item& item, ZipReader& a
     return bytes;
 }
 
-// Charges all that item.archive would unpack to the item's budget and to the download's. Returns whether both suffice.
-bool DownloadReader::charge_archive(const Item& item) {
-    Budget cost{.files = item.archive->entries().size()};
-    for (const ZipReader::Entry& entry : item.archive->entries()) {
-        if (entry.size <= kMaxFileSize) cost.bytes += entry.size;
-    }
-    if (item.budget && !item.budget->take(cost)) return false;
-    return budget_.take(cost);
-}
-
 // Workbooks and documents are zip archives, too.
 void DownloadReader::read_archive(Item item, ZipStream stream) {
     const bool is_nested = item.archive != nullptr;
-    if (is_nested && !item.budget) item.budget = std::make_shared<Budget>(Budget{kMaxNestedBytes, kMaxNestedFiles});
-    const std::size_t max_entries = item.budget ? item.budget->files : budget_.files;
+    if (is_nested) use_file_budget(item); // the outermost archive may be the whole download
+    if (item.depth >= kMaxNesting) return refuse(item);
+    const auto max_entries = static_cast<std::size_t>(item.budget->available().files);
     item.archive = std::make_shared<ZipReader>(std::move(stream), max_entries);
-    if (item.depth >= kMaxNesting || !charge_archive(item)) return report(item, MarkStatus::TooLarge);
+    if (!charge(item, cost_of_archive(*item.archive, item.path))) return;
 
     ZipReader& archive = *item.archive;
     if (archive.is_damaged()) report(item, MarkStatus::Unreadable);
     if (find_entry(archive, "xl/workbook.xml") != nullptr) {
+        use_file_budget(item);
         read_workbook(item, archive);
     } else if (const ZipReader::Entry* body = document_body(archive)) {
+        use_file_budget(item);
         read_document(item, archive, *body);
     } else {
         queue_entries(item, archive);
@@ -208,11 +282,15 @@ void DownloadReader::read_archive(Item item, ZipStream stream) {
 }
 
 void DownloadReader::read_document(const Item& item, ZipReader& archive, const ZipReader::Entry& body) {
-    const std::optional<std::string> xml = unpack(item, archive, body);
+    if (!charge(item, {.text_bytes = body.size})) return;
+    std::optional<std::string> xml = unpack(item, archive, body);
     if (!xml) return;
     // Read as a text, an OpenDocument spreadsheet would lose the responses without a hand-in.
     if (xml->find("<office:spreadsheet") != std::string::npos) return report(item, MarkStatus::Archive);
-    add_rows(item.row(), *xml, download_.rows);
+    // While changes are tracked, a document keeps the text that its author has deleted or moved away.
+    for (const char* deleted : {"w:del", "w:moveFrom", "text:deletion"})
+        xml = with_emptied_elements(*xml, deleted);
+    read_text(item, *xml);
 }
 
 void DownloadReader::queue_entries(const Item& item, const ZipReader& archive) {
@@ -229,78 +307,131 @@ void DownloadReader::queue_entries(const Item& item, const ZipReader& archive) {
 
 void DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     const std::size_t rows_before = download_.rows.size();
-    std::vector<std::string> strings;
-    if (const ZipReader::Entry* shared = find_entry(archive, "xl/sharedStrings.xml"))
-        strings = read_shared_strings(unpack(item, archive, *shared).value_or(""));
+    const ZipReader::Entry* shared = find_entry(archive, "xl/sharedStrings.xml");
+    if (shared != nullptr && !charge(item, {.text_bytes = shared->size})) return;
+    const auto strings = read_shared_strings(shared == nullptr ? "" : unpack(item, archive, *shared).value_or(""));
+    if (!strings) return refuse(item);
+    // Searching takes much longer than expanding, so it begins only when all sheets are known to fit the budget.
+    std::vector<Sheet> sheets;
     for (const ZipReader::Entry& entry : archive.entries()) {
         if (!entry.name.starts_with("xl/worksheets/") || !entry.name.ends_with(".xml")) continue;
-        if (const auto xml = unpack(item, archive, entry)) read_sheet(item, read_xlsx_sheet(*xml, strings));
+        if (!charge(item, {.text_bytes = entry.size})) return;
+        sheets.push_back(
+            read_xlsx_sheet(unpack(item, archive, entry).value_or(""), *strings, max_sheet_size(*item.budget)));
+        if (!charge_sheet(item, sheets.back())) return;
     }
+    for (const Sheet& sheet : sheets)
+        read_sheet(item, sheet);
     const bool is_gradebook = download_.gradebook && download_.gradebook->file() == item.file;
     if (download_.rows.size() == rows_before && !is_gradebook) report(item, MarkStatus::NoAnswers);
 }
 
 // --- Files ---
 
-void DownloadReader::read_contents(const Item& item, std::string bytes) {
-    constexpr std::size_t kSignatureBytes = 8;
+void DownloadReader::read_contents(Item item, std::string bytes) {
     if (has_zip_signature(bytes)) return read_archive(item, {std::move(bytes)});
-    if (is_large_binary(bytes)) bytes.resize(kSignatureBytes);
+    if (is_large_binary(bytes)) bytes.resize(kFileSignatureBytes);
+    use_file_budget(item);
+    if (!charge(item, {.text_bytes = bytes.size()})) return;
     const std::string name = file::normalize_name(item.file.substr(item.file.rfind('/') + 1));
     if (name.starts_with("submission_metadata.") && read_metadata(item, bytes)) return;
     if (name.ends_with(".csv") || name.ends_with(".tsv")) {
-        const Sheet sheet = read_csv(bytes);
-        const bool is_table = sheet.is_cut_off || !breaks_hand_ins(sheet, bytes);
-        if (is_table && read_sheet(item, sheet)) return;
+        const Sheet sheet = read_csv(bytes, max_sheet_size(*item.budget));
+        if (!charge_sheet(item, sheet)) return;
+        if (!breaks_hand_ins(sheet, bytes) && read_sheet(item, sheet)) return;
     }
     if (bytes.find('\0') != std::string::npos) {
-        auto decoded = file::decode_text(bytes); // perhaps UTF-16
+        auto decoded = file::decode_unicode(bytes); // perhaps UTF-16
         if (auto* text = std::get_if<std::string>(&decoded)) bytes = std::move(*text);
     }
-    add_rows(item.row(), bytes, download_.rows);
+    read_text(item, bytes);
 }
 
-// Returns whether the text is Gradescope's list of who has submitted each folder.
+void DownloadReader::read_text(const Item& item, std::string_view text) {
+    const ReadingCost cost = cost_of_hand_ins(text);
+    if (!charge(item, cost)) return;
+    // Without a hand-in, only the type of the file matters, so the text is not searched again.
+    add_rows(item.row(), cost.rows == 0 ? text.substr(0, kFileSignatureBytes) : text, download_.rows);
+}
+
+// Returns whether the text has been dealt with: as Gradescope's list of who has submitted each folder, or as too large.
 bool DownloadReader::read_metadata(const Item& item, std::string_view text) {
-    const Submitters found = read_gradescope_metadata(text);
-    for (const auto& [name, accounts] : found) {
+    const std::optional<Submitters> found =
+        read_gradescope_metadata(text, static_cast<std::size_t>(item.budget->available().rows));
+    if (!found) {
+        refuse(item);
+        return true;
+    }
+    for (const auto& [name, accounts] : *found) {
+        if (!charge(item, {.rows = accounts.size()})) break;
         const Item folder{item.file.substr(0, item.file.rfind('/') + 1) + name,
                           item.path.substr(0, item.path.rfind('/') + 1) + name};
         download_.submitters[folder.path] = accounts;
         note_folder(folder);
     }
-    return !found.empty();
+    return !found->empty();
 }
 
-// Returns whether the sheet is a gradebook.
-bool DownloadReader::read_gradebook(const Item& item, const Sheet& sheet) {
-    std::optional<Gradebook> book = Gradebook::recognize(sheet, item.file);
-    if (!book) return false;
-    // Moodle's worksheet includes what was handed in as online text.
-    MarkRow origin = item.row();
-    for (const auto& [account, record] : book->students()) {
-        origin.account = account;
-        if (has_hand_in(sheet.records[record])) add_rows(origin, record_text(sheet.records[record]), download_.rows);
+// Adds the rows for these records of a table. Each record is one student's, so one that holds too much does not keep
+// the others from being read.
+void DownloadReader::read_responses(const Item& item, std::span<Response> responses) {
+    ReadingCost total;
+    for (Response& response : responses) {
+        ReadingCost cost = cost_of_hand_ins(record_text(*response.record));
+        response.is_too_large = !cost.is_within(reading_limits::kStudent);
+        if (response.is_too_large || cost.rows == 0) cost = {.rows = 1};
+        total.rows += cost.rows;
+        total.hand_in_bytes += cost.hand_in_bytes;
     }
-    download_.gradebook = std::move(book);
-    return true;
+    if (!charge(item, total)) return;
+    for (const Response& response : responses) {
+        MarkRow origin = item.row();
+        origin.line = response.line;
+        origin.account = response.account;
+        if (response.is_too_large) {
+            origin.status = MarkStatus::TooLarge;
+            download_.rows.push_back(std::move(origin));
+        } else {
+            add_rows(origin, record_text(*response.record), download_.rows);
+        }
+    }
 }
 
-// Returns whether the sheet has been dealt with: as a gradebook, as the responses to a form, or as too large.
-bool DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
-    if (sheet.is_cut_off) report(item, MarkStatus::TooLarge);
-    const bool is_chosen_by_teacher = item.depth == 0;
-    if (is_chosen_by_teacher && read_gradebook(item, sheet)) return true;
-    if (std::ranges::none_of(sheet.records, has_hand_in)) return sheet.is_cut_off;
+// Moodle's worksheet includes what was handed in as online text.
+void DownloadReader::read_online_texts(const Item& item, const Sheet& sheet, const Gradebook& book) {
+    std::vector<Response> responses;
+    for (const Gradebook::Student& student : book.students()) {
+        const Sheet::Record& record = sheet.records[student.record];
+        if (has_hand_in(record)) responses.push_back({&record, student.account});
+    }
+    read_responses(item, responses);
+}
 
+void DownloadReader::read_form(const Item& item, const Sheet& sheet) {
+    if (sheet.records.size() > reading_limits::kFile.rows) return refuse(item);
     const FormLayout form = form_layout_of(sheet);
-    MarkRow origin = item.row();
-    for (const Sheet::Record& record : std::span(sheet.records).subspan(form.first_response)) {
-        origin.line = record.line;
-        origin.account = account_in_record(form.columns, record);
-        add_rows(origin, record_text(record), download_.rows);
+    std::vector<Response> responses;
+    for (const Sheet::Record& record : std::span(sheet.records).subspan(form.first_response))
+        responses.push_back({&record, account_in_record(form.columns, record), record.line});
+    read_responses(item, responses);
+}
+
+// Returns whether the sheet has hand-ins or is the teacher's gradebook.
+bool DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
+    const bool has_hand_ins = std::ranges::any_of(sheet.records, has_hand_in);
+    if (item.is_of_one_student) {
+        if (has_hand_ins) read_text(item, raft::join(sheet.records, "", record_text));
+    } else if (std::optional<Gradebook> book = Gradebook::recognize(sheet, item.file)) {
+        read_online_texts(item, sheet, *book);
+        const bool is_chosen_by_teacher = item.depth == 0;
+        if (is_chosen_by_teacher) {
+            download_.gradebook = std::move(book);
+            return true;
+        }
+    } else if (has_hand_ins) {
+        read_form(item, sheet);
     }
-    return true;
+    return has_hand_ins;
 }
 
 Download peek(std::span<const std::string> paths) {

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "app/homework/gradebook.h"
+#include "app/homework/reading_budget.h"
 #include "app/system/zip.h"
 
 namespace app {
@@ -25,15 +26,6 @@ class DownloadReader {
     Download& download() { return download_; }
 
   private:
-    // What may still be unpacked or listed.
-    struct Budget {
-        std::uint64_t bytes = 0;
-        std::size_t files = 0;
-
-        // Subtracts the cost if the budget covers it, and returns whether it does.
-        bool take(const Budget& cost);
-    };
-
     // A file or folder that is still to be read.
     struct Item {
         std::string file; // as in MarkRow
@@ -41,8 +33,8 @@ class DownloadReader {
         int depth = 0;
         std::shared_ptr<ZipReader> archive = {}; // null for a file on disk
         const ZipReader::Entry* entry = nullptr;
-        // An archive within an archive has its own budget, so that one student cannot use up that of the class.
-        std::shared_ptr<Budget> budget = {};
+        std::shared_ptr<ReadingBudget> budget = {};
+        bool is_of_one_student = false; // its path says so
 
         Item child(const std::string& name) const;
         MarkRow row(MarkStatus status = MarkStatus::NoAnswers) const {
@@ -50,24 +42,41 @@ class DownloadReader {
         }
     };
 
+    // One student's record in a form or a gradebook.
+    struct Response {
+        const Sheet::Record* record = nullptr;
+        Account account;
+        std::size_t line = 0; // as in MarkRow
+        bool is_too_large = false;
+    };
+
     void report(const Item& item, MarkStatus status) { download_.rows.push_back(item.row(status)); }
+    void use_student_budget(Item& item);
+    void use_file_budget(Item& item) const;
+    void refuse(const Item& item);
+    bool charge(const Item& item, const ReadingCost& cost);
+    bool charge_sheet(const Item& item, const Sheet& sheet);
     void note_folder(const Item& item);
     void read_from_disk(const Item& item);
     void read_folder(const Item& item);
     std::optional<std::string> unpack(const Item& item, ZipReader& archive, const ZipReader::Entry& entry);
-    bool charge_archive(const Item& item);
     void read_archive(Item item, ZipStream stream);
     void read_document(const Item& item, ZipReader& archive, const ZipReader::Entry& body);
     void queue_entries(const Item& item, const ZipReader& archive);
     void read_workbook(const Item& item, ZipReader& archive);
-    void read_contents(const Item& item, std::string bytes);
+    void read_contents(Item item, std::string bytes);
+    void read_text(const Item& item, std::string_view text);
     bool read_metadata(const Item& item, std::string_view text);
-    bool read_gradebook(const Item& item, const Sheet& sheet);
+    void read_responses(const Item& item, std::span<Response> responses);
+    void read_online_texts(const Item& item, const Sheet& sheet, const Gradebook& book);
+    void read_form(const Item& item, const Sheet& sheet);
     bool read_sheet(const Item& item, const Sheet& sheet);
 
     std::vector<Item> pending_; // the last one is next
     std::vector<os::FileStatus> left_out_;
-    Budget budget_;
+    std::shared_ptr<ReadingBudget> download_budget_;
+    std::map<std::string, std::shared_ptr<ReadingBudget>> student_budgets_; // by submission_path()
+    std::set<std::shared_ptr<ReadingBudget>> exceeded_budgets_;
     Download download_;
 };
 

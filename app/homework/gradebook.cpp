@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <algorithm>
 
+#include "app/homework/reading_budget.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/student_names.h"
@@ -78,12 +79,17 @@ const Account* listed_account(const AccountIndex& index, const MarkRow& row) {
 } // namespace
 
 std::optional<Gradebook> Gradebook::recognize(const Sheet& sheet, const std::string& file) {
-    if (sheet.records.empty()) return std::nullopt;
+    if (sheet.records.empty() || sheet.records.size() > reading_limits::kDownload.files) return std::nullopt;
     Gradebook book;
     book.file_ = file;
     book.sheet_ = sheet;
     const bool is_recognized = book.read_moodle() || book.read_canvas();
     if (!is_recognized || book.students_.empty()) return std::nullopt;
+    // filled() makes every record as wide as the header.
+    if (sheet.records.front().cells.size() > kMaxSheetCells / sheet.records.size()) {
+        book.problem_ = {"line 1",
+                         fmt::format("has too many columns, expected a table of at most {} cells", kMaxSheetCells)};
+    }
     return book;
 }
 

@@ -4,10 +4,10 @@
 #include <array>
 #include <charconv>
 
-#include "app/system/file_system.h"
 #include "app/system/os/system.h"
 #include "raft/core/join.h"
 #include "raft/file/text/csv_splitter.h"
+#include "raft/file/text/numbers.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
 
@@ -22,13 +22,21 @@ void end_record(Sheet& sheet, Sheet::Record& record) {
     record = {.line = next_line};
 }
 
+// Records how much of the sheet has been read, and whether that is too much.
+void update_sheet_size(Sheet& sheet, std::size_t cells, std::size_t text_bytes, std::size_t max_size) {
+    constexpr std::size_t kBytesPerCell = 16;
+    sheet.size = text_bytes + cells * kBytesPerCell;
+    sheet.is_cut_off = cells > kMaxSheetCells || sheet.size > max_size;
+}
+
 // --- CSV ---
 
 // Excel saves CSV in the system's code page. A wrong guess garbles only names, since ids and hand-ins are ASCII.
 std::string decoded_csv(const std::string& bytes) {
-    auto decoded = file::decode_text(bytes);
+    auto decoded = file::decode_unicode(bytes);
     if (auto* text = std::get_if<std::string>(&decoded)) return std::move(*text);
     constexpr auto kCodePages = std::to_array<std::pair<std::string_view, int>>({{"GBK", 936},
+                                                                                 {"GBK", 54936}, // GB 18030
                                                                                  {"1252", 1252},
                                                                                  {"1250", 1250},
                                                                                  {"1254", 1254},
@@ -126,9 +134,23 @@ std::size_t column_number(std::string_view reference) {
     return number;
 }
 
+// Returns what a spreadsheet shows for the value of a cell whose attribute "t" is `type`.
+std::string xlsx_value_text(std::string_view value, std::string_view type, const std::vector<std::string>& strings) {
+    if (type == "s") {
+        const std::size_t index = number_or(value, strings.size());
+        if (index < strings.size()) return strings[index];
+    } else if (type.empty() || type == "n") {
+        // Some programs store the student number 20261234 as 2.0261234E7.
+        constexpr std::size_t kMaxIntegerDigits = 20;
+        const auto integer = file::scaled_integer(value, 0, kMaxIntegerDigits);
+        if (const auto* digits = std::get_if<std::string>(&integer)) return *digits;
+    }
+    return unescaped(value);
+}
+
 } // namespace
 
-Sheet read_csv(const std::string& bytes) {
+Sheet read_csv(const std::string& bytes, std::size_t max_size) {
     const std::string decoded = decoded_csv(bytes);
     std::string_view text = decoded;
     Sheet sheet{.separator = separator_of(text), .has_byte_order_mark = bytes.starts_with(kByteOrderMark)};
@@ -136,9 +158,11 @@ Sheet read_csv(const std::string& bytes) {
     file::CsvSplitter splitter(text, sheet.separator);
     Sheet::Record record{.line = 1};
     std::size_t cell_count = 0;
+    std::size_t text_bytes = 0;
     while (std::optional<file::CsvCell> cell = splitter.next()) {
         ++cell_count;
-        sheet.is_cut_off = cell_count > kMaxSheetCells;
+        text_bytes += cell->text.size();
+        update_sheet_size(sheet, cell_count, text_bytes, max_size);
         if (sheet.is_cut_off) break;
         record.cells.push_back(std::move(cell->text));
         if (cell->ends_record) end_record(sheet, record);
@@ -147,10 +171,11 @@ Sheet read_csv(const std::string& bytes) {
 }
 
 // Each <si> is a string, whose text may be spread over several <t>.
-std::vector<std::string> read_shared_strings(std::string_view xml) {
+std::optional<std::vector<std::string>> read_shared_strings(std::string_view xml) {
     std::vector<std::string> strings;
     while (const std::optional<XmlTag> tag = take_tag(xml)) {
         if (tag->name == "si") strings.emplace_back();
+        if (strings.size() > kMaxSheetCells) return std::nullopt;
         if (tag->name == "t" && !strings.empty()) strings.back() += unescaped(tag->text);
     }
     return strings;
@@ -158,12 +183,12 @@ std::vector<std::string> read_shared_strings(std::string_view xml) {
 
 // A cell is <c r="B7">, with its value in <v> or its text in <t>. With t="s", the value is an index into `strings`.
 // Empty rows and cells may be left out, so "r" gives the position.
-Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>& strings) {
+Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>& strings, std::size_t max_size) {
     Sheet sheet;
     Sheet::Record record;
     std::size_t cells = 0;
     std::size_t bytes = 0;
-    bool is_shared = false;
+    std::string_view type;
     for (auto tag = take_tag(sheet_xml); tag && !sheet.is_cut_off; tag = take_tag(sheet_xml)) {
         if (tag->name == "row") {
             cells += record.cells.size();
@@ -171,15 +196,13 @@ Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>
             record.line = number_or(tag->attribute("r"), record.line);
         } else if (tag->name == "c") {
             record.cells.resize(std::max(record.cells.size() + 1, column_number(tag->attribute("r"))));
-            is_shared = tag->attribute("t") == "s";
+            type = tag->attribute("t");
         } else if ((tag->name == "v" || tag->name == "t") && !record.cells.empty()) {
-            const std::size_t index = number_or(tag->text, strings.size());
-            const bool has_shared_string = is_shared && index < strings.size();
-            const std::string text = has_shared_string ? strings[index] : unescaped(tag->text);
+            const std::string text = xlsx_value_text(tag->text, type, strings);
             record.cells.back() += text;
             bytes += text.size();
         }
-        sheet.is_cut_off = cells + record.cells.size() > kMaxSheetCells || bytes > kMaxFileSize;
+        update_sheet_size(sheet, cells + record.cells.size(), bytes, max_size);
     }
     end_record(sheet, record);
     return sheet;

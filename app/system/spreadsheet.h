@@ -1,6 +1,7 @@
 // Tables as spreadsheets and forms save them: CSV, and the sheets of an .xlsx file.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -8,6 +9,7 @@
 namespace app {
 
 inline constexpr std::size_t kMaxSheetCells = 2'000'000;
+inline constexpr std::size_t kMaxSheetSize = std::size_t{64} << 20U;
 
 // Excel needs it to recognize UTF-8.
 inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
@@ -25,15 +27,17 @@ struct Sheet {
     std::vector<Record> records; // without empty ones
     char separator = ',';
     bool has_byte_order_mark = false;
-    bool is_cut_off = false; // it has more than kMaxSheetCells cells, or more text than kMaxFileSize
+    std::size_t size = 0;    // the bytes of its text, and a few more for each cell
+    bool is_cut_off = false; // it has more than kMaxSheetCells cells, or exceeds the size that its reader was given
 };
 
 // Guesses the encoding, and whether commas, semicolons or tabs separate the cells.
-Sheet read_csv(const std::string& bytes);
+Sheet read_csv(const std::string& bytes, std::size_t max_size = kMaxSheetSize);
 
-// These take the contents of xl/sharedStrings.xml and of xl/worksheets/sheetN.xml.
-std::vector<std::string> read_shared_strings(std::string_view xml);
-Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>& strings);
+// Reads xl/sharedStrings.xml. Returns nullopt if it has more than kMaxSheetCells strings.
+std::optional<std::vector<std::string>> read_shared_strings(std::string_view xml);
+// Reads xl/worksheets/sheetN.xml.
+Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>& strings, std::size_t max_size);
 
 // Quotes a cell only if it needs that. The result is UTF-8.
 std::string write_csv(const Sheet& sheet);

@@ -77,7 +77,8 @@ std::vector<std::string_view> payloads_in(std::string_view text) {
         const std::string_view before = text.substr(0, colon + 1);
         const std::string_view after = text.substr(colon + 1);
         if (!before.ends_with(kMarker)) {
-            if (!after.starts_with(kVersion)) continue;
+            const bool may_end_marker = before.ends_with("s:") || before.ends_with("S:") || before.ends_with("-:");
+            if (!may_end_marker || !after.starts_with(kVersion)) continue;
             const std::size_t start = colon - std::min(colon, 2 * kMarker.size()); // allows for added hyphens
             std::string marker = file::normalize_name(before.substr(start));
             std::erase(marker, '-');
@@ -97,10 +98,15 @@ std::optional<std::string> checked_json(std::string base64) {
     base64.append(4 - base64.size() % 4, 'A'); // completes the last group with zero bits
     const std::string bytes = file::decode_base64url(base64).value_or("");
     // Each closing brace may be the end. Only the student's name can contain others, so its length limits the tries.
+    // The name comes first, so the tries that fail are short.
+    const std::size_t max_tried_bytes = bytes.size() + kMaxNameBytes * 1024;
+    std::size_t tried_bytes = 0;
     std::size_t end = bytes.find('}', kChecksumDigits);
     for (std::size_t tries = 0; tries <= kMaxNameBytes && end != std::string::npos; ++tries) {
         std::string json = bytes.substr(kChecksumDigits, end + 1 - kChecksumDigits);
         if (bytes.starts_with(checksum_of(json))) return json;
+        tried_bytes += json.size();
+        if (tried_bytes > max_tried_bytes) break;
         end = bytes.find('}', end + 1);
     }
     return std::nullopt;
@@ -154,6 +160,16 @@ std::string write_hand_in(const HandIn& hand_in) {
 
 bool contains_hand_in(std::string_view text) {
     return !payloads_in(cleaned(text)).empty();
+}
+
+HandInsSize measure_hand_ins(std::string_view text) {
+    HandInsSize size;
+    const std::string clean = cleaned(text);
+    for (const std::string_view payload : payloads_in(clean)) {
+        ++size.count;
+        size.bytes += std::min(payload.size(), kMaxLineBytes);
+    }
+    return size;
 }
 
 std::vector<std::optional<HandIn>> read_hand_ins(std::string_view text) {

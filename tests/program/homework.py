@@ -18,6 +18,7 @@ STORED = DOWNLOADS.parents[1] / "compatibility"
 ASSIGNMENT = STORED / "practice" / "assignment.json"
 # LINE[n] has the answers of "Student n", which are worth all 8 points.
 LINE = dict(enumerate((STORED / "practice" / "hand-ins" / "class.txt").read_text().split(), 1))
+MARKER = "raftarium-answers:"
 
 
 def packed(files):
@@ -38,6 +39,23 @@ def write(files, folder="."):
 
 def moodle(student, file="answers.txt"):
     return f"Student {student}_10{student}_assignsubmission_file/{file}"
+
+
+def workbook(strings, *sheets):
+    """Each sheet is a list of rows, and each row is the XML of its cells."""
+    files = {"xl/workbook.xml": "<workbook/>",
+             "xl/sharedStrings.xml": "".join(f"<si><t>{text}</t></si>" for text in strings)}
+    for number, rows in enumerate(sheets):
+        files[f"xl/worksheets/sheet{number}.xml"] = "".join(f"<row>{row}</row>" for row in rows)
+    return packed(files)
+
+
+def shared(index):
+    return f'<c t="s"><v>{index}</v></c>'
+
+
+def submitters(count):
+    return "s:\n  :submitters:\n" + "".join(f"  - :name: Member {number}\n" for number in range(count))
 
 
 def table(path, delimiter=","):
@@ -149,6 +167,79 @@ class Marking(unittest.TestCase):
         os.symlink("nowhere", moodle(3))
         self.assertEqual([status for status, in self.rows("status", ".")],
                          ["unreadable"] * 3 + ["too_large"] * 2 + ["archive", "marked"])
+
+    def test_a_file_past_its_budget_gets_one_row_and_everything_else_is_marked(self):
+        odd_files = [
+            ("submission_metadata.json", '{"users":' + "[" * 100_000 + "]" * 100_000 + "}"),
+            ("submission_metadata.json", json.dumps({"users": [{}] * 1000})),
+            ("submission_metadata.yml", submitters(1000)),
+            ("markers.txt", MARKER * 1000),
+            ("markers.csv", f"{MARKER}\n" * 1000),
+            ("markers.docx", packed({"word/document.xml": MARKER * 1000})),
+            ("markers.odt", packed({"mimetype": "", "content.xml": MARKER * 1000})),
+            ("markers.xlsx", workbook([MARKER * 40], [shared(0)] * 40)),
+            ("long-lines.txt", f"{MARKER}1:{'A' * 600_000}." * 2),
+            ("long.docx", packed({"word/document.xml": "a" * (33 << 20)})),
+            ("sheets.xlsx", workbook(["a" * 100_000], *[[shared(0) * 20]] * 10)),
+            ("gaps.xlsx", workbook([], ['<c r="XFD1"/>'] * 100))]
+        for name, contents in odd_files:
+            write({"class.zip": packed({moodle(1, name): contents, moodle(1): LINE[1], moodle(2): LINE[2]})})
+            self.assertEqual(self.rows("file status total", "class.zip"), [
+                (f"class.zip/{moodle(1, name)}", "too_large", None), (f"class.zip/{moodle(1)}", "marked", 8),
+                (f"class.zip/{moodle(2)}", "marked", 8)], name)
+
+    def test_the_files_of_a_student_share_one_budget(self):
+        write({moodle(1, f"{number}.zip"): packed({"a.txt": MARKER * 20}) for number in range(9)})
+        write({moodle(2): LINE[2]})
+        self.assertEqual(self.rows("status", "."), [("damaged",)] * 40 + [("too_large",), ("marked",)])
+
+    def test_a_file_that_no_platform_names_has_a_budget_that_suffices_for_a_class(self):
+        write({"sheets.xlsx": workbook(["a" * 1_000_000], *[[shared(0) * 60]] * 10), "markers.txt": MARKER * 40_000,
+               "class.txt": LINE[1] * 60})
+        self.assertEqual(self.rows("file status", "class.txt", "markers.txt", "sheets.xlsx"), [
+            ("class.txt", "marked"), *[("class.txt", "duplicate")] * 59,
+            ("markers.txt", "too_large"), ("sheets.xlsx", "too_large")])
+
+    def test_one_odd_response_does_not_spoil_a_form(self):
+        write({"form.csv": f'Name,Answers\nStudent 1,{MARKER * 40_000}\nStudent 2,"See\n```\n{{}}\n```"\n'
+                           f"Student 3,{LINE[3]}\n"})
+        self.assertEqual(self.rows("line status", "form.csv"), [(2, "too_large"), (3, "no_answers"), (4, "marked")])
+
+    def test_a_group_does_not_multiply_its_rows_without_limit(self):
+        write({"submission_metadata.yml": submitters(40), "s/a.txt": MARKER * 1000})
+        statuses = self.rows("status", ".")
+        self.assertEqual(statuses.count(("too_large",)), 40)
+        self.assertLess(len(statuses), 2500)
+
+    def test_a_very_long_value_in_metadata_is_ignored(self):
+        write({"submission_metadata.yml": submitters(0) + "  - :name: " + "''" * 100_000 + "\n    :sid: '1'\n",
+               "s/a.txt": LINE[1]})
+        self.assertEqual(self.rows("id name total", "."), [("1", None, 8)])
+
+    def test_a_very_wide_gradebook_is_refused(self):
+        write({"wide.csv": "Student,ID,Section" + "," * 3000 + "".join(f"\nA,{number}" for number in range(1000))})
+        self.assertIn("wide.csv: line 1: has too many columns", self.mark(".", "--gradebook", "wide.csv", code=2).stderr)
+
+    def test_deleted_text_is_no_hand_in(self):
+        write({"a.docx": packed({"word/document.xml":
+                                 f'<w:del w:id="1"><w:r><w:delText>{LINE[3]}</w:delText></w:r></w:del><w:del w:id="2"/>'
+                                 f'<w:moveFromRangeStart w:id="3"></w:moveFromRangeStart><w:t>{LINE[1]}</w:t>'
+                                 f'<w:moveFrom w:id="4"><w:t>{LINE[4]}</w:t></w:moveFrom>'}),
+               "b.odt": packed({"mimetype": "", "content.xml": f"<text:deletion>{LINE[5]}</text:deletion>{LINE[2]}"})})
+        self.assertEqual(self.rows("student total", "."), [("Student 1", 8), ("Student 2", 8)])
+
+    def test_student_numbers_that_a_workbook_stores_as_floating_point_match_the_gradebook(self):
+        rows = [shared(0), "<c><v>2.0261234E7</v></c>" + shared(1), '<c t="n"><v>654321.0</v></c>' + shared(2),
+                '<c t="str"><v>12E3</v></c>' + shared(3)]
+        write({"form.xlsx": workbook(["Student number", LINE[1], LINE[2], LINE[3]], rows),
+               "book.csv": "Student,ID,SIS User ID,Section\nA,501,20261234,S\nB,502,654321,S\nC,503,12E3,S\n"})
+        self.assertEqual(self.rows("id total", "form.xlsx", "--gradebook", "book.csv"),
+                         [("501", 8), ("502", 8), ("503", 8)])
+
+    def test_a_chinese_form_keeps_chinese_and_foreign_names(self):
+        for names in (["Émilie Lefèvre", "王伟", "Jörg Müller"], ["René Lefèvre", "王伟", "José García"]):
+            write({"form.csv": ("Name,Answers\n" + "".join(f"{name},{LINE[1]}\n" for name in names)).encode("gb18030")})
+            self.assertEqual(sorted(self.rows("line name", "form.csv")), list(enumerate(names, 2)))
 
     def test_a_folder_and_a_file_without_permission_get_rows(self):
         write({moodle(1): LINE[1], moodle(2): LINE[2]})

@@ -30,7 +30,7 @@ class Tidier {
 
     std::string tidy() {
         while (!rest_.empty()) {
-            if (rest_.front() == '#' || (is_at_line_start() && is_fence(rest_of_line()))) {
+            if (rest_.front() == '#' || is_at_fence()) {
                 rest_.remove_prefix(rest_of_line().size());
             } else if (rest_.starts_with("//")) {
                 copy(rest_of_line().size());
@@ -48,6 +48,13 @@ class Tidier {
     }
 
   private:
+    bool is_at_fence() const {
+        // Searching the line again at each of its spaces would take quadratic time.
+        const bool may_begin_here =
+            output_.empty() || output_.back() == '\n' || rest_.front() == '`' || rest_.front() == '~';
+        return may_begin_here && is_at_line_start() && is_fence(rest_of_line());
+    }
+
     bool is_at_line_start() const {
         const std::size_t last = output_.find_last_not_of(" \t");
         return last == std::string::npos || output_[last] == '\n';

@@ -166,8 +166,14 @@ std::size_t greek_length(const ByteCursor& cursor) {
     return is_punctuation(byte) || (is_letter && !cursor.in_latin_word()) ? 1 : 0;
 }
 
-// The 3755 characters of level 1 of GB 2312, and punctuation.
+// The 3755 characters of level 1 of GB 2312, punctuation, and the letters of foreign names. GBK has the accented
+// letters of Pinyin, and its extension GB 18030 has all others, in four bytes.
 std::size_t gbk_length(const ByteCursor& cursor) {
+    const bool has_four_bytes = in_range(cursor.byte(), 0x81, 0x84) && in_range(cursor.byte(1), '0', '9') &&
+                                in_range(cursor.byte(2), 0x81, 0xFE) && in_range(cursor.byte(3), '0', '9');
+    if (has_four_bytes) return 4;
+    const bool is_pinyin = cursor.byte() == 0xA8 && in_range(cursor.byte(1), 0xA1, 0xBA);
+    if (is_pinyin && cursor.in_latin_word()) return 2;
     const bool is_lead_byte = in_range(cursor.byte(), 0xB0, 0xD7) || cursor.byte() == 0xA1 || cursor.byte() == 0xA3;
     return is_lead_byte && in_range(cursor.byte(1), 0xA1, 0xFE) ? 2 : 0;
 }
@@ -371,7 +377,7 @@ Problem encoding_problem(std::string_view text, std::size_t invalid_at) {
 
 } // namespace
 
-std::variant<std::string, Problem> decode_text(std::string bytes) {
+std::variant<std::string, Problem> decode_unicode(std::string bytes) {
     if (const auto order = utf16_order(bytes)) {
         std::string text;
         if (!read_utf16(bytes, *order, text)) {
@@ -385,8 +391,13 @@ std::variant<std::string, Problem> decode_text(std::string bytes) {
     const std::size_t invalid_at = first_invalid_byte(bytes);
     normalize_line_endings(bytes);
     if (invalid_at < bytes.size()) return encoding_problem(bytes, invalid_at);
-    strip_prose(bytes);
     return bytes;
+}
+
+std::variant<std::string, Problem> decode_text(std::string bytes) {
+    auto decoded = decode_unicode(std::move(bytes));
+    if (auto* text = std::get_if<std::string>(&decoded)) strip_prose(*text);
+    return decoded;
 }
 
 std::string guess_encodings(std::string_view bytes) {
