@@ -34,6 +34,7 @@ struct HomeworkOptions {
     std::string column;
     std::string gradescope;
     bool has_decimal_comma = false;
+    bool replaces_grades = false;
     int variants = 1;
     bool json = false;
     std::string language = "en";
@@ -90,10 +91,16 @@ int add_gradebook(const HomeworkOptions& options, Marking& marking) {
     DownloadReader reader({&options.gradebook, 1});
     reader.read_next();
     const std::optional<Gradebook>& book = reader.download().gradebook;
+    const std::vector<MarkRow>& rows = reader.download().rows;
+    if (!book && !rows.empty() && rows.front().status == MarkStatus::TooLarge) {
+        return report_bad_input(
+            options.gradebook, "reading",
+            fmt::format("is too large, expected at most {} MiB and {} cells", kMaxSheetSize >> 20U, kMaxSheetCells));
+    }
     if (!book) {
         return report_bad_input(options.gradebook, "line 1",
-                                "is not recognized, expected the .csv file of Moodle's grading worksheet (in English, "
-                                "Chinese, French, German or Spanish) or of Canvas's gradebook export");
+                                "is not recognized, expected the .csv file of Moodle's grading worksheet "
+                                "or of Canvas's gradebook export");
     }
     if (book->problem()) return report_bad_input(options.gradebook, *book->problem());
     const std::string column = book->find_assignment(options.column);
@@ -103,6 +110,7 @@ int add_gradebook(const HomeworkOptions& options, Marking& marking) {
     }
     marking.add(std::move(reader.download()));
     if (!column.empty()) marking.choose_column(column);
+    marking.set_replaces_grades(options.replaces_grades);
     return kExitSuccess;
 }
 
@@ -150,8 +158,20 @@ int write_gradebook(const std::string& path, const Marking& marking, const Langu
         marking.gradebook()->students().size(), marking.results().attention_count)};
     if (!marking.gradebook()->is_moodle() && marking.column().empty())
         notes.emplace_back("no assignment has this title, so the grades are in a new column; --column chooses another");
+    if (const std::size_t count = marking.results().differing_grades.size(); count > 0) {
+        notes.push_back(fmt::format(
+            "earlier grades that differ from the marks: {}; {}", count,
+            marking.replaces_grades() ? "they are replaced" : "they are kept, and --replace-grades replaces them"));
+    }
     if (code == kExitSuccess) report_notes(path, notes);
     return code;
+}
+
+void report_moodle_steps(const HomeworkOptions& options, const Marking& marking, const Language& language) {
+    const std::string& saved = options.filled.empty() ? options.feedback : options.filled;
+    if (saved.empty() || !is_from_moodle(marking)) return;
+    for (const char* step : kMoodleUploadSteps)
+        report_notes(saved, std::array{std::string(language.catalog.get(step))});
 }
 
 int write_marks(const HomeworkOptions& options, const Marking& marking, const Language& language) {
@@ -161,17 +181,19 @@ int write_marks(const HomeworkOptions& options, const Marking& marking, const La
         code = write_output(options.gradescope, gradescope_results(marking, language), code);
     if (code == kExitSuccess && !options.filled.empty()) code = write_gradebook(options.filled, marking, language);
     if (code != kExitSuccess) return code;
+    report_moodle_steps(options, marking, language);
     const std::string table =
         options.json ? marks_json(marking) : marks_csv(marking, language.catalog, options.has_decimal_comma);
     return write_output(options.out, table, kExitSuccess);
 }
 
 int mark(const HomeworkOptions& options, const practice::Assignment& assignment, const Language& language) {
-    const bool needs_gradebook = !options.filled.empty() || !options.column.empty();
-    if (needs_gradebook && options.gradebook.empty()) {
-        throw OptionError{options.filled.empty() ? "--column" : "--filled",
-                          "is given alone, expected it with --gradebook"};
-    }
+    const auto require_gradebook = [&](const char* option) {
+        if (options.gradebook.empty()) throw OptionError{option, "is given alone, expected it with --gradebook"};
+    };
+    if (!options.filled.empty()) require_gradebook("--filled");
+    if (!options.column.empty()) require_gradebook("--column");
+    if (options.replaces_grades) require_gradebook("--replace-grades");
     std::vector<std::string> inputs = options.files;
     if (!options.gradebook.empty()) inputs.push_back(options.gradebook);
     for (const std::string& path : inputs) {
@@ -235,6 +257,8 @@ void add_mark(Subcommand& program) {
                    options.feedback);
     command.option("--gradebook", "FILE", "Moodle's grading worksheet or Canvas's gradebook export", options.gradebook);
     command.option("--filled", "OUT", "Write that file with the grades filled in", options.filled);
+    command.parser().add_flag("--replace-grades", options.replaces_grades,
+                              "Also replace the different grades that the gradebook already has");
     command.option("--column", "NAME", "The assignment in Canvas (default: the one with the same title)",
                    options.column);
     command.option("--gradescope", "OUT", "Write results.json for one submission to Gradescope", options.gradescope);

@@ -29,16 +29,41 @@ std::optional<Account> moodle_account(std::string_view name) {
     Account account{.platform = "moodle",
                     .id = std::string(name.substr(begin + 1, end - begin - 1)),
                     .name = std::string(name.substr(0, begin))};
-    for (const char* anonymous : {"Participant", "Participante", "Teilnehmerin", "参与者"}) {
-        if (account.name == anonymous) account.name.clear();
-    }
     return is_number(account.id) ? std::optional(account) : std::nullopt;
+}
+
+// In anonymous marking, Moodle gives every student the same name: its translation of "Participant". This removes it.
+void remove_anonymous_names(std::vector<MarkRow>& rows) {
+    const auto is_named_by_moodle = [](const MarkRow& row) {
+        return row.account.platform == "moodle" && !row.account.name.empty();
+    };
+    std::set<std::string> names;
+    std::set<std::string> ids;
+    bool is_name_typed = false;
+    for (const MarkRow& row : rows) {
+        if (!is_named_by_moodle(row)) continue;
+        names.insert(row.account.name);
+        ids.insert(row.account.id);
+        if (row.has_hand_in() && practice::names_agree(row.hand_in.student, row.account.name)) is_name_typed = true;
+    }
+    const bool have_same_name = names.size() == 1 && ids.size() > 1 && !is_name_typed;
+    for (MarkRow& row : rows) {
+        if (is_named_by_moodle(row) && (have_same_name || row.account.name == "Participant")) {
+            row.account.name.clear();
+            row.is_anonymous = true;
+        }
+    }
+}
+
+bool is_late_in_canvas(std::string_view name) {
+    const std::vector<std::string_view> parts = file::split_at(name, '_');
+    return parts.size() > 1 && file::is_same_name(parts[1], "late");
 }
 
 // Canvas names a file name[_LATE]_USER_ATTACHMENT_FILE or name[_LATE]_USER_text.html. USER and ATTACHMENT are numbers.
 std::optional<Account> canvas_account(std::string_view name) {
     std::vector<std::string_view> parts = file::split_at(name, '_');
-    if (parts.size() > 1 && file::is_same_name(parts[1], "late")) parts.erase(parts.begin() + 1);
+    if (is_late_in_canvas(name)) parts.erase(parts.begin() + 1);
     if (parts.size() < 3 || !is_number(parts[1]) || parts[0] != practice::normalized_student(parts[0]))
         return std::nullopt;
     const bool is_text_or_link = parts.size() == 3 && (parts[2] == "text.html" || parts[2] == "link.html");
@@ -96,6 +121,7 @@ std::vector<Account> certain_accounts(std::string_view path, const Submitters& s
 struct Guess {
     Account account;
     std::string_view folder; // that contains the file
+    std::string_view file_name;
 
     std::string folder_key() const { return account.platform + std::string(folder); }
 };
@@ -107,7 +133,7 @@ std::vector<Guess> guesses_for(const MarkRow& row) {
     for (const std::string_view part : outer_parts_of(row.file)) {
         const bool is_file = part.find('.') != std::string_view::npos || (!row.is_folder && row.file.ends_with(part));
         for (const auto& account : {canvas_account(part), chaoxing_account(part)}) {
-            if (account && is_file) guesses.push_back({*account, std::string_view(row.file).substr(0, begin)});
+            if (account && is_file) guesses.push_back({*account, std::string_view(row.file).substr(0, begin), part});
         }
         begin += part.size() + 1;
     }
@@ -286,6 +312,10 @@ std::string_view submission_path(std::string_view path) {
     return {};
 }
 
+bool is_moodle_upload(std::string_view entry_name) {
+    return submission_path(entry_name).find("_assignsubmission_file") != std::string_view::npos;
+}
+
 std::optional<Submitters> read_gradescope_metadata(std::string_view text, std::size_t max_submitters) {
     if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
     const std::size_t first = text.find_first_not_of(" \t\r\n");
@@ -341,7 +371,9 @@ void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, c
     for (MarkRow& row : rows) {
         std::vector<Account> accounts = certain_accounts(row.path, submitters);
         for (const Guess& guess : guesses_for(row)) {
-            if (accounts.empty() && trusted.contains(guess.folder_key())) accounts.push_back(guess.account);
+            if (!accounts.empty() || !trusted.contains(guess.folder_key())) continue;
+            accounts.push_back(guess.account);
+            if (guess.account.platform == "canvas" && is_late_in_canvas(guess.file_name)) row.platform_status = "LATE";
         }
         if (accounts.empty()) {
             accounts.push_back(row.account);
@@ -357,6 +389,7 @@ void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, c
         }
     }
     rows = std::move(assigned);
+    remove_anonymous_names(rows);
 }
 
 } // namespace app

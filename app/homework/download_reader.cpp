@@ -135,7 +135,8 @@ DownloadReader::Item DownloadReader::Item::child(const std::string& name) const 
             .depth = depth + 1,
             .archive = archive,
             .budget = budget,
-            .is_of_one_student = is_of_one_student};
+            .is_of_one_student = is_of_one_student,
+            .upload_time = upload_time};
 }
 
 DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out)
@@ -300,6 +301,8 @@ void DownloadReader::queue_entries(const Item& item, const ZipReader& archive) {
         if (!entry->name.ends_with('/') && !is_hidden_path(entry->name)) has_files = true;
         Item child = item.child(entry->name);
         child.entry = &*entry;
+        // The dates in a student's own archive say nothing about the upload.
+        if (!item.is_of_one_student && is_moodle_upload(entry->name)) child.upload_time = entry->modified;
         pending_.push_back(std::move(child));
     }
     if (!has_files && !archive.is_damaged()) report(item, MarkStatus::NoAnswers);
@@ -338,7 +341,8 @@ void DownloadReader::read_contents(Item item, std::string bytes) {
     if (name.ends_with(".csv") || name.ends_with(".tsv")) {
         const Sheet sheet = read_csv(bytes, max_sheet_size(*item.budget));
         if (!charge_sheet(item, sheet)) return;
-        if (!breaks_hand_ins(sheet, bytes) && read_sheet(item, sheet)) return;
+        const bool is_table = !breaks_hand_ins(sheet, bytes) || Gradebook::recognize(sheet, item.file);
+        if (is_table && read_sheet(item, sheet)) return;
     }
     if (bytes.find('\0') != std::string::npos) {
         auto decoded = file::decode_unicode(bytes); // perhaps UTF-16
@@ -400,7 +404,7 @@ void DownloadReader::read_responses(const Item& item, std::span<Response> respon
 // Moodle's worksheet includes what was handed in as online text.
 void DownloadReader::read_online_texts(const Item& item, const Sheet& sheet, const Gradebook& book) {
     std::vector<Response> responses;
-    for (const Gradebook::Student& student : book.students()) {
+    for (const ListedStudent& student : book.students()) {
         const Sheet::Record& record = sheet.records[student.record];
         if (has_hand_in(record)) responses.push_back({&record, student.account});
     }

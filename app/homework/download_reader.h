@@ -35,10 +35,11 @@ class DownloadReader {
         const ZipReader::Entry* entry = nullptr;
         std::shared_ptr<ReadingBudget> budget = {};
         bool is_of_one_student = false; // its path says so
+        std::uint32_t upload_time = 0;  // as in MarkRow
 
         Item child(const std::string& name) const;
         MarkRow row(MarkStatus status = MarkStatus::NoAnswers) const {
-            return {.file = file, .path = path, .status = status};
+            return {.file = file, .path = path, .status = status, .upload_time = upload_time};
         }
     };
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <algorithm>
 
+#include "app/homework/moodle_worksheet.h"
 #include "app/homework/reading_budget.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
@@ -26,24 +27,10 @@ std::string trailing_digits(std::string_view cell) {
     return text.substr(text.find_last_not_of("0123456789") + 1);
 }
 
-// Returns the number in the cell, or 0 if it holds anything else. The last point or comma is the decimal separator, as
-// in Canvas's importer.
-double decimal_in(std::string_view cell) {
-    double digits = 0;
-    double divisor = 1;
-    bool has_separator = false;
-    for (const char c : folded_name(cell)) {
-        if (c == '.' || c == ',') {
-            has_separator = true;
-            divisor = 1;
-        } else if (c >= '0' && c <= '9') {
-            digits = 10 * digits + (c - '0');
-            if (has_separator) divisor *= 10;
-        } else {
-            return 0;
-        }
-    }
-    return digits / divisor;
+// Grades are always written with a decimal point. Moodle and Canvas accept that in every language, whereas Moodle in
+// English cuts a grade off at a comma.
+std::string grade_cell(double points) {
+    return fmt::format("{:.2f}", points);
 }
 
 // "Family, Given" and "given family" have the same key.
@@ -56,22 +43,22 @@ std::string search_key(std::string_view text) {
     return raft::join(words, "");
 }
 
-using AccountIndex = std::map<std::string, std::set<const Account*>>;
+using AccountIndex = std::map<std::string, std::set<const ListedStudent*>>;
 
 // Returns nullptr unless exactly one account has this text.
-const Account* only_match(const AccountIndex& index, const std::string& text) {
+const ListedStudent* only_match(const AccountIndex& index, const std::string& text) {
     if (text.empty()) return nullptr;
     const auto found = index.find(search_key(text));
     if (found == index.end() || found->second.size() > 1) return nullptr;
     return *found->second.begin();
 }
 
-// Returns the gradebook's account for the row, or nullptr. The name that the student has typed counts only if nothing
+// Returns the gradebook's student for the row, or nullptr. The name that the student has typed counts only if nothing
 // else identifies them, because it may come from a copied file.
-const Account* listed_account(const AccountIndex& index, const MarkRow& row) {
+const ListedStudent* listed_student(const AccountIndex& index, const MarkRow& row) {
     if (row.account.id.empty() && row.account.name.empty()) return only_match(index, row.hand_in.student);
     for (const std::string& text : {row.account.email, row.account.number, row.account.name}) {
-        if (const Account* account = only_match(index, text)) return account;
+        if (const ListedStudent* student = only_match(index, text)) return student;
     }
     return nullptr;
 }
@@ -83,7 +70,7 @@ std::optional<Gradebook> Gradebook::recognize(const Sheet& sheet, const std::str
     Gradebook book;
     book.file_ = file;
     book.sheet_ = sheet;
-    const bool is_recognized = book.read_moodle() || book.read_canvas();
+    const bool is_recognized = book.read_canvas() || book.read_moodle();
     if (!is_recognized || book.students_.empty()) return std::nullopt;
     // filled() makes every record as wide as the header.
     if (sheet.records.front().cells.size() > kMaxSheetCells / sheet.records.size()) {
@@ -93,35 +80,21 @@ std::optional<Gradebook> Gradebook::recognize(const Sheet& sheet, const std::str
     return book;
 }
 
-// Moodle translates the headers. The columns are those of its mod/assign/gradingtable.php.
 bool Gradebook::read_moodle() {
-    const auto id = column_named(sheet_, {"Identifier", "识别码", "ID", "Identifiant", "Identificador"});
-    const auto maximum =
-        column_named(sheet_, {"Maximum grade", "最高成绩", "Bestwertung", "Note maximale", "Calificación máxima"});
-    // The id is in the first column, and the grade just before its maximum.
-    if (id != 0U || maximum == 0U) return false;
-    const auto grade = maximum ? *maximum - 1 : column_named(sheet_, {"Grade", "成绩", "Bewertung", "Calificación"});
-    // Moodle's ids are not plain numbers, but texts such as "Participant 123".
-    const bool has_text_ids = sheet_.records.size() > 1 && decimal_in(sheet_.records[1][0]) == 0;
-    if (!grade || !has_text_ids) return false;
-
+    std::optional<MoodleWorksheet> worksheet = read_moodle_worksheet(sheet_);
+    if (!worksheet) return false;
     is_moodle_ = true;
-    grade_column_ = *grade;
-    const std::vector<ColumnKind> columns = column_kinds(sheet_.records.front());
-    for (std::size_t i = 1; i < sheet_.records.size(); ++i) {
-        const Sheet::Record& record = sheet_.records[i];
-        Account account = account_in_record(columns, record);
-        account.platform = "moodle";
-        account.id = trailing_digits(record[0]);
-        if (account.id.empty()) continue;
-        students_.push_back({account, i});
-        if (!problem_ && (!maximum || decimal_in(record[*maximum]) <= 0)) {
-            problem_ = {fmt::format("line {}", record.line),
-                        "has no maximum grade, expected an assignment whose grade type is Point"};
-        }
+    is_anonymous_ = worksheet->is_anonymous;
+    students_ = std::move(worksheet->students);
+    possible_groups_ = std::move(worksheet->possible_groups);
+    if (worksheet->grade_column) {
+        grade_column_ = *worksheet->grade_column;
+    } else {
+        problem_ = {fmt::format("line {}", sheet_.records[students_.front().record].line),
+                    "has no maximum grade, expected an assignment whose grade type is Point"};
     }
     // The download of a group assignment has the ids of groups, which may equal those of other participants.
-    if (column_named(sheet_, {"Group", "群组", "小组", "Gruppe", "Groupe", "Grupo"}))
+    if (worksheet->has_groups)
         problem_ = {"line 1", "has groups, expected an assignment that each student submits alone"};
     return true;
 }
@@ -163,59 +136,90 @@ std::string Gradebook::find_assignment(std::string_view name) const {
     return found.size() == 1 ? found.front() : "";
 }
 
+bool Gradebook::has_column(std::string_view header) const {
+    return column_named(sheet_, {header}).has_value();
+}
+
 void Gradebook::match(std::vector<MarkRow>& rows) const {
     AccountIndex by_id;
     AccountIndex by_text;
-    for (const auto& [account, record] : students_) {
-        by_id.try_emplace(account.id, std::set{&account});
-        for (const std::string& text : {account.email, account.number, account.name})
-            by_text[search_key(text)].insert(&account);
+    for (const ListedStudent& student : students_) {
+        by_id.try_emplace(student.account.id, std::set{&student});
+        for (const std::string& text : {student.account.email, student.account.number, student.account.name})
+            by_text[search_key(text)].insert(&student);
     }
+    const auto student_of = [&](const MarkRow& row) -> const ListedStudent* {
+        if (row.account.platform != students_.front().account.platform) return listed_student(by_text, row);
+        const bool has_id_of_group = possible_groups_.contains(folded_name(row.account.name));
+        return has_id_of_group ? nullptr : only_match(by_id, row.account.id);
+    };
     std::set<std::string> present;
     for (MarkRow& row : rows) {
-        const bool is_same_platform = row.account.platform == students_.front().account.platform;
-        const Account* listed = is_same_platform ? only_match(by_id, row.account.id) : listed_account(by_text, row);
-        if (listed != nullptr) {
-            const std::string name = listed->name.empty() ? row.account.name : listed->name;
-            row.account = *listed;
-            row.account.name = name;
-            present.insert(listed->id);
+        if (const ListedStudent* listed = student_of(row)) {
+            const std::string own_name = row.account.name;
+            row.account = listed->account;
+            if (row.account.name.empty() && !is_anonymous_) row.account.name = own_name;
+            row.is_anonymous = is_anonymous_ || (row.is_anonymous && row.account.name.empty());
+            if (!listed->status.empty()) row.platform_status = listed->status;
+            present.insert(row.account.id);
         } else if (!row.tasks.empty()) {
             row.flags.insert(MarkFlag::NotListed);
         }
     }
-    for (const Student& student : students_) {
+    for (const ListedStudent& student : students_) {
         const bool has_no_row = present.insert(student.account.id).second;
         if (has_no_row) rows.push_back({.account = student.account, .status = MarkStatus::Missing});
     }
 }
 
-// Grades are always written with a decimal point. Moodle and Canvas accept that in every language, whereas Moodle in
-// English cuts a grade off at a comma.
+// Returns the column for the grades. A new one comes after the last header.
+std::size_t Gradebook::column_for(const std::string& header) const {
+    if (is_moodle_) return grade_column_;
+    return column_named(sheet_, {header}).value_or(sheet_.records.front().cells.size());
+}
+
+// Returns nullopt if the student has no grade or is excused.
+std::optional<std::string> Gradebook::new_cell(const ListedStudent& student,
+                                               const std::map<std::string, double>& grades, std::size_t column,
+                                               int max_points) const {
+    const Sheet::Record& record = sheet_.records[student.record];
+    const auto grade = grades.find(student.account.id);
+    if (grade == grades.end() || file::is_same_name(record[column], "EX")) return std::nullopt;
+    const double platform_maximum =
+        decimal_in(is_moodle_ ? record[column + 1] : sheet_.records[points_record_][column]).value_or(0);
+    return grade_cell(grade->second * (platform_maximum > 0 ? platform_maximum : max_points / 100.0));
+}
+
+std::map<std::string, std::string> Gradebook::differing_grades(const std::map<std::string, double>& grades,
+                                                               const std::string& header, int max_points) const {
+    const std::size_t column = column_for(header);
+    std::map<std::string, std::string> differing;
+    for (const ListedStudent& student : students_) {
+        const std::string earlier = file::normalize_text(sheet_.records[student.record][column]);
+        const std::optional<std::string> cell = new_cell(student, grades, column, max_points);
+        if (earlier.empty() || !cell) continue;
+        const std::optional<double> points = decimal_in(earlier);
+        if (!points || grade_cell(*points) != *cell) differing[student.account.id] = file::printable(earlier);
+    }
+    return differing;
+}
+
 std::string Gradebook::filled(const std::map<std::string, double>& grades, const std::string& header,
                               int max_points) const {
     Sheet sheet = sheet_;
     const std::size_t width = sheet.records.front().cells.size();
-    const std::size_t column = is_moodle_ ? grade_column_ : column_named(sheet, {header}).value_or(width);
+    const std::size_t column = column_for(header);
     for (Sheet::Record& record : sheet.records)
         record.cells.resize(std::max({record.cells.size(), width, column + 1}));
-    const auto write = [&](std::size_t record, double points) {
-        sheet.records[record].cells[column] = fmt::format("{:.2f}", points);
-    };
-    const double own_maximum = max_points / 100.0;
     const bool is_new_column = column == width;
     if (is_new_column) {
-        if (points_record_ > 0) write(points_record_, own_maximum);
+        if (points_record_ > 0) sheet.records[points_record_].cells[column] = grade_cell(max_points / 100.0);
         const bool looks_like_formula = header.find_first_of("=+-@") == 0;
         sheet.records.front().cells[column] = looks_like_formula ? '\'' + header : header;
     }
-    for (const auto& [account, record] : students_) {
-        const bool is_excused = file::is_same_name(sheet_.records[record][column], "EX");
-        if (is_excused || !grades.contains(account.id)) continue;
-        const double platform_maximum =
-            decimal_in(is_moodle_ ? sheet_.records[record][column + 1] : sheet_.records[points_record_][column]);
-        const double maximum = platform_maximum > 0 ? platform_maximum : own_maximum;
-        write(record, grades.at(account.id) * maximum);
+    for (const ListedStudent& student : students_) {
+        if (auto cell = new_cell(student, grades, column, max_points))
+            sheet.records[student.record].cells[column] = std::move(*cell);
     }
     return write_csv(sheet);
 }

@@ -15,37 +15,43 @@ class Gradebook {
     // Returns why the grades cannot be filled in, or nullopt if they can.
     const std::optional<file::Problem>& problem() const { return problem_; }
 
-    struct Student {
-        Account account;
-        std::size_t record = 0; // index in the sheet
-    };
-    const std::vector<Student>& students() const { return students_; }
+    const std::vector<ListedStudent>& students() const { return students_; }
 
     // The headers of Canvas's assignments, such as "Week 3 (812)".
     std::vector<std::string> assignments() const;
     // Finds one of them by its header, or by its title if that is unique. Returns an empty string if there is none.
     std::string find_assignment(std::string_view name) const;
+    bool has_column(std::string_view header) const;
 
-    // Gives each row the account of its student in the gradebook, or the flag NotListed. Adds a row for each student
-    // who has handed in nothing. A row from another platform is matched by its email, number or name, if that is
-    // unique.
+    // Gives each row the account and status of its student in the gradebook, or the flag NotListed. Adds a row for each
+    // student who has handed in nothing. A row from another platform is matched by its email, number or name, if that
+    // is unique.
     void match(std::vector<MarkRow>& rows) const;
 
     // Returns the CSV with these grades, each from 0 to 1 and keyed by the account's id, scaled to the platform's
     // maximum. All other cells stay, and so does that of an excused student. For Canvas, `header` names the column; if
     // it is new, it is worth `max_points` hundredths.
     std::string filled(const std::map<std::string, double>& grades, const std::string& header, int max_points) const;
+    // Returns the cells that filled() would overwrite with a different grade, keyed by the account's id.
+    std::map<std::string, std::string> differing_grades(const std::map<std::string, double>& grades,
+                                                        const std::string& header, int max_points) const;
 
   private:
     // Each returns whether the sheet is from its platform.
     bool read_moodle();
     bool read_canvas();
 
+    std::size_t column_for(const std::string& header) const;
+    std::optional<std::string> new_cell(const ListedStudent& student, const std::map<std::string, double>& grades,
+                                        std::size_t column, int max_points) const;
+
     std::string file_;
     Sheet sheet_;
     bool is_moodle_ = false;
+    bool is_anonymous_ = false;
+    std::set<std::string> possible_groups_; // see MoodleWorksheet
     std::optional<file::Problem> problem_;
-    std::vector<Student> students_;
+    std::vector<ListedStudent> students_;
     std::size_t grade_column_ = 0;  // for Moodle; the maximum grade is in the next column
     std::size_t points_record_ = 0; // for Canvas: the record "Points Possible", or 0 if there is none
 };

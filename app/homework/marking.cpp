@@ -44,6 +44,38 @@ std::vector<std::vector<std::size_t>> rows_by_student(std::span<const MarkRow> r
     return students;
 }
 
+void supersede_row(MarkRow& row) {
+    row.status = MarkStatus::Superseded;
+    row.tasks.clear();
+}
+
+// Lets the last upload count among the different hand-ins of one student. If it is not known which that is, the choice
+// is left to the teacher.
+void prefer_last_upload(std::span<MarkRow* const> rows) {
+    if (rows.size() < 2 || std::ranges::count(rows, 0U, &MarkRow::upload_time) > 0) return;
+    const MarkRow& last = **std::ranges::max_element(rows, {}, &MarkRow::upload_time);
+    const auto differs = [&](const MarkRow* row) { return row->hand_in != last.hand_in; };
+    const auto is_tied = [&](const MarkRow* row) { return differs(row) && row->upload_time == last.upload_time; };
+    if (std::ranges::none_of(rows, differs) || std::ranges::any_of(rows, is_tied)) return;
+    for (MarkRow* row : rows) {
+        if (differs(row)) {
+            supersede_row(*row);
+        } else {
+            row->flags.insert(MarkFlag::LaterFile);
+        }
+    }
+}
+
+void prefer_last_uploads(const practice::Assignment& assignment, std::vector<MarkRow>& rows) {
+    for (const std::vector<std::size_t>& student : rows_by_student(rows)) {
+        std::vector<MarkRow*> with_total;
+        for (const std::size_t row : student) {
+            if (total_points(assignment, rows[row])) with_total.push_back(&rows[row]);
+        }
+        prefer_last_upload(with_total);
+    }
+}
+
 } // namespace
 
 void Marking::invalidate() {
@@ -52,7 +84,10 @@ void Marking::invalidate() {
 }
 
 void Marking::set_assignment(practice::Assignment assignment) {
-    if (assignment_ && assignment_->fingerprint != assignment.fingerprint) column_.reset();
+    if (assignment_ && assignment_->fingerprint != assignment.fingerprint) {
+        column_.reset();
+        replaces_grades_ = false;
+    }
     assignment_ = std::move(assignment);
     marked_count_ = 0;
     invalidate();
@@ -74,6 +109,7 @@ void Marking::add(Download download) {
     if (download.gradebook) {
         received_.gradebook = std::move(download.gradebook);
         column_.reset();
+        replaces_grades_ = false;
     }
     invalidate();
 }
@@ -102,6 +138,17 @@ void Marking::step() {
     }
 }
 
+void Marking::choose_column(std::string header) {
+    column_ = std::move(header);
+    replaces_grades_ = false;
+    invalidate();
+}
+
+void Marking::set_replaces_grades(bool replaces) {
+    replaces_grades_ = replaces;
+    invalidate();
+}
+
 void Marking::choose_hand_in(std::size_t row) {
     for (const MarkRow& other : rows()) {
         if (other.identity() == rows()[row].identity()) superseded_.insert(hand_in_key(other));
@@ -114,16 +161,15 @@ void Marking::choose_hand_in(std::size_t row) {
 void Marking::identify_students(std::vector<MarkRow>& rows) const {
     std::set<std::string> listed;
     if (can_fill_gradebook()) {
-        for (const Gradebook::Student& student : gradebook()->students())
+        for (const ListedStudent& student : gradebook()->students())
             listed.insert(student.account.key());
     }
     assign_accounts(rows, received_.submitters, listed);
     if (can_fill_gradebook()) gradebook()->match(rows);
     for (MarkRow& row : rows) {
         if (has_other_name(row)) row.flags.insert(MarkFlag::OtherName);
-        if (row.tasks.empty() || !superseded_.contains(hand_in_key(row))) continue;
-        row.status = MarkStatus::Superseded;
-        row.tasks.clear();
+        if (!row.platform_status.empty()) row.flags.insert(MarkFlag::PlatformStatus);
+        if (!row.tasks.empty() && superseded_.contains(hand_in_key(row))) supersede_row(row);
     }
 }
 
@@ -133,14 +179,19 @@ void Marking::compare() {
     results_.rows = received_.rows;
     std::vector<MarkRow>& rows = results_.rows;
     identify_students(rows);
+    prefer_last_uploads(*assignment_, rows);
     compare_rows(rows);
 
     results_.students = rows_by_student(rows);
+    if (can_fill_gradebook()) {
+        compute_grades();
+        flag_differing_grades();
+    }
+    results_.is_anonymous = std::ranges::any_of(rows, &MarkRow::is_anonymous);
     results_.attention_count = static_cast<std::size_t>(std::ranges::count_if(rows, &MarkRow::needs_attention));
     results_.attention_first = by_urgency(rows);
     for (std::size_t task = 0; task < assignment_->exercises.size(); ++task)
         results_.tasks.push_back(practice::summarize_task(rows, task));
-    if (can_fill_gradebook()) compute_grades();
 }
 
 void Marking::compute_grades() {
@@ -150,6 +201,20 @@ void Marking::compute_grades() {
         const MarkRow* row = practice::deciding_row(*assignment_, rows_of(student));
         if (row != nullptr && !row->flags.contains(MarkFlag::NotListed))
             results_.grades[row->account.id] = *total_points(*assignment_, *row) / maximum;
+    }
+}
+
+void Marking::flag_differing_grades() {
+    const std::string header = existing_column();
+    if (header.empty() && !gradebook()->is_moodle()) return;
+    results_.differing_grades =
+        gradebook()->differing_grades(results_.grades, header, practice::max_points(*assignment_));
+    for (MarkRow& row : results_.rows) {
+        const auto earlier = results_.differing_grades.find(row.account.id);
+        if (earlier == results_.differing_grades.end() || row.tasks.empty() || row.flags.contains(MarkFlag::NotListed))
+            continue;
+        row.earlier_grade = earlier->second;
+        row.flags.insert(replaces_grades_ ? MarkFlag::GradeReplaced : MarkFlag::GradeKept);
     }
 }
 
@@ -169,9 +234,22 @@ std::string Marking::column() const {
     return "";
 }
 
+// Like column(), but it also finds the new column of a gradebook that this program has filled before.
+std::string Marking::existing_column() const {
+    if (std::string header = column(); !header.empty()) return header;
+    for (const auto& [language, title] : assignment_->title.all()) {
+        if (std::string header = lesson::strip_markup(title); gradebook()->has_column(header)) return header;
+    }
+    return "";
+}
+
 std::string Marking::filled_gradebook(std::string_view language) const {
-    const std::string header = column().empty() ? lesson::strip_markup(assignment_->title.in(language)) : column();
-    return gradebook()->filled(results_.grades, header, practice::max_points(*assignment_));
+    std::string header = existing_column();
+    if (header.empty()) header = lesson::strip_markup(assignment_->title.in(language));
+    std::map<std::string, double> grades = results_.grades;
+    if (!replaces_grades_)
+        std::erase_if(grades, [&](const auto& grade) { return results_.differing_grades.contains(grade.first); });
+    return gradebook()->filled(grades, header, practice::max_points(*assignment_));
 }
 
 } // namespace app

@@ -17,7 +17,11 @@ class Marking {
     // Keeps only the assignment.
     void clear();
     // Chooses the column for the grades: one of Gradebook::assignments(), or an empty string for a new column.
-    void choose_column(std::string header) { column_ = std::move(header); }
+    void choose_column(std::string header);
+    // A grade in the gradebook that differs from the mark may be the teacher's correction, so it stays unless this asks
+    // to replace it. The request ends when the gradebook or the column changes.
+    void set_replaces_grades(bool replaces);
+    bool replaces_grades() const { return replaces_grades_; }
     // Lets this row count instead of the other hand-ins of its student.
     void choose_hand_in(std::size_t row);
 
@@ -33,12 +37,14 @@ class Marking {
 
     // The results are empty while is_busy() is true, and if there is no assignment.
     struct Results {
-        std::vector<MarkRow> rows;                      // sorted by student
-        std::vector<std::vector<std::size_t>> students; // the rows of each known student
-        std::vector<practice::TaskSummary> tasks;       // by exercise
-        std::map<std::string, double> grades;           // for Gradebook::filled
-        std::vector<std::size_t> attention_first;       // all rows: problems, then missing students, then the rest
-        std::size_t attention_count = 0;                // the number of rows that need attention
+        std::vector<MarkRow> rows;                           // sorted by student
+        std::vector<std::vector<std::size_t>> students;      // the rows of each known student
+        std::vector<practice::TaskSummary> tasks;            // by exercise
+        std::map<std::string, double> grades;                // for Gradebook::filled
+        std::vector<std::size_t> attention_first;            // all rows: problems, then missing students, then the rest
+        std::size_t attention_count = 0;                     // the number of rows that need attention
+        std::map<std::string, std::string> differing_grades; // see Gradebook::differing_grades
+        bool is_anonymous = false;                           // whether any row is
     };
     const Results& results() const { return results_; }
     const std::vector<MarkRow>& rows() const { return results_.rows; }
@@ -56,6 +62,8 @@ class Marking {
     void identify_students(std::vector<MarkRow>& rows) const;
     void compare();
     void compute_grades();
+    void flag_differing_grades();
+    std::string existing_column() const;
 
     std::optional<practice::Assignment> assignment_;
     std::deque<DownloadReader> readers_;
@@ -63,6 +71,7 @@ class Marking {
     std::size_t marked_count_ = 0; // how many of the received rows are marked
     bool is_compared_ = false;
     std::optional<std::string> column_;
+    bool replaces_grades_ = false;
     std::set<std::string> superseded_; // the keys of the hand-ins that choose_hand_in() has set aside
     Results results_;
 };

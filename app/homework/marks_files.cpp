@@ -35,10 +35,13 @@ Json row_json(const practice::Assignment& assignment, const MarkRow& row) {
     }
     if (!row.account.id.empty()) object.update({{"platform", row.account.platform}, {"id", row.account.id}});
     if (!row.account.name.empty()) object["name"] = row.account.name;
-    if (row.has_hand_in() && row.hand_in.student != row.student()) object["typed"] = row.hand_in.student;
+    if (row.has_hand_in() && !row.is_anonymous && row.hand_in.student != row.student())
+        object["typed"] = row.hand_in.student;
     if (row.line > 0) object["line"] = row.line;
     for (const MarkFlag flag : row.flags)
         object["flags"].push_back(practice::kHandInFlagNames[static_cast<std::size_t>(flag)]);
+    if (!row.earlier_grade.empty()) object["earlier_grade"] = row.earlier_grade;
+    if (!row.platform_status.empty()) object["platform_status"] = row.platform_status;
     return object;
 }
 
@@ -90,6 +93,10 @@ std::string marks_json(const Marking& marking) {
         return "\n  " + file::one_line(row_json(*marking.assignment(), row));
     };
     return '[' + raft::join(marking.rows(), ",", line_of) + "\n]\n";
+}
+
+bool is_from_moodle(const Marking& marking) {
+    return std::ranges::any_of(marking.rows(), [](const MarkRow& row) { return row.account.platform == "moodle"; });
 }
 
 // A student sees at once whether the upload could be marked, but the points only when the teacher publishes them.

@@ -23,8 +23,22 @@ std::string status_key(MarkStatus status) {
     return "marks." + std::string(practice::kHandInStatusNames[static_cast<std::size_t>(status)]);
 }
 
-std::string status_key(MarkFlag flag) {
-    return "marks." + std::string(practice::kHandInFlagNames[static_cast<std::size_t>(flag)]);
+// Returns a text for each flag of the row. `suffix` ends its key in the catalog.
+std::vector<std::string> flag_texts(const MarkRow& row, std::string_view suffix, const Catalog& catalog) {
+    std::vector<MarkFlag> flags(row.flags.begin(), row.flags.end());
+    // A narrow column shows only the first, and these two say which grade the student gets.
+    std::ranges::stable_sort(
+        flags, {}, [](MarkFlag flag) { return flag != MarkFlag::GradeKept && flag != MarkFlag::GradeReplaced; });
+    std::vector<std::string> texts;
+    for (const MarkFlag flag : flags) {
+        const std::string key =
+            fmt::format("marks.{}{}", practice::kHandInFlagNames[static_cast<std::size_t>(flag)], suffix);
+        texts.push_back(catalog.fill(key, {{"file", file::printable(row.other_file, kMaxShownBytes)},
+                                           {"typed", file::printable(row.hand_in.student, kMaxShownBytes)},
+                                           {"grade", row.earlier_grade},
+                                           {"status", file::printable(row.platform_status, kMaxShownBytes)}}));
+    }
+    return texts;
 }
 
 std::string_view wrong_answer_key(WrongAnswer::Kind kind) {
@@ -164,18 +178,14 @@ std::string note_text(const MarkRow& row, const Catalog& catalog) {
     std::vector<std::string> sentences;
     if (row.status != MarkStatus::Marked) sentences.push_back(status_text(row, catalog));
     if (row.status == MarkStatus::TaskChanged) sentences.emplace_back(catalog.get("marks.restore_task"));
-    const std::string other_file = file::printable(row.other_file, kMaxShownBytes);
-    const std::string typed_name = file::printable(row.hand_in.student, kMaxShownBytes);
-    for (const MarkFlag flag : row.flags)
-        sentences.push_back(catalog.fill(status_key(flag), {{"file", other_file}, {"typed", typed_name}}));
+    std::ranges::move(flag_texts(row, "", catalog), std::back_inserter(sentences));
     return raft::join(sentences, " ");
 }
 
 std::string short_note_text(const MarkRow& row, const Catalog& catalog) {
     std::vector<std::string> parts;
     if (row.status != MarkStatus::Marked) parts.emplace_back(catalog.get(status_key(row.status) + ".short"));
-    for (const MarkFlag flag : row.flags)
-        parts.emplace_back(catalog.get(status_key(flag) + ".short"));
+    std::ranges::move(flag_texts(row, ".short", catalog), std::back_inserter(parts));
     return raft::join(parts, " · ");
 }
 

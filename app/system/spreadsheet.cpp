@@ -208,6 +208,26 @@ Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>
     return sheet;
 }
 
+std::optional<double> decimal_in(std::string_view cell) {
+    constexpr std::size_t kMaxNumberBytes = 40;
+    if (cell.size() > kMaxNumberBytes) return std::nullopt;
+    std::optional<double> digits;
+    double divisor = 1;
+    bool has_separator = false;
+    for (const char c : file::normalize_text(cell)) {
+        if (c == '.' || c == ',') {
+            has_separator = true;
+            divisor = 1;
+        } else if (c >= '0' && c <= '9') {
+            digits = 10 * digits.value_or(0) + (c - '0');
+            if (has_separator) divisor *= 10;
+        } else if (c != ' ') {
+            return std::nullopt;
+        }
+    }
+    return digits ? std::optional(*digits / divisor) : std::nullopt;
+}
+
 std::string write_csv(const Sheet& sheet) {
     const std::string special{sheet.separator, '"', '\r', '\n'};
     const auto quoted_if_needed = [&](const std::string& cell) {

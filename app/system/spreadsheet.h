@@ -39,6 +39,10 @@ std::optional<std::vector<std::string>> read_shared_strings(std::string_view xml
 // Reads xl/worksheets/sheetN.xml.
 Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>& strings, std::size_t max_size);
 
+// Returns the number in the cell, if it has only digits and separators. The last point or comma is the decimal
+// separator, as in Canvas's importer.
+std::optional<double> decimal_in(std::string_view cell);
+
 // Quotes a cell only if it needs that. The result is UTF-8.
 std::string write_csv(const Sheet& sheet);
 

@@ -90,8 +90,8 @@ ZipReader::ZipReader(ZipStream stream, std::size_t max_entries) : stream_(std::m
         if (unzGetCurrentFileInfo64(archive_, &info, name.data(), name.size() - 1, nullptr, 0, nullptr, 0) != UNZ_OK)
             return;
         unzGetFilePos64(archive_, &position);
-        entries_.push_back(
-            {decoded_name(name.data()), info.uncompressed_size, position.pos_in_zip_directory, position.num_of_file});
+        entries_.push_back({decoded_name(name.data()), info.uncompressed_size, position.pos_in_zip_directory,
+                            position.num_of_file, static_cast<std::uint32_t>(info.dosDate)});
     }
     is_damaged_ = status != UNZ_OK && status != UNZ_END_OF_LIST_OF_FILE;
 }

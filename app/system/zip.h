@@ -26,6 +26,7 @@ class ZipReader {
         std::uint64_t size = 0; // unpacked, as the archive declares it
         std::uint64_t directory_offset = 0;
         std::uint64_t number = 0;
+        std::uint32_t modified = 0; // the date and time in the format of MS-DOS, in which a later one is higher
     };
 
     // Lists at most `max_entries` + 1 entries, so that the caller can see that there are too many.

@@ -15,6 +15,17 @@ bool has_digit(std::string_view text) {
     return text.find_first_of("0123456789") != std::string_view::npos;
 }
 
+// Moodle in Chinese joins the family name and the given name. This turns "LópezJosé María" into "López José María".
+std::string split_at_capitals(std::string_view name) {
+    const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
+    std::string split;
+    for (const char c : name) {
+        if (is_capital(c) && !split.empty() && split.back() != ' ' && !is_capital(split.back())) split += ' ';
+        split += c;
+    }
+    return split;
+}
+
 // A fingerprint that is a hash includes the title, so editing the title makes earlier hand-ins foreign.
 bool may_differ_only_in_title(const Assignment& assignment, const HandIn& hand_in) {
     const auto is_known = [&](const auto& answer) {
@@ -99,6 +110,7 @@ std::vector<HandInRow*> rows_to_keep(std::vector<HandInRow>& rows) {
 } // namespace
 
 const std::string& HandInRow::student() const {
+    if (is_anonymous) return account.id;
     if (has_hand_in() && !flags.contains(HandInFlag::OtherName) && !is_group) return hand_in.student;
     return account.name.empty() ? account.id : account.name;
 }
@@ -161,7 +173,9 @@ bool has_other_name(const HandInRow& row) {
     const std::string typed = folded_name(row.hand_in.student);
     const std::string email = folded_name(account.email);
     if (typed == email || email.starts_with(typed + '@')) return false;
-    if (!account.name.empty() && names_agree(row.hand_in.student, account.name)) return false;
+    for (const std::string& name : {account.name, split_at_capitals(account.name)}) {
+        if (!name.empty() && names_agree(row.hand_in.student, name)) return false;
+    }
     if (!has_digit(typed)) return !account.name.empty();
     // The student has typed a number. If the account has none, digits in its name count as its number, and the name has
     // already failed to match.

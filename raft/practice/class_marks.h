@@ -35,7 +35,7 @@ enum class HandInStatus : std::uint8_t {
     Unreadable,
     TooLarge,
     Missing,    // the gradebook lists the student, but nothing was handed in
-    Superseded, // the teacher has chosen another of the student's hand-ins
+    Superseded, // another of the student's hand-ins counts: a later file, or the one that the teacher has chosen
 };
 // In the order of HandInStatus. JSON and translations use them.
 inline constexpr std::array<std::string_view, 13> kHandInStatusNames{
@@ -44,15 +44,20 @@ inline constexpr std::array<std::string_view, 13> kHandInStatusNames{
 
 // Something about a hand-in that the teacher should look at. A flag costs no points.
 enum class HandInFlag : std::uint8_t {
-    Alike,     // another account has handed in the same name and answers
-    SameName,  // another account has handed in the same name, with other answers
-    OtherName, // the typed name is not the account's
-    NotListed, // the gradebook does not list the student
-    SameTasks, // a foreign hand-in fits the tasks, so perhaps only the title was edited
+    Alike,          // another account has handed in the same name and answers
+    SameName,       // another account has handed in the same name, with other answers
+    OtherName,      // the typed name is not the account's
+    NotListed,      // the gradebook does not list the student
+    SameTasks,      // a foreign hand-in fits the tasks, so perhaps only the title was edited
+    GradeKept,      // the gradebook already has another grade, which stays
+    GradeReplaced,  // the same, but the teacher has asked to replace it
+    LaterFile,      // the hand-in counts because it was uploaded after the student's other ones
+    PlatformStatus, // the platform calls the submission late, a draft or the like
 };
 // In the order of HandInFlag.
-inline constexpr std::array<std::string_view, 5> kHandInFlagNames{"alike", "same_name", "other_name", "not_listed",
-                                                                  "same_tasks"};
+inline constexpr std::array<std::string_view, 9> kHandInFlagNames{"alike",          "same_name",  "other_name",
+                                                                  "not_listed",     "same_tasks", "grade_kept",
+                                                                  "grade_replaced", "later_file", "platform_status"};
 
 struct HandInRow {
     std::string file = {};  // for display
@@ -66,10 +71,14 @@ struct HandInRow {
     std::set<HandInFlag> flags = {};
     std::string other_file = {};      // for Alike and SameName
     std::vector<TaskMark> tasks = {}; // by exercise; empty if the row has no points
+    std::string earlier_grade = {};   // for GradeKept and GradeReplaced, as the gradebook writes it
+    std::string platform_status = {}; // for PlatformStatus, in the platform's words
+    std::uint32_t upload_time = 0;    // higher for a later upload; 0 if it is unknown
+    bool is_anonymous = false;        // the platform hides the student's name from the teacher
 
     std::string place() const { return line == 0 ? file : file + ':' + std::to_string(line); }
     bool has_hand_in() const { return !hand_in.student.empty(); }
-    // The typed name, unless there is none or it is not the account's. It may be empty.
+    // The typed name, unless there is none, it is not the account's, or the row is anonymous. It may be empty.
     const std::string& student() const;
     // Returns a key that is equal for all rows of one student; it is empty if the student is unknown.
     std::string identity() const;

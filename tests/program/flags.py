@@ -16,6 +16,9 @@ LOGS = str(pathlib.Path("tests/file/traces/two-logs.log").resolve())
 HOMEWORK = str(pathlib.Path("tests/compatibility/practice/assignment.json").resolve())
 TRIALS = str(pathlib.Path("tests/compatibility/lab/trials/reads.csv").resolve())
 CANVAS = str(pathlib.Path("tests/program/downloads/canvas.csv").resolve())
+MOODLE = str(pathlib.Path("tests/program/downloads/moodle.csv").resolve())
+HAND_INS = str(pathlib.Path("tests/compatibility/practice/hand-ins").resolve())
+GRADED = "mark HOMEWORK HAND_INS --gradebook MOODLE --filled a.csv"
 FILLED = "mark HOMEWORK LOGS --gradebook CANVAS --filled a.csv"
 BLANK_PAGE = str(pathlib.Path("app/platform/web/index.html").resolve())
 NO_THREADS = "--threads 0" # ends with 2
@@ -119,6 +122,7 @@ FLAGS = {
     "mark --gradescope": ("mark HOMEWORK LOGS --gradescope a.json", "mark HOMEWORK LOGS"),
     "mark --gradebook": ("mark HOMEWORK LOGS --gradebook CANVAS", "mark HOMEWORK LOGS"),
     "mark --filled": (FILLED, "mark HOMEWORK LOGS --gradebook CANVAS"),
+    "mark --replace-grades": (GRADED + " --replace-grades", GRADED),
     "mark --column": (FILLED + " --column Raft", FILLED),
     "worksheet --help": ("worksheet --help", "--help"),
     "worksheet --variants": ("worksheet HOMEWORK --variants 2", "worksheet HOMEWORK"),
@@ -158,7 +162,7 @@ def answer(line, display):
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
                         "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache", "RAFTARIUM_PAGE": BLANK_PAGE}
         words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS, "CANVAS": CANVAS,
-                  "EXPERIMENT": EXPERIMENT}.get(word, word)
+                  "MOODLE": MOODLE, "HAND_INS": HAND_INS, "EXPERIMENT": EXPERIMENT}.get(word, word)
                  for word in line.split(" ")]
         done = subprocess.run([PROGRAM, *words], cwd=folder, env=here, capture_output=True, check=False)
         if done.returncode != (1 if BREAKS in line else 2 if TOO_FEW in line or NO_THREADS in line else 0):

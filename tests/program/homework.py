@@ -1,5 +1,6 @@
 """raftarium mark reads the downloads of learning platforms, and writes what they import."""
 
+import collections
 import csv
 import io
 import json
@@ -20,6 +21,14 @@ ASSIGNMENT = STORED / "practice" / "assignment.json"
 LINE = dict(enumerate((STORED / "practice" / "hand-ins" / "class.txt").read_text().split(), 1))
 MARKER = "raftarium-answers:"
 
+# The words of Moodle 4.5.
+Words = collections.namedtuple("Words", "participant submitted draft late nothing time")
+ENGLISH = Words("Participant ", "Submitted for grading", "Draft (not submitted)", "3 days late", "No submission",
+                "Friday, 25 December 2026, 7:28 PM")
+GERMAN = Words("Teilnehmer/in", "Zur Bewertung abgegeben", "Entwurf (nicht abgegeben)", "3 Tage zu spät", "Keine Abgabe",
+               "Freitag, 25. Dezember 2026, 19:28")
+CHINESE = Words("参与人", "已提交请评分", "草稿（未提交）", "迟3 天", "没有作业", "2026年12月25日 星期五 19:28")
+
 
 def packed(files):
     buffer = io.BytesIO()
@@ -39,6 +48,24 @@ def write(files, folder="."):
 
 def moodle(student, file="answers.txt"):
     return f"Student {student}_10{student}_assignsubmission_file/{file}"
+
+
+def participant(student, words=ENGLISH, status=None, grade="", maximum="100.00", text=""):
+    """A record of Moodle's grading worksheet."""
+    return [f"{words.participant}10{student}", f"Student {student}", f"s{student}@example.org",
+            f"{status or words.submitted} -  - ", grade, maximum, "Yes", "-" if status == words.nothing else words.time,
+            text, "-", ""]
+
+
+def worksheet(records):
+    """Its headers are in no language."""
+    text = io.StringIO()
+    csv.writer(text).writerows([["?"] * len(records[0]), *records])
+    return text.getvalue()
+
+
+def dated(name, minute):
+    return zipfile.ZipInfo(name, (2026, 12, 29, 19, minute, 0))
 
 
 def workbook(strings, *sheets):
@@ -75,6 +102,10 @@ class Marking(unittest.TestCase):
     def rows(self, keys, *arguments, **options):
         rows = json.loads(self.mark(*arguments, "--json", **options).stdout)
         return [tuple(row.get(key) for key in keys.split()) for row in rows]
+
+    def grades(self, *arguments, column=4):
+        self.mark(*arguments, "--filled", "filled.csv")
+        return [record[column] for record in table("filled.csv")[1:]]
 
     def test_a_title_that_was_edited_by_hand_is_named_as_a_possible_cause(self):
         edited = json.loads(ASSIGNMENT.read_text(encoding="utf-8"))
@@ -137,6 +168,10 @@ class Marking(unittest.TestCase):
     def test_a_name_that_only_begins_like_the_platforms_differs(self):
         write({moodle(12): LINE[1]})
         self.assertEqual(self.rows("student flags", "."), [("Student 12", ["other_name"])])
+
+    def test_a_name_that_moodle_joins_to_the_family_name_does_not_differ(self):
+        write({"García LópezStudent 1_101_assignsubmission_file/a.txt": LINE[1]})
+        self.assertEqual(self.rows("student flags", "."), [("Student 1", None)])
 
     def test_only_the_authors_own_columns_name_a_response(self):
         write({"form.csv": "Week 3\nTutor's name,Partner email,2. Your name,Paste raftarium-answers:1:\n"
@@ -266,17 +301,102 @@ class Marking(unittest.TestCase):
 
     def test_a_german_worksheet_is_filled_and_one_with_a_scale_is_refused(self):
         text = 'ID;Vollständiger Name;Bewertung;Bestwertung\nTeilnehmer/in101;Student 1;;"12,50"\n'
-        write({moodle(1): LINE[1], "de.csv": text.encode("cp1252"), "scale.csv": text.replace("Bestwertung", "Skala")})
+        write({moodle(1): LINE[1], "de.csv": text.encode("cp1252"),
+               "scale.csv": worksheet([participant(1, GERMAN, maximum="schlecht\ngut")])})
         self.mark(moodle(1), "--gradebook", "de.csv", "--filled", "filled.csv")
         self.assertEqual(table("filled.csv", ";")[1], ["Teilnehmer/in101", "Student 1", "12.50", "12,50"])
         self.assertIn("scale.csv: line 2", self.mark(moodle(1), "--gradebook", "scale.csv", code=2).stderr)
         self.assertIn("writing", self.mark(moodle(1), "--gradebook", "de.csv", "--filled", "de.csv", code=2).stderr)
 
+    def test_a_worksheet_in_any_language_is_filled_and_shows_drafts_and_delays(self):
+        write({"moodle.zip": packed({moodle(student): LINE[student] for student in range(2, 6)})})
+        arguments = ("moodle.zip", "--gradebook", "book.csv")
+        for words in (ENGLISH, GERMAN, CHINESE):
+            statuses = [f"{words.submitted} - {words.late}", *[words.draft] * 3, *[words.nothing] * 4]
+            write({"book.csv": worksheet([participant(1, words, f"{words.submitted} - Graded", text=LINE[1]),
+                                          *(participant(i, words, status) for i, status in enumerate(statuses, 2))])})
+            self.assertEqual(self.grades(*arguments), ["100.00"] * 5 + [""] * 4)
+            flagged = ["platform_status"]
+            self.assertEqual(self.rows("flags platform_status", *arguments),
+                             [(None, None), (flagged, words.late), *[(flagged, words.draft)] * 3, *[(None, None)] * 4])
+            self.assertIn(words.late, self.mark(*arguments).stdout)
+
+    def test_a_worksheet_is_never_read_as_a_form(self):
+        for maximum in ("100.00", "bad\ngood"):
+            write({moodle(1): LINE[1], "book.csv": worksheet([participant(1, CHINESE, maximum=maximum, text=LINE[1]),
+                                                              participant(2, CHINESE, maximum=maximum)])})
+            self.assertEqual(self.rows("id total flags", "."), [("101", 8, None)])
+
+    def test_a_form_with_ids_and_equal_numbers_is_no_worksheet(self):
+        write({"form.csv": f"Student ID,Year,Week,Time,Answers\ns1,2,3,2026-12-26 10:00,{LINE[1]}\n"})
+        self.assertEqual(self.rows("platform id", "form.csv"), [("form", "s1")])
+        write({"form.csv": f"Login,Start,End,Answers\ns1,2026-12-26 10:00,2026-12-26 10:05,{LINE[1]}\n"})
+        self.assertEqual(self.rows("line total", "form.csv"), [(2, 8)])
+
+    def test_the_work_of_a_group_never_goes_to_the_participant_with_its_id(self):
+        record = participant(1, GERMAN)
+        record.insert(4, "Rot") # a group
+        write({"Rot_101_assignsubmission_file_a.txt": LINE[2], moodle(1): LINE[1], "book.csv": worksheet([record])})
+        self.assertIn("has groups", self.mark(moodle(1), "--gradebook", "book.csv", code=2).stderr)
+        record.insert(7, "Unbewertet") # with a marking workflow, it may also be a marker
+        write({"book.csv": worksheet([record])})
+        self.assertEqual(self.grades(moodle(1), "--gradebook", "book.csv", column=5), ["100.00"])
+        self.assertEqual(self.grades("Rot_101_assignsubmission_file_a.txt", "--gradebook", "book.csv", column=5), [""])
+
+    def test_a_different_grade_is_kept_and_flagged_until_the_teacher_replaces_it(self):
+        earlier = ["0.00", "50,00", "see me", "100,0", ""] # a new attempt has an empty cell
+        write({"moodle.zip": packed({moodle(student): LINE[student] for student in range(1, 6)}),
+               "book.csv": worksheet([participant(i, grade=grade) for i, grade in enumerate(earlier, 1)])})
+        arguments = ("moodle.zip", "--gradebook", "book.csv")
+        self.assertEqual(self.grades(*arguments), earlier[:3] + ["100.00"] * 2)
+        self.assertEqual(self.rows("flags earlier_grade", *arguments),
+                         [(["grade_kept"], grade) for grade in earlier[:3]] + [(None, None)] * 2)
+        self.assertIn("--replace-grades", self.mark(*arguments, "--filled", "filled.csv").stderr)
+        self.assertEqual(self.grades(*arguments, "--replace-grades"), ["100.00"] * 5)
+        self.assertEqual(self.rows("flags", *arguments, "--replace-grades")[0], (["grade_replaced"],))
+        self.assertIn("--gradebook", self.mark("moodle.zip", "--replace-grades", code=2).stderr)
+
+    def test_canvas_keeps_a_different_grade_too(self):
+        title = json.loads(ASSIGNMENT.read_bytes())["title"]["en"]
+        for header in (f"{title} (812)", title):
+            write({"a.txt": LINE[1], "book.csv": f'Student,ID,Section,"{header}"\nStudent 1,501,S,3\n'})
+            self.assertEqual(self.grades("a.txt", "--gradebook", "book.csv", column=3), ["3"])
+            self.assertEqual(self.grades("a.txt", "--gradebook", "book.csv", "--replace-grades", column=3), ["8.00"])
+
+    def test_the_later_of_two_files_counts_only_if_moodle_dates_both(self):
+        text = "Student 1_101_assignsubmission_onlinetext/onlinetext.html"
+        undecided = ["resubmitted"] * 2
+        for other, minute, statuses in [(moodle(1, "b.txt"), 1, ["marked", "superseded"]),
+                                        (moodle(1, "b.txt"), 3, ["superseded", "marked"]),
+                                        (moodle(1, "b.txt"), 2, undecided), (text, 3, undecided)]:
+            write({"moodle.zip": packed({dated(moodle(1), 2): LINE[1], dated(other, minute): LINE[2]})})
+            rows = self.rows("status flags", "moodle.zip")
+            self.assertEqual([(status, "later_file" in (flags or [])) for status, flags in rows],
+                             [(status, status == "marked") for status in statuses])
+
+    def test_anonymous_marking_shows_no_typed_name(self):
+        for words in (ENGLISH, CHINESE):
+            records = [participant(student, words) for student in (1, 2)]
+            write({"moodle.zip": packed({f"{words.participant.strip()}_10{student}_assignsubmission_file/a.txt":
+                                         LINE[student] for student in (1, 2)}),
+                   "book.csv": worksheet([record[:1] + record[3:] for record in records])})
+            self.assertEqual(self.grades("moodle.zip", "--gradebook", "book.csv", column=2), ["100.00"] * 2)
+            for arguments in (["moodle.zip"], ["moodle.zip", "--gradebook", "book.csv"]):
+                self.assertEqual(self.rows("student flags", *arguments), [("101", None), ("102", None)])
+                self.assertNotIn("Student", self.mark(*arguments).stdout + self.mark(*arguments, "--json").stdout)
+
+    def test_saving_for_moodle_says_what_to_do_there(self):
+        write({moodle(1): LINE[1]})
+        steps = "(?s)Offline grading worksheet.*Feedback files.*worksheet first.*Allow updating records.*the feedback"
+        for output in (["--gradebook", DOWNLOADS / "moodle.csv", "--filled", "a.csv"], ["--feedback", "a.zip"]):
+            self.assertRegex(self.mark(moodle(1), *output).stderr, steps)
+        self.assertEqual(self.mark(moodle(1)).stderr, "")
+
     def test_canvas_gets_the_grades_in_the_chosen_column_or_a_new_one(self):
         write({"submissions.zip": packed({"1student_501_9001_a.txt": LINE[1], "2student_LATE_502_text.html": LINE[2]})})
         arguments = ("submissions.zip", "--gradebook", DOWNLOADS / "canvas.csv", "--filled", "filled.csv")
         self.assertEqual(sorted(self.rows("id status flags", *arguments, "--column", "raft")),
-                         [("501", "marked", None), ("502", "marked", None), ("503", "missing", None)])
+                         [("501", "marked", None), ("502", "marked", ["platform_status"]), ("503", "missing", None)])
         expected = table(DOWNLOADS / "canvas.csv")
         expected[3][6] = expected[4][6] = "4.00"
         self.assertEqual(table("filled.csv"), expected)

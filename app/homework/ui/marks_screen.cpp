@@ -20,6 +20,10 @@ namespace {
 struct ChooseGradeColumn : ScreenAction {
     std::string header; // see Marking::choose_column
 };
+struct ReplaceGrades : ScreenAction {
+    bool replaces = false;
+};
+struct CloseMoodleSteps : ScreenAction {};
 struct ClearHandIns : ScreenAction {};
 struct EditMarkedAssignment : ScreenAction {};
 struct SaveGradebook : ScreenAction {};
@@ -37,6 +41,7 @@ void draw_hand_ins_input(const Style& style, const Marking& marking) {
     const auto count = std::ranges::count_if(marking.received(), &MarkRow::has_hand_in);
     if (count > 0) {
         checklist_line(style, CheckMark::Done, style.catalog.fill("marks.files", {{"count", std::to_string(count)}}));
+        if (marking.results().is_anonymous) checklist_line(style, CheckMark::Done, style.text("marks.anonymous"));
     } else {
         checklist_line(style, CheckMark::Open, style.text("marks.needs_files"));
     }
@@ -60,6 +65,29 @@ void draw_column_choice(const PageContext& context, const Marking& marking) {
     end_combo();
 }
 
+void draw_differing_grades(const PageContext& context, const Marking& marking) {
+    const Style& style = context.style;
+    const std::size_t count = marking.results().differing_grades.size();
+    if (count == 0) return;
+    bool replaces = marking.replaces_grades();
+    tinted_box(style, style.theme.candidate, [&] {
+        text_wrapped(style.catalog.fill(replaces ? "marks.grades_replaced" : "marks.grades_kept",
+                                        {{"count", std::to_string(count)}}),
+                     style.theme.text);
+        if (checkbox(style, style.imgui_label("marks.replace_grades", "marks.replace_grades").c_str(), &replaces))
+            context.actions.emplace_back(ReplaceGrades{{}, replaces});
+    });
+}
+
+void draw_moodle_steps(const PageContext& context) {
+    const Style& style = context.style;
+    tinted_box(style, style.theme.client, [&] {
+        for (const char* step : kMoodleUploadSteps)
+            prose(style, style.text(step), style.theme.text);
+        action_button(context, {.key = "marks.close_steps", .begins_row = true}, CloseMoodleSteps{});
+    });
+}
+
 void draw_gradebook_input(const PageContext& context, const Marking& marking) {
     const Style& style = context.style;
     const Gradebook* book = marking.gradebook();
@@ -74,6 +102,7 @@ void draw_gradebook_input(const PageContext& context, const Marking& marking) {
                                           {{"count", std::to_string(book->students().size())},
                                            {"part", std::to_string(marking.results().grades.size())}}));
         if (!marking.rows().empty() && !book->is_moodle()) draw_column_choice(context, marking);
+        draw_differing_grades(context, marking);
     }
 }
 
@@ -92,14 +121,21 @@ void save_marks_items(const PageContext& context, const Marking& marking) {
 } // namespace
 
 std::string MarksScreen::spoken_text() const {
+    std::string steps;
+    if (shows_moodle_steps_) {
+        for (const char* step : kMoodleUploadSteps)
+            steps += catalog_text(step) + ' ';
+    }
     constexpr std::size_t kMaxRows = 50; // the text is composed in each frame
     const std::span rows(marking().results().attention_first);
-    return raft::join(rows.first(std::min(rows.size(), kMaxRows)), " ",
-                      [&](std::size_t row) { return spoken_mark(marking(), row, workspace().language().catalog); });
+    return steps + raft::join(rows.first(std::min(rows.size(), kMaxRows)), " ", [&](std::size_t row) {
+               return spoken_mark(marking(), row, workspace().language().catalog);
+           });
 }
 
-std::string MarksScreen::file_name(std::string_view ending) const {
-    return file_stem(marking().assignment()->title.in(workspace().settings.language)).append(ending);
+OfferTextFile MarksScreen::offer(std::string_view ending, std::string text, bool is_for_moodle) {
+    has_offered_moodle_file_ = is_for_moodle;
+    return {file_stem(marking().assignment()->title.in(workspace().settings.language)).append(ending), std::move(text)};
 }
 
 // --- Actions ---
@@ -117,13 +153,21 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
         consequences.emplace_back(PushScreen{std::make_shared<EditorScreen>(workspace(), *editor)});
     } else if (const auto* column = action.get_if<ChooseGradeColumn>()) {
         job_.change_marking().choose_column(column->header);
+    } else if (const auto* request = action.get_if<ReplaceGrades>()) {
+        job_.change_marking().set_replaces_grades(request->replaces);
+    } else if (action.is<TextFileSaved>()) {
+        if (has_offered_moodle_file_) shows_moodle_steps_ = true;
+    } else if (action.is<CloseMoodleSteps>()) {
+        shows_moodle_steps_ = false;
     } else if (action.is<ClearHandIns>()) {
         job_.change_marking().clear();
+        shows_moodle_steps_ = false;
     } else if (action.is<SaveGradebook>()) {
-        consequences.emplace_back(OfferTextFile{file_name("-grades.csv"), marking().filled_gradebook(language.code)});
-    } else if (const auto* table = action.get_if<SaveMarksTable>()) {
         consequences.emplace_back(
-            OfferTextFile{file_name("-marks.csv"), marks_csv(marking(), language.catalog, table->has_decimal_comma)});
+            offer("-grades.csv", marking().filled_gradebook(language.code), marking().gradebook()->is_moodle()));
+    } else if (const auto* table = action.get_if<SaveMarksTable>()) {
+        consequences.emplace_back(offer("-marks.csv", marks_csv(marking(), language.catalog, table->has_decimal_comma),
+                                        /*is_for_moodle=*/false));
     } else if (action.is<SaveAllFeedback>()) {
         job_.start_feedback(language);
     } else {
@@ -185,12 +229,13 @@ void MarksScreen::take_assignment(const practice::Assignment& opened, Actions& c
 void MarksScreen::draw_page(const PageContext& context) {
     const Style& style = context.style;
     if (auto archive = job_.take_feedback())
-        context.actions.emplace_back(OfferTextFile{file_name("-feedback.zip"), std::move(*archive)});
+        context.actions.emplace_back(offer("-feedback.zip", std::move(*archive), is_from_moodle(marking())));
     draw_column(style, "###marks", kPageWidth, [&] {
         draw_assignment_input(context);
         draw_hand_ins_input(style, marking());
         draw_gradebook_input(context, marking());
         draw_buttons(context);
+        if (shows_moodle_steps_) draw_moodle_steps(context);
         if (job_.is_busy()) {
             section_heading(style, style.text(marking().is_busy() ? "marks.marking" : "marks.writing"));
             ImGui::ProgressBar(job_.progress(), {-1, std::round(style.em * 0.4F)}, "");

@@ -28,7 +28,7 @@ class MarksScreen final : public PageScreen {
     bool take_files(const Action& action, Actions& consequences);
     bool take_paths(const std::vector<std::string>& paths, Actions& consequences);
     void take_assignment(const practice::Assignment& opened, Actions& consequences);
-    std::string file_name(std::string_view ending) const;
+    OfferTextFile offer(std::string_view ending, std::string text, bool is_for_moodle);
 
     void draw_assignment_input(const PageContext& context) const;
     void draw_buttons(const PageContext& context) const;
@@ -36,6 +36,8 @@ class MarksScreen final : public PageScreen {
     Teaching& teaching_;
     MarkingJob& job_;
     MarksTablesState tables_;
+    bool has_offered_moodle_file_ = false; // whether the file that was offered last is for Moodle
+    bool shows_moodle_steps_ = false;
 };
 
 } // namespace app

@@ -152,7 +152,8 @@ class MarksTables {
         std::erase_if(listed, [&](std::size_t index) {
             const MarkRow& row = marking_.rows()[index];
             const auto& [platform, id, name, number, email] = row.account;
-            const std::string searchable = row.hand_in.student + '/' + name + '/' + id + '/' + number + '/' + email;
+            const std::string searchable =
+                row.is_anonymous ? id : row.hand_in.student + '/' + name + '/' + id + '/' + number + '/' + email;
             return practice::folded_name(searchable).find(wanted) == std::string::npos;
         });
         return listed;
@@ -193,8 +194,9 @@ class MarksTables {
         const float task_width = std::max(std::round(text_width("0.00") + style_.em * 0.7F), style_.touch_size);
         const float total_width = std::round(text_width(total) + style_.em);
         const float rest = width - total_width - static_cast<float>(tasks) * (task_width + 2) - style_.em * 2;
-        const float text_column = std::round(std::clamp(rest / 2, style_.em * 9, style_.em * 18));
-        for (const float column : {text_column, total_width, text_column})
+        const float student_width = std::round(std::clamp(rest * 0.4F, style_.em * 9, style_.em * 18));
+        const float note_width = std::round(std::clamp(rest - student_width, style_.em * 9, style_.em * 24));
+        for (const float column : {student_width, total_width, note_width})
             ImGui::TableSetupColumn("", 0, column);
         for (std::size_t task = 0; task < tasks; ++task)
             ImGui::TableSetupColumn("", 0, task_width);

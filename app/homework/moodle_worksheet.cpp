@@ -1,0 +1,226 @@
+// Moodle's mod/assign/gradingtable.php writes these columns. Those in brackets depend on the settings.
+//
+//   identifier, [name, email …], status, [dates], [group], [marker], grade, maximum or scale, [workflow state],
+//   can be changed, time of submission, [online text], time of grading, [feedback]
+//
+// A teacher may have deleted the ones that the upload does not need.
+#include "app/homework/moodle_worksheet.h"
+
+#include <algorithm>
+#include <functional>
+
+#include "raft/core/join.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/practice/student_names.h"
+
+namespace app {
+namespace {
+
+constexpr std::string_view kWorksheetDigits = "0123456789";
+
+// --- Cells ---
+
+// Returns "12" for "Participant 12" in any language, and an empty string for a cell of another shape.
+std::string participant_id_in(std::string_view cell) {
+    const std::string text = file::normalize_text(cell);
+    const std::size_t begin = text.find_first_of(kWorksheetDigits);
+    if (begin == 0 || begin == std::string::npos ||
+        text.find_first_not_of(kWorksheetDigits, begin) != std::string::npos)
+        return {};
+    return text.substr(begin);
+}
+
+// An apostrophe may keep a spreadsheet from taking the dash for a formula.
+bool means_never(std::string_view time) {
+    return time == "-" || time == "'-";
+}
+
+// A time has at least the numbers of its day, year, hour and minute.
+bool is_worksheet_time(std::string_view cell) {
+    constexpr std::size_t kMaxBytes = 120;
+    constexpr int kMinNumbers = 4;
+    if (means_never(cell)) return true;
+    if (cell.size() > kMaxBytes) return false;
+    int numbers = 0;
+    for (std::size_t at = cell.find_first_of(kWorksheetDigits); at != std::string_view::npos; ++numbers)
+        at = cell.find_first_of(kWorksheetDigits, cell.find_first_not_of(kWorksheetDigits, at));
+    return numbers >= kMinNumbers;
+}
+
+// Splits a status such as "Submitted for grading - 3 days late - Graded -  - ". The first part is the submission's
+// state.
+std::vector<std::string> worksheet_status_parts(std::string_view cell) {
+    constexpr std::size_t kMaxBytes = 500;
+    constexpr std::string_view kSeparator = " -";
+    std::vector<std::string> parts;
+    for (std::string_view rest = cell.substr(0, kMaxBytes); !rest.empty();) {
+        std::string_view part = rest.substr(0, rest.find(kSeparator));
+        rest.remove_prefix(std::min(rest.size(), part.size() + kSeparator.size()));
+        part.remove_prefix(std::min(part.size(), part.find_first_not_of(' ')));
+        if (!part.empty()) parts.emplace_back(part);
+    }
+    return parts;
+}
+
+// Translations of "Draft (not submitted)" keep its parentheses.
+bool is_draft_state(std::string_view state) {
+    return file::normalize_text(state).find('(') != std::string::npos;
+}
+
+// Returns the state if it is not the usual one, and the parts with a number, such as a delay or an extension.
+std::string unusual_status_in(std::string_view cell, const std::string& usual_state) {
+    const std::vector<std::string> parts = worksheet_status_parts(cell);
+    std::vector<std::string> unusual;
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+        const bool has_number = parts[i].find_first_of(kWorksheetDigits) != std::string::npos;
+        if (has_number || (i == 0 && parts[i] != usual_state)) unusual.push_back(parts[i]);
+    }
+    return raft::join(unusual, " - ");
+}
+
+// --- Columns ---
+
+class WorksheetColumns {
+  public:
+    // `records` are those of the participants, and must not be empty.
+    WorksheetColumns(const Sheet::Record& header, std::vector<const Sheet::Record*> records)
+        : header_(header), records_(std::move(records)) {
+        constexpr std::size_t kMaxColumns = 64;
+        const auto ends_like_status = [](std::string_view cell) {
+            return cell.ends_with(" - ") || cell.ends_with(" -");
+        };
+        for (std::size_t column = 1; column < std::min(header.cells.size(), kMaxColumns); ++column) {
+            if (!status_ && all_cells(column, ends_like_status)) status_ = column;
+            if (all_cells(column, is_worksheet_time)) times_.push_back(column);
+            // The last one counts, because grades that are all equal look like a maximum too.
+            if (has_grades(column)) grade_ = column;
+        }
+        if (!grade_) return;
+        std::erase_if(times_, [&](std::size_t column) { return column < *grade_; });
+        // Without the dashes at its end, the status is known only by its place in a complete worksheet.
+        if (!status_ && has_both_times() && *grade_ > 1) status_ = *grade_ - 1;
+    }
+
+    // A form may also begin with ids such as "s123", so more must fit.
+    bool is_worksheet() const {
+        const std::vector<ColumnKind> kinds = column_kinds(header_);
+        if (!kinds.empty() && kinds.front() != ColumnKind::Other) return false;
+        const bool has_dash_for_time = std::ranges::any_of(
+            times_, [&](std::size_t column) { return !all_cells(column, std::not_fn(means_never)); });
+        if (!grade_) return has_both_times() && (status_ || has_dash_for_time);
+        const bool has_decimals = first_cell(*grade_ + 1).find_first_of(".,") != std::string_view::npos;
+        return has_decimals || has_both_times() || has_dash_for_time;
+    }
+
+    std::optional<std::size_t> grade() const { return grade_; }
+    std::optional<std::size_t> status() const { return status_; }
+    bool is_anonymous() const { return status_ == 1U; }
+
+    // The name comes first. The site chooses the other columns, and any of them may hold the email address.
+    std::vector<ColumnKind> identity() const {
+        std::vector<ColumnKind> kinds = column_kinds(header_);
+        kinds.resize(status_.value_or(grade_.value_or(2)));
+        std::ranges::replace(kinds, ColumnKind::Other, ColumnKind::Email);
+        if (kinds.size() > 1) kinds[1] = ColumnKind::Name;
+        return kinds;
+    }
+
+    // There is a column of markers only if there is one of workflow states.
+    bool has_groups() const {
+        if (std::ranges::count(header_.cells, "Group") > 0) return true;
+        if (!status_ || !grade_ || times_.empty()) return false;
+        const auto is_date = [](std::string_view cell) { return cell.empty() || is_worksheet_time(cell); };
+        int name_columns = 0;
+        for (std::size_t column = *status_ + 1; column < *grade_; ++column) {
+            if (!all_cells(column, is_date)) ++name_columns;
+        }
+        const bool has_workflow = times_.front() > *grade_ + 3;
+        return name_columns > (has_workflow ? 1 : 0);
+    }
+
+    std::set<std::string> possible_groups() const {
+        constexpr std::size_t kFirstAfterName = 2;
+        std::set<std::string> texts;
+        for (const Sheet::Record* record : records_) {
+            for (std::size_t column = kFirstAfterName; column < grade_.value_or(0); ++column)
+                texts.insert(practice::folded_name((*record)[column]));
+        }
+        // A marker may have the name of a student.
+        for (const Sheet::Record* record : records_)
+            texts.erase(practice::folded_name((*record)[1]));
+        texts.erase("");
+        return texts;
+    }
+
+    // Returns the translation of "Submitted for grading": the commonest state of the submissions that are no drafts.
+    std::string usual_state() const {
+        if (!status_) return {};
+        std::map<std::string, int> counts;
+        for (const Sheet::Record* record : records_) {
+            const bool has_no_submission = has_both_times() && means_never((*record)[times_.front()]);
+            const std::vector<std::string> parts = worksheet_status_parts((*record)[*status_]);
+            if (!has_no_submission && !parts.empty() && !is_draft_state(parts.front())) ++counts[parts.front()];
+        }
+        const auto commonest = std::ranges::max_element(counts, {}, [](const auto& entry) { return entry.second; });
+        return commonest == counts.end() ? "" : commonest->first;
+    }
+
+  private:
+    bool has_both_times() const { return times_.size() >= 2; }
+    std::string_view first_cell(std::size_t column) const { return (*records_.front())[column]; }
+
+    template <class Predicate>
+    bool all_cells(std::size_t column, Predicate predicate) const {
+        return std::ranges::all_of(records_, [&](const Sheet::Record* record) { return predicate((*record)[column]); });
+    }
+
+    // Returns whether the next column has the same positive number for everybody, and this one has blanks or numbers.
+    // It may also have other texts, which the teacher has typed.
+    bool has_grades(std::size_t column) const {
+        const double maximum = decimal_in(first_cell(column + 1)).value_or(0);
+        const auto is_maximum = [&](std::string_view cell) { return decimal_in(cell) == maximum; };
+        const auto is_text = [](std::string_view cell) { return !cell.empty() && !decimal_in(cell); };
+        return maximum > 0 && all_cells(column + 1, is_maximum) && !all_cells(column, is_text);
+    }
+
+    const Sheet::Record& header_;
+    std::vector<const Sheet::Record*> records_;
+    std::optional<std::size_t> status_;
+    std::optional<std::size_t> grade_;
+    std::vector<std::size_t> times_;
+};
+
+} // namespace
+
+std::optional<MoodleWorksheet> read_moodle_worksheet(const Sheet& sheet) {
+    std::vector<const Sheet::Record*> records;
+    std::set<std::string> ids;
+    for (std::size_t i = 1; i < sheet.records.size(); ++i) {
+        const std::string id = participant_id_in(sheet.records[i][0]);
+        if (id.empty()) continue;
+        records.push_back(&sheet.records[i]);
+        ids.insert(id);
+    }
+    // Most records must have an id of their own. The teacher may have added others, such as one for the average.
+    if (ids.empty() || 2 * ids.size() < sheet.records.size()) return std::nullopt;
+    const WorksheetColumns columns(sheet.records.front(), records);
+    if (!columns.is_worksheet()) return std::nullopt;
+
+    MoodleWorksheet worksheet{.grade_column = columns.grade(),
+                              .is_anonymous = columns.is_anonymous(),
+                              .has_groups = columns.has_groups(),
+                              .possible_groups = columns.possible_groups()};
+    const std::vector<ColumnKind> identity = columns.identity();
+    const std::string usual_state = columns.usual_state();
+    for (const Sheet::Record* record : records) {
+        ListedStudent& student = worksheet.students.emplace_back();
+        student.account = account_in_record(identity, *record);
+        student.account.platform = "moodle";
+        student.account.id = participant_id_in((*record)[0]);
+        student.record = static_cast<std::size_t>(record - sheet.records.data());
+        if (const auto status = columns.status()) student.status = unusual_status_in((*record)[*status], usual_state);
+    }
+    return worksheet;
+}
+
+} // namespace app
