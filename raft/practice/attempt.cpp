@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 #include "raft/explore/staging.h"
 #include "raft/file/text/command_text.h"
@@ -86,9 +87,13 @@ void Attempt::check_goals() {
 }
 
 std::vector<PlayerMove> Attempt::possible_moves() const {
+    return moves_with_messages(0, player_.message_count());
+}
+
+std::vector<PlayerMove> Attempt::moves_with_messages(std::uint32_t begin, std::uint32_t end) const {
     std::vector<PlayerMove> moves;
     if (is_solved_ || player_.inputs().size() > kMaxInputs) return moves;
-    for (std::uint32_t number = 0; number < player_.message_count(); ++number) {
+    for (std::uint32_t number = begin; number < end; ++number) {
         const sim::InFlight* in_flight = player_.find_message(number);
         if (in_flight == nullptr) continue;
         const explore::Move delivery{.kind = Kind::Deliver, .node = in_flight->message.to, .message = number};
@@ -111,7 +116,11 @@ std::vector<PlayerMove> Attempt::possible_moves() const {
 }
 
 bool Attempt::play(std::string_view text) {
-    const std::vector<PlayerMove> moves = possible_moves();
+    // A move names at most one message. Listing the moves of all messages would make a long answer take quadratic time.
+    const std::string_view last_word = text.substr(text.rfind(' ') + 1);
+    std::uint32_t message = 0;
+    std::from_chars(last_word.data(), last_word.data() + last_word.size(), message);
+    const std::vector<PlayerMove> moves = moves_with_messages(message, message + 1);
     const auto move = std::ranges::find(moves, text, write_move);
     if (move == moves.end()) return false;
     const auto listener = [this](const sim::World& world, const sim::TraceEvent& event) { observe(world, event); };

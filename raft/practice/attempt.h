@@ -55,6 +55,8 @@ class Attempt {
     explore::Request search_request() const;
 
   private:
+    // Like possible_moves(), but only for the messages whose numbers are in [begin, end), and for the nodes.
+    std::vector<PlayerMove> moves_with_messages(std::uint32_t begin, std::uint32_t end) const;
     void observe(const sim::World& world, const sim::TraceEvent& event);
     void check_goals();
 
