@@ -95,9 +95,8 @@ void review_challenge(const practice::Exercise& exercise, std::span<const std::s
         answer.empty() ? std::nullopt : practice::read_line(challenge, answer.front());
     practice::Attempt attempt(challenge, exercise.setup);
     for (const std::string& word : answer.subspan(line ? 1 : 0)) {
-        const std::vector<practice::PlayerMove> moves = attempt.possible_moves();
-        const auto move = std::ranges::find(moves, word, practice::write_move);
-        if (move == moves.end()) break;
+        const std::optional<practice::PlayerMove> move = attempt.find_move(word);
+        if (!move) break;
         review.moves.push_back(move_text(*move, attempt, catalog));
         attempt.play(word);
     }

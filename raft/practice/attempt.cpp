@@ -115,14 +115,19 @@ std::vector<PlayerMove> Attempt::moves_with_messages(std::uint32_t begin, std::u
     return moves;
 }
 
-bool Attempt::play(std::string_view text) {
+std::optional<PlayerMove> Attempt::find_move(std::string_view text) const {
     // A move names at most one message. Listing the moves of all messages would make a long answer take quadratic time.
     const std::string_view last_word = text.substr(text.rfind(' ') + 1);
     std::uint32_t message = 0;
     std::from_chars(last_word.data(), last_word.data() + last_word.size(), message);
     const std::vector<PlayerMove> moves = moves_with_messages(message, message + 1);
     const auto move = std::ranges::find(moves, text, write_move);
-    if (move == moves.end()) return false;
+    return move == moves.end() ? std::nullopt : std::optional(*move);
+}
+
+bool Attempt::play(std::string_view text) {
+    const std::optional<PlayerMove> move = find_move(text);
+    if (!move) return false;
     const auto listener = [this](const sim::World& world, const sim::TraceEvent& event) { observe(world, event); };
     player_.wait(explore::kTimeBetweenMoves, listener);
     player_.play(move->move, listener, move->keeps_message);

@@ -35,6 +35,8 @@ class Attempt {
 
     // Returns the moves that the challenge allows and that change something; none once the goal is reached.
     std::vector<PlayerMove> possible_moves() const;
+    // Returns the possible move for which write_move() gives this text.
+    std::optional<PlayerMove> find_move(std::string_view text) const;
 
     // Makes the possible move that write_move writes like this. Returns false if there is none.
     bool play(std::string_view move);
