@@ -34,24 +34,20 @@ std::optional<Account> moodle_account(std::string_view name) {
 
 // In anonymous marking, Moodle gives every student the same name: its translation of "Participant". This removes it.
 void remove_anonymous_names(std::vector<MarkRow>& rows) {
-    const auto is_named_by_moodle = [](const MarkRow& row) {
-        return row.account.platform == "moodle" && !row.account.name.empty();
-    };
     std::set<std::string> names;
     std::set<std::string> ids;
     bool is_name_typed = false;
     for (const MarkRow& row : rows) {
-        if (!is_named_by_moodle(row)) continue;
+        if (row.account.platform != "moodle" || row.account.name.empty()) continue;
         names.insert(row.account.name);
         ids.insert(row.account.id);
         if (row.has_hand_in() && practice::names_agree(row.hand_in.student, row.account.name)) is_name_typed = true;
     }
     const bool have_same_name = names.size() == 1 && ids.size() > 1 && !is_name_typed;
     for (MarkRow& row : rows) {
-        if (is_named_by_moodle(row) && (have_same_name || row.account.name == "Participant")) {
-            row.account.name.clear();
-            row.is_anonymous = true;
-        }
+        if (row.account.platform != "moodle") continue;
+        if (have_same_name || row.account.name == "Participant") row.account.name.clear();
+        row.is_anonymous = row.account.name.empty();
     }
 }
 

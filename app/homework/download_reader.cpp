@@ -88,7 +88,7 @@ std::string record_text(const Sheet::Record& record) {
 // Returns 0 for a text that holds too much to be read.
 std::ptrdiff_t count_whole_hand_ins(std::string_view text) {
     const ReadingCost cost = cost_of_hand_ins(text);
-    if (cost.rows == 0 || !cost.is_within(reading_limits::kFile)) return 0;
+    if (cost.rows == 0 || !cost.is_within(kFileReadingLimits)) return 0;
     return std::ranges::count_if(practice::read_hand_ins(text),
                                  [](const auto& hand_in) { return hand_in.has_value(); });
 }
@@ -140,7 +140,7 @@ DownloadReader::Item DownloadReader::Item::child(const std::string& name) const 
 }
 
 DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out)
-    : download_budget_(std::make_shared<ReadingBudget>(reading_limits::kDownload)) {
+    : download_budget_(std::make_shared<ReadingBudget>(kDownloadReadingLimits)) {
     for (const std::string& text : paths) {
         std::filesystem::path path(text);
         if (!path.has_filename()) path = path.parent_path();
@@ -182,7 +182,7 @@ void DownloadReader::use_student_budget(Item& item) {
     const std::string submission(submission_path(item.path));
     if (submission.empty()) return;
     std::shared_ptr<ReadingBudget>& budget = student_budgets_[submission];
-    if (!budget) budget = std::make_shared<ReadingBudget>(reading_limits::kStudent, item.budget);
+    if (!budget) budget = std::make_shared<ReadingBudget>(kStudentReadingLimits, item.budget);
     item.budget = budget;
     item.is_of_one_student = true;
 }
@@ -190,7 +190,7 @@ void DownloadReader::use_student_budget(Item& item) {
 // Gives the item a budget of its own, unless it is part of a file or submission that has one.
 void DownloadReader::use_file_budget(Item& item) const {
     if (item.budget == download_budget_)
-        item.budget = std::make_shared<ReadingBudget>(reading_limits::kFile, download_budget_);
+        item.budget = std::make_shared<ReadingBudget>(kFileReadingLimits, download_budget_);
 }
 
 // Reports that the item exceeds its budget. One row says that for all files of a student.
@@ -382,7 +382,7 @@ void DownloadReader::read_responses(const Item& item, std::span<Response> respon
     ReadingCost total;
     for (Response& response : responses) {
         ReadingCost cost = cost_of_hand_ins(record_text(*response.record));
-        response.is_too_large = !cost.is_within(reading_limits::kStudent);
+        response.is_too_large = !cost.is_within(kStudentReadingLimits);
         if (response.is_too_large || cost.rows == 0) cost = {.rows = 1};
         total.rows += cost.rows;
         total.hand_in_bytes += cost.hand_in_bytes;
@@ -412,7 +412,7 @@ void DownloadReader::read_online_texts(const Item& item, const Sheet& sheet, con
 }
 
 void DownloadReader::read_form(const Item& item, const Sheet& sheet) {
-    if (sheet.records.size() > reading_limits::kFile.rows) return refuse(item);
+    if (sheet.records.size() > kFileReadingLimits.rows) return refuse(item);
     const FormLayout form = form_layout_of(sheet);
     std::vector<Response> responses;
     for (const Sheet::Record& record : std::span(sheet.records).subspan(form.first_response))

@@ -66,7 +66,7 @@ const ListedStudent* listed_student(const AccountIndex& index, const MarkRow& ro
 } // namespace
 
 std::optional<Gradebook> Gradebook::recognize(const Sheet& sheet, const std::string& file) {
-    if (sheet.records.empty() || sheet.records.size() > reading_limits::kDownload.files) return std::nullopt;
+    if (sheet.records.empty() || sheet.records.size() > kDownloadReadingLimits.files) return std::nullopt;
     Gradebook book;
     book.file_ = file;
     book.sheet_ = sheet;

@@ -18,34 +18,30 @@ struct ReadingCost {
     bool is_within(const ReadingCost& limits) const;
 };
 
+inline constexpr std::uint64_t kMebibyte = std::uint64_t{1} << 20U;
+inline constexpr std::uint64_t kGibibyte = std::uint64_t{1} << 30U;
+
 // docs/homework.md states these limits.
-namespace reading_limits {
-
-inline constexpr std::uint64_t kMiB = std::uint64_t{1} << 20U;
-inline constexpr std::uint64_t kGiB = std::uint64_t{1} << 30U;
-
-inline constexpr ReadingCost kDownload{.files = 200'000,
-                                       .unpacked_bytes = 16 * kGiB,
-                                       .text_bytes = 16 * kGiB,
-                                       .table_bytes = 2 * kGiB,
-                                       .rows = 500'000,
-                                       .hand_in_bytes = 256 * kMiB};
+inline constexpr ReadingCost kDownloadReadingLimits{.files = 200'000,
+                                                    .unpacked_bytes = 16 * kGibibyte,
+                                                    .text_bytes = 16 * kGibibyte,
+                                                    .table_bytes = 2 * kGibibyte,
+                                                    .rows = 500'000,
+                                                    .hand_in_bytes = 256 * kMebibyte};
 // A file with all that it contains. It may hold a whole class, as the table of a form does.
-inline constexpr ReadingCost kFile{.files = 20'000,
-                                   .unpacked_bytes = 256 * kMiB,
-                                   .text_bytes = 128 * kMiB,
-                                   .table_bytes = 64 * kMiB,
-                                   .rows = 30'000,
-                                   .hand_in_bytes = 16 * kMiB};
+inline constexpr ReadingCost kFileReadingLimits{.files = 20'000,
+                                                .unpacked_bytes = 256 * kMebibyte,
+                                                .text_bytes = 128 * kMebibyte,
+                                                .table_bytes = 64 * kMebibyte,
+                                                .rows = 30'000,
+                                                .hand_in_bytes = 16 * kMebibyte};
 // What is known to come from one student.
-inline constexpr ReadingCost kStudent{.files = 20'000,
-                                      .unpacked_bytes = 256 * kMiB,
-                                      .text_bytes = 32 * kMiB,
-                                      .table_bytes = 8 * kMiB,
-                                      .rows = 50,
-                                      .hand_in_bytes = kMiB};
-
-} // namespace reading_limits
+inline constexpr ReadingCost kStudentReadingLimits{.files = 20'000,
+                                                   .unpacked_bytes = 256 * kMebibyte,
+                                                   .text_bytes = 32 * kMebibyte,
+                                                   .table_bytes = 8 * kMebibyte,
+                                                   .rows = 50,
+                                                   .hand_in_bytes = kMebibyte};
 
 // Budgets are nested: what a student's file costs also counts for the download. The inner budget is the smaller one,
 // so that one student cannot use up that of the class.

@@ -25,8 +25,8 @@ MARKER = "raftarium-answers:"
 Words = collections.namedtuple("Words", "participant submitted draft late nothing time")
 ENGLISH = Words("Participant ", "Submitted for grading", "Draft (not submitted)", "3 days late", "No submission",
                 "Friday, 25 December 2026, 7:28 PM")
-GERMAN = Words("Teilnehmer/in", "Zur Bewertung abgegeben", "Entwurf (nicht abgegeben)", "3 Tage zu spät", "Keine Abgabe",
-               "Freitag, 25. Dezember 2026, 19:28")
+GERMAN = Words("Teilnehmer/in", "Zur Bewertung abgegeben", "Entwurf (nicht abgegeben)", "3 Tage zu spät",
+               "Keine Abgabe", "Freitag, 25. Dezember 2026, 19:28")
 CHINESE = Words("参与人", "已提交请评分", "草稿（未提交）", "迟3 天", "没有作业", "2026年12月25日 星期五 19:28")
 
 
@@ -253,7 +253,8 @@ class Marking(unittest.TestCase):
 
     def test_a_very_wide_gradebook_is_refused(self):
         write({"wide.csv": "Student,ID,Section" + "," * 3000 + "".join(f"\nA,{number}" for number in range(1000))})
-        self.assertIn("wide.csv: line 1: has too many columns", self.mark(".", "--gradebook", "wide.csv", code=2).stderr)
+        self.assertIn("wide.csv: line 1: has too many columns",
+                      self.mark(".", "--gradebook", "wide.csv", code=2).stderr)
 
     def test_deleted_text_is_no_hand_in(self):
         write({"a.docx": packed({"word/document.xml":
@@ -335,16 +336,16 @@ class Marking(unittest.TestCase):
 
     def test_the_work_of_a_group_never_goes_to_the_participant_with_its_id(self):
         record = participant(1, GERMAN)
-        record.insert(4, "Rot") # a group
+        record.insert(4, "Rot")  # a group
         write({"Rot_101_assignsubmission_file_a.txt": LINE[2], moodle(1): LINE[1], "book.csv": worksheet([record])})
         self.assertIn("has groups", self.mark(moodle(1), "--gradebook", "book.csv", code=2).stderr)
-        record.insert(7, "Unbewertet") # with a marking workflow, it may also be a marker
+        record.insert(7, "Unbewertet")  # with a marking workflow, it may also be a marker
         write({"book.csv": worksheet([record])})
         self.assertEqual(self.grades(moodle(1), "--gradebook", "book.csv", column=5), ["100.00"])
         self.assertEqual(self.grades("Rot_101_assignsubmission_file_a.txt", "--gradebook", "book.csv", column=5), [""])
 
     def test_a_different_grade_is_kept_and_flagged_until_the_teacher_replaces_it(self):
-        earlier = ["0.00", "50,00", "see me", "100,0", ""] # a new attempt has an empty cell
+        earlier = ["0.00", "50,00", "see me", "100,0", ""]  # a new attempt has an empty cell
         write({"moodle.zip": packed({moodle(student): LINE[student] for student in range(1, 6)}),
                "book.csv": worksheet([participant(i, grade=grade) for i, grade in enumerate(earlier, 1)])})
         arguments = ("moodle.zip", "--gradebook", "book.csv")
@@ -376,12 +377,12 @@ class Marking(unittest.TestCase):
 
     def test_anonymous_marking_shows_no_typed_name(self):
         for words in (ENGLISH, CHINESE):
-            records = [participant(student, words) for student in (1, 2)]
+            records = [participant(1, words), participant(2, words, text=LINE[2])]
             write({"moodle.zip": packed({f"{words.participant.strip()}_10{student}_assignsubmission_file/a.txt":
                                          LINE[student] for student in (1, 2)}),
                    "book.csv": worksheet([record[:1] + record[3:] for record in records])})
             self.assertEqual(self.grades("moodle.zip", "--gradebook", "book.csv", column=2), ["100.00"] * 2)
-            for arguments in (["moodle.zip"], ["moodle.zip", "--gradebook", "book.csv"]):
+            for arguments in (["moodle.zip"], ["."], ["moodle.zip", "--gradebook", "book.csv"]):
                 self.assertEqual(self.rows("student flags", *arguments), [("101", None), ("102", None)])
                 self.assertNotIn("Student", self.mark(*arguments).stdout + self.mark(*arguments, "--json").stdout)
 

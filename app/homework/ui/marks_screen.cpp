@@ -82,9 +82,10 @@ void draw_differing_grades(const PageContext& context, const Marking& marking) {
 void draw_moodle_steps(const PageContext& context) {
     const Style& style = context.style;
     tinted_box(style, style.theme.leader, [&] {
-        for (std::size_t i = 0; i < kMoodleUploadSteps.size(); ++i)
+        for (std::size_t i = 0; i < kMoodleUploadSteps.size(); ++i) {
             text_wrapped(std::to_string(i + 1) + ". " + std::string(style.text(kMoodleUploadSteps[i])),
                          style.theme.text);
+        }
         action_button(context, {.key = "marks.close_steps", .is_primary = true, .begins_row = true},
                       CloseMoodleSteps{});
     });
