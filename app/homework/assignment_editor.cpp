@@ -127,11 +127,10 @@ void AssignmentEditor::open(const practice::Assignment& assignment) {
 }
 
 void AssignmentEditor::renew_id() {
-    std::random_device random;
     Json base = Json::parse(base_);
     base.erase("fingerprint");
     base.erase("original_tasks");
-    base["id"] = fmt::format("{:08x}-{:08x}", random(), random());
+    base["id"] = random_id();
     base_ = base.dump();
     saved_text_.clear();
     edit(draft_);
@@ -160,6 +159,34 @@ void AssignmentEditor::add_tasks_of(const practice::Assignment& other) {
         draft.tasks.push_back(std::move(task));
     }
     edit(std::move(draft));
+}
+
+void AssignmentEditor::discard_changes() {
+    if (!restore({.text = saved_text_, .saved_text = saved_text_, .has_tasks = true})) edit({});
+}
+
+StoredDraft AssignmentEditor::to_stored() const {
+    AssignmentDraft readable = draft_;
+    if (readable.tasks.empty()) readable.tasks = {another_question(assignment_, lesson::QuestionKind::Electable)};
+    return {.title = std::string(draft_.title.in({})),
+            .fingerprint = assignment_.fingerprint,
+            .text = write_draft(base_, readable),
+            .saved_text = saved_text_,
+            .has_tasks = !draft_.tasks.empty()};
+}
+
+bool AssignmentEditor::restore(const StoredDraft& stored) {
+    const LoadedAssignment loaded = read_assignment(stored.text, *shipped_);
+    if (!std::holds_alternative<practice::Assignment>(loaded)) return false;
+    open(std::get<practice::Assignment>(loaded));
+    if (stored.saved_text != stored.text) saved_text_ = stored.saved_text;
+    if (!stored.has_tasks) edit({draft_.title, draft_.instructions, draft_.sign_in});
+    return true;
+}
+
+std::string random_id() {
+    std::random_device random;
+    return fmt::format("{:08x}-{:08x}", random(), random());
 }
 
 std::string student_copy(const practice::Assignment& assignment) {

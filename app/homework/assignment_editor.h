@@ -25,6 +25,15 @@ struct AssignmentDraft {
     friend bool operator==(const AssignmentDraft&, const AssignmentDraft&) = default;
 };
 
+// What an editor needs to continue after the program has ended.
+struct StoredDraft {
+    std::string title;
+    std::string fingerprint;
+    std::string text;       // a teacher's copy
+    std::string saved_text; // see AssignmentEditor::is_saved()
+    bool has_tasks = false; // if it is false, the text has a placeholder, because a file without tasks cannot be read
+};
+
 class AssignmentEditor {
   public:
     // Begins an empty assignment with a new id. `shipped` must outlive the object.
@@ -37,6 +46,7 @@ class AssignmentEditor {
     // The teacher's copy.
     const std::string& text() const { return text_; }
     bool is_saved() const { return text_ == saved_text_; }
+    bool has_unsaved_changes() const { return !is_saved() && draft_ != AssignmentDraft{}; }
     bool has_unsaved_tasks() const { return !is_saved() && !draft_.tasks.empty(); }
     // Once the assignment has been saved, students may already have it.
     bool was_ever_saved() const { return !saved_text_.empty(); }
@@ -47,6 +57,12 @@ class AssignmentEditor {
     void edit(AssignmentDraft draft);
     void add_tasks_of(const practice::Assignment& other);
     void note_saved() { saved_text_ = text_; }
+    // Returns to the saved text, or to an empty assignment if there is none.
+    void discard_changes();
+
+    StoredDraft to_stored() const;
+    // Returns false and changes nothing if the text is damaged.
+    bool restore(const StoredDraft& stored);
 
   private:
     const practice::Assignment* shipped_;
@@ -56,6 +72,8 @@ class AssignmentEditor {
     std::string text_;
     std::string saved_text_;
 };
+
+std::string random_id();
 
 // Returns the file that students get.
 std::string student_copy(const practice::Assignment& assignment);

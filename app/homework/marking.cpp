@@ -5,14 +5,13 @@
 namespace app {
 namespace {
 
-// Two rows have the same key if they hold the same hand-in of the same student.
-std::string hand_in_key(const MarkRow& row) {
-    return row.identity() + practice::write_hand_in(row.hand_in);
+std::string hand_in_hash(const MarkRow& row) {
+    return std::to_string(practice::hash_of_text(0, practice::write_hand_in(row.hand_in)));
 }
 
 // Two rows have the same key if they hold the same hand-in and come from the same line of the same file.
 std::string origin_key(const MarkRow& row) {
-    return row.path + ':' + std::to_string(row.line) + ':' + hand_in_key(row);
+    return row.path + ':' + std::to_string(row.line) + ':' + row.identity() + practice::write_hand_in(row.hand_in);
 }
 
 // Returns the indexes of the rows: first those that need attention, then the missing students, then the rest.
@@ -66,8 +65,25 @@ void prefer_last_upload(std::span<MarkRow* const> rows) {
     }
 }
 
-void prefer_last_uploads(const practice::Assignment& assignment, std::vector<MarkRow>& rows) {
+// `student` has the indexes of one student's rows.
+void apply_teacher_choices(const HandInChoices& choices, std::span<const std::size_t> student,
+                           std::vector<MarkRow>& rows) {
+    std::set<std::string> present;
+    for (const std::size_t row : student)
+        present.insert(hand_in_hash(rows[row]));
+    for (const std::size_t row : student) {
+        const auto choice = choices.find(hand_in_hash(rows[row]));
+        const bool is_set_aside =
+            choice != choices.end() && choice->second != choice->first && present.contains(choice->second);
+        if (is_set_aside && !rows[row].tasks.empty()) supersede_row(rows[row]);
+    }
+}
+
+void choose_among_resubmissions(const practice::Assignment& assignment, const HandInChoices& choices,
+                                std::vector<MarkRow>& rows) {
     for (const std::vector<std::size_t>& student : rows_by_student(rows)) {
+        if (student.size() == 1) continue;
+        apply_teacher_choices(choices, student, rows);
         std::vector<MarkRow*> with_total;
         for (const std::size_t row : student) {
             if (total_points(assignment, rows[row])) with_total.push_back(&rows[row]);
@@ -117,7 +133,6 @@ void Marking::add(Download download) {
 void Marking::clear() {
     readers_.clear();
     received_ = {};
-    superseded_.clear();
     marked_count_ = 0;
     invalidate();
 }
@@ -149,15 +164,20 @@ void Marking::set_replaces_grades(bool replaces) {
     invalidate();
 }
 
-void Marking::choose_hand_in(std::size_t row) {
+HandInChoices Marking::choices_for(std::size_t row) const {
+    HandInChoices choices;
     for (const MarkRow& other : rows()) {
-        if (other.identity() == rows()[row].identity()) superseded_.insert(hand_in_key(other));
+        if (other.identity() == rows()[row].identity()) choices[hand_in_hash(other)] = hand_in_hash(rows()[row]);
     }
-    superseded_.erase(hand_in_key(rows()[row]));
+    return choices;
+}
+
+void Marking::set_choices(HandInChoices choices) {
+    choices_ = std::move(choices);
     invalidate();
 }
 
-// Gives each row its student's account, and removes the points of hand-ins that the teacher has set aside.
+// Gives each row its student's account.
 void Marking::identify_students(std::vector<MarkRow>& rows) const {
     std::set<std::string> listed;
     if (can_fill_gradebook()) {
@@ -169,7 +189,6 @@ void Marking::identify_students(std::vector<MarkRow>& rows) const {
     for (MarkRow& row : rows) {
         if (has_other_name(row)) row.flags.insert(MarkFlag::OtherName);
         if (!row.platform_status.empty()) row.flags.insert(MarkFlag::PlatformStatus);
-        if (!row.tasks.empty() && superseded_.contains(hand_in_key(row))) supersede_row(row);
     }
 }
 
@@ -179,7 +198,7 @@ void Marking::compare() {
     results_.rows = received_.rows;
     std::vector<MarkRow>& rows = results_.rows;
     identify_students(rows);
-    prefer_last_uploads(*assignment_, rows);
+    choose_among_resubmissions(*assignment_, choices_, rows);
     compare_rows(rows);
 
     results_.students = rows_by_student(rows);

@@ -7,6 +7,10 @@
 
 namespace app {
 
+// Maps the hash of a hand-in to the hash of the one that the teacher has chosen among those of that student. A choice
+// applies only while the chosen hand-in is there too.
+using HandInChoices = std::map<std::string, std::string>;
+
 class Marking {
   public:
     // Marks all hand-ins again.
@@ -14,7 +18,7 @@ class Marking {
     // Adds hand-ins. Those that an earlier call has added do not get a second row.
     void add(DownloadReader reader);
     void add(Download download);
-    // Keeps only the assignment.
+    // Keeps only the assignment and the choices.
     void clear();
     // Chooses the column for the grades: one of Gradebook::assignments(), or an empty string for a new column.
     void choose_column(std::string header);
@@ -22,8 +26,10 @@ class Marking {
     // to replace it. The request ends when the gradebook or the column changes.
     void set_replaces_grades(bool replaces);
     bool replaces_grades() const { return replaces_grades_; }
-    // Lets this row count instead of the other hand-ins of its student.
-    void choose_hand_in(std::size_t row);
+    // Returns the choices that let this row count instead of the other hand-ins of its student.
+    HandInChoices choices_for(std::size_t row) const;
+    const HandInChoices& choices() const { return choices_; }
+    void set_choices(HandInChoices choices);
 
     bool is_busy() const { return !readers_.empty() || (assignment_ && !is_compared_); }
     // Reads one file, marks one hand-in, or finally compares all.
@@ -72,7 +78,7 @@ class Marking {
     bool is_compared_ = false;
     std::optional<std::string> column_;
     bool replaces_grades_ = false;
-    std::set<std::string> superseded_; // the keys of the hand-ins that choose_hand_in() has set aside
+    HandInChoices choices_;
     Results results_;
 };
 

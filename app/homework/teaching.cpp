@@ -40,24 +40,50 @@ void Teaching::make_current(const MarkingJob& job) {
     move_to_front(jobs_, job);
 }
 
-std::vector<UndoableEditor*> Teaching::unsaved_editors() {
-    std::vector<UndoableEditor*> unsaved;
-    for (UndoableEditor& editor : editors_) {
-        const bool is_blank = editor.current().draft() == AssignmentDraft{};
-        if (!is_blank && !editor.current().is_saved()) unsaved.push_back(&editor);
+std::vector<Teaching::UnsavedDraft> Teaching::unsaved_drafts(std::string_view language) const {
+    std::vector<UnsavedDraft> unsaved;
+    for (const UndoableEditor& editor : editors_) {
+        if (const AssignmentEditor* state = editor.unsaved_state())
+            unsaved.push_back({editor.key(), std::string(state->draft().title.in(language))});
+    }
+    for (const auto& [key, draft] : file_.drafts) {
+        if (std::ranges::count(unsaved, key, &UnsavedDraft::key) == 0) unsaved.push_back({key, draft.title});
     }
     return unsaved;
 }
 
+UndoableEditor* Teaching::continue_draft(const std::string& key) {
+    if (const auto open = std::ranges::find(editors_, key, &UndoableEditor::key); open != editors_.end()) return &*open;
+    const auto stored = file_.drafts.find(key);
+    AssignmentEditor restored(*shipped_);
+    if (stored == file_.drafts.end() || !restored.restore(stored->second)) return nullptr;
+    // The draft moves to a new key. If another window goes on editing it, there are two drafts, and neither is lost.
+    file_.drafts.erase(stored);
+    UndoableEditor& editor = editors_.emplace_front(std::move(restored));
+    note_change(editor);
+    return &editor;
+}
+
 UndoableEditor& Teaching::open_in_editor(const practice::Assignment& assignment) {
     UndoableEditor* editor = find_editor(assignment.fingerprint);
+    // If the file lacks changes from an earlier launch, the editor says so and offers them.
+    const auto stored = std::ranges::find_if(
+        file_.drafts, [&](const auto& draft) { return draft.second.fingerprint == assignment.fingerprint; });
+    if (editor == nullptr && stored != file_.drafts.end()) editor = continue_draft(std::string(stored->first));
     if (editor == nullptr) editor = &new_editor();
     editor->open(assignment);
-    update_marks(*editor);
+    note_change(*editor);
     return *editor;
 }
 
-void Teaching::update_marks(const UndoableEditor& editor) {
+void Teaching::note_change(const UndoableEditor& editor) {
+    if (const AssignmentEditor* unsaved = editor.unsaved_state()) {
+        file_.drafts[editor.key()] = unsaved->to_stored();
+    } else {
+        file_.drafts.erase(editor.key());
+    }
+    file_.sync();
+
     const practice::Assignment& assignment = editor.current().assignment();
     for (MarkingJob& job : jobs_) {
         if (job.is_for(assignment.fingerprint)) job.change_marking().set_assignment(assignment);
@@ -105,6 +131,17 @@ void Teaching::choose_job_for_hand_ins(std::span<const std::string> fingerprints
 void Teaching::mark_with(MarkingJob& job, const practice::Assignment& assignment) {
     job.change_marking().set_assignment(assignment);
     if (find_editor(assignment.fingerprint) != nullptr) open_in_editor(assignment);
+}
+
+void Teaching::choose_hand_in(MarkingJob& job, std::size_t row) {
+    for (const auto& [hand_in, chosen] : job.marking().choices_for(row))
+        file_.choices[hand_in] = chosen;
+    file_.sync();
+    apply_choices(job);
+}
+
+void Teaching::apply_choices(MarkingJob& job) const {
+    if (job.marking().choices() != file_.choices) job.change_marking().set_choices(file_.choices);
 }
 
 } // namespace app

@@ -1,10 +1,12 @@
 // The teacher's open assignments. Each may have an editor and a marking job, and its marks follow its editor. Both
-// outlive their screens, so going back loses neither a draft nor the hand-ins.
+// outlive their screens, so going back loses neither a draft nor the hand-ins. Drafts and the choices among
+// resubmissions also outlive the program.
 #pragma once
 
 #include <list>
 
 #include "app/homework/marking_job.h"
+#include "app/homework/teaching_file.h"
 #include "app/homework/undoable_editor.h"
 
 namespace app {
@@ -13,7 +15,10 @@ namespace app {
 class Teaching {
   public:
     // `shipped` must outlive the object.
-    explicit Teaching(const practice::Assignment& shipped) : shipped_(&shipped), jobs_(1) {}
+    Teaching(const practice::Assignment& shipped, std::filesystem::path file)
+        : shipped_(&shipped), file_(std::move(file)), jobs_(1) {}
+
+    SharedFile& file() { return file_; }
 
     // These two return nullptr if the assignment with this fingerprint has none.
     UndoableEditor* find_editor(const std::string& fingerprint);
@@ -25,13 +30,19 @@ class Teaching {
     void make_current(const UndoableEditor& editor); // and its job, if it has one
     void make_current(const MarkingJob& job);
 
-    UndoableEditor& new_editor() { return editors_.emplace_front(*shipped_); }
-    // Returns the editors with changes that no file has, the latest first.
-    std::vector<UndoableEditor*> unsaved_editors();
+    UndoableEditor& new_editor() { return editors_.emplace_front(AssignmentEditor(*shipped_)); }
+    struct UnsavedDraft {
+        std::string key; // see UndoableEditor::key()
+        std::string title;
+    };
+    // Returns the drafts of this window, the latest first, and then those of earlier launches and other windows.
+    std::vector<UnsavedDraft> unsaved_drafts(std::string_view language) const;
+    // Returns the editor of one of these drafts, or nullptr if the stored draft is damaged.
+    UndoableEditor* continue_draft(const std::string& key);
     // Opens a file in the editor of its assignment, or in a new one.
     UndoableEditor& open_in_editor(const practice::Assignment& assignment);
-    // Call after each change of an editor.
-    void update_marks(const UndoableEditor& editor);
+    // Call after each change of an editor. Stores its draft, and updates its marks.
+    void note_change(const UndoableEditor& editor);
 
     // Makes the assignment's job the current one. If it has none, it gets one.
     MarkingJob& choose_job(const practice::Assignment& assignment);
@@ -39,9 +50,14 @@ class Teaching {
     void choose_job_for_hand_ins(std::span<const std::string> fingerprints);
     // Marks the job's hand-ins with this file. If its assignment is in an editor, that shows the file too.
     void mark_with(MarkingJob& job, const practice::Assignment& assignment);
+    // Lets this row count instead of the other hand-ins of its student.
+    void choose_hand_in(MarkingJob& job, std::size_t row);
+    // Gives the job the stored choices. If they are new to it, it compares its hand-ins again.
+    void apply_choices(MarkingJob& job) const;
 
   private:
     const practice::Assignment* shipped_;
+    TeachingFile file_;
     // The current one is the first of each list.
     std::list<UndoableEditor> editors_;
     std::list<MarkingJob> jobs_; // never empty

@@ -2,6 +2,11 @@
 
 namespace app {
 
+const AssignmentEditor* UndoableEditor::unsaved_state() const {
+    if (current_.has_unsaved_changes()) return &current_;
+    return has_replaced_changes_ ? &earlier_.back() : nullptr;
+}
+
 void UndoableEditor::keep_for_undo() {
     constexpr std::size_t kMaxUndoSteps = 100;
     has_replaced_changes_ = false;
@@ -16,8 +21,10 @@ void UndoableEditor::undo() {
 }
 
 void UndoableEditor::open(const practice::Assignment& assignment) {
-    if (current_.has_unsaved_tasks()) keep_for_undo();
-    has_replaced_changes_ = current_.has_unsaved_tasks();
+    if (current_.has_unsaved_tasks()) {
+        keep_for_undo();
+        has_replaced_changes_ = true;
+    }
     current_.open(assignment);
     file_ = {};
 }
@@ -42,6 +49,11 @@ void UndoableEditor::note_saved() {
     current_.note_saved();
     earlier_.clear(); // an earlier state would claim to be the saved one
     has_replaced_changes_ = false;
+}
+
+void UndoableEditor::discard_changes() {
+    keep_for_undo();
+    current_.discard_changes();
 }
 
 } // namespace app

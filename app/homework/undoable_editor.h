@@ -10,12 +10,17 @@ namespace app {
 
 class UndoableEditor {
   public:
-    // Begins an empty assignment. `shipped` must outlive the object.
-    explicit UndoableEditor(const practice::Assignment& shipped) : current_(shipped) {}
+    explicit UndoableEditor(AssignmentEditor first_state) : current_(std::move(first_state)) {}
+
+    // Its draft is stored under this key, which no editor of any other window has.
+    const std::string& key() const { return key_; }
 
     const AssignmentEditor& current() const { return current_; }
     // Returns whether open() has just replaced changes that were not saved.
     bool has_replaced_changes() const { return has_replaced_changes_; }
+    // Returns the state with changes that no file has: the current one, or the one that open() has replaced. May be
+    // null.
+    const AssignmentEditor* unsaved_state() const;
     bool can_undo() const { return !earlier_.empty(); }
     void undo();
 
@@ -25,6 +30,7 @@ class UndoableEditor {
     void edit(const AssignmentDraft& draft);
     void add_tasks_of(const practice::Assignment& other);
     void note_saved();
+    void discard_changes();
 
     // Remembers the file from which the assignment has just been opened, or to which it has just been saved.
     void set_file(const std::string& path) { file_ = SavedFile(path, /*version=*/0); }
@@ -34,6 +40,7 @@ class UndoableEditor {
   private:
     void keep_for_undo();
 
+    std::string key_ = random_id();
     AssignmentEditor current_;
     std::deque<AssignmentEditor> earlier_;
     bool has_replaced_changes_ = false;

@@ -12,15 +12,21 @@ namespace app {
 namespace {
 
 struct RenewAssignmentId : ScreenAction {}; // Makes it a new assignment, which does not accept the old hand-ins.
+struct DiscardDraft : ScreenAction {};
 struct ShareStudentCopy : ScreenAction {};
 struct TryAssignment : ScreenAction {};
 struct ShowMarksOfAssignment : ScreenAction {};
 
 } // namespace
 
+std::optional<StorageWarning> EditorScreen::storage_warning() const {
+    if (!editor().has_unsaved_changes()) return std::nullopt;
+    return StorageWarning{"storage.draft", Save{}};
+}
+
 bool EditorScreen::handle(const Action& action, Actions& consequences) {
     if (change_assignment(action)) {
-        teaching_.update_marks(editor_);
+        teaching_.note_change(editor_);
     } else if (const auto* open = action.get_if<OpenAssignment>()) {
         open_file(*open, consequences);
     } else if (action.is<Save>()) {
@@ -51,6 +57,8 @@ bool EditorScreen::change_assignment(const Action& action) {
         editor_.edit(change->draft);
     } else if (action.is<Undo>() && editor_.can_undo()) {
         editor_.undo();
+    } else if (action.is<DiscardDraft>()) {
+        editor_.discard_changes();
     } else if (action.is<RenewAssignmentId>()) {
         editor_.renew_id();
     } else if (const auto* saved = action.get_if<TextFileSaved>(); saved != nullptr && saved->text == editor().text()) {
@@ -70,7 +78,7 @@ void EditorScreen::open_file(const OpenAssignment& open, Actions& consequences) 
         consequences.emplace_back(ShowNotice{{.is_error = true, .key = "marks.students_copy"}});
     } else if (!opened.is_homework) {
         editor_.add_tasks_of(opened);
-        teaching_.update_marks(editor_);
+        teaching_.note_change(editor_);
     } else {
         UndoableEditor& its_editor = teaching_.open_in_editor(opened);
         its_editor.set_file(open.path);
@@ -135,6 +143,8 @@ void EditorScreen::draw_buttons(const PageContext& context) const {
     action_button(context, {.key = "teacher.copy", .is_enabled = editor().was_ever_saved()}, RenewAssignmentId{});
     item_tooltip(context.style, context.style.text("teacher.copy.about"));
     action_button(context, {.key = "menu.undo", .is_enabled = editor_.can_undo()}, Undo{});
+    action_button(context, {.key = "teacher.discard", .is_enabled = editor_.unsaved_state() != nullptr},
+                  DiscardDraft{});
 }
 
 void EditorScreen::draw_status(const Style& style) const {

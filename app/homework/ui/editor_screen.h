@@ -21,6 +21,7 @@ class EditorScreen final : public PageScreen {
     std::vector<Command> own_commands() const override {
         return {Command::Save, Command::SaveAs, Command::SaveWebPage};
     }
+    std::optional<StorageWarning> storage_warning() const override;
     void enter() override { teaching_.make_current(editor_); }
 
     const AssignmentEditor& editor() const { return editor_.current(); }

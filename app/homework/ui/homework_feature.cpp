@@ -13,7 +13,7 @@ namespace {
 
 struct MakeAssignment : ScreenAction {};
 struct ContinueDraft : ScreenAction {
-    UndoableEditor* editor = nullptr;
+    std::string key;
 };
 struct MakeChallenge : ScreenAction {};
 struct MarkHandIns : ScreenAction {};
@@ -33,7 +33,9 @@ struct ChallengeDrafts {
 std::optional<Notice> set_up_homework(const Workspace& workspace) {
     workspace.shared.emplace<ChallengeDrafts>();
     workspace.shared.emplace<StudentHomework>(workspace);
-    workspace.shared.emplace<Teaching>(shipped_challenges(workspace));
+    auto& teaching =
+        workspace.shared.emplace<Teaching>(shipped_challenges(workspace), workspace.folders.teaching_file());
+    workspace.storage.add(teaching.file());
     return std::nullopt;
 }
 
@@ -65,8 +67,8 @@ std::vector<Reminder> unsaved_drafts(const Workspace& workspace) {
         reminders.push_back(
             {"draft" + std::to_string(reminders.size()), reminder_text(workspace, "teacher.continue", title), open});
     };
-    for (UndoableEditor* editor : workspace.shared.get<Teaching>().unsaved_editors())
-        add(editor->current().draft().title.in(workspace.settings.language), ContinueDraft{{}, editor});
+    for (const auto& draft : workspace.shared.get<Teaching>().unsaved_drafts(workspace.settings.language))
+        add(draft.title, ContinueDraft{{}, draft.key});
     for (const auto& screen : workspace.shared.get<ChallengeDrafts>().screens) {
         if (screen->has_unsaved_changes()) add(screen->maker().draft().title, PushScreen{screen});
     }
@@ -133,13 +135,20 @@ Actions make_challenge(const Workspace& workspace) {
     return {PushScreen{screens.back()}};
 }
 
+Action open_draft(const Workspace& workspace, const std::string& key) {
+    UndoableEditor* editor = workspace.shared.get<Teaching>().continue_draft(key);
+    if (editor != nullptr) return PushScreen{std::make_shared<EditorScreen>(workspace, *editor)};
+    const file::Problem problem{"drafts." + key, "is damaged, expected an assignment"};
+    return ShowNotice{error_notice("error.open", problem_line(workspace.folders.teaching_file().string(), problem))};
+}
+
 bool apply_homework_action(const Workspace& workspace, const Screen* top, const Action& action, Actions& consequences) {
     auto& teaching = workspace.shared.get<Teaching>();
     auto& homework = workspace.shared.get<StudentHomework>();
     if (action.is<MakeAssignment>()) {
         consequences = {PushScreen{std::make_shared<EditorScreen>(workspace, teaching.new_editor())}};
     } else if (const auto* draft = action.get_if<ContinueDraft>()) {
-        consequences = {PushScreen{std::make_shared<EditorScreen>(workspace, *draft->editor)}};
+        consequences = {open_draft(workspace, draft->key)};
     } else if (action.is<MakeChallenge>()) {
         consequences = make_challenge(workspace);
     } else if (action.is<MarkHandIns>()) {

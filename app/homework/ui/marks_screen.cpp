@@ -123,6 +123,11 @@ void save_marks_items(const PageContext& context, const Marking& marking) {
 
 } // namespace
 
+void MarksScreen::enter() {
+    teaching_.make_current(job_);
+    teaching_.apply_choices(job_);
+}
+
 std::string MarksScreen::spoken_text() const {
     std::string steps;
     if (shows_moodle_steps_) {

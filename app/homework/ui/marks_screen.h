@@ -16,7 +16,7 @@ class MarksScreen final : public PageScreen {
     std::string place() const override { return "teach"; }
     std::string title() const override { return catalog_text("teacher.mark"); }
     std::string spoken_text() const override;
-    void enter() override { teaching_.make_current(job_); }
+    void enter() override;
     void tick(const Style& /*style*/, double /*seconds*/) override { job_.tick(); }
     double seconds_until_change() const override { return job_.is_busy() ? 0 : Screen::seconds_until_change(); }
 

@@ -122,7 +122,7 @@ bool NewChallengeScreen::handle(const Action& action, Actions& consequences) {
         auto& teaching = workspace().shared.get<Teaching>();
         UndoableEditor& editor = teaching.current_editor();
         editor.add_tasks_of(as_assignment());
-        teaching.update_marks(editor);
+        teaching.note_change(editor);
         consequences.emplace_back(PushScreen{std::make_shared<EditorScreen>(workspace(), editor)});
     } else {
         return false;

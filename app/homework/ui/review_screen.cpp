@@ -106,7 +106,7 @@ bool ReviewScreen::handle(const Action& action, Actions& consequences) {
         run_.reset();
         review_current_task();
     } else if (action.is<ChooseHandIn>()) {
-        job_.change_marking().choose_hand_in(row_);
+        workspace().shared.get<Teaching>().choose_hand_in(job_, row_);
         consequences.emplace_back(GoBack{});
     } else if (action.is<SaveStudentFeedback>()) {
         const ExportedText page = feedback_page(job_.marking(), student_index(), workspace().language());

@@ -88,7 +88,7 @@ TEST_F(MoodleMarks, follow_the_later_file_unless_the_teacher_chooses_the_earlier
         return row == nullptr ? "" : row->path;
     };
     EXPECT_EQ(deciding_path(), folder + "b.txt");
-    marking.choose_hand_in(0);
+    marking.set_choices(marking.choices_for(0));
     EXPECT_EQ(deciding_path(), folder + "a.txt");
 }
 

@@ -164,6 +164,65 @@ TEST(StoredWork, the_screen_warns_and_offers_a_file_for_as_long_as_answers_canno
     EXPECT_THAT(open_answers(later), ElementsAre(Key("safe")));
 }
 
+const app::AssignmentEditor& shown_editor(Interface& ui) {
+    return screen_as<app::EditorScreen>(ui).editor();
+}
+
+TEST(StoredWork, a_draft_survives_a_crash_until_it_is_discarded) {
+    const TempFolder folder;
+    std::optional<Interface> ui(window_in(folder));
+    ui->choose({"place_teach", "teacher.assignment"});
+    ui->type("Week 1");
+    ui.emplace(window_in(folder));
+    ui->choose({"place_teach", "continue_draft0", "add_safe", "choose_elect-a-leader", "more_elect-a-leader"});
+    const auto before = nlohmann::json::parse(shown_editor(*ui).text());
+    ui.emplace(window_in(folder));
+    ui->choose({"place_teach", "continue_draft0"});
+    EXPECT_EQ(nlohmann::json::parse(shown_editor(*ui).text()), before);
+    EXPECT_EQ(shown_editor(*ui).draft().title.in("en"), "Week 1");
+    EXPECT_EQ(shown_editor(*ui).draft().tasks.size(), 2U);
+    EXPECT_FALSE(shown_editor(*ui).was_ever_saved());
+    ui->click("teacher.discard");
+    ui.emplace(window_in(folder));
+    ui->click("place_teach");
+    EXPECT_FALSE(ui->exists("continue_draft0"));
+}
+
+TEST(StoredWork, unsaved_changes_survive_opening_the_file_again) {
+    const TempFolder folder;
+    std::optional<Interface> ui(window_in(folder));
+    ui->apply(app::OpenScenario{teacher_copy()});
+    ui->click("remove_own");
+    for (int launch = 0; launch < 2; ++launch) {
+        ui.emplace(window_in(folder));
+        ui->apply(app::OpenScenario{teacher_copy()});
+        ui->apply(app::OpenScenario{teacher_copy()});
+    }
+    ui->click("menu.undo");
+    EXPECT_FALSE(ui->exists("remove_own"));
+    ui->click("teacher.discard");
+    EXPECT_TRUE(ui->exists("remove_own"));
+    EXPECT_TRUE(shown_editor(*ui).is_saved());
+}
+
+TEST(StoredWork, a_choice_among_resubmissions_survives_a_crash) {
+    const TempFolder folder;
+    const practice::Assignment assignment = assignment_in(teacher_copy());
+    const std::string empty = practice::write_hand_in({"Student 1", assignment.fingerprint, {}});
+    const std::string perfect = practice::write_hand_in(perfect_hand_in(assignment, "Student 1"));
+    std::optional<Interface> ui;
+    const auto totals_after_launch = [&](const std::string& name, const std::string& hand_ins) {
+        ui.emplace(window_in(folder));
+        ui->apply(app::OpenScenario{teacher_copy()});
+        open_as_file(*ui, name, hand_ins);
+        return totals_of(*ui);
+    };
+    totals_after_launch("first.txt", empty + perfect);
+    ui->choose({"row0_student", "review.choose"});
+    EXPECT_THAT(totals_after_launch("again.txt", empty + perfect), ElementsAre(0, std::nullopt));
+    EXPECT_THAT(totals_after_launch("alone.txt", perfect), ElementsAre(practice::max_points(assignment)));
+}
+
 TEST(StoredWork, ctrl_s_saves_the_assignment_and_asks_only_if_it_has_no_file_of_its_own) {
     Interface ui;
     const std::filesystem::path path = ui.folder() / "week.json";

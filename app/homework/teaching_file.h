@@ -1,0 +1,25 @@
+// A teacher's work that no file of their own has, persisted across launches.
+#pragma once
+
+#include "app/framework/shared_file.h"
+#include "app/homework/assignment_editor.h"
+#include "app/homework/marking.h"
+
+namespace app {
+
+// After a change, the caller stores it with sync().
+class TeachingFile final : public SharedFile {
+  public:
+    // With an empty path, nothing is persisted.
+    explicit TeachingFile(std::filesystem::path file) : SharedFile(std::move(file)) { sync(); }
+
+    std::map<std::string, StoredDraft> drafts; // by UndoableEditor::key()
+    HandInChoices choices;                     // of all assignments
+
+  private:
+    nlohmann::json to_json() const override;
+    void load(const nlohmann::json& root) override;
+    nlohmann::json merge(const JsonVersions& root) const override;
+};
+
+} // namespace app
