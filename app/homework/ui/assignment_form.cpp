@@ -121,8 +121,11 @@ class AssignmentForm {
         std::string instructions(draft_.instructions.in(language));
         const auto lines = std::clamp(static_cast<float>(std::ranges::count(instructions, '\n') + 1), 2.0F, 8.0F);
         ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
-        if (ImGui::InputTextMultiline("###instructions", &instructions,
-                                      {-FLT_MIN, ImGui::GetFrameHeight() + (lines - 1) * ImGui::GetTextLineHeight()}))
+        const bool is_edited =
+            ImGui::InputTextMultiline("###instructions", &instructions,
+                                      {-FLT_MIN, ImGui::GetFrameHeight() + (lines - 1) * ImGui::GetTextLineHeight()});
+        // Escape keeps the text, as in text_field().
+        if (is_edited && !ImGui::IsKeyPressed(ImGuiKey_Escape))
             draft_.instructions = with_text(draft_.instructions, language, instructions);
         describe_text_area(instructions);
         ImGui::PopStyleVar();

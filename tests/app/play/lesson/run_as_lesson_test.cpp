@@ -62,8 +62,10 @@ TEST(RunAsLesson, a_teacher_names_bookmarks_and_the_lesson_plays_at_once) {
     }
     ui.apply(app::ApplyInputs{sim::Kill{0}});
     ui.pause_at(sim::kSecond);
-    ui.choose({"place_teach", "teach.lesson"});
+    ui.press("Shift B");
     ui.type("A is down.");
+    ui.press("Esc");
+    ui.press("Shift B");
     ui.click("step_text0");
     ui.type("All are up.");
     ui.click("accept");
