@@ -386,7 +386,7 @@ struct SaveScenario {
 struct OfferTextFile { // Asks where to save this text.
     std::string file_name;
     std::string text;
-    bool opens_when_saved = false;
+    bool is_new_lesson = false;  // it plays as soon as it is saved
     std::string known_path = {}; // if this is set, the text is saved there without asking, except in a browser
 };
 struct SaveTextFile { // Saves the text of the last OfferTextFile.

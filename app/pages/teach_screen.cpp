@@ -1,6 +1,7 @@
 #include "app/pages/teach_screen.h"
 
 #include "app/framework/ui/cards.h"
+#include "app/play/lesson/run_as_lesson.h"
 #include "app/play/ui/play_state.h"
 
 namespace app {
@@ -10,6 +11,11 @@ ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context,
     // Exporting needs a run. If the user has not played one yet, a sample scenario opens instead.
     const Action show_run =
         last_session(workspace()).end() > 0 ? Action(ShowRun{}) : OpenLink{"#scenario=story&at=900"};
+    // If the program has ended while a lesson was being made, its run continues.
+    const file::Scenario* last_run = play_state(workspace()).autosave.offered();
+    const bool continues_lesson =
+        last_session(workspace()).end() == 0 && last_run != nullptr && has_named_bookmark(last_run->bookmarks);
+    const Action show_own_run = continues_lesson ? Action(ContinueLastRun{}) : ShowPlace{"play"};
     std::vector<Card> tools;
     for (const FeatureCommand& command : offered_commands(workspace(), place()))
         tools.push_back(tool_card(style, command.label, {command.action}));
@@ -23,7 +29,7 @@ ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context,
                    tool_card(style, "teach.picture", {show_run, ShowDialog{Dialog::Export}}),
                    tool_card(style, "teach.present", {TogglePresenting{}})},
                   actions);
-        std::vector own{tool_card(style, "teach.lesson", {ShowPlace{"play"}, ShowDialog{Dialog::SaveLesson}}),
+        std::vector own{tool_card(style, "teach.lesson", {show_own_run, ShowDialog{Dialog::SaveLesson}}),
                         tool_card(style, "teach.open", {ShowDialog{Dialog::Open}}),
                         tool_card(style, "teach.web_page", {show_run, SaveWebPage{}})};
         for (const CourseItem* item : course.topic("own")->items())

@@ -39,7 +39,10 @@ void Program::save_offered_file(const std::string& path) {
     if (const auto problem = write_whole_file(path, offered_file_.text))
         return show_error(view_state_, "error.save", path + ": " + problem->message);
     view_state_.dialog = Dialog::None;
-    if (offered_file_.opens_when_saved && !open_path(path, /*chapter=*/0)) return;
+    if (offered_file_.is_new_lesson) {
+        if (open_path(path, /*chapter=*/0)) show_notice(view_state_, {.key = "save_lesson.saved"});
+        return;
+    }
     show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
     apply(TextFileSaved{{}, offered_file_.text, path});
 }

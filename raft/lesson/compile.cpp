@@ -411,11 +411,6 @@ CompiledLesson compile(Lesson lesson) {
 
 namespace {
 
-std::size_t count_characters(std::string_view text) {
-    const auto begins_utf8_character = [](char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80; };
-    return static_cast<std::size_t>(std::ranges::count_if(text, begins_utf8_character));
-}
-
 std::size_t count_bold_markers(std::string_view text) {
     std::size_t count = 0;
     for (std::size_t at = text.find("**"); at != std::string_view::npos; at = text.find("**", at + 2))

@@ -132,6 +132,8 @@ Until read_until(const Field& field, int nodes) {
         until.time = field.time(0, kMaxStepDuration);
         return until;
     }
+    if (field.present() && !std::holds_alternative<file::JsonValue::Object>(field.value()->value))
+        field.reject(R"(a number of ms, or an object with "when")");
     const Fields fields(field);
     fields.allow_only({"when", "then", "within"});
     until.condition = read_condition(fields["when"], nodes);

@@ -1,5 +1,7 @@
 #include "raft/lesson/texts.h"
 
+#include <algorithm>
+
 namespace lesson {
 RAFTARIUM_ABI_BEGIN
 namespace {
@@ -26,6 +28,11 @@ std::string strip_markup(std::string_view text) {
     for (const Span& span : spans(text))
         result += span.text;
     return result;
+}
+
+std::size_t count_characters(std::string_view text) {
+    const auto begins_utf8_character = [](char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80; };
+    return static_cast<std::size_t>(std::ranges::count_if(text, begins_utf8_character));
 }
 
 RAFTARIUM_ABI_END

@@ -54,5 +54,8 @@ std::vector<Span> spans(std::string_view text);
 // Removes the ** markers from a text.
 std::string strip_markup(std::string_view text);
 
+// Returns the number of code points in a UTF-8 text.
+std::size_t count_characters(std::string_view text);
+
 RAFTARIUM_ABI_END
 } // namespace lesson

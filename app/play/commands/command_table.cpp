@@ -234,7 +234,11 @@ Outcome bookmark(const CommandState& state) {
     if (state.lesson_in_control()) return unavailable("keys.why_bookmark_led");
     const sim::Time now = state.session.now();
     const bool exists = std::ranges::count(state.session.bookmarks(), now, &sim::Bookmark::at) > 0;
-    return {{SetBookmark{now, exists ? std::nullopt : std::optional(seconds_text(now))}}};
+    if (exists) return {{SetBookmark{now, std::nullopt}, ShowNotice{{.key = "save_lesson.bookmark_removed"}}}};
+    Outcome outcome{{SetBookmark{now, seconds_text(now)}}};
+    if (!outcome_of(Command::SaveLesson, state).why_not)
+        outcome.actions.emplace_back(ShowNotice{{.key = "save_lesson.bookmark_set"}});
+    return outcome;
 }
 
 Outcome compare_branches(const CommandState& state) {
@@ -282,7 +286,7 @@ Outcome go_to_cause(const CommandState& state) {
 }
 
 Outcome save_as_lesson(const CommandState& state) {
-    return only_if(!state.has_lesson, ShowDialog{Dialog::SaveLesson}, "keys.why_already_lesson");
+    return only_if(!state.has_lesson, ShowDialog{Dialog::SaveLesson}, "keys.why_lesson_open");
 }
 
 // Closes or ends what was opened last.

@@ -305,15 +305,14 @@ std::optional<FileProblem> Autosave::close(const Session& session) {
     return write(scenario);
 }
 
-// The run in the autosave file becomes an earlier run, unless it has no inputs.
+// The run in the autosave file becomes an earlier run, unless it has neither inputs nor bookmarks.
 void Autosave::set_aside_unless_empty() {
-    const bool knows_contents = run_ != history::Identity() && is_own_file(writer_.file());
-    bool has_inputs = writer_.input_count() > 0;
-    if (!knows_contents) {
+    bool has_work = writer_.input_count() > 0 && is_own_file(writer_.file()); // this saves reading a long run
+    if (!has_work) {
         const auto saved = writer_.load_last();
-        has_inputs = saved && !file::current_inputs(*saved).empty();
+        has_work = saved && (!file::current_inputs(*saved).empty() || !saved->bookmarks.empty());
     }
-    if (has_inputs) set_aside(writer_.file());
+    if (has_work) set_aside(writer_.file());
 }
 
 // The size and the time of a file stay the same when another window renames it, even in a browser.

@@ -225,7 +225,7 @@ std::optional<std::size_t> Session::record_inputs(const ApplyInputs& action) {
     for (const sim::Input& input : action.inputs) {
         if (!sim::has_effect(current_world(), input)) continue;
         const bool continues_group = first.has_value();
-        if (!continues_group && current_world().config.time_mode == sim::TimeMode::Manual) advance_manual_clock();
+        if (!continues_group) advance_before_input();
         switch_branch(run_.record(position(), input, continues_group));
         if (!continues_group) first = run_.inputs(branch_).size() - 1;
         if (const auto* set_mode = std::get_if<sim::SetTimeMode>(&input))
@@ -250,7 +250,7 @@ Session::Result Session::handle(const ApplyInputs& action) {
 
     undo_.add({.before = before, .after = branch_, .input = *first, .dropped_actions = later_actions, .at = now_});
     ++version_;
-    if (!playing_ && now_ > before.at) {
+    if (!playing_ && now_ >= before.at + kManualStep) {
         // The manual clock has advanced, which is played like a step.
         step_origins_.push_back(before.at);
         play_step_from(before.at);
@@ -274,11 +274,17 @@ Session::Result Session::handle(AddServer) {
     return {};
 }
 
-// Anything that is known or scripted after this time stays on the old branch.
-void Session::advance_manual_clock() {
-    const bool has_later_history = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + kManualStep;
+// In manual mode, each action takes a step of time. At a bookmark it takes 1 µs, so that the bookmark keeps the state
+// that the user has marked. Anything that is known or scripted after this time stays on the old branch.
+void Session::advance_before_input() {
+    const bool is_manual = current_world().config.time_mode == sim::TimeMode::Manual;
+    const bool is_at_bookmark =
+        std::ranges::binary_search(bookmarks_, now_, {}, &sim::Bookmark::at) && now_ < sim::kLatest;
+    if (!is_manual && !is_at_bookmark) return;
+    const sim::Time step = is_manual ? kManualStep : 1;
+    const bool has_later_history = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + step;
     if (has_later_history) switch_branch(run_.fork(position()));
-    now_ += kManualStep;
+    now_ += step;
     simulate_until(now_);
 }
 

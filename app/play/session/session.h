@@ -170,7 +170,7 @@ class Session {
 
     const sim::World& current_world() { return run_.at(position()); }
     std::optional<std::size_t> record_inputs(const ApplyInputs& action);
-    void advance_manual_clock();
+    void advance_before_input();
     void switch_branch(history::BranchId branch);
     void show_after_undo(std::optional<history::BranchTime> target);
     void go_to(sim::Time at);

@@ -28,15 +28,18 @@ void bookmark_name_row(const Style& style, const sim::Bookmark& bookmark, const 
     const std::string_view hint = style.text(is_now ? "save_lesson.now" : "save_lesson.unnamed");
     if (const auto typed = text_field(id.c_str(), hint, step_text_of(bookmark)))
         actions.emplace_back(SetBookmark{bookmark.at, typed->empty() ? seconds_text(bookmark.at) : *typed});
+    if (lesson::count_characters(bookmark.name) > lesson::kMaxTextLength)
+        prose(style, style.text("save_lesson.too_long"), style.theme.trouble_text, kSmall);
 }
 
 void bookmark_name_rows(const Style& style, const Session& session, Actions& actions) {
     std::vector<sim::Bookmark> rows = session.bookmarks();
     const auto current = std::ranges::lower_bound(rows, session.now(), {}, &sim::Bookmark::at);
     if (current == rows.end() || current->at != session.now()) rows.insert(current, {session.now(), ""});
-    for (std::size_t row = 0; row < rows.size(); ++row)
+    for (std::size_t row = 0; row < rows.size(); ++row) {
         bookmark_name_row(style, rows[row], "###step_text" + std::to_string(row), rows[row].at == session.now(),
                           actions);
+    }
 }
 
 } // namespace
@@ -60,7 +63,7 @@ void SaveLessonDialog::show(const Style& style, const DialogContext& context, Ac
         actions.emplace_back(
             OfferTextFile{.file_name = file_stem(title) + ".json",
                           .text = write_run_as_lesson(context.session.scenario(), title, std::string(style.language)),
-                          .opens_when_saved = true});
+                          .is_new_lesson = true});
     }
     const std::string back = style.imgui_label("save_lesson.back", "back_to_run");
     continue_row(style, back);

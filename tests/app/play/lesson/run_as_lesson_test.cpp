@@ -51,6 +51,31 @@ TEST(RunAsLesson, is_valid_despite_a_long_wait_and_an_input_without_effect) {
     EXPECT_EQ(lesson.steps.back().end, run.bookmarks[0].at);
 }
 
+TEST(RunAsLesson, what_the_teacher_does_after_a_bookmark_belongs_to_the_next_step) {
+    Interface ui;
+    ui.pause_at(sim::kSecond);
+    ui.apply(app::SetBookmark{ui.session().now(), "All are up."});
+    ui.apply(app::ApplyInputs{sim::Kill{0}});
+    ui.apply(app::SetBookmark{ui.session().now(), "A is down."});
+    const lesson::CompiledLesson lesson = checked_lesson_of(ui.session().scenario());
+    ASSERT_EQ(lesson.steps.size(), 2U);
+    EXPECT_EQ(lesson.step(0).inputs.size(), 0U);
+    EXPECT_EQ(lesson.step(1).inputs.size(), 1U);
+    ui.press("Ctrl Z");
+    EXPECT_TRUE(ui.world().servers[0].up);
+}
+
+TEST(RunAsLesson, the_names_of_bookmarks_survive_a_crash_and_another_run) {
+    const TempFolder folder;
+    Interface({.scenario = quiet_scenario(), .folder = folder.path()}).apply(app::SetBookmark{0, "Nobody leads."});
+    Interface ui({.offers_last_run = true, .folder = folder.path(), .page = "place=teach"});
+    ui.choose({"teach.lesson"});
+    EXPECT_TRUE(ui.enabled("accept"));
+    ui.apply(app::OpenLink{"#scenario=story"});
+    ui.apply(app::ApplyInputs{sim::Kill{0}});
+    EXPECT_THAT(read_text_file(folder.path() / "state" / "last.1.json"), testing::HasSubstr("Nobody leads."));
+}
+
 TEST(RunAsLesson, a_teacher_names_bookmarks_and_the_lesson_plays_at_once) {
     Interface ui;
     ui.choose({"place_teach", "teach.lesson"});
@@ -72,7 +97,7 @@ TEST(RunAsLesson, a_teacher_names_bookmarks_and_the_lesson_plays_at_once) {
     ui.apply(app::SaveTextFile{(ui.folder() / "mine.json").string()});
 
     ASSERT_NE(ui.program().lesson(), nullptr);
-    EXPECT_EQ(ui.program().lesson()->lesson().steps.size(), 2U) << "the unnamed bookmark is no step";
+    EXPECT_EQ(ui.program().lesson()->lesson().steps.size(), 2U) << "the unnamed bookmark is not a step";
     EXPECT_THAT(ui.program().screen_reader_text(), testing::HasSubstr("All are up."));
     ui.apply(app::GoToStep{1});
     ui.apply(app::ContinueLesson{});
