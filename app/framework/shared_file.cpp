@@ -149,7 +149,9 @@ bool SharedFile::try_to_sync() {
         load(merged);
         was_reloaded_ |= to_json() != own;
     }
-    if (has_changes) {
+    const bool has_vanished = was_stored_ && !stored.is_object();
+    was_stored_ |= has_changes || stored.is_object();
+    if (has_changes || has_vanished) {
         *base_ = stored; // until the write has succeeded
         // The slow part of the write comes before the last check, which leaves another window almost no time.
         auto replacement = prepare_replacement(path_, shared_file_text(merged));

@@ -40,14 +40,14 @@ class SharedFile {
 
     const std::filesystem::path& path() const { return path_; }
 
-    // Takes over the changes of other windows, and stores those of this one. If storing fails, the changes stay in
+    // Adopts the changes of other windows, and stores those of this one. If storing fails, the changes stay in
     // memory and the next call tries again. References into the contents become invalid.
     void sync();
     // Says why the last sync() could not store the changes.
     const std::optional<FileProblem>& problem() const { return problem_; }
     // Returns whether the file has been written since sync() last read it.
     bool has_changed_on_disk() const;
-    // Returns whether sync() has taken over changes of other windows since the last call.
+    // Returns whether sync() has adopted changes of other windows since the last call.
     bool take_was_reloaded() { return std::exchange(was_reloaded_, false); }
 
     // Merges three texts of this file. A browser needs this, because each of its tabs works on a copy of the file.
@@ -68,6 +68,7 @@ class SharedFile {
     std::optional<os::FileStatus> status_; // of the file, when it was last read
     std::optional<FileProblem> problem_;
     bool was_reloaded_ = false;
+    bool was_stored_ = false; // if the file is deleted or damaged after that, it is written again
 };
 
 } // namespace app

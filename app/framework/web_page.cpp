@@ -69,13 +69,14 @@ std::optional<std::string> make_web_page(const std::filesystem::path& blank_page
     return std::move(*html);
 }
 
-std::optional<std::string> text_in_web_page(std::string_view html) {
+std::optional<WebPageContent> read_web_page(std::string_view html) {
     const auto element = html.starts_with("<!") ? content_element_of(html) : std::nullopt;
     if (!element) return std::nullopt;
     const nlohmann::json root = parse_user_json(*element);
-    const auto* text = member_of(root, "text").get_ptr<const std::string*>();
-    if (text == nullptr || text->empty()) return std::nullopt;
-    return *text;
+    const nlohmann::json& text = member_of(root, "text");
+    const nlohmann::json& link = member_of(root, "link");
+    if (!text.is_string() || !link.is_string()) return std::nullopt;
+    return WebPageContent{.text = text.get<std::string>(), .link = link.get<std::string>()};
 }
 
 std::string carried_file(const std::filesystem::path& assets) {

@@ -26,8 +26,8 @@ std::filesystem::path blank_page_path(const std::filesystem::path& assets);
 // Returns the HTML, or nullopt if the blank page is missing, or too old to carry anything.
 std::optional<std::string> make_web_page(const std::filesystem::path& blank_page, const WebPageContent& content);
 
-// Returns WebPageContent::text if this is the HTML of such a page and carries a file.
-std::optional<std::string> text_in_web_page(std::string_view html);
+// Returns the text and the link if this is the HTML of such a page.
+std::optional<WebPageContent> read_web_page(std::string_view html);
 
 // Returns the path of the file that the running page carries, or an empty text. page.js has put it among the assets.
 std::string carried_file(const std::filesystem::path& assets);

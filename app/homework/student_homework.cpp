@@ -8,17 +8,24 @@
 namespace app {
 namespace {
 
-// Removes the stored answers to tasks that have changed, which their digests reveal.
+// Sets aside the answers to tasks that have changed, which their digests reveal, and brings back earlier answers to the
+// versions that this copy has.
 // A corrected copy of the assignment may have another task under the same id. A task that this copy lacks keeps its
 // answer and its digest, since the student may have opened an older copy by mistake.
-void drop_outdated_answers(AssignmentWork& work) {
+void switch_answers_to_this_version(AssignmentWork& work) {
     Work& stored = work.edit();
+    practice::Answers restored;
     for (const practice::Exercise& exercise : work.assignment().exercises) {
         const std::string earlier = std::exchange(stored.digests[exercise.id], exercise.digest);
         if (earlier.empty() || earlier == exercise.digest) continue;
-        stored.answers.erase(exercise.id);
+        if (auto answer = stored.answers.extract(exercise.id))
+            stored.other_versions[exercise.id + ' ' + earlier] = answer.mapped();
+        if (auto answer = stored.other_versions.extract(exercise.id + ' ' + exercise.digest))
+            restored[exercise.id] = answer.mapped();
         stored.finished.erase(exercise.id);
+        stored.earlier_tries.erase(exercise.id);
     }
+    adopt_answers(work, restored);
     if (!stored.answers.empty() && work.open_task_count() > 0) stored.is_unfinished = true;
 }
 
@@ -73,7 +80,7 @@ void StudentHomework::sign_in(AssignmentWork& work, const std::string& name) {
         if (other->student() != name) other->set_student("");
     }
     work.set_student(name);
-    drop_outdated_answers(work);
+    switch_answers_to_this_version(work);
 
     std::vector<std::string> files = begun_files_except(assignment.fingerprint);
     files.insert(files.begin(), assignment.source);

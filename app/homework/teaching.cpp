@@ -1,6 +1,10 @@
 #include "app/homework/teaching.h"
 
+#include <nlohmann/json.hpp>
+
 #include <algorithm>
+
+#include "app/framework/user_json.h"
 
 namespace app {
 namespace {
@@ -43,8 +47,8 @@ void Teaching::make_current(const MarkingJob& job) {
 std::vector<Teaching::UnsavedDraft> Teaching::unsaved_drafts(std::string_view language) const {
     std::vector<UnsavedDraft> unsaved;
     for (const UndoableEditor& editor : editors_) {
-        if (const AssignmentEditor* state = editor.unsaved_state())
-            unsaved.push_back({editor.key(), std::string(state->draft().title.in(language))});
+        if (editor.current().has_unsaved_changes())
+            unsaved.push_back({editor.key(), std::string(editor.current().draft().title.in(language))});
     }
     for (const auto& [key, draft] : file_.drafts) {
         if (std::ranges::count(unsaved, key, &UnsavedDraft::key) == 0) unsaved.push_back({key, draft.title});
@@ -52,38 +56,50 @@ std::vector<Teaching::UnsavedDraft> Teaching::unsaved_drafts(std::string_view la
     return unsaved;
 }
 
-UndoableEditor* Teaching::continue_draft(const std::string& key) {
-    if (const auto open = std::ranges::find(editors_, key, &UndoableEditor::key); open != editors_.end()) return &*open;
-    const auto stored = file_.drafts.find(key);
+// Returns a new editor, or nullptr if the draft is damaged.
+UndoableEditor* Teaching::restore_editor(const StoredDraft& stored) {
     AssignmentEditor restored(*shipped_);
-    if (stored == file_.drafts.end() || !restored.restore(stored->second)) return nullptr;
-    // The draft moves to a new key. If another window goes on editing it, there are two drafts, and neither is lost.
-    file_.drafts.erase(stored);
-    UndoableEditor& editor = editors_.emplace_front(std::move(restored));
-    note_change(editor);
-    return &editor;
+    return restored.restore(stored) ? &editors_.emplace_front(std::move(restored)) : nullptr;
 }
 
+UndoableEditor* Teaching::continue_draft(const std::string& key) {
+    if (const auto open = std::ranges::find(editors_, key, &UndoableEditor::key); open != editors_.end()) return &*open;
+    UndoableEditor* editor = file_.drafts.contains(key) ? restore_editor(file_.drafts.at(key)) : nullptr;
+    if (editor == nullptr) return nullptr;
+    // The draft moves to a new key. If another window goes on editing it, there are two drafts, and neither is lost.
+    file_.drafts.erase(key);
+    note_change(*editor);
+    return editor;
+}
+
+// Changes that the file lacks remain a draft of their own, which the editor also offers through Undo.
 UndoableEditor& Teaching::open_in_editor(const practice::Assignment& assignment) {
     UndoableEditor* editor = find_editor(assignment.fingerprint);
-    // If the file lacks changes from an earlier launch, the editor says so and offers them.
-    const auto stored = std::ranges::find_if(
-        file_.drafts, [&](const auto& draft) { return draft.second.fingerprint == assignment.fingerprint; });
-    if (editor == nullptr && stored != file_.drafts.end()) editor = continue_draft(std::string(stored->first));
+    if (editor != nullptr && editor->current().has_unsaved_changes())
+        file_.drafts[random_id()] = editor->current().to_stored();
+    for (const auto& [key, draft] : file_.drafts) {
+        if (editor == nullptr && draft.fingerprint == assignment.fingerprint) editor = restore_editor(draft);
+    }
     if (editor == nullptr) editor = &new_editor();
     editor->open(assignment);
     note_change(*editor);
     return *editor;
 }
 
-void Teaching::note_change(const UndoableEditor& editor) {
-    if (const AssignmentEditor* unsaved = editor.unsaved_state()) {
-        file_.drafts[editor.key()] = unsaved->to_stored();
-    } else {
-        file_.drafts.erase(editor.key());
-    }
+void Teaching::store_draft(const UndoableEditor& editor) {
+    StoredDraft draft = editor.current().to_stored();
+    file_.drafts.erase(editor.key());
+    // If Undo has brought back another draft, that one is no longer needed. Its text may order the keys differently.
+    std::erase_if(file_.drafts, [&](const auto& other) {
+        return other.second.fingerprint == draft.fingerprint &&
+               parse_user_json(other.second.text) == parse_user_json(draft.text);
+    });
+    if (editor.current().has_unsaved_changes()) file_.drafts[editor.key()] = std::move(draft);
     file_.sync();
+}
 
+void Teaching::note_change(const UndoableEditor& editor) {
+    store_draft(editor);
     const practice::Assignment& assignment = editor.current().assignment();
     for (MarkingJob& job : jobs_) {
         if (job.is_for(assignment.fingerprint)) job.change_marking().set_assignment(assignment);

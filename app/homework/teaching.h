@@ -56,6 +56,9 @@ class Teaching {
     void apply_choices(MarkingJob& job) const;
 
   private:
+    UndoableEditor* restore_editor(const StoredDraft& stored);
+    void store_draft(const UndoableEditor& editor);
+
     const practice::Assignment* shipped_;
     TeachingFile file_;
     // The current one is the first of each list.

@@ -1,4 +1,4 @@
-// A teacher's work that no file of their own has, persisted across launches.
+// A teacher's unsaved assignments and choices among resubmissions, persisted across launches.
 #pragma once
 
 #include "app/framework/shared_file.h"
@@ -13,7 +13,7 @@ class TeachingFile final : public SharedFile {
     // With an empty path, nothing is persisted.
     explicit TeachingFile(std::filesystem::path file) : SharedFile(std::move(file)) { sync(); }
 
-    std::map<std::string, StoredDraft> drafts; // by UndoableEditor::key()
+    std::map<std::string, StoredDraft> drafts; // by a random key; see UndoableEditor::key()
     HandInChoices choices;                     // of all assignments
 
   private:

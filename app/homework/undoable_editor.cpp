@@ -2,11 +2,6 @@
 
 namespace app {
 
-const AssignmentEditor* UndoableEditor::unsaved_state() const {
-    if (current_.has_unsaved_changes()) return &current_;
-    return has_replaced_changes_ ? &earlier_.back() : nullptr;
-}
-
 void UndoableEditor::keep_for_undo() {
     constexpr std::size_t kMaxUndoSteps = 100;
     has_replaced_changes_ = false;

@@ -18,9 +18,6 @@ class UndoableEditor {
     const AssignmentEditor& current() const { return current_; }
     // Returns whether open() has just replaced changes that were not saved.
     bool has_replaced_changes() const { return has_replaced_changes_; }
-    // Returns the state with changes that no file has: the current one, or the one that open() has replaced. May be
-    // null.
-    const AssignmentEditor* unsaved_state() const;
     bool can_undo() const { return !earlier_.empty(); }
     void undo();
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "app/practice/assignment_files.h"
 #include "app/system/file_system.h"
 #include "raft/practice/hand_in.h"
 
@@ -23,12 +22,13 @@ std::size_t AssignmentWork::open_task_count() const {
 }
 
 bool AssignmentWork::needs_student() const {
-    return assignment_.is_homework && practice::normalized_student(student_).empty();
-}
-
-void AssignmentWork::set_student(std::string name) {
-    student_ = std::move(name);
-    earlier_tries_.clear();
+    if (!assignment_.is_homework) return false;
+    const auto& digests = stored().digests;
+    const auto has_other_version = [&](const practice::Exercise& exercise) {
+        return digests.contains(exercise.id) && digests.at(exercise.id) != exercise.digest;
+    };
+    return practice::normalized_student(student_).empty() ||
+           std::ranges::any_of(assignment_.exercises, has_other_version);
 }
 
 OfferTextFile AssignmentWork::hand_in_file(std::string_view language) const {
@@ -54,24 +54,30 @@ void AssignmentWork::store_answer(std::size_t task, const practice::Answer& answ
     Work& work = edit();
     work.answers[id] = answer;
     work.is_unfinished = assignment_.is_homework;
-    if (!assignment_.is_homework) return;
-    // Another window may have signed in with another version of the assignment.
-    work.digests[id] = assignment_.exercises[task].digest;
     // For homework only the current answer counts, because that is what the student hands in.
-    work.finished.erase(id);
+    if (assignment_.is_homework) work.finished.erase(id);
+}
+
+void AssignmentWork::keep_for_undo(std::size_t task, EarlierTry earlier) {
+    constexpr std::size_t kMaxEarlierTries = 5;
+    if (earlier.answer.empty()) return;
+    std::vector<EarlierTry>& tries = edit().earlier_tries[assignment_.exercises[task].id];
+    tries.push_back(std::move(earlier));
+    if (tries.size() > kMaxEarlierTries) tries.erase(tries.begin());
 }
 
 bool AssignmentWork::can_undo_restart(std::size_t task) const {
-    return earlier_tries_.contains(task) && !earlier_tries_.at(task).empty() && stored_answer(task).empty();
+    const auto tries = stored().earlier_tries.find(assignment_.exercises[task].id);
+    return tries != stored().earlier_tries.end() && !tries->second.empty() && stored_answer(task).empty();
 }
 
 void AssignmentWork::undo_restart(std::size_t task) {
     const std::string& id = assignment_.exercises[task].id;
-    const EarlierTry& earlier = earlier_tries_[task].back();
+    const EarlierTry& earlier = edit().earlier_tries[id].back();
     store_answer(task, earlier.answer);
     if (earlier.restarts != restart_count(task)) edit().restarts[id] = earlier.restarts;
     if (earlier.was_helped) edit().helped.insert(id);
-    earlier_tries_[task].pop_back();
+    edit().earlier_tries[id].pop_back();
 }
 
 // --- Challenges ---
@@ -83,7 +89,7 @@ ChallengePlayer AssignmentWork::resume_challenge(std::size_t task) const {
 }
 
 ChallengePlayer AssignmentWork::restart_challenge(std::size_t task, const ChallengePlayer& last_try) {
-    earlier_tries_[task].push_back({.answer = last_try.answer(), .was_helped = last_try.was_helped()});
+    keep_for_undo(task, {.answer = last_try.answer(), .was_helped = last_try.was_helped()});
     // A hint counts until the challenge is solved. Only then does starting again begin a try without hints.
     const bool was_helped = last_try.was_helped() && !last_try.is_finished();
     return {assignment_.exercises[task], {}, assignment_.is_homework, *languages_, was_helped};
@@ -127,7 +133,7 @@ QuizPlayer AssignmentWork::resume_questions(std::size_t task) const {
 QuizPlayer AssignmentWork::restart_questions(std::size_t task) {
     const practice::Exercise& exercise = assignment_.exercises[task];
     std::uint32_t restarts = restart_count(task);
-    earlier_tries_[task].push_back({.answer = stored_answer(task), .restarts = restarts});
+    keep_for_undo(task, {.answer = stored_answer(task), .restarts = restarts});
     std::vector<practice::Quiz> quizzes = quizzes_of_try(task, restarts);
     const bool can_vary = !assignment_.is_homework && !exercise.task.cases.empty();
     if (can_vary) {

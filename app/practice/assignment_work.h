@@ -27,8 +27,9 @@ class AssignmentWork {
 
     // The name is empty until the student signs in. Homework needs it first, because it chooses the questions.
     const std::string& student() const { return student_; }
+    // This is also true after the student has signed in to another version of the homework in another window.
     bool needs_student() const;
-    void set_student(std::string name);
+    void set_student(std::string name) { student_ = std::move(name); }
     // Returns the student's hand-in. `language` chooses the title in the name of the file.
     OfferTextFile hand_in_file(std::string_view language) const;
 
@@ -56,6 +57,7 @@ class AssignmentWork {
     std::string key() const;
     std::uint32_t restart_count(std::size_t task) const;
     std::vector<practice::Quiz> quizzes_of_try(std::size_t task, std::uint32_t restarts) const;
+    void keep_for_undo(std::size_t task, EarlierTry earlier);
     void store_answer(std::size_t task, const practice::Answer& answer);
 
     practice::Assignment assignment_;
@@ -63,13 +65,6 @@ class AssignmentWork {
     PracticeProgress* progress_;
     const Languages* languages_;
     std::string student_; // never stored, because the next user of the computer may be somebody else
-
-    struct EarlierTry {
-        practice::Answer answer;
-        std::uint32_t restarts = 0;
-        bool was_helped = false;
-    };
-    std::map<std::size_t, std::vector<EarlierTry>> earlier_tries_; // by task; the latest is last
 };
 
 } // namespace app

@@ -32,9 +32,34 @@ void write_questions(const Work& work, json& object) {
     }
 }
 
+void read_set_aside_answers(const json& object, Work& work) {
+    for (const auto& [id, tries] : member_of(object, "earlier_tries").items()) {
+        for (const json& earlier : tries) {
+            work.earlier_tries[id].push_back({strings_in(member_of(earlier, "answer")),
+                                              count_in(member_of(earlier, "restarts")),
+                                              member_of(earlier, "helped") == json(true)});
+        }
+    }
+    for (const auto& [version, words] : member_of(object, "other_versions").items())
+        work.other_versions[version] = strings_in(words);
+}
+
+void write_set_aside_answers(const Work& work, json& object) {
+    // These exist even if they are empty, because a merge would take a missing one for the removal of all its members.
+    object["earlier_tries"] = json::object();
+    object["other_versions"] = work.other_versions;
+    for (const auto& [id, tries] : work.earlier_tries) {
+        for (const EarlierTry& earlier : tries) {
+            object["earlier_tries"][id].push_back(
+                {{"answer", earlier.answer}, {"restarts", earlier.restarts}, {"helped", earlier.was_helped}});
+        }
+    }
+}
+
 Work read_work(const json& object) {
     Work work;
     read_questions(object, work);
+    read_set_aside_answers(object, work);
     for (const auto& [id, words] : member_of(object, "answers").items())
         work.answers[id] = strings_in(words);
     for (const auto& [id, moves] : member_of(object, "finished").items()) {
@@ -56,6 +81,7 @@ json write_work(const Work& work) {
     json object = {
         {"answers", work.answers}, {"finished", work.finished}, {"ratings", work.ratings}, {"helped", work.helped}};
     write_questions(work, object);
+    write_set_aside_answers(work, object);
     if (!work.digests.empty()) object.update({{"tasks", work.digests}, {"unfinished", work.is_unfinished}});
     return object;
 }

@@ -19,6 +19,13 @@ enum class Rating : std::uint8_t { None, Solved, WithoutHints, AtPar };
 // Returns "★★☆" for WithoutHints.
 std::string stars_text(Rating rating);
 
+// A try at a task that Start again has ended.
+struct EarlierTry {
+    practice::Answer answer;
+    std::uint32_t restarts = 0;
+    bool was_helped = false;
+};
+
 // The work of one student on one assignment.
 struct Work {
     practice::Answers answers;
@@ -31,6 +38,9 @@ struct Work {
     // Maps the id of a homework task to the digest of the version that the student has answered.
     std::map<std::string, std::string, std::less<>> digests;
     bool is_unfinished = false; // the homework has changed since its last complete hand-in
+    std::map<std::string, std::vector<EarlierTry>, std::less<>> earlier_tries; // by task; the latest is last
+    // The answers to versions of tasks that the current copy of the homework does not have, by "ID DIGEST".
+    practice::Answers other_versions;
 
     // None for anything but a solved challenge.
     Rating rating_of(const practice::Exercise& exercise) const;

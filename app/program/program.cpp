@@ -198,8 +198,8 @@ void Program::frame(double seconds) {
     if (film_) continue_recording();
     if (search_) continue_search();
     const double elapsed = std::clamp(seconds, 0.0, kMaxFrameSeconds);
-    Screen& top = *stack_.back().screen;
     refresh_storage(elapsed);
+    Screen& top = *stack_.back().screen;
     advance(elapsed);
     top.tick(style(), elapsed);
     course_.prepare_picture();
@@ -253,6 +253,7 @@ void Program::advance(double seconds) {
 // Returns whether another window has changed the stored work.
 bool Program::refresh_storage(double seconds) {
     const bool has_changed = storage_.refresh(seconds);
+    if (has_changed && screen().is_obsolete()) go_back();
     if (has_changed) stack_.back().screen->reload();
     const std::string error = storage_.write_error();
     const bool is_new_error = !error.empty() && error != reported_write_error_;

@@ -58,7 +58,8 @@ void Program::save_web_page() {
     const std::string& path = document().origin().file;
     const std::optional<std::string> text = path == "-" ? std::nullopt : read_user_file(path);
     if (!text) return show_notice(view_state_, {.is_error = true, .key = "web_page.no_lesson_file"});
-    offer_web_page(lesson_page_content(title, text_in_web_page(*text).value_or(*text), path));
+    const std::optional<WebPageContent> page = read_web_page(*text);
+    offer_web_page(lesson_page_content(title, page ? page->text : *text, path));
 }
 
 void Program::offer_web_page(const WebPageContent& content) {

@@ -107,6 +107,12 @@ def whoever_acts_is_told_that_nothing_is_kept_where_the_browser_forbids_it(page)
     page.notes("cannot store your run")
 
 
+@test(link="#lesson=walkthrough", keeps=False)
+def a_lesson_says_that_its_progress_is_not_kept(page):
+    page.press(Keys.ENTER)
+    page.notes("your progress")
+
+
 @test(link="#scenario=story&at=300", has_room=False)
 def whoever_acts_is_told_that_nothing_is_kept_where_the_browser_has_no_room(page):
     page.press("2", "k")

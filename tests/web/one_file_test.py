@@ -165,9 +165,12 @@ def homework_warns_for_as_long_as_the_browser_stores_nothing(page):
     reads(page, "cannot be stored")
     assert tasks_in(download(page, "Save a file")) == ["d"]
     assert shows(page, "cannot be stored")
+    may_leave = "return dispatchEvent(new Event('beforeunload', { cancelable: true }))"
+    assert not page.ask(may_leave)
     page.ask("IDBObjectStore.prototype.put = put")
     page.has_stored('"d":["', "practice.json")
     page.until(lambda: not shows(page, "cannot be stored"), "the warning goes")
+    assert page.ask(may_leave)
 
 
 @test(link="#scenario=story&at=600")

@@ -6,8 +6,8 @@
 
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "app/homework/assignment_editor.h"
 #include "app/homework/review.h"
+#include "app/homework/teaching.h"
 #include "app/practice/assignment_files.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/ui/task_screen.h"
@@ -81,6 +81,12 @@ void conflict_question(const PageContext& context, std::size_t count) {
 
 } // namespace
 
+Action save_student_page(const Workspace& workspace, const practice::Assignment& assignment) {
+    const UndoableEditor* editor = workspace.shared.get<Teaching>().find_editor(assignment.fingerprint);
+    if (editor != nullptr && !editor->current().is_saved()) return ShowNotice{{.key = "teacher.save_first"}};
+    return OfferWebPage{student_page(assignment, workspace.settings.language)};
+}
+
 Action open_as_student(const Workspace& workspace, practice::Assignment assignment) {
     const bool is_single_task = !assignment.is_homework && assignment.exercises.size() == 1;
     const std::shared_ptr<AssignmentWork> work = workspace.shared.get<StudentHomework>().open(std::move(assignment));
@@ -116,7 +122,7 @@ bool AssignmentScreen::handle(const Action& action, Actions& consequences) {
     } else if (const auto* request = action.get_if<HandInAnswers>()) {
         hand_in(request->destination, consequences);
     } else if (action.is<SaveWebPage>()) {
-        consequences.emplace_back(OfferWebPage{student_page(work_->assignment(), workspace().settings.language)});
+        consequences.push_back(save_student_page(workspace(), work_->assignment()));
     } else if (const auto* saved = action.get_if<TextFileSaved>()) {
         // Another window may have changed an answer while the dialog was open.
         if (saved->text == work_->hand_in_file(workspace().settings.language).text) note_handed_in();

@@ -56,4 +56,7 @@ class AssignmentScreen final : public PageScreen {
 // Returns the action that opens an assignment as a student sees it. A single task that is not homework opens directly.
 Action open_as_student(const Workspace& workspace, practice::Assignment assignment);
 
+// Returns the action that saves the students' web page, unless the teacher's copy is in an editor and not saved yet.
+Action save_student_page(const Workspace& workspace, const practice::Assignment& assignment);
+
 } // namespace app

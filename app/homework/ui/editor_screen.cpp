@@ -34,7 +34,7 @@ bool EditorScreen::handle(const Action& action, Actions& consequences) {
     } else if (const auto* show = action.get_if<ShowDialog>(); show != nullptr && show->dialog == Dialog::Save) {
         consequences.push_back(save_teacher_copy(""));
     } else if (action.is<SaveWebPage>()) {
-        consequences.push_back(save_student_page());
+        consequences.push_back(save_student_page(workspace(), editor().assignment()));
     } else if (const auto* save = action.get_if<SaveAssignmentFile>()) {
         consequences.emplace_back(file_to_save(save->which));
     } else if (action.is<ShareStudentCopy>()) {
@@ -94,11 +94,6 @@ Action EditorScreen::save_teacher_copy(std::string known_path) const {
     return file;
 }
 
-Action EditorScreen::save_student_page() const {
-    if (!editor().is_saved()) return ShowNotice{{.key = "teacher.save_first"}};
-    return OfferWebPage{student_page(editor().assignment(), workspace().settings.language)};
-}
-
 OfferTextFile EditorScreen::file_to_save(AssignmentFile which) const {
     const Language& language = workspace().language();
     const std::string stem = file_stem(editor().draft().title.in(language.code));
@@ -143,8 +138,7 @@ void EditorScreen::draw_buttons(const PageContext& context) const {
     action_button(context, {.key = "teacher.copy", .is_enabled = editor().was_ever_saved()}, RenewAssignmentId{});
     item_tooltip(context.style, context.style.text("teacher.copy.about"));
     action_button(context, {.key = "menu.undo", .is_enabled = editor_.can_undo()}, Undo{});
-    action_button(context, {.key = "teacher.discard", .is_enabled = editor_.unsaved_state() != nullptr},
-                  DiscardDraft{});
+    action_button(context, {.key = "teacher.discard", .is_enabled = editor().has_unsaved_changes()}, DiscardDraft{});
 }
 
 void EditorScreen::draw_status(const Style& style) const {

@@ -32,7 +32,6 @@ class EditorScreen final : public PageScreen {
     bool change_assignment(const Action& action);
     void open_file(const OpenAssignment& open, Actions& consequences);
     Action save_teacher_copy(std::string known_path) const;
-    Action save_student_page() const;
     OfferTextFile file_to_save(AssignmentFile which) const;
     void draw_buttons(const PageContext& context) const;
     void draw_status(const Style& style) const;

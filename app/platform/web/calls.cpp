@@ -237,7 +237,13 @@ EMSCRIPTEN_KEEPALIVE const char* raftarium_merge(Page* page, const char* path, c
     return merged.c_str();
 }
 
-// Called when the user has changed a run that the browser cannot store.
+// Returns whether the screen asks the user to save a file, because its work cannot be stored.
+EMSCRIPTEN_KEEPALIVE bool raftarium_has_unstored_work(Page* page) {
+    const auto warning = page->program().screen().storage_warning();
+    return page->program().storage().is_failing() && warning && warning->save;
+}
+
+// Called when the user has done something that the browser cannot store.
 EMSCRIPTEN_KEEPALIVE void raftarium_not_kept(Page* page) {
     if (page->program().screen().storage_warning()) return;
     show_error(page, {.is_error = true, .key = "error.browser_keeps_nothing", .values = {}});

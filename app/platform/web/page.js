@@ -39,12 +39,12 @@ function call(name, ...values) {
 // Passes an event to the program.
 const send_event = (name, ...values) => { if (page) { call(name, page, ...values); wake(); } };
 
-// Screens of tasks show a lasting warning themselves. A run gets one notice, once the user has changed it. A frame in a
-// course page gets none, because browsers often deny storage to frames.
-let has_changed_run = false, has_warned = in_frame;
+// Screens of tasks show a lasting warning themselves. A run or a lesson gets one notice, once the user has acted in it. A
+// frame in a course page gets none, because browsers often deny storage to frames.
+let has_acted = false, has_warned = in_frame;
 function store_files() {
   storage.sync();
-  if (has_warned || !has_changed_run || !storage.is_failing()) return;
+  if (has_warned || !has_acted || !storage.is_failing()) return;
   has_warned = true;
   send_event("not_kept");
 }
@@ -223,7 +223,7 @@ const services = {
     const is_step = place.includes("beat="), now = location.hash.slice(1);
     // The address that has opened a screen may say more than `place`, such as a whole run.
     const arrives = returning || !visit_of_entry();
-    if (!arrives && !is_step && visit === visit_of_entry()) has_changed_run = true;
+    if (!arrives && visit === visit_of_entry()) has_acted = true;
     const parameters = !place || (arrives && !is_step) ? now : [place, as_opened].filter(Boolean).join("&");
     const same_place = visit === visit_of_entry() && (!is_step || without(now, "lang") === without(parameters, "lang"));
     if (same_place && now === parameters) return;
@@ -467,6 +467,8 @@ async function start() {
     draw();
     returning = false;
   });
+  // The browser asks before it discards homework that exists only in this page.
+  addEventListener("beforeunload", (event) => { if (call("has_unstored_work", page)) event.preventDefault(); });
   early.splice(0).forEach(follow);
   if (in_frame) window.parent.postMessage({ raftarium: "ready" }, "*");
   new ResizeObserver(wake).observe(canvas);

@@ -133,8 +133,8 @@ const storage = (() => {
     }
   }
 
-  // Takes over what another page has stored. If this page has changed the file too and it cannot be merged, this page wins.
-  function take_over(name, stored) {
+  // Adopts what another page has stored. If this page has changed the file too and it cannot be merged, this page wins.
+  function adopt(name, stored) {
     if (!has_own_change(name)) {
       write_entry(name, stored);
       known.set(name, { entry: stored, version: version_of(name) });
@@ -154,7 +154,7 @@ const storage = (() => {
     const written = new Map();
     names.forEach((name, i) => {
       if (!is_same(stored[i], known.get(name)?.entry)) {
-        take_over(name, stored[i]);
+        adopt(name, stored[i]);
         program.update(is_failing);
       }
       if (!has_own_change(name)) return;

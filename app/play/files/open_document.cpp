@@ -157,9 +157,10 @@ OpenedFile open_file(const std::string& path, Features features) {
     if (is_folder(path)) return as_imported(load_scenario(path));
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
-    const std::optional<std::string> carried = text_in_web_page(std::get<std::string>(text));
+    const std::optional<WebPageContent> carried = read_web_page(std::get<std::string>(text));
     if (!carried) return open_contents(std::get<std::string>(text), path, features);
-    OpenedFile opened = open_contents(*carried, path, features);
+    if (carried->text.empty()) return Action(OpenLink{'#' + carried->link});
+    OpenedFile opened = open_contents(carried->text, path, features);
     // Saving the run must not overwrite the web page.
     if (auto* scenario = std::get_if<file::Scenario>(&opened)) return EventFileRun{std::move(*scenario)};
     return opened;

@@ -127,6 +127,9 @@ bool ChallengeScreen::handle(const Action& action, Actions& consequences) {
     work().record(task(), player_);
     save_practice_progress(workspace());
 
+    if (action.is<RestartTask>() && was_finished && player_.is_homework())
+        consequences.emplace_back(ShowNotice{{.key = "practice.solution_set_aside"}});
+
     constexpr double kSecondsBeforeReplay = 3;
     if (!player_.is_finished()) {
         playback_.show_turn(std::nullopt);

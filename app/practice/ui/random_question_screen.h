@@ -14,6 +14,7 @@ class RandomQuestionScreen final : public PageScreen {
     std::string title() const override;
     std::string spoken_text() const override { return spoken_question(player_, workspace().language()); }
     const CourseItem* item() const override;
+    std::optional<StorageWarning> storage_warning() const override { return StorageWarning{"storage.progress"}; }
     bool is_finished() const override { return score().is_complete(); }
 
     const QuizPlayer& player() const { return player_; }

@@ -6,9 +6,8 @@
 
 namespace app {
 
-std::optional<StorageWarning> storage_warning_of(const AssignmentWork& work, const Workspace& workspace) {
-    if (work.needs_student()) return std::nullopt;
-    if (!work.assignment().is_homework) return StorageWarning{"storage.progress"};
+StorageWarning storage_warning_of(const AssignmentWork& work, const Workspace& workspace) {
+    if (!work.assignment().is_homework || work.needs_student()) return StorageWarning{"storage.progress"};
     return StorageWarning{"storage.answers", work.hand_in_file(workspace.settings.language)};
 }
 

@@ -14,7 +14,7 @@ struct RestartTask : ScreenAction {};
 struct ContinueTask : ScreenAction {}; // Goes on to the next question or task.
 
 // Offers to save the hand-in of homework. Other tasks have no file for their answers.
-std::optional<StorageWarning> storage_warning_of(const AssignmentWork& work, const Workspace& workspace);
+StorageWarning storage_warning_of(const AssignmentWork& work, const Workspace& workspace);
 
 class TaskScreen : public PageScreen {
   public:
@@ -28,7 +28,7 @@ class TaskScreen : public PageScreen {
     std::string address() const override { return work_->is_shipped() ? Screen::address() : ""; }
     const CourseItem* item() const override;
     // Back must not show the answers of a student who has signed out.
-    bool is_obsolete() const override { return work_->student() != student_; }
+    bool is_obsolete() const override { return work_->student() != student_ || work_->needs_student(); }
     std::optional<StorageWarning> storage_warning() const override { return storage_warning_of(*work_, workspace()); }
 
     const practice::Exercise& exercise() const { return work_->assignment().exercises[task_]; }

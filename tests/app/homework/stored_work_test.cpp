@@ -59,6 +59,23 @@ TEST(StoredWork, a_task_that_is_open_in_two_windows_continues_in_either) {
     EXPECT_TRUE(challenge_of(first).is_finished());
 }
 
+TEST(StoredWork, opening_another_version_of_the_homework_loses_no_answer) {
+    const TempFolder folder;
+    Interface first(window_in(folder));
+    begin_homework(first);
+    answer_task(first, "safe");
+    first.choose({"task_safe"});
+    std::string other = app::student_copy(assignment_in(teacher_copy()));
+    other.replace(other.find("figure-8"), std::string_view("figure-8").size(), "with-conflicts");
+    Interface second(window_in(folder));
+    open_as_file(second, "other.json", other);
+    sign_in(second, "Student 1");
+    EXPECT_THAT(open_answers(second), testing::IsEmpty());
+    first.run_frames();
+    sign_in(first, "Student 1");
+    EXPECT_THAT(open_answers(first), ElementsAre(Key("safe")));
+}
+
 TEST(StoredWork, simultaneous_changes_are_merged_by_task) {
     const TempFolder folder;
     const auto file = folder.path() / "practice.json";
@@ -188,21 +205,25 @@ TEST(StoredWork, a_draft_survives_a_crash_until_it_is_discarded) {
     EXPECT_FALSE(ui->exists("continue_draft0"));
 }
 
-TEST(StoredWork, unsaved_changes_survive_opening_the_file_again) {
+TEST(StoredWork, unsaved_changes_survive_opening_and_saving_the_file_again) {
     const TempFolder folder;
     std::optional<Interface> ui(window_in(folder));
-    ui->apply(app::OpenScenario{teacher_copy()});
+    const auto open_file = [&] { open_as_file(*ui, "week.json", read_text_file(teacher_copy())); };
+    open_file();
     ui->click("remove_own");
     for (int launch = 0; launch < 2; ++launch) {
+        open_file();
+        ui->press("Ctrl S");
         ui.emplace(window_in(folder));
-        ui->apply(app::OpenScenario{teacher_copy()});
-        ui->apply(app::OpenScenario{teacher_copy()});
+        open_file();
     }
     ui->click("menu.undo");
     EXPECT_FALSE(ui->exists("remove_own"));
     ui->click("teacher.discard");
     EXPECT_TRUE(ui->exists("remove_own"));
     EXPECT_TRUE(shown_editor(*ui).is_saved());
+    ui->click("place_teach");
+    EXPECT_FALSE(ui->exists("continue_draft0"));
 }
 
 TEST(StoredWork, a_choice_among_resubmissions_survives_a_crash) {
@@ -241,13 +262,16 @@ TEST(StoredWork, ctrl_s_saves_the_assignment_and_asks_only_if_it_has_no_file_of_
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
 }
 
-TEST(StoredWork, start_again_can_be_undone_in_a_challenge) {
+TEST(StoredWork, start_again_can_be_undone_in_a_challenge_even_after_a_crash) {
     Interface ui;
     begin_homework(ui);
     ui.choose({"task_own", "node B", "timeout B", "deliver 0", "deliver 2"});
     ASSERT_TRUE(challenge_of(ui).is_finished());
-    ui.choose({"practice.restart", "node B", "timeout B", "back", "task_own", "menu.undo", "menu.undo", "back"});
-    EXPECT_TRUE(screen_as<app::AssignmentScreen>(ui).work().stored().finished.contains("own"));
+    ui.choose({"practice.restart", "node B", "timeout B"});
+    Interface later({.folder = ui.folder()});
+    begin_homework(later);
+    later.choose({"task_own", "menu.undo", "menu.undo", "back"});
+    EXPECT_TRUE(screen_as<app::AssignmentScreen>(later).work().stored().finished.contains("own"));
 }
 
 TEST(StoredWork, start_again_can_be_undone_in_a_series_of_questions) {

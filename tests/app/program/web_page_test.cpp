@@ -38,6 +38,10 @@ TEST(WebPage, carries_a_run_a_lesson_or_the_students_copy) {
     EXPECT_EQ(ui.program().screen().title(), "My lesson");
     EXPECT_NE(ui.program().lesson(), nullptr);
 
+    ui.apply(app::OpenLink{"#lesson=vote-refused"});
+    save_and_open_web_page(ui);
+    EXPECT_EQ(ui.program().link().lesson, "vote-refused");
+
     ui.apply(app::OpenScenario{teacher_copy()});
     save_and_open_web_page(ui);
     EXPECT_TRUE(screen_as<app::AssignmentScreen>(ui).work().assignment().settings.is_for_students);
