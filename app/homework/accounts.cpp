@@ -83,12 +83,10 @@ bool is_canvas_download(std::string_view folder) {
     return folder.ends_with("submissions.zip/");
 }
 
-// Gradescope's ids are long, unlike the number in a teacher's own folder "submission_2".
-bool is_gradescope_folder(std::string_view name) {
+// Gradescope exports to "assignment_ID_export/submission_ID". A teacher's own folder may have the second name alone.
+bool is_gradescope_folder(std::string_view parent, std::string_view name) {
     constexpr std::string_view kPrefix = "submission_";
-    constexpr std::size_t kMinDigits = 6;
-    return name.starts_with(kPrefix) && name.size() >= kPrefix.size() + kMinDigits &&
-           is_number(name.substr(kPrefix.size()));
+    return parent.ends_with("_export/") && name.starts_with(kPrefix) && is_number(name.substr(kPrefix.size()));
 }
 
 // Returns the names in a path, the outermost first. An entry of an archive may have thousands, but a platform's name
@@ -301,7 +299,7 @@ std::string_view submission_path(std::string_view path) {
     std::size_t begin = 0;
     for (const std::string_view part : outer_parts_of(path)) {
         const bool is_from_canvas = is_canvas_download(path.substr(0, begin)) && canvas_account(part);
-        if (moodle_account(part) || is_from_canvas || is_gradescope_folder(part))
+        if (moodle_account(part) || is_from_canvas || is_gradescope_folder(path.substr(0, begin), part))
             return path.substr(0, begin + part.size());
         begin += part.size() + 1;
     }

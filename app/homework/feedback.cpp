@@ -113,6 +113,8 @@ ExportedText feedback_page(const Marking& marking, std::size_t student, const La
             body +=
                 paragraph_html("**" + score_text(*total, practice::max_points(assignment), language.catalog) + "**");
         }
+        if (row->flags.contains(MarkFlag::GradeKept))
+            body += paragraph_html(std::string(language.catalog.get("review.other_grade")));
         for (std::size_t task = 0; task < row->tasks.size(); ++task)
             body += reviewed_task_html(assignment, *row, task, language);
     }

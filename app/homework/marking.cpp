@@ -217,7 +217,10 @@ void Marking::compute_grades() {
     const double maximum = practice::max_points(*assignment_);
     if (maximum <= 0) return;
     for (std::size_t student = 0; student < results_.students.size(); ++student) {
-        const MarkRow* row = practice::deciding_row(*assignment_, rows_of(student));
+        const std::vector<const MarkRow*> rows = rows_of(student);
+        const MarkRow* row = practice::deciding_row(*assignment_, rows);
+        if (row == nullptr && std::ranges::count(rows, MarkStatus::Resubmitted, &MarkRow::status) > 0)
+            ++results_.undecided_count;
         if (row != nullptr && !row->flags.contains(MarkFlag::NotListed))
             results_.grades[row->account.id] = *total_points(*assignment_, *row) / maximum;
     }

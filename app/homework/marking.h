@@ -50,7 +50,8 @@ class Marking {
         std::vector<std::size_t> attention_first;            // all rows: problems, then missing students, then the rest
         std::size_t attention_count = 0;                     // the number of rows that need attention
         std::map<std::string, std::string> differing_grades; // see Gradebook::differing_grades
-        bool is_anonymous = false;                           // whether any row is
+        std::size_t undecided_count = 0; // the students who get no grade until the teacher chooses a hand-in
+        bool is_anonymous = false;       // some rows show a participant's id instead of a name
     };
     const Results& results() const { return results_; }
     const std::vector<MarkRow>& rows() const { return results_.rows; }

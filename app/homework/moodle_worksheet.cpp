@@ -11,6 +11,7 @@
 
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
+#include "raft/practice/hand_in.h"
 #include "raft/practice/student_names.h"
 
 namespace app {
@@ -24,7 +25,8 @@ constexpr std::string_view kWorksheetDigits = "0123456789";
 std::string participant_id_in(std::string_view cell) {
     const std::string text = file::normalize_text(cell);
     const std::size_t begin = text.find_first_of(kWorksheetDigits);
-    if (begin == 0 || begin == std::string::npos ||
+    constexpr std::size_t kMinWordBytes = 5; // a login such as "ab12" has fewer
+    if (begin < kMinWordBytes || begin == std::string::npos ||
         text.find_first_not_of(kWorksheetDigits, begin) != std::string::npos)
         return {};
     return text.substr(begin);
@@ -86,22 +88,26 @@ class WorksheetColumns {
     WorksheetColumns(const Sheet::Record& header, std::vector<const Sheet::Record*> records)
         : header_(header), records_(std::move(records)) {
         constexpr std::size_t kMaxColumns = 64;
+        const std::size_t width = std::min(header.cells.size(), kMaxColumns);
         const auto ends_like_status = [](std::string_view cell) {
             return cell.ends_with(" - ") || cell.ends_with(" -");
         };
-        for (std::size_t column = 1; column < std::min(header.cells.size(), kMaxColumns); ++column) {
+        for (std::size_t column = 1; column < width; ++column) {
             if (!status_ && all_cells(column, ends_like_status)) status_ = column;
             if (all_cells(column, is_worksheet_time)) times_.push_back(column);
+        }
+        // The grade lies between the status and the times. Other columns may hold numbers too.
+        const std::size_t end = has_both_times() ? times_.back() : width;
+        for (std::size_t column = status_.value_or(0) + 1; column < end; ++column) {
             // The last one counts, because grades that are all equal look like a maximum too.
             if (has_grades(column)) grade_ = column;
         }
         if (!grade_) return;
         std::erase_if(times_, [&](std::size_t column) { return column < *grade_; });
-        // Without the dashes at its end, the status is known only by its place in a complete worksheet.
-        if (!status_ && has_both_times() && *grade_ > 1) status_ = *grade_ - 1;
+        if (!status_ && has_both_times()) status_ = status_by_position();
     }
 
-    // A form may also begin with ids such as "s123", so more must fit.
+    // A form may also begin with ids such as "student123", so more must fit.
     bool is_worksheet() const {
         const std::vector<ColumnKind> kinds = column_kinds(header_);
         if (!kinds.empty() && kinds.front() != ColumnKind::Other) return false;
@@ -109,7 +115,10 @@ class WorksheetColumns {
             times_, [&](std::size_t column) { return !all_cells(column, std::not_fn(means_never)); });
         if (!grade_) return has_both_times() && (status_ || has_dash_for_time);
         const bool has_decimals = first_cell(*grade_ + 1).find_first_of(".,") != std::string_view::npos;
-        return has_decimals || has_both_times() || has_dash_for_time;
+        const bool may_be_form = std::ranges::any_of(records_, [](const Sheet::Record* record) {
+            return std::ranges::any_of(record->cells, practice::contains_hand_in);
+        });
+        return !may_be_form || status_ || has_decimals || has_both_times() || has_dash_for_time;
     }
 
     std::optional<std::size_t> grade() const { return grade_; }
@@ -121,22 +130,13 @@ class WorksheetColumns {
         std::vector<ColumnKind> kinds = column_kinds(header_);
         kinds.resize(status_.value_or(grade_.value_or(2)));
         std::ranges::replace(kinds, ColumnKind::Other, ColumnKind::Email);
-        if (kinds.size() > 1) kinds[1] = ColumnKind::Name;
+        if (kinds.size() > 1 && !has_emails(1)) kinds[1] = ColumnKind::Name;
         return kinds;
     }
 
-    // There is a column of markers only if there is one of workflow states.
-    bool has_groups() const {
-        if (std::ranges::count(header_.cells, "Group") > 0) return true;
-        if (!status_ || !grade_ || times_.empty()) return false;
-        const auto is_date = [](std::string_view cell) { return cell.empty() || is_worksheet_time(cell); };
-        int name_columns = 0;
-        for (std::size_t column = *status_ + 1; column < *grade_; ++column) {
-            if (!all_cells(column, is_date)) ++name_columns;
-        }
-        const bool has_workflow = times_.front() > *grade_ + 3;
-        return name_columns > (has_workflow ? 1 : 0);
-    }
+    // Nothing in its shape distinguishes a column of groups from one of markers or time limits. So only in English is a
+    // group assignment refused at once. In other languages, possible_groups() keeps its hand-ins from getting grades.
+    bool has_groups() const { return std::ranges::count(header_.cells, "Group") > 0; }
 
     std::set<std::string> possible_groups() const {
         constexpr std::size_t kFirstAfterName = 2;
@@ -152,7 +152,7 @@ class WorksheetColumns {
         return texts;
     }
 
-    // Returns the translation of "Submitted for grading": the commonest state of the submissions that are no drafts.
+    // Returns the translation of "Submitted for grading": the commonest state of the submissions that are not drafts.
     std::string usual_state() const {
         if (!status_) return {};
         std::map<std::string, int> counts;
@@ -168,6 +168,20 @@ class WorksheetColumns {
   private:
     bool has_both_times() const { return times_.size() >= 2; }
     std::string_view first_cell(std::size_t column) const { return (*records_.front())[column]; }
+
+    bool has_emails(std::size_t column) const { return first_cell(column).find('@') != std::string_view::npos; }
+
+    // Without the dashes at its end, the status is the only text between the name or email and the grade. Returns
+    // nullopt if there are several.
+    std::optional<std::size_t> status_by_position() const {
+        const auto is_date = [](std::string_view cell) { return cell.empty() || is_worksheet_time(cell); };
+        std::vector<std::size_t> texts;
+        for (std::size_t column = *grade_ - 1; column > 0 && !has_emails(column); --column) {
+            const bool is_name = column == 1 && !texts.empty();
+            if (!is_name && !all_cells(column, is_date)) texts.push_back(column);
+        }
+        return texts.size() == 1 ? std::optional(texts.front()) : std::nullopt;
+    }
 
     template <class Predicate>
     bool all_cells(std::size_t column, Predicate predicate) const {
@@ -195,14 +209,19 @@ class WorksheetColumns {
 std::optional<MoodleWorksheet> read_moodle_worksheet(const Sheet& sheet) {
     std::vector<const Sheet::Record*> records;
     std::set<std::string> ids;
+    const auto word_of = [](const Sheet::Record& record) {
+        return file::normalize_name(record[0].substr(0, record[0].find_first_of(kWorksheetDigits)));
+    };
     for (std::size_t i = 1; i < sheet.records.size(); ++i) {
         const std::string id = participant_id_in(sheet.records[i][0]);
         if (id.empty()) continue;
+        if (!records.empty() && word_of(sheet.records[i]) != word_of(*records.front())) continue;
         records.push_back(&sheet.records[i]);
         ids.insert(id);
     }
-    // Most records must have an id of their own. The teacher may have added others, such as one for the average.
-    if (ids.empty() || 2 * ids.size() < sheet.records.size()) return std::nullopt;
+    // Most records must have the same word and an id of their own. The teacher may have added others, such as one for
+    // the average.
+    if (ids.empty() || 2 * ids.size() < sheet.records.size() - 1) return std::nullopt;
     const WorksheetColumns columns(sheet.records.front(), records);
     if (!columns.is_worksheet()) return std::nullopt;
 

@@ -36,7 +36,7 @@ std::string decoded_csv(const std::string& bytes) {
     auto decoded = file::decode_unicode(bytes);
     if (auto* text = std::get_if<std::string>(&decoded)) return std::move(*text);
     constexpr auto kCodePages = std::to_array<std::pair<std::string_view, int>>({{"GBK", 936},
-                                                                                 {"GBK", 54936}, // GB 18030
+                                                                                 {"GBK", os::kGb18030},
                                                                                  {"1252", 1252},
                                                                                  {"1250", 1250},
                                                                                  {"1254", 1254},

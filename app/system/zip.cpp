@@ -60,13 +60,12 @@ zlib_filefunc64_def callbacks_for(ZipStream& stream) {
 // character takes two high bytes, while accented Latin letters rarely stand side by side.
 std::string decoded_name(std::string name) {
     constexpr int kGbk = 936;
-    constexpr int kGb18030 = 54936;
     constexpr int kWesternDos = 850;
     if (std::holds_alternative<file::Problem>(file::decode_text(name))) {
         const auto are_high = [](unsigned char a, unsigned char b) { return a > 0xA0 && b > 0xA0; };
         const bool is_chinese = std::ranges::adjacent_find(name, are_high) != name.end();
         std::optional<std::string> converted = os::from_code_page(name, is_chinese ? kGbk : kWesternDos);
-        if (!converted && is_chinese) converted = os::from_code_page(name, kGb18030);
+        if (!converted && is_chinese) converted = os::from_code_page(name, os::kGb18030);
         name = converted.value_or(file::printable(name, 3 * name.size()));
     }
     std::ranges::replace(name, '\\', '/'); // Windows PowerShell writes backslashes

@@ -256,7 +256,7 @@ class Marking(unittest.TestCase):
         self.assertIn("wide.csv: line 1: has too many columns",
                       self.mark(".", "--gradebook", "wide.csv", code=2).stderr)
 
-    def test_deleted_text_is_no_hand_in(self):
+    def test_deleted_text_is_not_a_hand_in(self):
         write({"a.docx": packed({"word/document.xml":
                                  f'<w:del w:id="1"><w:r><w:delText>{LINE[3]}</w:delText></w:r></w:del><w:del w:id="2"/>'
                                  f'<w:moveFromRangeStart w:id="3"></w:moveFromRangeStart><w:t>{LINE[1]}</w:t>'
@@ -328,19 +328,31 @@ class Marking(unittest.TestCase):
                                                               participant(2, CHINESE, maximum=maximum)])})
             self.assertEqual(self.rows("id total flags", "."), [("101", 8, None)])
 
-    def test_a_form_with_ids_and_equal_numbers_is_no_worksheet(self):
+    def test_a_form_with_ids_and_equal_numbers_is_not_a_worksheet(self):
         write({"form.csv": f"Student ID,Year,Week,Time,Answers\ns1,2,3,2026-12-26 10:00,{LINE[1]}\n"})
         self.assertEqual(self.rows("platform id", "form.csv"), [("form", "s1")])
         write({"form.csv": f"Login,Start,End,Answers\ns1,2026-12-26 10:00,2026-12-26 10:05,{LINE[1]}\n"})
         self.assertEqual(self.rows("line total", "form.csv"), [(2, 8)])
+        write({"form.csv": f"Login,Name,Score,Max,Answers\nab12,A,,10.00,{LINE[1]}\ncd12,B,,10.00,{LINE[2]}\n"})
+        self.assertEqual(self.rows("name status", "form.csv"), [("A", "marked"), ("B", "marked")])
+
+    def test_a_worksheet_that_the_teacher_has_changed_is_still_filled(self):
+        record = participant(1, maximum="100")
+        for records, column in [([record + ["0.25"]], 4), ([record[:6]], 4), ([record[:2] + record[4:6]], 2),
+                                ([record, ["Average"] + [""] * 10], 4), ([record[:1] + record[2:]], 3)]:
+            write({moodle(1): LINE[1], "book.csv": worksheet(records)})
+            self.assertEqual(self.grades(moodle(1), "--gradebook", "book.csv", column=column)[0], "100.00", records)
+            self.assertEqual(self.rows("flags", moodle(1), "--gradebook", "book.csv"), [(None,)], records)
+
+    def test_a_teachers_folder_is_not_one_students_submission(self):
+        write({"submission_20261230/class.txt": LINE[1] * 60, "assignment_1_export/submission_2/a.txt": LINE[1] * 60})
+        self.assertEqual(len(self.rows("status", "submission_20261230")), 60)
+        self.assertEqual(self.rows("status", "assignment_1_export"), [("too_large",)])
 
     def test_the_work_of_a_group_never_goes_to_the_participant_with_its_id(self):
         record = participant(1, GERMAN)
-        record.insert(4, "Rot")  # a group
+        record.insert(4, "Rot")  # a group, or perhaps a marker
         write({"Rot_101_assignsubmission_file_a.txt": LINE[2], moodle(1): LINE[1], "book.csv": worksheet([record])})
-        self.assertIn("has groups", self.mark(moodle(1), "--gradebook", "book.csv", code=2).stderr)
-        record.insert(7, "Unbewertet")  # with a marking workflow, it may also be a marker
-        write({"book.csv": worksheet([record])})
         self.assertEqual(self.grades(moodle(1), "--gradebook", "book.csv", column=5), ["100.00"])
         self.assertEqual(self.grades("Rot_101_assignsubmission_file_a.txt", "--gradebook", "book.csv", column=5), [""])
 
@@ -353,6 +365,8 @@ class Marking(unittest.TestCase):
         self.assertEqual(self.rows("flags earlier_grade", *arguments),
                          [(["grade_kept"], grade) for grade in earlier[:3]] + [(None, None)] * 2)
         self.assertIn("--replace-grades", self.mark(*arguments, "--filled", "filled.csv").stderr)
+        self.mark(*arguments, "--feedback", "pages")
+        self.assertEqual(sum(b"a different grade" in page.read_bytes() for page in pathlib.Path("pages").iterdir()), 3)
         self.assertEqual(self.grades(*arguments, "--replace-grades"), ["100.00"] * 5)
         self.assertEqual(self.rows("flags", *arguments, "--replace-grades")[0], (["grade_replaced"],))
         self.assertIn("--gradebook", self.mark("moodle.zip", "--replace-grades", code=2).stderr)

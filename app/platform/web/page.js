@@ -205,7 +205,7 @@ const services = {
   },
   unpacked: new Map(), // unpacked runs of links that the program will read next, by their packed form
   decode(bytes, code_page) {
-    const label = { 932: "shift_jis", 936: "gbk", 950: "big5" }[code_page] ?? "windows-" + code_page;
+    const label = { 932: "shift_jis", 936: "gbk", 950: "big5", 54936: "gb18030" }[code_page] ?? "windows-" + code_page;
     try {
       return new TextDecoder(label, { fatal: true }).decode(bytes);
     } catch {

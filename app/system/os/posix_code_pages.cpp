@@ -7,7 +7,7 @@
 namespace app::os {
 
 std::optional<std::string> from_code_page(std::string bytes, int code_page) {
-    constexpr int kGb18030 = 54936; // iconv does not know it by its number
+    // iconv does not know GB 18030 by its number.
     const std::string name = code_page == kGb18030 ? "GB18030" : "CP" + std::to_string(code_page);
     iconv_t converter = iconv_open("UTF-8", name.c_str());
     if (reinterpret_cast<std::intptr_t>(converter) == -1) return std::nullopt;

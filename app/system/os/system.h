@@ -60,6 +60,8 @@ void report_fatal_error(const std::string& line);
 
 // --- Text ---
 
+inline constexpr int kGb18030 = 54936; // the code page that extends GBK to all of Unicode
+
 // Converts from a Windows code page, such as 936 for GBK. Returns nullopt if the bytes are invalid in it, or the system
 // lacks it.
 std::optional<std::string> from_code_page(std::string bytes, int code_page);

@@ -135,6 +135,7 @@ TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
             app::read_csv(screen_as<app::MarksScreen>(ui).marking().filled_gradebook("en")).records[1][4]);
     };
     EXPECT_EQ(grade(), "");
+    EXPECT_EQ(screen_as<app::MarksScreen>(ui).marking().results().undecided_count, 1U);
     ui.choose({"row0_student", "review.choose"});
     EXPECT_EQ(grade(), "0.00");
     ui.choose({"row1_student", "review.choose"});

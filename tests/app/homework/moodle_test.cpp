@@ -1,8 +1,8 @@
 // Marking a download from Moodle in the window. tests/program/homework.py tests the readers themselves.
 #include <gmock/gmock.h>
 
+#include "tests/app/homework/homework_helpers.h"
 #include "tests/app/homework/sample_class.h"
-#include "tests/app/practice/practice_helpers.h"
 
 namespace app_tests::practice_helpers {
 namespace {
@@ -25,7 +25,7 @@ class MoodleMarks : public testing::Test {
                               "标识符,全名,状态,成绩,最高分,允许更改成绩,上次修改,在线文本,上次修改\n"
                               "参与人8,王伟,已提交请评分 - 迟3 天 -  - ," +
                                   grade + ",100.00,是的,2026年12月25日 19:28," + line + ",-\n");
-        if (!is_on<app::MarksScreen>(ui)) paths.push_back(assignment_path.string());
+        if (!is_on<app::MarksScreen>(ui)) paths.push_back(teacher_copy());
         ui.apply(app::OpenDropped{paths});
         wait_until_idle(ui);
     }
@@ -37,10 +37,7 @@ class MoodleMarks : public testing::Test {
         return std::string(app::read_csv(read_text_file(ui.folder() / "filled.csv")).records.at(1)[3]);
     }
 
-    std::filesystem::path assignment_path =
-        assets().parent_path() / "tests/compatibility/assignment-id/assignment.json";
-    practice::Assignment assignment =
-        std::get<practice::Assignment>(app::read_assignment(read_text_file(assignment_path), shipped()));
+    practice::Assignment assignment = assignment_in(teacher_copy());
     Interface ui;
 };
 

@@ -412,6 +412,7 @@ const Registration kPractice([](Registry& registry) {
                             "marks.platform_status",
                             "marks.platform_status.short",
                             "marks.grades_kept",
+                            "marks.undecided",
                             "marks.grades_replaced",
                             "marks.moodle",
                             "marks.canvas",
