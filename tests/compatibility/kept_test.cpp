@@ -6,6 +6,7 @@
 #include "app/framework/lesson_library.h"
 #include "app/framework/user_files.h"
 #include "app/framework/user_settings.h"
+#include "app/homework/teaching_file.h"
 #include "app/play/files/autosave.h"
 #include "app/play/files/open_document.h"
 #include "tests/compatibility/stored.h"
@@ -52,6 +53,19 @@ TEST(Stored, places_in_lessons_are_still_known) {
         const std::string text = stored::text_of(path);
         const auto read = app::LessonProgress::read(json::parse(text)).write();
         expect_all_of(json::parse(text).at("lessons"), read.at("lessons"));
+    }
+}
+
+TEST(Stored, drafts_of_assignments_still_open) {
+    const practice::Assignment no_challenges;
+    for (const fs::path& path : all_kept("teaching")) {
+        const app::TeachingFile file(path);
+        ASSERT_FALSE(file.drafts.empty());
+        for (const auto& [key, draft] : file.drafts) {
+            app::AssignmentEditor editor(no_challenges);
+            ASSERT_TRUE(editor.restore(draft));
+            EXPECT_EQ(json::parse(editor.text()), json::parse(draft.text));
+        }
     }
 }
 

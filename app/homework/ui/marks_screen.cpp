@@ -38,7 +38,9 @@ void checklist_line(const Style& style, CheckMark mark, std::string_view text) {
 }
 
 void draw_hand_ins_input(const Style& style, const Marking& marking) {
-    const auto count = std::ranges::count_if(marking.received(), &MarkRow::has_hand_in);
+    // The table leaves out second copies, such as the online texts that the worksheet repeats.
+    const auto count =
+        std::ranges::count_if(marking.rows().empty() ? marking.received() : marking.rows(), &MarkRow::has_hand_in);
     if (count > 0) {
         checklist_line(style, CheckMark::Done, style.catalog.fill("marks.files", {{"count", std::to_string(count)}}));
         if (marking.results().is_anonymous) checklist_line(style, CheckMark::Done, style.text("marks.anonymous"));
