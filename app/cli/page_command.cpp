@@ -24,7 +24,8 @@ ContentOrProblem content_of_lesson(const std::string& text, const std::string& p
     const auto loaded = read_lesson(text, path);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return *problem;
     const auto& [lesson, skipped] = std::get<LoadedLesson>(loaded);
-    if (!skipped.empty()) return skipped.front();
+    for (const file::Problem& problem : skipped)
+        report_notes(path, std::array{"left out " + problem_line("", problem)});
     WebPageContent content = lesson_page_content(std::string(lesson.title.in({})), text, path);
     if (!practice::has_tasks(lesson)) return content;
     const LoadedAssignment assignment = assignment_of(lesson, assets);

@@ -68,7 +68,7 @@ class SharedFile {
     std::optional<os::FileStatus> status_; // of the file, when it was last read
     std::optional<FileProblem> problem_;
     bool was_reloaded_ = false;
-    bool was_stored_ = false; // if the file is deleted or damaged after that, it is written again
+    bool was_stored_ = false; // the file has existed, so it is written again if it is deleted or damaged
 };
 
 } // namespace app

@@ -6,6 +6,7 @@
 #include "app/framework/lesson_library.h"
 #include "app/framework/user_json.h"
 #include "app/system/os/system.h"
+#include "raft/lesson/lesson_json.h"
 #include "raft/practice/assignment.h"
 
 namespace app {
@@ -46,9 +47,14 @@ std::string content_as_json(const WebPageContent& content) {
 
 WebPageContent lesson_page_content(std::string title, std::string text, const std::string& path) {
     WebPageContent content{std::move(title), std::move(text)};
-    for (const std::filesystem::path& translation : translations_of(path)) {
-        if (auto translated = read_user_file(translation))
-            content.translations[translation.stem().extension().string() + ".json"] = std::move(*translated);
+    auto untranslated = read_lesson(content.text, "-");
+    auto* loaded = std::get_if<LoadedLesson>(&untranslated);
+    if (loaded == nullptr) return content;
+    for (const std::filesystem::path& neighbour : translations_of(path)) {
+        // A file such as "week.teacher.json" is only named like a translation, and must not reach the students.
+        const std::string translation = read_user_file(neighbour).value_or("");
+        const bool is_valid = !lesson::add_translation(loaded->lesson, translation).has_value();
+        if (is_valid) content.translations[neighbour.stem().extension().string() + ".json"] = translation;
     }
     return content;
 }

@@ -12,8 +12,8 @@ struct WebPageContent {
     std::string title;
     std::string text;      // of a run, a lesson or an assignment; empty if `link` names a shipped item
     std::string link = {}; // the parameters with which the page opens; see share_link.h
-    std::map<std::string, std::string> translations =
-        {}; // the files beside a lesson, by their endings such as ".de.json"
+    // The translations of a lesson, by the endings of their files, such as ".de.json".
+    std::map<std::string, std::string> translations = {};
 };
 
 // `text` is that of the lesson file at `path`, beside which the translations are found.

@@ -39,11 +39,12 @@ class WebPage(unittest.TestCase):
             self.assertEqual(marked.returncode, 2)
             self.assertIn("students", marked.stderr)
 
-    def test_a_lesson_keeps_its_translation_and_its_texts_stay_text(self):
+    def test_a_lesson_takes_only_its_translations_along_and_its_texts_stay_text(self):
         lesson = json.loads(run("lesson", "new", "-").stdout) | {"title": "</script><!-- 课 $& \u2028"}
         translation = '{"raftarium": 1, "language": "de", "title": "<b>"}'
         pathlib.Path("mine.json").write_text(json.dumps(lesson, ensure_ascii=False), encoding="utf-16")
         pathlib.Path("mine.de.json").write_text(translation, encoding="utf-8")
+        pathlib.Path("mine.teacher.json").write_bytes((STORED / "practice" / "assignment.json").read_bytes())
         content = self.content_of_page("mine.json")
         self.assertEqual(json.loads(content["text"]), lesson)
         self.assertEqual(content["translations"], {".de.json": translation})

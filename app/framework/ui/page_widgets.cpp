@@ -269,8 +269,7 @@ std::optional<std::string> text_field(const char* id, std::string_view hint, std
     describe_field(text);
     accessible_tooltip(hint);
     ImGui::PopStyleVar();
-    // Dear ImGui reverts the text on Escape. Here each letter has already taken effect, so Escape only leaves the
-    // field.
+    // Dear ImGui reverts the text on Escape. That would undo letters that have already taken effect.
     if (ImGui::IsKeyPressed(ImGuiKey_Escape)) return std::nullopt;
     return is_edited ? std::optional(std::move(text)) : std::nullopt;
 }
