@@ -12,11 +12,9 @@
 namespace app {
 namespace {
 
-using nlohmann::json;
-
 std::set<std::string> keys_of_either_side(const JsonVersions& versions) {
     std::set<std::string> keys;
-    for (const json* side : {&versions.own, &versions.stored}) {
+    for (const nlohmann::json* side : {&versions.own, &versions.stored}) {
         if (!side->is_object()) continue;
         for (const auto& member : side->items())
             keys.insert(member.key());
@@ -25,17 +23,17 @@ std::set<std::string> keys_of_either_side(const JsonVersions& versions) {
 }
 
 // A name that comes from a file may not be UTF-8; without `replace`, dump() would throw.
-std::string shared_file_text(const json& root) {
-    return root.dump(-1, ' ', false, json::error_handler_t::replace) + '\n';
+std::string shared_file_text(const nlohmann::json& root) {
+    return root.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
 }
 
 // Returns null if the file is missing or damaged. A file that cannot be read may still hold work, so that is a problem.
-std::variant<json, FileProblem> read_shared_file(const std::string& path) {
-    if (!os::status_of(path)) return json();
+std::variant<nlohmann::json, FileProblem> read_shared_file(const std::string& path) {
+    if (!os::status_of(path)) return nlohmann::json();
     auto bytes = read_whole_file(path);
     if (const auto* problem = std::get_if<FileProblem>(&bytes)) return *problem;
     const auto text = file::decode_text(std::get<std::string>(std::move(bytes)));
-    return std::holds_alternative<std::string>(text) ? parse_user_json(std::get<std::string>(text)) : json();
+    return std::holds_alternative<std::string>(text) ? parse_user_json(std::get<std::string>(text)) : nlohmann::json();
 }
 
 // Writes the text to disk. The file gets its name with commit().
@@ -66,23 +64,23 @@ bool JsonVersions::has_stored_change() const {
     return stored != base;
 }
 
-json merge_members(const JsonVersions& versions) {
+nlohmann::json merge_members(const JsonVersions& versions) {
     if (!versions.has_own_change()) return versions.stored;
     if (!versions.own.is_object() || !versions.stored.is_object()) return versions.own;
-    json merged = json::object();
+    nlohmann::json merged = nlohmann::json::object();
     for (const std::string& key : keys_of_either_side(versions)) {
-        json value = merge_members(versions.member(key));
+        nlohmann::json value = merge_members(versions.member(key));
         if (!value.is_null()) merged[key] = std::move(value);
     }
     return merged;
 }
 
-json merge_string_lists(const JsonVersions& versions) {
-    const auto contains = [](const json& list, const std::string& text) {
-        return std::find(list.begin(), list.end(), json(text)) != list.end();
+nlohmann::json merge_string_lists(const JsonVersions& versions) {
+    const auto contains = [](const nlohmann::json& list, const std::string& text) {
+        return std::find(list.begin(), list.end(), nlohmann::json(text)) != list.end();
     };
     if (!versions.has_own_change()) return strings_in(versions.stored);
-    json merged = json::array();
+    nlohmann::json merged = nlohmann::json::array();
     for (const std::string& text : strings_in(versions.own)) {
         const bool is_removed_elsewhere = contains(versions.base, text) && !contains(versions.stored, text);
         if (!is_removed_elsewhere) merged.push_back(text);
@@ -93,8 +91,8 @@ json merge_string_lists(const JsonVersions& versions) {
     return merged;
 }
 
-json merge_maxima(const JsonVersions& versions) {
-    json merged = json::object();
+nlohmann::json merge_maxima(const JsonVersions& versions) {
+    nlohmann::json merged = nlohmann::json::object();
     for (const std::string& key : keys_of_either_side(versions)) {
         const JsonVersions number = versions.member(key);
         merged[key] = number.stored.is_number() ? std::max(number.own, number.stored) : number.own;
@@ -112,7 +110,7 @@ bool SharedFile::has_changed_on_disk() const {
     return !path_.empty() && os::status_of(path_.string()) != status_;
 }
 
-json SharedFile::merge_roots(const JsonVersions& root) const {
+nlohmann::json SharedFile::merge_roots(const JsonVersions& root) const {
     // A missing or damaged file does not mean that another window has removed all work.
     if (!root.stored.is_object() || !root.has_stored_change()) return root.own;
     return root.has_own_change() && root.own.is_object() ? merge(root) : root.stored;
@@ -125,7 +123,7 @@ std::string SharedFile::merge_texts(std::string_view base, std::string_view own,
 void SharedFile::sync() {
     constexpr int kMaxTries = 10;
     if (path_.empty()) return;
-    if (!base_) base_ = std::make_unique<json>(to_json());
+    if (!base_) base_ = std::make_unique<nlohmann::json>(to_json());
     for (int tries = 0; tries < kMaxTries; ++tries) {
         problem_.reset();
         if (try_to_sync()) return;
@@ -135,7 +133,7 @@ void SharedFile::sync() {
 
 // Returns false if another window has written the file between reading and writing.
 bool SharedFile::try_to_sync() {
-    const json own = to_json();
+    const nlohmann::json own = to_json();
     const bool has_changes = own != *base_;
     status_ = os::status_of(path_.string());
     const auto contents = read_shared_file(path_.string());
@@ -143,8 +141,8 @@ bool SharedFile::try_to_sync() {
         if (has_changes) problem_ = *problem;
         return true;
     }
-    const json& stored = std::get<json>(contents);
-    const json merged = merge_roots({*base_, own, stored});
+    const nlohmann::json& stored = std::get<nlohmann::json>(contents);
+    const nlohmann::json merged = merge_roots({*base_, own, stored});
     if (merged != own) {
         load(merged);
         was_reloaded_ |= to_json() != own;
