@@ -158,7 +158,8 @@ TEST(ReadLesson, rejects_invalid_speeds_times_and_part_names) {
     EXPECT_EQ(error_with("\"speed\": 0"), std::string(kStepPath) + "speed: is 0, expected an integer from 1 to 4000");
     EXPECT_EQ(error_with("\"until\": -1"),
               std::string(kStepPath) + "until: is -1, expected a number of ms from 0 to 60000");
-    EXPECT_EQ(error_with("\"until\": \"soon\""), std::string(kStepPath) + "until: is \"soon\", expected an object");
+    EXPECT_EQ(error_with("\"until\": \"soon\""),
+              std::string(kStepPath) + "until: is \"soon\", expected a number of ms, or an object with \"when\"");
     EXPECT_EQ(error_with("\"show\": [\"moon\"]"),
               std::string(kStepPath) +
                   "show[0]: is \"moon\", expected one of roles, values, terms, rings, logs, clients, "

@@ -107,9 +107,10 @@ void draw_gradebook_input(const PageContext& context, const Marking& marking) {
                                           {{"count", std::to_string(book->students().size())},
                                            {"part", std::to_string(marking.results().grades.size())}}));
         if (!marking.rows().empty() && !book->is_moodle()) draw_column_choice(context, marking);
-        if (const std::size_t count = marking.results().undecided_count; count > 0)
+        if (const std::size_t count = marking.results().undecided_count; count > 0) {
             checklist_line(style, CheckMark::Open,
                            style.catalog.fill("marks.undecided", {{"count", std::to_string(count)}}));
+        }
         draw_differing_grades(context, marking);
     }
 }
