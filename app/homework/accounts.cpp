@@ -274,7 +274,7 @@ std::optional<Submitters> read_autograder_metadata(std::string_view json, std::s
 // Limits the copies that repeating a group's rows for each of its members makes.
 class GroupCopies {
   public:
-    // Returns whether the row is to be repeated. The first row past the limit is changed into one that says so.
+    // Returns whether each member gets a copy. The first row past the limit is changed into one that says so.
     bool admit(MarkRow& row, std::size_t members) {
         constexpr std::size_t kMaxBytes = std::size_t{2} << 20U;
         constexpr std::size_t kBytesPerRow = 1024;

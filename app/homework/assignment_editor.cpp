@@ -179,6 +179,7 @@ bool AssignmentEditor::restore(const StoredDraft& stored) {
     const LoadedAssignment loaded = read_assignment(stored.text, *shipped_);
     if (!std::holds_alternative<practice::Assignment>(loaded)) return false;
     open(std::get<practice::Assignment>(loaded));
+    // open() counts the text as saved. If it is, keep that result, whose keys may be in another order.
     if (stored.saved_text != stored.text) saved_text_ = stored.saved_text;
     if (!stored.has_tasks) edit({draft_.title, draft_.instructions, draft_.sign_in});
     return true;

@@ -86,7 +86,7 @@ json write_work(const Work& work) {
     return object;
 }
 
-// Makes `target` have the same entry for this task as `source`, or none.
+// Copies the task's entry. If `source` has none, removes that of `target`.
 template <class Map>
 void copy_entry(const Map& source, Map& target, const std::string& id) {
     target.erase(id);

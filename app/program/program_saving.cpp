@@ -53,6 +53,7 @@ void Program::save_web_page() {
     ShareLink link = play_.run->link();
     link.language.clear();
     link.step.reset();
+    // The link to a shipped lesson has only its name. That to any other lesson has the run.
     const bool is_own_lesson = document().lesson_in_control() && !link.run.empty();
     if (!is_own_lesson) return offer_web_page({title, link.run, link_parameters(link)});
     const std::string& path = document().origin().file;

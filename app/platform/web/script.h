@@ -32,7 +32,7 @@ void show_fatal_error(const std::string& message);
 // Asks for a file; the page answers by calling raftarium_answer.
 bool open_file_dialog(const FileDialogRequest& request);
 
-// Puts the page in one file among the assets; the page then calls raftarium_blank_page_fetched.
+// Begins to copy raftarium.html into the assets. The script then calls raftarium_blank_page_fetched.
 void fetch_blank_page();
 
 // Packs the link and shows it to the user.

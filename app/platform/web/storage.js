@@ -142,7 +142,7 @@ const storage = (() => {
     }
     const merged = program.merge(home + "/" + name, ...[known.get(name)?.entry, read_entry(name), stored].map(text_of));
     if (merged) write_entry(name, { contents: new TextEncoder().encode(merged), timestamp: new Date() });
-    known.set(name, { entry: stored, version: "" });
+    known.set(name, { entry: stored, version: "" }); // no file has this version, so the file counts as changed
   }
 
   // Runs in one transaction, so no other page writes in between. Returns the new members of `known`.

@@ -8,9 +8,11 @@
 #include "app/play/commands/command_table.h"
 #include "app/play/lesson/counterexample.h"
 #include "app/play/lesson/lesson_focus.h"
+#include "app/play/lesson/run_as_lesson.h"
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/session/slow_motion.h"
 #include "app/play/text/spoken_text.h"
+#include "app/play/ui/dialogs/save_lesson_dialog.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
@@ -348,6 +350,10 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
         handle(*session_action);
     } else if (const auto* situation = action.get_if<CreateSituation>()) {
         handle(*situation);
+    } else if (const auto* save = action.get_if<SaveRunAsLesson>()) {
+        const std::string text = write_run_as_lesson(document_.session().scenario(), save->title, settings().language);
+        consequences.emplace_back(
+            OfferTextFile{.file_name = file_stem(save->title) + ".json", .text = text, .is_new_lesson = true});
     } else if (const auto lesson_action = action.as<LessonAction>()) {
         if (lesson() == nullptr) {
             handle_after_lesson(*lesson_action, consequences);

@@ -10,7 +10,6 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/run_as_lesson.h"
-#include "app/system/file_system.h"
 #include "raft/file/text/typed_text.h"
 
 namespace app {
@@ -60,10 +59,7 @@ void SaveLessonDialog::show(const Style& style, const DialogContext& context, Ac
     if (primary_button(style, style.imgui_label("save_lesson.save", "accept").c_str(), can_save)) {
         const std::string title =
             file::normalize_text(title_).empty() ? std::string(style.text("save_lesson.untitled")) : title_;
-        actions.emplace_back(
-            OfferTextFile{.file_name = file_stem(title) + ".json",
-                          .text = write_run_as_lesson(context.session.scenario(), title, std::string(style.language)),
-                          .is_new_lesson = true});
+        actions.emplace_back(SaveRunAsLesson{{}, title});
     }
     const std::string back = style.imgui_label("save_lesson.back", "back_to_run");
     continue_row(style, back);

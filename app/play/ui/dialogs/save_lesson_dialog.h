@@ -6,6 +6,10 @@
 
 namespace app {
 
+struct SaveRunAsLesson : ScreenAction { // Handled by RunScreen.
+    std::string title;
+};
+
 class SaveLessonDialog {
   public:
     void show(const Style& style, const DialogContext& context, Actions& actions);
