@@ -1,6 +1,7 @@
 // `raftarium check`: plays the given scenarios, or random fault schedules, and checks the properties of Raft.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -10,6 +11,8 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/play/files/open_document.h"
+#include "raft/core/join.h"
+#include "raft/file/text/typed_text.h"
 #include "raft/raftarium/checked_run.h"
 
 namespace app {
@@ -17,16 +20,30 @@ namespace {
 
 struct CheckOptions {
     std::vector<std::string> files;
+    std::string required = "election_safety";
     std::uint64_t max_events = kMaxCheckedEvents; // for each file
     ScheduleOptions random;                       // applies if there are no files
 };
 
+raftarium::Properties required_properties(std::string_view list) {
+    if (file::normalize_name(list) == "none") return {};
+    raftarium::Properties ids;
+    for (const std::string_view id : file::split_at(list, ',')) {
+        ids.push_back(file::normalize_name(id));
+        if (std::ranges::count(check::kPropertyIds, std::string_view(ids.back())) > 0) continue;
+        throw OptionError{"--require", fmt::format("\"{}\" is not understood, expected none, or some of {}",
+                                                   file::printable(id), raft::join(check::kPropertyIds, ", "))};
+    }
+    return ids;
+}
+
 int check_files(const CheckOptions& options) {
+    const raftarium::Properties required = required_properties(options.required);
     // Read all files first, so that a bad one is reported before any run is played.
     std::vector<file::Scenario> scenarios;
     for (const std::string& path : options.files) {
         show_reading(path);
-        auto loaded = load_scenario(path);
+        auto loaded = load_scenario(path, MisspeltKeys::Refuse);
         if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
         report_notes(path, std::get<file::Scenario>(loaded).config);
         scenarios.push_back(std::move(std::get<file::Scenario>(loaded)));
@@ -44,8 +61,16 @@ int check_files(const CheckOptions& options) {
             return true;
         };
         const auto run = raftarium::run_checked(scenarios[i], until, sim::Listener().with(&steps), watch);
-        text += fmt::format("{}: {}\n", file::printable(options.files[i], 200), describe(run));
-        if (failure_of(run)) code = kExitCheckFailed;
+        const raftarium::Verdict verdict = raftarium::judge_run(run, required);
+        text += fmt::format("{}: {}\n", file::printable(options.files[i], 200), verdict.text);
+        if (verdict.passed()) continue;
+        code = kExitCheckFailed;
+        if (!failure_of(run) && options.required == CheckOptions().required) {
+            const std::string advice =
+                "election_safety is judged only if two nodes report their terms and some node has the role of leader; "
+                "--require none accepts less";
+            report_notes(options.files[i], std::span(&advice, 1));
+        }
     }
     return print(text, code);
 }
@@ -55,7 +80,8 @@ int check_files(const CheckOptions& options) {
 void add_check(Subcommand& program) {
     Subcommand& command = program.add_subcommand("check", "Check Raft's safety properties");
     auto& options = command.make_options<CheckOptions>();
-    command.parser().add_option("FILE", options.files, "Scenarios to check (default: random fault schedules)");
+    command.parser().add_option("FILE", options.files,
+                                "Scenarios, traces or logs to check (default: random fault schedules)");
     command.option("--schedules", "N", "Number of random schedules (default: 1000)", options.random.schedules,
                    as_unsigned);
     command.option("--seed", "S", "Seed of the first schedule (default: 1)", options.random.seed, as_unsigned);
@@ -68,10 +94,17 @@ void add_check(Subcommand& program) {
                    "Write the first failing schedule as a minimized scenario; "
                    "- is standard output (default: standard output)",
                    options.random.out);
+    command.parser()
+        .add_option("--require", options.required,
+                    "A trace passes only if these properties could be judged: ids with commas between them, or none "
+                    "(default: election_safety)")
+        ->type_name("IDS");
     add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend&) {
         if (options.files.empty() && command.has("--max-events"))
             throw OptionError{"--max-events", "is given without FILE, expected a scenario"};
+        if (options.files.empty() && command.has("--require"))
+            throw OptionError{"--require", "is given without FILE, expected a trace"};
         if (options.files.empty()) return check_schedules(options.random);
         for (const char* option : {"--seed", "--schedules", "--off", "--out"}) {
             if (command.has(option)) throw OptionError{option, "cannot be combined with FILE, expected one of the two"};

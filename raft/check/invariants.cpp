@@ -379,7 +379,10 @@ void Monitor::check_disk(const Context& context, const sim::Server& server, Node
     previous.disk_committed_prefix =
         committed_prefix_length(server.disk.log, committed_, previous.disk_committed_prefix);
     previous.disk = server.disk.log;
-    if (previous.disk_committed_prefix < before) check_majority(context, server.node.id);
+    if (previous.disk_committed_prefix >= before) return;
+    if (context.world.config.imported && check_removal(context, server.node, previous.disk_committed_prefix + 1))
+        return;
+    check_majority(context, server.node.id);
 }
 
 bool Monitor::is_quorum(raft::NodeSet holders) const {
@@ -431,6 +434,7 @@ void Monitor::add_committed(const Entry& entry, const Node& node) {
 
 // Adds newly committed entries.
 void Monitor::check_commit(const Context& context, const Node& node) {
+    if (context.world.config.imported) check_reported_commit(context, node);
     const Index last = std::min(node.commit_index, node.log.last_index());
     if (last <= committed_.size()) return;
     committed_.skip(std::min<std::size_t>(last, node.log.uniform_prefix_length()));
@@ -491,14 +495,9 @@ void Monitor::report_applied(const Context& context, const Node& node, Index ind
     if (has_reached_report_limit(violation.property)) return;
     violation.at = context.at;
     violation.event = context.event;
-    using detail::Evidence;
-    const Evidence evidence = context.world.config.imported
-                                  ? detail::weigh(violation, context.world, std::bind_front(&Monitor::is_quorum, this))
-                                  : Evidence::Conclusive;
-    if (evidence == Evidence::Open && std::ranges::count(suspicions_, violation.property, &Violation::property) == 0)
-        suspicions_.push_back(violation);
-    if (evidence != Evidence::Overturned) ++counts_[static_cast<std::size_t>(violation.property)];
-    if (evidence == Evidence::Conclusive) violations_.push_back(violation);
+    if (context.world.config.imported) return report_in_trace(context, violation);
+    ++counts_[static_cast<std::size_t>(violation.property)];
+    violations_.push_back(violation);
 }
 
 // --- Elected leaders: their votes, and the logs with which they were elected ---

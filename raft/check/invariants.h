@@ -202,6 +202,12 @@ class Monitor {
     void forget_old_terms(const sim::World& world);
     void check_later_leaders(const Context& context, const raft::Node& node, raft::Index index);
 
+    // Checks of imported traces.
+    bool check_removal(const Context& context, const raft::Node& node, raft::Index index); // true: it is a violation
+    void check_reported_commit(const Context& context, const raft::Node& node);
+    void report_in_trace(const Context& context, Violation violation);
+    bool is_suspected(Property property) const;
+
     std::vector<NodeState> states_;
     Votes votes_;
     std::vector<ElectedLeader> leaders_; // sorted by term; only terms that a node may still be in

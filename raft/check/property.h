@@ -82,6 +82,14 @@ constexpr std::string_view id_of(Disorder disorder) {
     return {};
 }
 
+// How a node of an imported trace came to violate a property, where that needs a sentence of its own.
+enum class Circumstance : std::uint8_t {
+    None,
+    RemovedEntry,  // StoredByMajority: the node removed the committed entry `index`
+    OldTermCommit, // LeaderCompleteness, only as a suspicion: a leader committed `index`, which is of an earlier term
+    AfterRestart,  // TermsOnlyGrow: the node started in the lower term
+};
+
 // A violation of a property, with the evidence.
 struct Violation {
     Property property = Property::ElectionSafety;
@@ -98,6 +106,7 @@ struct Violation {
     bool erased = false;          // OneVotePerTerm: the vote for `other` was erased, and no second one given yet
     std::uint8_t votes = 0;       // ElectedByMajority, in an imported trace: the number of votes
     Disorder disorder = Disorder::CommitDecreased; // NodeInOrder
+    Circumstance circumstance = Circumstance::None;
 
     friend bool operator==(const Violation&, const Violation&) = default;
 };

@@ -25,8 +25,16 @@ bool is_excluded(Property property, const sim::ImportedTrace& trace) {
     }
 }
 
+bool may_have_entry(const raft::Log& log, raft::Index index, const raft::Entry& entry) {
+    return index <= log.last_index() && raft::may_be_same(log.at(index), entry);
+}
+
 bool has_expected_entry(const raft::Log& log, const Violation& violation) {
-    return violation.index <= log.last_index() && raft::may_be_same(log.at(violation.index), violation.expected);
+    return may_have_entry(log, violation.index, violation.expected);
+}
+
+bool is_known_to_have(const sim::LogReport& report, raft::Index index, const raft::Entry& entry) {
+    return may_have_entry(report.log, index, entry) && entry.term != 0 && report.log.term_at(index) == entry.term;
 }
 
 // What a trace reports of one node's log around an event.
@@ -73,6 +81,41 @@ Evidence weigh_delay(sim::Time delay) {
     return delay <= sim::kMaxClockSkew ? Evidence::Open : Evidence::Conclusive;
 }
 
+// Weighs the finding that a node's log lacks an entry, by what the node reports of its log from now on. If it still
+// lacks the entry when no line can be late any more, or has just removed it, then getting it afterwards is no excuse.
+Evidence weigh_lack(const sim::World& world, NodeId node, raft::Index index, const raft::Entry& entry) {
+    const std::vector<sim::LogReport>& all = world.config.imported->log_reports.at(node);
+    auto report = std::ranges::upper_bound(all, world.now, {}, &sim::LogReport::at);
+    const auto present = std::ranges::lower_bound(all, world.now, {}, &sim::LogReport::at);
+    if (present != report) {
+        if (may_have_entry(std::prev(report)->log, index, entry)) return Evidence::Overturned;
+        if (present != all.begin() && is_known_to_have(*std::prev(present), index, entry)) return Evidence::Conclusive;
+    }
+    for (; report != all.end(); ++report) {
+        if (may_have_entry(report->log, index, entry)) return Evidence::Overturned;
+        if (report->at > world.now + sim::kMaxClockSkew) return Evidence::Conclusive;
+    }
+    return Evidence::Open;
+}
+
+// Weighs the finding that a node has removed a committed entry, whether or not a majority still stores it.
+Evidence weigh_removal(const Violation& violation, const LogReports& reports, const sim::World& world) {
+    const sim::LogReport* before = reports.previous;
+    if (before == nullptr || !is_known_to_have(*before, violation.index, violation.expected))
+        return Evidence::Overturned;
+    // A crash may lose an entry that the node had reported, but had neither stored nor acknowledged.
+    const bool may_have_crashed = world.servers[violation.node].up_since >= before->at;
+    return may_have_crashed ? Evidence::Overturned : Evidence::Conclusive;
+}
+
+// Weighs a commit index that lies beyond the log which the node reported earlier. If the node does not report its log
+// again, it may have the entry, provided that some log reaches that far.
+Evidence weigh_commit_beyond_log(const Violation& violation, const sim::World& world) {
+    const Evidence lack = weigh_lack(world, violation.node, violation.index, raft::kUnknownEntry);
+    const bool entry_exists = violation.index <= world.config.imported->highest_reported_index;
+    return lack == Evidence::Open && entry_exists ? Evidence::Overturned : lack;
+}
+
 } // namespace
 
 bool can_judge(Property property, const sim::Config& config) {
@@ -89,17 +132,22 @@ bool can_judge(Property property, const sim::Config& config) {
     for (NodeId node = 0; node < config.options.nodes; ++node)
         logs += run.knows_log(node) ? 1 : 0;
     const int enough_to_compare = std::min<int>(2, config.options.nodes);
+    const sim::ImportedTrace& trace = *config.imported;
+    // The lengths of logs do not show whether their entries agree.
+    const bool compares_logs =
+        logs >= enough_to_compare && (trace.has_entry_terms || trace.highest_reported_index == 0);
+    const bool compares_commands = compares_logs && !trace.has_unread_commands;
     const bool commits = run.knows(sim::Detail::Commit);
     const bool votes = run.knows(sim::Detail::VotedFor);
     switch (property) {
         case Property::ElectionSafety: return has_leader && with_term.size() >= enough_to_compare;
         case Property::LeaderAppendOnly: return has_leader && logs > 0;
-        case Property::LogMatching: return logs >= enough_to_compare;
-        case Property::LeaderCompleteness: return has_leader && commits && logs >= enough_to_compare;
-        case Property::StateMachineSafety: return commits && logs >= enough_to_compare;
+        case Property::LogMatching: return compares_commands;
+        case Property::LeaderCompleteness: return has_leader && commits && compares_logs;
+        case Property::StateMachineSafety: return commits && compares_commands;
         case Property::OneVotePerTerm: return votes && !with_term.empty();
         case Property::TermsOnlyGrow: return !with_term.empty();
-        case Property::ElectedByMajority: return has_leader && (votes || run.knows(sim::Detail::Votes));
+        case Property::ElectedByMajority: return has_leader && trace.confirms_all_elections;
         case Property::StoredByMajority:
             // An unknown log may store any entry, so the unknown logs alone must not be a majority.
             return commits && logs > config.options.nodes - raft::majority_of(config.options.nodes);
@@ -121,7 +169,12 @@ bool may_be_stored_unreported(const sim::World& world, raft::Index index, const 
                               raft::NodeSet holders, const std::function<bool(raft::NodeSet)>& is_quorum) {
     if (!world.config.imported) return false;
     const sim::ImportedTrace& trace = *world.config.imported;
+    raft::NodeSet without_entry;
     for (NodeId node = 0; node < world.node_count(); ++node) {
+        if (!holders.contains(node) && weigh_lack(world, node, index, entry) == Evidence::Conclusive) {
+            without_entry.insert(node);
+            continue;
+        }
         const auto has_acknowledgment = [&](const sim::Server& leader) {
             return leader.node.match_index[node] >= index;
         };
@@ -133,7 +186,7 @@ bool may_be_stored_unreported(const sim::World& world, raft::Index index, const 
     auto event = std::ranges::lower_bound(trace.events, world.now, {}, &sim::ImportedEvent::at);
     for (; event != trace.events.end() && !is_quorum(holders); ++event) {
         const auto* step = std::get_if<sim::ImportedStep>(&event->payload);
-        if (step == nullptr) continue;
+        if (step == nullptr || without_entry.contains(event->node)) continue;
         const raft::Node& node = trace.states[step->state_index];
         // A node commits only entries that it has, so a commit of this index counts too. It does not count in a term
         // that no node has reached yet, because by then the index may hold another entry.
@@ -157,8 +210,15 @@ RAFTARIUM_ABI_BEGIN
 Evidence weigh(const Violation& violation, const sim::World& world,
                const std::function<bool(raft::NodeSet)>& is_quorum) {
     if (is_excluded(violation.property, *world.config.imported)) return Evidence::Overturned;
-    if (world.config.imported->doubtful_events.contains(violation.event)) return Evidence::Open;
     const LogReports reports = reports_around(violation.event, violation.node, world);
+    const bool is_doubtful = world.config.imported->doubtful_events.contains(violation.event);
+    // A line that is out of order shows an older log, and not a removal.
+    if (violation.circumstance == Circumstance::RemovedEntry)
+        return is_doubtful ? Evidence::Overturned : weigh_removal(violation, reports, world);
+    if (violation.disorder == Disorder::CommitBeyondLog && !is_log_up_to_date(world, violation.node))
+        return weigh_commit_beyond_log(violation, world);
+    // An old entry may have been committed by an earlier leader, in a line that is missing.
+    if (is_doubtful || violation.circumstance == Circumstance::OldTermCommit) return Evidence::Open;
     switch (violation.property) {
         case Property::LeaderCompleteness: return weigh_missing_entry(violation, reports);
         case Property::LeaderAppendOnly:

@@ -17,8 +17,9 @@ bool can_judge(Property property, const sim::Config& config);
 bool is_log_up_to_date(const sim::World& world, NodeId node);
 
 // Returns whether a quorum may store the entry although only `holders` are reported to. A node counts if its log is
-// unknown, if a leader reports its acknowledgment, or if it later reports or commits the entry. Always false in a
-// simulated run.
+// unknown, if a leader reports its acknowledgment, or if it later reports or commits the entry. It does not count
+// if it has just removed the entry, or still reports a log without it after kMaxClockSkew. Always false in a simulated
+// run.
 bool may_be_stored_unreported(const sim::World& world, raft::Index index, const raft::Entry& entry,
                               raft::NodeSet holders, const std::function<bool(raft::NodeSet)>& is_quorum);
 

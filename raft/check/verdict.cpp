@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "raft/sim/capabilities.h"
+#include "raft/sim/imported_trace.h"
 
 namespace check {
 RAFTARIUM_ABI_BEGIN
@@ -19,15 +20,17 @@ bool is_breach(const Violation& violation, const sim::Config& config) {
 Verdict verdict_of(const Monitor& nodes, const ClientMonitor& clients, const sim::Config& config, sim::Range period) {
     const auto is_in_period = [&](sim::Time at) { return period.min <= at && at <= period.max; };
     Verdict verdict{.unjudged = nodes.unjudged()};
+    verdict.compares_only_terms = config.imported && config.imported->has_entry_terms && !config.imported->has_commands;
     for (const Violation& violation : nodes.violations()) {
         if (!is_in_period(violation.at)) continue;
         verdict.violations.push_back(violation);
         if (is_breach(violation, config)) verdict.breaches.push_back(violation);
     }
     for (const Violation& suspicion : nodes.suspicions()) {
-        if (!is_in_period(suspicion.at) || verdict.status_of(suspicion.property) != Status::Holds) continue;
+        const Status status = verdict.status_of(suspicion.property);
+        if (!is_in_period(suspicion.at) || status == Status::Violated) continue;
         verdict.suspicions.push_back(suspicion);
-        verdict.unjudged.push_back(suspicion.property);
+        if (status == Status::Holds) verdict.unjudged.push_back(suspicion.property);
     }
     if (const auto& wrong = clients.wrong_answer(); wrong && is_in_period(wrong->at)) {
         verdict.wrong_answer = wrong;

@@ -21,6 +21,7 @@ struct Verdict {
     // It is Unknown for an imported trace, and if a search for an order gave up.
     Status linearizability = Status::Holds;
     std::vector<Violation> suspicions = {}; // see Monitor::suspicions(); their properties are among `unjudged`
+    bool compares_only_terms = false;       // an imported trace has entries, but no commands
 
     bool is_broken() const { return !breaches.empty() || wrong_answer; }
     bool has_judged_nothing() const { return violations.empty() && unjudged.size() == kPropertyIds.size(); }

@@ -4,6 +4,7 @@
 
 #include "raft/core/join.h"
 #include "raft/file/export/events_json.h"
+#include "raft/file/import/misspelt_keys.h"
 #include "raft/file/import/trace_files.h"
 #include "raft/file/import/trace_json.h"
 #include "raft/file/scenario/fingerprint.h"
@@ -52,7 +53,37 @@ std::string describe_held_properties(const check::Verdict& verdict) {
     const std::string ids =
         raft::join(verdict.unjudged, ", ", [](check::Property property) { return check::id_of(property); });
     return std::to_string(total - verdict.unjudged.size()) + " of " + std::to_string(total) +
-           " properties held as far as the trace reports (it has too little data for " + ids + ')';
+           " properties held as far as the trace reports (it has too little data for " + ids +
+           (verdict.compares_only_terms ? "; entries were compared by their terms alone)" : ")");
+}
+
+// Says what the node did. Returns "" if the name of the property says it already.
+std::string describe_evidence(const check::Violation& violation) {
+    const std::string term = std::to_string(violation.term);
+    const std::string index = std::to_string(violation.index);
+    switch (violation.circumstance) {
+        case check::Circumstance::RemovedEntry: return "it removed entry " + index + ", which is committed";
+        case check::Circumstance::OldTermCommit:
+            return "as the leader of term " + term + ", it commits entry " + index + " of the earlier term " +
+                   std::to_string(violation.expected.term) + " without an entry of its own term (Figure 8)";
+        case check::Circumstance::AfterRestart:
+            return "it started again in term " + term +
+                   ", as after a restore from a backup or a loss of its stored state";
+        case check::Circumstance::None: break;
+    }
+    if (violation.erased)
+        return std::string("its vote for ") + raft::name_of(violation.other) + " in term " + term + " is gone";
+    if (violation.votes > 0)
+        return "it leads term " + term + " with " + std::to_string(violation.votes) + " of the reported votes";
+    if (violation.property == check::Property::StoredByMajority)
+        return "entry " + index + " is committed, but not in the logs of a majority";
+    if (violation.property == check::Property::NodeInOrder) return std::string(describe_disorder(violation.disorder));
+    return "";
+}
+
+std::string with_evidence(const std::string& text, const check::Violation& violation) {
+    const std::string evidence = describe_evidence(violation);
+    return evidence.empty() ? text : text + ": " + evidence;
 }
 
 } // namespace
@@ -70,6 +101,16 @@ std::variant<file::Scenario, file::Problem> parse_run(std::string_view text) {
     auto converted = file::import_files({&log, 1}, format);
     if (const auto* failure = std::get_if<file::TraceFileProblem>(&converted)) return failure->problem;
     return std::get<file::ImportedRun>(std::move(converted)).scenario;
+}
+
+std::variant<file::Scenario, file::Problem> parse_run_strictly(std::string_view text) {
+    auto parsed = parse_run(text);
+    const auto* run = std::get_if<file::Scenario>(&parsed);
+    if (run == nullptr || sim::Capabilities(run->config).can_simulate()) return parsed;
+    const auto problem = file::starts_trace(file::first_event(text)) ? file::find_misspelt_key(text)
+                                                                     : file::find_misspelt_key(run->config);
+    if (problem) return *problem;
+    return parsed;
 }
 
 sim::Time end_of(const file::Scenario& scenario) {
@@ -113,7 +154,8 @@ CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Lis
 std::optional<std::string> failure_of(const CheckedRun& run) {
     const bool doubts_answers =
         sim::Capabilities(run.world).knows_clients() && run.verdict.linearizability != check::Status::Holds;
-    if (!run.verdict.violations.empty() || doubts_answers || run.verdict.has_judged_nothing())
+    if (!run.verdict.violations.empty() || !run.verdict.suspicions.empty() || doubts_answers ||
+        run.verdict.has_judged_nothing())
         return describe(run.verdict);
     if (run.step_failure) return "violated: " + describe(check::finding_of(*run.step_failure));
     if (run.differs_at) return describe_difference(*run.differs_at);
@@ -137,26 +179,19 @@ std::string describe(const check::Verdict& verdict) {
     }
     std::string undecided;
     for (const check::Violation& suspicion : verdict.suspicions) {
-        undecided += std::string(check::id_of(suspicion)) + " is undecided at " +
-                     file::write_milliseconds(suspicion.at) + " ms (" + describe_node(suspicion.node) +
-                     "), where a line may be late or missing; ";
+        undecided += with_evidence(std::string(check::id_of(suspicion)) + " is undecided at " +
+                                       file::write_milliseconds(suspicion.at) + " ms (" +
+                                       describe_node(suspicion.node) + "), where a line may be late or missing",
+                                   suspicion) +
+                     "; ";
     }
     return undecided + describe_held_properties(verdict) + ", " + describe_answers(verdict);
 }
 
 std::string describe(const check::Violation& violation) {
-    std::string text =
-        describe_event(check::id_of(violation), violation.at, violation.event, describe_node(violation.node));
-    const std::string term = std::to_string(violation.term);
-    if (violation.erased)
-        return text + ": its vote for " + raft::name_of(violation.other) + " in term " + term + " is gone";
-    if (violation.votes > 0)
-        return text + ": it leads term " + term + " with " + std::to_string(violation.votes) + " of the reported votes";
-    if (violation.property == check::Property::StoredByMajority)
-        return text + ": entry " + std::to_string(violation.index) + " is committed, but not in the logs of a majority";
-    if (violation.property == check::Property::NodeInOrder)
-        text.append(": ").append(describe_disorder(violation.disorder));
-    return text;
+    return with_evidence(
+        describe_event(check::id_of(violation), violation.at, violation.event, describe_node(violation.node)),
+        violation);
 }
 
 std::string describe(const check::WrongAnswer& wrong) {

@@ -12,11 +12,15 @@
 #include "raft/check/verdict.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/sim/cursor.h"
+#include "raftarium/raftarium.h"
 
 namespace raftarium {
 
 // Parses the text of a scenario, a saved run, a file of events, a trace or a log.
 std::variant<file::Scenario, file::Problem> parse_run(std::string_view text);
+
+// The same for a run that must pass or fail: a trace with a misspelt key is refused.
+std::variant<file::Scenario, file::Problem> parse_run_strictly(std::string_view text);
 
 // Returns the scenario's end, or a few seconds after its last input if it has none.
 sim::Time end_of(const file::Scenario& scenario);
@@ -36,10 +40,13 @@ using ShouldContinue = std::function<bool(const sim::Cursor&, const sim::InputSe
 CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Listener listener,
                        const ShouldContinue& should_continue);
 
-// Returns why the run fails `raftarium check`, or nullopt if it passes.
+// Returns the verdict of `raftarium check` and of the library. It passes only if the `required` properties were judged.
+Verdict judge_run(const CheckedRun& run, const Properties& required);
+
+// Returns why the run fails even if no property is required, or nullopt if it does not.
 std::optional<std::string> failure_of(const CheckedRun& run);
 
-// Returns the line of `raftarium check`: the failure, or what held.
+// Returns the failure, or what held.
 std::string describe(const CheckedRun& run);
 
 // Names the first violation, breach and wrong answer: "violated: election_safety at 812.5 ms (event 412, node B)". If

@@ -13,7 +13,6 @@
 #include "raft/file/import/trace_files.h"
 #include "raft/file/import/trace_json.h"
 #include "raft/file/text/numbers.h"
-#include "raft/file/text/splitter.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/raftarium/checked_run.h"
 #include "raft/sim/capabilities.h"
@@ -66,10 +65,9 @@ Verdict to_verdict(const CheckedRun& run) {
     Verdict verdict;
     verdict.text = describe(run);
     verdict.violations = list_violations(run);
-    const bool is_in_doubt = failure_of(run) || !run.verdict.suspicions.empty();
     if (!verdict.violations.empty()) {
         verdict.outcome = Verdict::Outcome::Violated;
-    } else if (is_in_doubt) {
+    } else if (failure_of(run)) {
         verdict.outcome = Verdict::Outcome::Undecided;
     } else {
         verdict.outcome = Verdict::Outcome::Held;
@@ -106,18 +104,7 @@ Verdict judge_imported(const file::Scenario& trace, const Properties& required) 
         const std::string known = raft::join(check::kPropertyIds, ", ");
         return bad_input({"required", describe_unknown_id(id, known)});
     }
-    const CheckedRun run = play_to_end(trace);
-    Verdict verdict = to_verdict(run);
-    if (!run.verdict.violations.empty() || !run.verdict.suspicions.empty()) verdict.text += describe_names(run.world);
-    Properties missing;
-    for (const std::string& id : verdict.unjudged) {
-        if (std::ranges::count(required, id) > 0) missing.push_back(id);
-    }
-    if (verdict.passed() && !missing.empty()) {
-        verdict.outcome = Verdict::Outcome::Undecided;
-        verdict.text = "required, but not judged: " + raft::join(missing, ", ") + "; " + verdict.text;
-    }
-    return verdict;
+    return judge_run(play_to_end(trace), required);
 }
 
 NodeState to_node_state(const sim::Server& server) {
@@ -191,22 +178,33 @@ std::string describe_proof(const explore::Coverage& coverage) {
 
 } // namespace
 
+Verdict judge_run(const CheckedRun& run, const Properties& required) {
+    Verdict verdict = to_verdict(run);
+    if (!run.verdict.violations.empty() || !run.verdict.suspicions.empty()) verdict.text += describe_names(run.world);
+    Properties missing;
+    for (const std::string& id : verdict.unjudged) {
+        if (std::ranges::count(required, id) > 0) missing.push_back(id);
+    }
+    if (verdict.passed() && !missing.empty()) {
+        verdict.outcome = Verdict::Outcome::Undecided;
+        verdict.text = "required, but not judged: " + raft::join(missing, ", ") + "; " + verdict.text;
+    }
+    return verdict;
+}
+
 Verdict judge_trace(std::string_view text, const Properties& required) {
     if (text.find_first_not_of(" \t\r\n") == std::string_view::npos)
         return bad_input({"line 1", "is missing, expected a trace that begins with " + std::string(file::kTraceHint)});
     const auto decoding = file::decode_text(std::string(text));
     if (const auto* problem = std::get_if<file::Problem>(&decoding)) return bad_input(*problem);
-    const auto& decoded = std::get<std::string>(decoding);
-    const auto parsed = parse_run(decoded);
+    const auto parsed = parse_run_strictly(std::get<std::string>(decoding));
     if (const auto* problem = std::get_if<file::Problem>(&parsed)) return bad_input(*problem);
     const auto& trace = std::get<file::Scenario>(parsed);
     // The text may be a scenario rather than a trace. Playing that would judge Raftarium's Raft instead of the
     // caller's.
     if (sim::Capabilities(trace.config).can_simulate())
         return bad_input({"line 1", "begins a run of Raftarium, expected a trace; play_scenario plays such runs"});
-    const auto problem = file::starts_trace(file::first_event(decoded)) ? file::find_misspelt_key(decoded)
-                                                                        : file::find_misspelt_key(trace.config);
-    return problem ? bad_input(*problem) : judge_imported(trace, required);
+    return judge_imported(trace, required);
 }
 
 Verdict judge_trace_files(const std::vector<TraceFile>& files, const Properties& required) {
@@ -216,12 +214,9 @@ Verdict judge_trace_files(const std::vector<TraceFile>& files, const Properties&
     for (const TraceFile& given : files)
         decoded.push_back(file::decode_trace_file(given.name, given.text));
     const auto run = file::import_files(decoded);
-    if (const auto* failure = std::get_if<file::TraceFileProblem>(&run))
+    const auto* unreadable = std::get_if<file::TraceFileProblem>(&run);
+    if (const auto failure = unreadable != nullptr ? *unreadable : file::find_misspelt_key_in_files(decoded))
         return bad_input({failure->file + ": " + failure->problem.location, failure->problem.message});
-    for (const file::TraceFile& trace : decoded) {
-        if (const auto problem = file::find_misspelt_key(trace.text))
-            return bad_input({trace.name + ": " + problem->location, problem->message});
-    }
     return judge_imported(std::get<file::ImportedRun>(run).scenario, required);
 }
 

@@ -113,6 +113,11 @@ struct ImportedTrace {
     std::array<Time, raft::kMaxNodes> complete_until{};
     // The first events of the lines that may be out of order among those of their own node.
     std::set<std::uint64_t> doubtful_events;
+    raft::Index highest_reported_index = 0; // the end of the longest log in `log_reports`
+    bool has_entry_terms = false;           // false if logs are given only by their lengths
+    bool has_commands = false;
+    bool has_unread_commands = false;   // entries seem to have commands, but under an unknown key
+    bool confirms_all_elections = true; // it reports the votes of a majority for every leader
 
     // Returns the input with this event number, which must exist.
     const Input& input_at(std::uint64_t number) const {

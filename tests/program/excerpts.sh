@@ -53,4 +53,26 @@ has .out "C  leader     term 3"
 
 expect 0 check etcd-newest-first.log dslogs-killed-instance.log stale-log-follower-commits.jsonl leader-log-one-line-late.jsonl
 ! grep -q undecided .out || fail "a doubt remains: $(cat .out)"
+
+# verdict CODE FILE TEXT: a trace with a bug fails, whether it is given as a file or in a folder.
+verdict() {
+    mkdir "only-$2" && cp "$source/tests/file/traces/bugs/$2" "only-$2"
+    for path in "only-$2" "only-$2/$2"; do
+        expect "$1" check "$path"
+        cat .out .err >.both
+        has .both "$3"
+    done
+}
+verdict 1 follower-drops-committed.jsonl "node C): it removed entry 1, which is committed"
+verdict 1 commit-beyond-log.jsonl "node_in_order is undecided"
+verdict 1 figure8-commit.jsonl "commits entry 1 of the earlier term 1"
+verdict 2 diverge-command-key.jsonl 'line 8: command: is not read'
+verdict 2 misspelt-role.jsonl 'line 3: Role: looks misspelt'
+verdict 1 two-leaders-state-key.jsonl "required, but not judged: election_safety"
+verdict 1 timer-lines-hide-two-leaders.log "violated: election_safety"
+has .err "lead term 1: S0, S2"
+! grep -q "2 tests" .err || fail "the lines before the title count as a test"
+expect 0 run only-misspelt-role.jsonl
+has .err 'the key "Role" is ignored'
+refused '--require: "log_maching" is not understood' check only-misspelt-role.jsonl --require log_maching
 finish

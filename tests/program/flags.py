@@ -13,6 +13,7 @@ PROGRAM = str(pathlib.Path(sys.argv[1]).resolve())
 STORY = str(pathlib.Path("assets/scenarios/story.json").resolve())
 EXPERIMENT = str(pathlib.Path("assets/experiments/bad-link.json").resolve())
 LOGS = str(pathlib.Path("tests/file/traces/two-logs.log").resolve())
+TRACE = str(pathlib.Path("assets/traces/etcd.jsonl").resolve())
 HOMEWORK = str(pathlib.Path("tests/compatibility/practice/assignment.json").resolve())
 TRIALS = str(pathlib.Path("tests/compatibility/lab/trials/reads.csv").resolve())
 CANVAS = str(pathlib.Path("tests/program/downloads/canvas.csv").resolve())
@@ -77,6 +78,7 @@ FLAGS = {
     "explain --lang": ("explain STORY --at 900 --lang zh", "explain STORY --at 900"),
     "explain --max-events": ("explain STORY --at 900 --max-events 10", "explain STORY --at 900"),
     "check --max-events": ("check STORY --max-events 10", "check STORY"),
+    "check --require": ("check TRACE --require stored_before_sent", "check TRACE"),
     "check --help": ("check --help", "--help"),
     "check --schedules": ("check --schedules 2", "check --schedules 3"),
     "check --seed": ("check --schedules 2 --seed 5", "check --schedules 2"),
@@ -152,6 +154,7 @@ for base, options in {
 }.items():
     FLAGS |= {f"lab {option.split()[0]}": (f"lab {base} {option}", f"lab {base}") for option in options}
 BREAKS = "--off vote_once_per_term" # ends with 1, for a property of Raft was broken
+UNJUDGED = "--require stored_before_sent" # ends with 1, because no trace reports disks
 TOO_FEW = "--max-events 10" # ends with 2, for the run has more
 
 
@@ -162,10 +165,10 @@ def answer(line, display):
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
                         "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache", "RAFTARIUM_PAGE": BLANK_PAGE}
         words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS, "CANVAS": CANVAS,
-                  "MOODLE": MOODLE, "HAND_INS": HAND_INS, "EXPERIMENT": EXPERIMENT}.get(word, word)
+                  "MOODLE": MOODLE, "HAND_INS": HAND_INS, "EXPERIMENT": EXPERIMENT, "TRACE": TRACE}.get(word, word)
                  for word in line.split(" ")]
         done = subprocess.run([PROGRAM, *words], cwd=folder, env=here, capture_output=True, check=False)
-        if done.returncode != (1 if BREAKS in line else 2 if TOO_FEW in line or NO_THREADS in line else 0):
+        if done.returncode != (1 if BREAKS in line or UNJUDGED in line else 2 if TOO_FEW in line or NO_THREADS in line else 0):
             return f"ended with {done.returncode}: {done.stderr.decode()}"
         return done.stdout, [path.read_bytes() for path in sorted(pathlib.Path(folder).glob("*.*")) if path.is_file()]
 

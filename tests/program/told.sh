@@ -31,7 +31,9 @@ printf '%s\n' '{"event": "cluster", "nodes": [1, 2, 3]}' '{"node": 2, "role": "c
     '' '{"node": 2, "role": "leader"}' >short.jsonl
 expect 0 run short.jsonl
 has .out "B  leader     term 1"
-expect 0 check short.jsonl
+expect 1 check short.jsonl
+has .out "required, but not judged: election_safety"
+expect 0 check short.jsonl --require none
 has .out "too little data for election_safety, leader_append_only, log_matching, "
 has .out "answers to clients were not checked"
 
@@ -46,11 +48,11 @@ expect 0 shot no-terms.jsonl --at 2 --out no-terms.svg
 # Commit indexes are checked against the logs that the trace reports, and only against those.
 trace_of() { printf '%s\n' '{"event": "cluster", "nodes": 3}' '{"node": "A", "role": "leader", "term": 1, "log": [1, 1]}' "$@" >commit.jsonl; }
 trace_of '{"node": "A", "commit": 2}'
-expect 0 check commit.jsonl
+expect 0 check commit.jsonl --require node_in_order
 trace_of '{"node": "B", "term": 1, "log": []}' '{"node": "A", "commit": 2}'
 expect 0 check commit.jsonl
 trace_of '{"node": "B", "term": 1, "log": []}' '{"node": "C", "term": 1, "log": [1]}' '{"node": "A", "commit": 2}'
-expect 0 check commit.jsonl
+expect 1 check commit.jsonl
 has .out "stored_by_majority is undecided at 4 ms"
 printf '%s\n' '{"node": "B", "log": []}' '{"node": "C", "log": [1]}' >>commit.jsonl
 expect 1 check commit.jsonl
@@ -66,7 +68,7 @@ trace_of '{"node": "A", "commit": 2}' '{"node": "A", "commit": 1}'
 expect 1 check commit.jsonl
 has .out "its commit index decreased without a restart"
 trace_of '{"node": "A", "commit": 2}' '{"event": "kill", "node": "A"}' '{"event": "restart", "node": "A"}' '{"node": "A", "commit": 0}'
-expect 0 check commit.jsonl
+expect 0 check commit.jsonl --require node_in_order
 
 # Leaders and votes without terms contradict nothing.
 printf '%s\n' '{"event": "cluster", "nodes": [1, 2, 3]}' '{"node": 1, "role": "leader", "voted_for": 1}' \

@@ -81,6 +81,34 @@ TEST(JudgeTrace, refuses_a_key_that_is_misspelt_in_one_line) {
     EXPECT_THAT(judge_trace(saved_run).text, StartsWith("told, line 2: rol: looks misspelt"));
 }
 
+TEST(JudgeTrace, passes_no_trace_with_a_bug) {
+    for (const auto& [name, outcome] : {std::pair("follower-drops-committed.jsonl", Outcome::Violated),
+                                        {"commit-beyond-log.jsonl", Outcome::Undecided},
+                                        {"figure8-commit.jsonl", Outcome::Undecided},
+                                        {"diverge-command-key.jsonl", Outcome::BadInput},
+                                        {"misspelt-role.jsonl", Outcome::BadInput},
+                                        {"two-leaders-state-key.jsonl", Outcome::Undecided},
+                                        {"timer-lines-hide-two-leaders.log", Outcome::Violated}}) {
+        EXPECT_EQ(judge_trace(source_text(std::string("tests/file/traces/bugs/") + name)).outcome, outcome) << name;
+    }
+}
+
+TEST(JudgeTrace, judges_a_property_only_if_its_data_were_read) {
+    const auto with_logs = [](const std::string& log) {
+        const std::string state = R"("term": 1, "voted_for": "n1", "commit": 1, "log": )" + log + "}";
+        return judge_trace(trace_of({"n1"}) + "\n{\"node\": \"n1\", " + state + "\n{\"node\": \"n2\", " + state,
+                           {"log_matching", "state_machine_safety", "elected_by_majority"});
+    };
+    EXPECT_TRUE(with_logs(R"([{"term": 1, "op": "a", "cmd": 7}, {"term": 1, "type": "no-op"}])").passed());
+    EXPECT_TRUE(with_logs(R"([{"term": 1, "index": 1}])").passed());
+    EXPECT_THAT(with_logs("[1]").text, HasSubstr("compared by their terms alone"));
+    EXPECT_EQ(with_logs(R"([{"term": 1, "Op": "a"}])").outcome, Outcome::BadInput);
+    for (const char* log : {R"([{"term": 1, "payload": "a"}])", "1"})
+        EXPECT_THAT(with_logs(log).text, StartsWith("required, but not judged: log_matching, state_machine_safety;"));
+    const std::string only_own_vote = trace_of({"n1"}) + '\n' + R"({"node": "n1", "voted_for": "n1"})";
+    EXPECT_THAT(judge_trace(only_own_vote).unjudged, Contains("elected_by_majority"));
+}
+
 TEST(JudgeTrace, refuses_what_is_no_trace) {
     for (const char* text :
          {"", " \n", "{}", "hello", R"({"raftarium": 9})", R"({"event": "clutser", "nodes": [1]})"}) {

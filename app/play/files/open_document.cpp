@@ -13,6 +13,7 @@
 #include "raft/core/join.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/import/foreign_log.h"
+#include "raft/file/import/misspelt_keys.h"
 #include "raft/file/import/trace_json.h"
 #include "raft/file/text/splitter.h"
 #include "raft/file/text/text_encoding.h"
@@ -71,15 +72,17 @@ std::variant<std::string, file::Problem> read_for_opening(const std::string& pat
 
 } // namespace
 
-std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path) {
-    if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt), path);
+std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path, MisspeltKeys misspelt) {
+    if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt, misspelt), path);
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
+    if (misspelt == MisspeltKeys::Refuse) return raftarium::parse_run_strictly(std::get<std::string>(text));
     return raftarium::parse_run(std::get<std::string>(text));
 }
 
 std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
-                                                                     std::optional<file::ForeignLog> format) {
+                                                                     std::optional<file::ForeignLog> format,
+                                                                     MisspeltKeys misspelt) {
     std::vector<file::TraceFile> files;
     std::vector<std::string> skipped;
     for (const std::string& path : paths) {
@@ -102,6 +105,9 @@ std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<c
     }
     auto imported = file::import_files(files, format);
     auto* run = std::get_if<file::ImportedRun>(&imported);
+    if (run != nullptr && misspelt == MisspeltKeys::Refuse) {
+        if (const auto problem = file::find_misspelt_key_in_files(files)) return *problem;
+    }
     if (run != nullptr && !skipped.empty()) {
         const std::string names = raft::join(skipped, ", ");
         run->add_note({"other_files", "left out, as no trace or known log: " + names, {names}});

@@ -242,6 +242,9 @@ std::string text_of(const why::ClientsVerdict& verdict, const Catalog& catalog) 
 std::string imported_violation_text(const check::Violation& violation, const Catalog& catalog) {
     std::string key = "safety." + std::string(check::id_of(violation)) + ".told";
     if (violation.property == Property::NodeInOrder) key += "." + std::string(check::id_of(violation.disorder));
+    if (violation.circumstance == check::Circumstance::RemovedEntry) key = "trace.removed_committed";
+    if (violation.circumstance == check::Circumstance::AfterRestart) key = "trace.restarted_in_earlier_term";
+    if (violation.circumstance == check::Circumstance::OldTermCommit) key = "trace.commits_old_entry";
     return catalog.fill(key, {{"node", node_name(violation.node, catalog)},
                               {"other", node_name(violation.other, catalog)},
                               {"term", std::to_string(violation.term)},

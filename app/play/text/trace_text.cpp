@@ -6,6 +6,7 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/text/node_letters.h"
+#include "app/play/text/safety_text.h"
 #include "raft/core/join.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/capabilities.h"
@@ -48,10 +49,25 @@ std::string trace_names_text(const sim::World& world, const render::Catalog& cat
     return letters_text(names, catalog);
 }
 
+std::string finding_text(const check::Violation& finding, bool is_proved, const sim::World& world,
+                         const render::Catalog& catalog) {
+    std::string text = catalog.fill(is_proved ? "trace.violated" : "trace.undecided",
+                                    {{"name", catalog.get("safety." + std::string(check::id_of(finding)))},
+                                     {"time", LogClock(world).brief(finding.at)}});
+    if (!check::is_in_figure_3(finding.property) || finding.circumstance != check::Circumstance::None)
+        text.append(catalog.get("language.sentence_separator")).append(imported_violation_text(finding, catalog));
+    return text;
+}
+
 std::string trace_notes_text(const sim::World& world, const check::Verdict& verdict, const render::Catalog& catalog) {
     const sim::TraceSource* source = sim::Capabilities(world).source();
     if (source == nullptr) return {};
     std::vector<std::string> sentences;
+    if (!verdict.violations.empty()) {
+        sentences.push_back(finding_text(verdict.violations.front(), /*is_proved=*/true, world, catalog));
+    } else if (!verdict.suspicions.empty()) {
+        sentences.push_back(finding_text(verdict.suspicions.front(), /*is_proved=*/false, world, catalog));
+    }
     // If the converter doubts the leaders, one of its notes already says why nothing is judged.
     if (verdict.has_judged_nothing() && !source->doubts_leaders)
         sentences.emplace_back(catalog.get("trace.nothing_judged"));

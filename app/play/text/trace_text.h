@@ -32,8 +32,12 @@ std::string name_in_trace(const sim::World& world, raft::NodeId node);
 // "A = m4 (128a7dedef703705), B = …". Empty if no node has another name.
 std::string trace_names_text(const sim::World& world, const render::Catalog& catalog);
 
-// Returns the notes of the converter that imported the trace, with a remark if no property can be judged. Returns ""
-// for a simulated run.
+// Says when an imported trace violates a property, or seems to, and what the node did.
+std::string finding_text(const check::Violation& finding, bool is_proved, const sim::World& world,
+                         const render::Catalog& catalog);
+
+// Returns the first finding of the verdict, or a remark if no property can be judged, and then the notes of the import.
+// Returns "" for a simulated run.
 std::string trace_notes_text(const sim::World& world, const check::Verdict& verdict, const render::Catalog& catalog);
 
 } // namespace app

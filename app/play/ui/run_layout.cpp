@@ -129,8 +129,7 @@ void RunLayout::lay_out_above() {
     const bool has_space_for_hint = !style_.presenting && size_.y > style_.em * kMinHeightForHint;
     std::string hint(has_space_for_hint ? context_.scenario_hint : "");
     if (!sim::Capabilities(context_.world).can_simulate() && !context_.view_state.hint_closed) {
-        hint = trace_notes_text(context_.world, context_.session.history().verdict(context_.session.now()),
-                                style_.catalog);
+        hint = trace_notes_text(context_.world, context_.session.history().verdict(), style_.catalog);
     }
     if (!hint.empty()) {
         above_.push_back(make_strip("###look_for", plan_scenario_hint(style_, hint, width), theme.sunken, Edge::Bottom,

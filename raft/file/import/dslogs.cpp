@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdlib>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -12,101 +12,13 @@
 
 #include <nlohmann/json.hpp>
 
+#include "raft/core/join.h"
 #include "raft/core/types.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/splitter.h"
-#include "raft/file/text/typed_text.h"
 
 namespace file {
 RAFTARIUM_ABI_BEGIN
-
-// --- Parsing a line ---
-
-namespace {
-
-bool is_digit(char c) {
-    return c >= '0' && c <= '9';
-}
-
-constexpr std::string_view kWordSeparators = " \t";
-
-std::string_view take_word(std::string_view& text) {
-    text.remove_prefix(std::min(text.find_first_not_of(kWordSeparators), text.size()));
-    const std::string_view word = text.substr(0, text.find_first_of(kWordSeparators));
-    text.remove_prefix(word.size());
-    return word;
-}
-
-template <class Number>
-bool read_number(std::string_view digits, Number& number) {
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-    return error == std::errc{} && end == digits.data() + digits.size();
-}
-
-// Go's log package prefixes each line with the date and time unless the program calls log.SetFlags(0): "2026/03/01
-// 14:05:09.123456 008258 VOTE S4 …".
-void skip_date(std::string_view& line) {
-    for (const char separator : {'/', ':'}) {
-        std::string_view rest = line;
-        const std::string_view word = take_word(rest);
-        const auto is_date_character = [&](char c) { return is_digit(c) || c == separator || c == '.'; };
-        const bool is_date = std::ranges::count(word, separator) == 2 && std::ranges::all_of(word, is_date_character);
-        if (is_date) line = rest;
-    }
-}
-
-void skip_punctuation(std::string_view& text) {
-    text.remove_prefix(std::min(text.find_first_not_of(" \t[](){}:=,|@"), text.size()));
-}
-
-// Takes the number after one of these names, which are in lower case: "S1", "T:1", "[Term 1".
-std::optional<std::int64_t> take_named_number(std::string_view& text, std::initializer_list<std::string_view> names) {
-    for (const std::string_view name : names) {
-        std::string_view rest = text;
-        skip_punctuation(rest);
-        if (!is_same_name(rest.substr(0, name.size()), name)) continue;
-        rest.remove_prefix(name.size());
-        skip_punctuation(rest);
-        const std::string_view digits = rest.substr(0, rest.find_first_not_of("0123456789"));
-        std::int32_t number = 0;
-        if (!read_number(digits, number) || rest.substr(digits.size()).starts_with("ms")) continue;
-        text = rest.substr(digits.size());
-        return number;
-    }
-    return std::nullopt;
-}
-
-// A role in brackets may come first, as in "S1 [Leader T2]" and "S1 (F) T2".
-std::optional<std::int64_t> term_after_server(std::string_view text) {
-    if (const auto term = take_named_number(text, {"term", "t"})) return term;
-    if (!text.starts_with('[') && !text.starts_with('(')) return std::nullopt;
-    text.remove_prefix(std::min(text.find_first_of(" ,:|])"), text.size()));
-    return take_named_number(text, {"term", "t"});
-}
-
-} // namespace
-
-std::optional<DslogsLine> read_dslogs_line(std::string_view line) {
-    DslogsLine parsed;
-    skip_date(line);
-    const std::string_view time = take_word(line);
-    constexpr std::size_t kMinDigits = 6;
-    if (time.size() < kMinDigits || !std::ranges::all_of(time, is_digit) || !read_number(time, parsed.time)) return {};
-    parsed.topic = take_word(line);
-    const auto is_topic_character = [](char c) { return is_digit(c) || (c >= 'A' && c <= 'Z') || c == '_'; };
-    if (parsed.topic.size() != 4 || !std::ranges::all_of(parsed.topic, is_topic_character)) return {};
-    parsed.term = take_named_number(line, {"term", "t"});
-    const auto server = take_named_number(line, {"s"});
-    if (!server) return {};
-    parsed.server = static_cast<std::size_t>(*server);
-    line.remove_prefix(std::min(line.find_first_not_of(" \t:,]"), line.size()));
-    parsed.text = line;
-    if (!parsed.term) parsed.term = term_after_server(line);
-    return parsed;
-}
-
-// --- Conversion to events ---
-
 namespace {
 
 // The text of a log line in lower case and without articles, for searching keywords and numbers.
@@ -168,7 +80,19 @@ struct TestRun {
     std::vector<DslogsLine> lines;
     std::size_t other_lines = 0; // neither a server's nor the tester's
     bool failed = false;
+    bool has_title = false; // the tester has announced it
+    bool has_result = false;
 };
+
+// The tester starts its servers before it prints the title, so their first lines are not a test of their own. They are
+// left out, because the servers of the previous test may still be printing among them.
+void remove_setups(std::vector<TestRun>& tests) {
+    for (std::size_t i = 0; i + 1 < tests.size(); ++i) {
+        TestRun& next = tests[i + 1];
+        if (tests[i].has_title || tests[i].has_result || !next.has_title || next.lines.empty()) continue;
+        next.other_lines += std::exchange(tests[i].lines, {}).size();
+    }
+}
 
 std::vector<TestRun> read_tests(std::string_view text) {
     constexpr std::string_view kRun = "=== RUN";
@@ -176,18 +100,20 @@ std::vector<TestRun> read_tests(std::string_view text) {
     for_each_line(text, [&](std::string_view line, std::size_t) {
         if (const auto parsed = read_dslogs_line(line)) {
             tests.back().lines.push_back(*parsed);
-        } else if (line.starts_with("Test (") || line.starts_with("Test: ") || line.starts_with(kRun)) {
-            if (!tests.back().lines.empty()) tests.emplace_back();
-            std::string_view rest = line.substr(line.starts_with(kRun) ? kRun.size() : 0);
-            tests.back() = {
-                .name = std::string(line.starts_with(kRun) ? take_word(rest) : line.substr(0, line.find(" ...")))};
+        } else if (line.starts_with(kRun)) {
+            line.remove_prefix(std::min(line.find_first_not_of(" \t", kRun.size()), line.size()));
+            tests.push_back({.name = std::string(line.substr(0, line.find_first_of(" \t")))});
+        } else if (line.starts_with("Test (") || line.starts_with("Test: ")) {
+            tests.push_back({.name = std::string(line.substr(0, line.find(" ..."))), .has_title = true});
         } else if (line.starts_with("--- FAIL") || line.starts_with("panic:")) {
-            tests.back().failed = true;
-        } else if (!line.empty() &&
-                   !LineText(line).starts_with_any({"... passed", "--- pass", "pass", "fail", "ok ", "ok\t"})) {
+            tests.back().failed = tests.back().has_result = true;
+        } else if (LineText(line).starts_with_any({"... passed", "--- pass", "pass", "fail", "ok ", "ok\t"})) {
+            tests.back().has_result = true;
+        } else if (!line.empty()) {
             ++tests.back().other_lines;
         }
     });
+    remove_setups(tests);
     std::erase_if(tests, [](const TestRun& test) { return test.lines.empty(); });
     return tests;
 }
@@ -262,10 +188,16 @@ class DslogsConverter {
             test.lines, [](const DslogsLine& line) { return role_in(LineText(line.text), line) == "leader"; });
         const std::vector<TimedLine> lines = in_order_of_time(test.lines);
         std::size_t understood = 0;
+        std::size_t about_timers = 0;
         for (const TimedLine& line : lines) {
-            if (convert_line(line, lines.front().line.time)) ++understood;
+            if (convert_line(line, lines.front().line.time)) {
+                ++understood;
+            } else if (line.line.topic == "TIMR") {
+                ++about_timers;
+            }
         }
-        note_doubts(understood, lines.size());
+        note_doubts(understood, about_timers, lines.size());
+        note_rival_leaders();
         note_chosen_test(test, tests.size());
         result_.note_skipped_lines(lines.size() - understood + test.other_lines);
         if (term_only_lines_ > 0) {
@@ -279,17 +211,18 @@ class DslogsConverter {
     }
 
   private:
-    // Decides what may be judged. A skipped line could explain what looks like a violation in the others.
-    void note_doubts(std::size_t understood, std::size_t total) {
+    // Decides what may be judged. A skipped line could explain what looks like a violation in the others. Skipped
+    // lines about timers do not count: they change no state, and are often the bulk of a log.
+    void note_doubts(std::size_t understood, std::size_t about_timers, std::size_t total) {
         const std::string advice =
             ", so the picture may be wrong and no property is judged; the recipe for the MIT labs in docs/your-raft.md "
             "writes a complete trace";
-        const bool is_mostly_skipped = 2 * understood < total;
+        const bool is_mostly_skipped = 2 * understood < total - about_timers;
         if (is_mostly_skipped) {
             const std::vector counts{std::to_string(understood), std::to_string(total)};
             result_.add_note({"mostly_skipped",
                               "only " + counts[0] + " of " + counts[1] + " lines were understood" + advice, counts});
-        } else if (terms_with_leader_.empty()) {
+        } else if (leaders_by_term_.empty()) {
             result_.add_note({"no_leader", "no line was understood to name a leader and its term" + advice});
         } else if (!names_leaders_) {
             result_.add_note({"inferred_leaders",
@@ -306,10 +239,22 @@ class DslogsConverter {
                 {"commit_decreases",
                  "a commit index decreases; its highest value is kept, since restarts may not be printed"});
         }
-        const bool is_unusable = is_mostly_skipped || terms_with_leader_.empty();
+        const bool is_unusable = is_mostly_skipped || leaders_by_term_.empty();
         // A killed instance that still prints casts no doubt on the leaders: it is cut off, so it wins no election.
         result_.source.doubts_leaders = is_unusable || !names_leaders_;
         result_.source.doubts_states = is_unusable || has_killed_instance_;
+    }
+
+    // Quotes the servers, which is possible even if too little was understood to judge them.
+    void note_rival_leaders() {
+        for (const auto& [term, leaders] : leaders_by_term_) {
+            if (term == 0 || leaders.size() < 2) continue;
+            const std::string names =
+                raft::join(leaders, ", ", [this](std::size_t server) { return result_.source.labels.at(server); });
+            const std::string number = std::to_string(term);
+            return result_.add_note(
+                {"rival_leaders", "several servers say that they lead term " + number + ": " + names, {number, names}});
+        }
     }
 
     void note_chosen_test(const TestRun& test, std::size_t tests) {
@@ -439,7 +384,7 @@ class DslogsConverter {
         // A line without a term belongs to the term in which the server voted for itself.
         const bool has_term = state.contains("term") || (role != "follower" && server.term && server.vote == self);
         if (has_term || role == "follower") state["role"] = role;
-        if (has_term && role == "leader") terms_with_leader_.insert(*server.term);
+        if (has_term && role == "leader") leaders_by_term_[*server.term].insert(line.server);
         if (role == "candidate" && state.contains("term")) server.vote = self;
         // A new candidate or follower may be in a new term. If the line does not give it, the recorded term is
         // forgotten, unless the server has voted for itself in that term.
@@ -519,7 +464,8 @@ class DslogsConverter {
     // If no line names a leader, the first server that sends AppendEntries in a term leads it.
     void infer_leader(std::size_t sender, std::int64_t term) {
         LoggedServer& server = servers_.at(sender);
-        if (names_leaders_ || term < server.highest_term || !terms_with_leader_.insert(term).second) return;
+        if (names_leaders_ || term < server.highest_term || leaders_by_term_.contains(term)) return;
+        leaders_by_term_[term] = {sender};
         server.term = server.highest_term = term;
         server.vote = static_cast<std::int64_t>(sender);
         events_.push_back({{"term", term}, {"role", "leader"}});
@@ -579,7 +525,7 @@ class DslogsConverter {
     bool names_leaders_ = false; // some line says that its server becomes leader
     bool has_killed_instance_ = false;
     bool lowers_commit_ = false;
-    std::set<std::int64_t> terms_with_leader_;
+    std::map<std::int64_t, std::set<std::size_t>> leaders_by_term_;
     std::vector<Json> events_; // events of the current line
     std::array<LoggedServer, raft::kMaxNodes> servers_;
     Conversion result_;

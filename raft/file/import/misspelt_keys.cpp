@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "raft/file/import/trace_json.h"
-#include "raft/file/text/json_value.h"
 #include "raft/file/text/splitter.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/imported_trace.h"
@@ -16,6 +15,12 @@ RAFTARIUM_ABI_BEGIN
 namespace {
 
 constexpr std::array<std::string_view, 6> kCheckedKeys{"role", "term", "voted_for", "commit", "applied", "log"};
+constexpr std::array<std::string_view, 4> kCommandKeys{"op", "operation", "command", "cmd"};
+constexpr std::array<std::string_view, 3> kEntryPositionKeys{"term", "index", "idx"};
+
+bool has_member(const JsonValue::Object& object, std::string_view key) {
+    return std::ranges::count(object, key, &JsonMember::key) > 0;
+}
 
 // Returns whether two keys differ at most in one missing letter, or in the order of letters. A replaced letter does not
 // count, because it gives ordinary words such as "rule" and "lag".
@@ -28,23 +33,78 @@ bool is_similar(std::string_view a, std::string_view b) {
 
 } // namespace
 
+// The trace reader is case-sensitive, so "Role" counts as misspelt too.
+const std::string& KeyInspector::normalized(const std::string& key) {
+    const auto [position, is_new] = normalized_keys_.try_emplace(key);
+    if (is_new) position->second = normalize_name(key);
+    return position->second;
+}
+
+void KeyInspector::inspect(const JsonValue& event) {
+    const auto* object = std::get_if<JsonValue::Object>(&event.value);
+    if (object == nullptr) return;
+    for (const JsonMember& member : *object) {
+        const std::string& name = normalized(member.key);
+        for (const std::string_view key : kCheckedKeys) {
+            if (!misspelt_ && is_similar(name, key) && !has_member(*object, key)) misspelt_ = {member.key, key};
+        }
+        const auto* text = std::get_if<std::string>(&member.value.value);
+        if (member.key == "event" && text != nullptr && normalized(*text) == "appends_request")
+            find_command_key(*object);
+        const auto* list = std::get_if<JsonValue::List>(&member.value.value);
+        if (list == nullptr || member.key != "log") continue;
+        for (const JsonValue& element : *list) {
+            if (const auto* entry = std::get_if<JsonValue::Object>(&element.value)) inspect_entry(*entry);
+        }
+    }
+}
+
+void KeyInspector::find_command_key(const JsonValue::Object& object) {
+    if (command_key_ || has_member(object, "op")) return;
+    for (const JsonMember& member : object) {
+        if (std::ranges::count(kCommandKeys, std::string_view(normalized(member.key))) > 0) command_key_ = member.key;
+    }
+    if (command_key_ && !misspelt_) misspelt_ = {*command_key_, "op"};
+}
+
+void KeyInspector::inspect_entry(const JsonValue::Object& entry) {
+    if (has_member(entry, "op")) {
+        has_ops_ = true;
+        return;
+    }
+    find_command_key(entry);
+    for (const JsonMember& member : entry) {
+        if (!unknown_entry_key_ &&
+            std::ranges::count(kEntryPositionKeys, std::string_view(normalized(member.key))) == 0)
+            unknown_entry_key_ = member.key;
+    }
+}
+
+// If other entries have "op", one without it is taken to have no command, whatever else it has.
+std::optional<std::string> KeyInspector::key_of_unread_commands() const {
+    return command_key_ || has_ops_ ? command_key_ : unknown_entry_key_;
+}
+
 std::optional<Problem> find_misspelt_key(std::string_view text) {
     if (!starts_trace(first_event(text))) return std::nullopt;
     EventSplitter events(text);
+    KeyInspector keys;
     for (EventText event = events.next(); !event.text.empty(); event = events.next()) {
         const auto parsed = parse_json(event.text);
-        const auto* json = std::get_if<JsonValue>(&parsed);
-        const auto* object = json == nullptr ? nullptr : std::get_if<JsonValue::Object>(&json->value);
-        if (object == nullptr) continue;
-        for (const JsonMember& member : *object) {
-            // The trace reader is case-sensitive, so "Role" counts as misspelt too.
-            const std::string lower_case = normalize_name(member.key);
-            for (const std::string_view key : kCheckedKeys) {
-                if (!is_similar(lower_case, key) || std::ranges::count(*object, key, &JsonMember::key) > 0) continue;
-                const std::string expected = '"' + std::string(key) + "\" or a less similar name";
-                return locate_in_event({printable(member.key), "looks misspelt, expected " + expected}, event);
-            }
-        }
+        if (const auto* json = std::get_if<JsonValue>(&parsed)) keys.inspect(*json);
+        const std::optional<MisspeltKey>& key = keys.misspelt();
+        if (!key) continue;
+        const std::string message =
+            key->meant == "op" ? "is not read, expected an entry's command under \"op\""
+                               : "looks misspelt, expected \"" + std::string(key->meant) + "\" or a less similar name";
+        return locate_in_event({printable(key->written), message}, event);
+    }
+    return std::nullopt;
+}
+
+std::optional<TraceFileProblem> find_misspelt_key_in_files(std::span<const TraceFile> files) {
+    for (const TraceFile& file : files) {
+        if (const auto problem = find_misspelt_key(file.text)) return TraceFileProblem{file.name, *problem};
     }
     return std::nullopt;
 }

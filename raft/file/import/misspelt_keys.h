@@ -1,22 +1,56 @@
-// Finds typing errors among the unknown keys of a trace, which its reader ignores. Such an error could hide a second
-// leader, or accuse a rightful one.
+// Finds the unknown keys of a trace that were meant to be read. The reader ignores them, which could hide a second
+// leader or different commands, or accuse a rightful leader.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <span>
+#include <string>
 #include <string_view>
 
+#include "raft/file/import/trace_files.h"
+#include "raft/file/text/json_value.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/config.h"
 
 namespace file {
 RAFTARIUM_ABI_BEGIN
 
-// Reports the first key that resembles a key such as "role" which its event lacks. Returns nullopt if there is none, or
-// if the text is no trace.
+struct MisspeltKey {
+    std::string written;
+    std::string_view meant;
+};
+
+// Examines the keys of a trace, one event after the other.
+class KeyInspector {
+  public:
+    void inspect(const JsonValue& event);
+
+    // The first key that resembles a key such as "role" which its event lacks, or that stands for an entry's "op".
+    const std::optional<MisspeltKey>& misspelt() const { return misspelt_; }
+    // Returns an unknown key of entries that may hold their commands, or nullopt if no commands seem to be missed.
+    std::optional<std::string> key_of_unread_commands() const;
+
+  private:
+    void inspect_entry(const JsonValue::Object& entry);
+    void find_command_key(const JsonValue::Object& object);
+    const std::string& normalized(const std::string& key);
+
+    std::map<std::string, std::string> normalized_keys_; // cached, because every line repeats them
+    std::optional<MisspeltKey> misspelt_;
+    std::optional<std::string> command_key_;       // the first synonym of "op"
+    std::optional<std::string> unknown_entry_key_; // the first other key of an entry without "op"
+    bool has_ops_ = false;
+};
+
+// Reports the first misspelt key. Returns nullopt if there is none, or if the text is no trace.
 std::optional<Problem> find_misspelt_key(std::string_view text);
 
 // Reports the first misspelt key of the trace inside a saved run. `config` must hold an imported trace.
 std::optional<Problem> find_misspelt_key(const sim::Config& config);
+
+// Reports the first misspelt key in the files of one run.
+std::optional<TraceFileProblem> find_misspelt_key_in_files(std::span<const TraceFile> files);
 
 RAFTARIUM_ABI_END
 } // namespace file

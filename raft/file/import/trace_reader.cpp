@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <type_traits>
 #include <utility>
 
 #include "raft/file/import/conversion_header.h"
 #include "raft/file/import/date_time.h"
+#include "raft/file/import/trace_votes.h"
 #include "raft/file/scenario/input_groups.h"
 #include "raft/file/text/numbers.h"
 #include "raft/sim/input_fields.h"
@@ -75,91 +75,6 @@ std::optional<sim::Input> read_trace_input(std::string_view kind, const Fields& 
         return input.has_value();
     });
     return input;
-}
-
-// --- Counting votes ---
-
-struct Election {
-    std::size_t won_at = 0;            // the index of the event in which the node became leader
-    raft::Configuration configuration; // the leader's configuration at that time
-    raft::NodeSet voters;              // as far as the trace reports
-    raft::NodeSet non_voters;          // voted for another node, or had still not voted after the leader won
-};
-
-using Elections = std::map<std::pair<raft::Term, raft::NodeId>, Election>; // keyed by term and leader
-
-class VoteCounter {
-  public:
-    VoteCounter(const sim::ImportedTrace& trace, raft::NodeSet nodes_reporting_votes)
-        : trace_(trace), nodes_reporting_votes_(nodes_reporting_votes) {}
-
-    Elections elections() {
-        for_each_state([&](std::size_t event_index, const raft::Node& node) {
-            if (node.role != raft::Role::Leader) return;
-            elections_.try_emplace({node.current_term, node.id},
-                                   Election{.won_at = event_index, .configuration = node.configuration});
-        });
-        for_each_state([&](std::size_t event_index, const raft::Node& node) { observe(event_index, node); });
-        for (const sim::ImportedEvent& event : trace_.events) {
-            if (const auto* send = std::get_if<sim::ImportedSend>(&event.payload)) observe(send->message);
-            if (const auto* end = std::get_if<sim::ImportedMessageEnd>(&event.payload)) observe(end->unreported);
-        }
-        return std::move(elections_);
-    }
-
-  private:
-    void for_each_state(const auto& callback) const {
-        for (std::size_t event_index = 0; event_index < trace_.events.size(); ++event_index) {
-            const auto* step = std::get_if<sim::ImportedStep>(&trace_.events[event_index].payload);
-            if (step != nullptr) callback(event_index, trace_.states[step->state_index]);
-        }
-    }
-
-    void observe(std::size_t event_index, const raft::Node& node) {
-        // Visits every election in the node's term. A broken run may have more than one.
-        const auto first = elections_.lower_bound({node.current_term, 0});
-        for (auto it = first; it != elections_.end() && it->first.first == node.current_term; ++it) {
-            const raft::NodeId leader = it->first.second;
-            Election& election = it->second;
-            if (node.voted_for == leader) election.voters.insert(node.id);
-            if (node.id == leader) {
-                for (raft::NodeId voter = 0; voter < raft::kMaxNodes; ++voter) {
-                    if (node.votes_granted.contains(voter)) election.voters.insert(voter);
-                }
-            } else if (nodes_reporting_votes_.contains(node.id) && node.voted_for != leader) {
-                const bool cannot_have_voted = node.voted_for != raft::kNobody || event_index > election.won_at;
-                if (cannot_have_voted) election.non_voters.insert(node.id);
-            }
-        }
-    }
-
-    void observe(const raft::Message& message) {
-        const auto* reply = std::get_if<raft::RequestVoteReply>(&message.body);
-        if (reply == nullptr || !reply->vote_granted) return;
-        const auto found = elections_.find({message.term, message.to});
-        if (found != elections_.end()) found->second.voters.insert(message.from);
-    }
-
-    const sim::ImportedTrace& trace_;
-    raft::NodeSet nodes_reporting_votes_;
-    Elections elections_;
-};
-
-// Returns the leaders that cannot have had a majority. `nodes_reporting_votes` are the nodes whose votes are all in the
-// trace. Votes are counted after the last line, because a voter's line may come after the leader's.
-std::vector<sim::MinorityLeader> find_minority_leaders(const sim::ImportedTrace& trace,
-                                                       raft::NodeSet nodes_reporting_votes) {
-    std::vector<sim::MinorityLeader> found;
-    if (nodes_reporting_votes.empty()) return found;
-    const auto all = raft::NodeSet::first(static_cast<int>(trace.names.size()));
-    for (const auto& [key, election] : VoteCounter(trace, nodes_reporting_votes).elections()) {
-        const raft::NodeSet certain_non_voters = election.non_voters.without(election.voters);
-        const raft::NodeSet may_have_voted = all.without(certain_non_voters);
-        if (election.configuration.quorum(may_have_voted).is_reached()) continue;
-        const auto& [term, leader] = key;
-        found.push_back({term, leader, static_cast<std::uint8_t>(election.voters.size())});
-    }
-    return found;
 }
 
 // --- Reading lines ---
@@ -281,6 +196,7 @@ void TraceReader::read_line(const Fields& line) {
     const Field event = line["event"];
     const std::string kind = event.present() ? event.name("an event's name") : "state";
     if (is_ignored_event(kind)) return;
+    keys_.inspect(*line.as_field().value());
     advance_time(line["at"]);
     if (kind == "message_sent") {
         read_send(line);
@@ -372,6 +288,7 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     if (line["log"].present() || changes_log(event_kind)) {
         trace_.log_reports.at(id).push_back(
             {now_, node.node().current_term, node.node().role, node.node().log, first_event});
+        record_reported_entries(node.node());
     }
     if (cluster_.nodes_with_log.contains(id) && trace_.log_known_from.at(id) == sim::kNever)
         backfill_first_log(node.node());
@@ -446,6 +363,36 @@ bool TraceReader::values_are_known() const {
     return has_entries;
 }
 
+// Each entry is looked at only when it is new, because every line may repeat the whole log.
+void TraceReader::record_reported_entries(const raft::Node& node) {
+    const std::vector<sim::LogReport>& reports = trace_.log_reports.at(node.id);
+    const raft::Index changed =
+        reports.size() < 2 ? 1 : raft::first_difference(reports[reports.size() - 2].log, node.log);
+    trace_.highest_reported_index = std::max(trace_.highest_reported_index, node.log.last_index());
+    const raft::Index first = std::max<raft::Index>(changed, node.log.uniform_prefix_length() + 1);
+    for (raft::Index index = first; index <= node.log.last_index(); ++index) {
+        trace_.has_entry_terms |= node.log.term_at(index) != 0;
+        trace_.has_commands |= node.log.at(index).command != raft::kUnknownEntry.command;
+    }
+}
+
+void TraceReader::note_ignored_keys() {
+    std::vector<sim::TraceSource::Note>& notes = trace_.source.notes;
+    if (const auto& key = keys_.misspelt(); key && key->meant != "op") {
+        const std::vector names{printable(key->written), std::string(key->meant)};
+        notes.push_back(
+            {"misspelt_key", "the key \"" + names[0] + "\" is ignored; it may be meant as \"" + names[1] + '"', names});
+    }
+    if (const auto key = keys_.key_of_unread_commands()) {
+        trace_.has_unread_commands = true;
+        const std::string name = printable(*key);
+        notes.push_back(
+            {"unread_commands",
+             "the key \"" + name + "\" of entries is ignored; commands are compared only if they are under \"op\"",
+             {name}});
+    }
+}
+
 // A trace does not record input groups, so they are guessed.
 void TraceReader::guess_input_groups() {
     std::vector<sim::TimedInput> inputs;
@@ -463,6 +410,7 @@ void TraceReader::guess_input_groups() {
 
 std::shared_ptr<const sim::ImportedTrace> TraceReader::finish(std::string text) {
     guess_input_groups();
+    note_ignored_keys();
     trace_.text = std::move(text);
     trace_.names = cluster_.names.all();
     trace_.message_is_complete = messages_.take_complete_flags();
@@ -474,7 +422,7 @@ std::shared_ptr<const sim::ImportedTrace> TraceReader::finish(std::string text) 
     for (const TraceNode& node : nodes_) {
         if (node.reports_votes()) nodes_reporting_votes.insert(node.node().id);
     }
-    trace_.minority_leaders = find_minority_leaders(trace_, nodes_reporting_votes);
+    count_votes(trace_, nodes_reporting_votes);
     return std::make_shared<const sim::ImportedTrace>(std::move(trace_));
 }
 

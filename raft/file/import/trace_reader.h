@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/file/import/misspelt_keys.h"
 #include "raft/file/import/trace_messages.h"
 #include "raft/file/import/trace_names.h"
 #include "raft/file/import/trace_node.h"
@@ -63,6 +64,8 @@ class TraceReader {
     void add_step(raft::NodeId node, const Fields& line, std::vector<sim::ImportedStep::ReportedEvent> node_events);
     void guess_input_groups();
     bool values_are_known() const;
+    void note_ignored_keys();
+    void record_reported_entries(const raft::Node& node);
 
     struct PreviousLine {
         sim::Time time = 0;                   // as written
@@ -75,6 +78,7 @@ class TraceReader {
     std::array<bool, raft::kMaxNodes> silent_{};
     raft::NodeSet inferred_nodes_;
     TraceMessages messages_;
+    KeyInspector keys_;
     sim::ImportedTrace trace_;
     std::optional<sim::Time> start_time_; // the start time on the trace's clock
     std::array<PreviousLine, raft::kMaxNodes> previous_lines_{};

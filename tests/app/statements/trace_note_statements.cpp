@@ -1,6 +1,7 @@
 // The notes on what an import has left out or doubts. Each log is composed from random numbers of lines, tests or
 // files, so the right values are known before it is read.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -10,6 +11,7 @@
 #include "app/play/text/trace_text.h"
 #include "raft/core/join.h"
 #include "raft/file/import/trace_files.h"
+#include "raft/file/import/trace_json.h"
 #include "tests/app/interface.h"
 #include "tests/app/statements/statement.h"
 
@@ -66,7 +68,12 @@ ComposedLog lab_log(sim::Random& random) {
 ComposedLog doubtful_lab_log(sim::Random& random) {
     ComposedLog log{.text = "001000 PERS S1 Saved State T:2 VF:0\n001100 CMIT S1 CI:2\n"};
     switch (random.between(0, 2)) {
-        case 0: log.text += "001200 LEAD S0 T2 becomes leader\n"; break;
+        case 0:
+            log.text += "001200 LEAD S0 T2 becomes leader\n";
+            if (random.chance(50)) break;
+            log.text += "001250 LEAD S2 T2 becomes leader\n";
+            log.notes["rival_leaders"] = {"2", "S0, S2"};
+            break;
         case 1:
             log.text += "001200 LOG1 S0 T2 -> S1 Sending PLI: 0 PLT: 0 N: 0 LC: 0 - []\n";
             log.notes["inferred_leaders"] = {};
@@ -154,10 +161,27 @@ ComposedLog state_trace_with_restart(sim::Random& random) {
     return log;
 }
 
+ComposedLog trace_with_unknown_keys(sim::Random& random) {
+    const std::string role = random.chance(50) ? "Role" : "rol";
+    const std::string command = random.chance(50) ? "cmd" : "payload";
+    return {fmt::format("{{\"event\": \"cluster\", \"nodes\": 3}}\n"
+                        R"({{"node": "A", "term": 1, "{}": "leader", "log": [{{"term": 1, "{}": 5}}]}})",
+                        role, command),
+            {{"misspelt_key", {role, "role"}}, {"unread_commands", {command}}}};
+}
+
+void check_import(Moment& moment, const file::Scenario& scenario, const TrueNotes& notes) {
+    history::Run run(scenario.config);
+    const sim::World world = run.at(sim::kLatest);
+    const check::Verdict verdict = run.history(0).verdict();
+    moment.check(app::trace_notes_text(world, verdict, Moment::catalog()), {.detail = Import{notes, verdict}});
+}
+
 // The log is read from a folder that may have other files too.
 void check_notes(Moment& moment) {
-    constexpr std::array kLogs{lab_log,         lab_log,           doubtful_lab_log,  model_checker_log,
-                               long_server_log, copied_server_log, large_state_trace, state_trace_with_restart};
+    constexpr std::array kLogs{
+        lab_log,           lab_log,           doubtful_lab_log,         model_checker_log,      long_server_log,
+        copied_server_log, large_state_trace, state_trace_with_restart, trace_with_unknown_keys};
     if (moment.seed() % 5 != 0) return;
     sim::Random random(moment.seed());
     ComposedLog log = kLogs[moment.seed() % kLogs.size()](random);
@@ -170,15 +194,54 @@ void check_notes(Moment& moment) {
     }
     const auto imported = app::import_paths(std::vector{folder.path().string()}, std::nullopt);
     ASSERT_TRUE(std::holds_alternative<file::ImportedRun>(imported)) << log.text;
-    history::Run run(std::get<file::ImportedRun>(imported).scenario.config);
-    const sim::World world = run.at(sim::kLatest);
-    const check::Verdict verdict = run.history(0).verdict();
-    moment.check(app::trace_notes_text(world, verdict, Moment::catalog()), {.detail = Import{log.notes, verdict}});
+    check_import(moment, std::get<file::ImportedRun>(imported).scenario, log.notes);
+}
+
+// A leads a random term and has some entries of the term before. Then it makes one mistake, which the key describes.
+void check_findings(Moment& moment) {
+    sim::Random random(moment.seed());
+    const auto term = random.between(2, 9);
+    const auto entries = random.between(1, 5);
+    const auto log_of = [&](std::int64_t count) {
+        return fmt::format("\"log\": [{}]", fmt::join(std::vector(static_cast<std::size_t>(count), term - 1), ","));
+    };
+    std::string trace = R"({"event": "cluster", "nodes": 3})";
+    int at = 1;
+    const auto add = [&](char node, const std::string& keys) {
+        trace += fmt::format("\n{{\"at\": {}, \"node\": \"{}\", {}}}", at, node, keys);
+    };
+    add('A', fmt::format(R"({}, "term": {}, "role": "leader")", log_of(entries), term));
+    add('B', log_of(entries));
+    add('C', log_of(0));
+    ++at;
+    TrueNotes truth;
+    switch (moment.seed() % 3) {
+        case 0:
+            add('A', fmt::format("\"commit\": {}", entries));
+            truth["commits_old_entry"] = {"A", std::to_string(entries), std::to_string(term)};
+            break;
+        case 1:
+            add('B', fmt::format("\"commit\": {}", entries));
+            add('A', R"("role": "follower", )" + log_of(entries - 1));
+            truth["removed_committed"] = {"A", std::to_string(entries)};
+            break;
+        default:
+            add('A', R"("event": "restart")");
+            add('A', fmt::format("\"term\": {}", term - 1));
+            truth["restarted_in_earlier_term"] = {"A", std::to_string(term - 1)};
+    }
+    check_import(moment, std::get<file::Scenario>(file::read_trace(trace)), truth);
+}
+
+bool names_finding(const Phrase& said, const std::vector<check::Violation>& findings) {
+    return std::ranges::any_of(findings, [&](const check::Violation& finding) {
+        return said.phrase("name").key == "safety." + std::string(check::id_of(finding));
+    });
 }
 
 bool is_true_note(const Phrase& said, const Context& context) {
     std::vector<std::string> values;
-    for (const char* placeholder : {"first", "second"}) {
+    for (const char* placeholder : {"first", "second", "node", "index", "term"}) {
         if (said.has(placeholder)) values.push_back(said.text(placeholder));
     }
     const std::string note_id = said.key.substr(said.key.rfind('.') + 1);
@@ -200,6 +263,16 @@ const Registration kTraceNotes([](Registry& registry) {
                context.detail<Import>().judges_at_most({check::Property::ElectionSafety});
     });
     registry.source("notes of an import", check_notes);
+
+    registry.statements({"trace.commits_old_entry", "trace.removed_committed", "trace.restarted_in_earlier_term"},
+                        is_true_note);
+    registry.statement("trace.violated", [](const Phrase& said, const Context& context) {
+        return names_finding(said, context.detail<Import>().verdict.violations);
+    });
+    registry.statement("trace.undecided", [](const Phrase& said, const Context& context) {
+        return names_finding(said, context.detail<Import>().verdict.suspicions);
+    });
+    registry.source("findings in a trace", check_findings);
 });
 
 } // namespace

@@ -38,6 +38,59 @@ TEST(LateLines, commit_lacks_a_majority_only_if_the_followers_report_afterwards)
     EXPECT_EQ(with(R"({"at": 20, "node": "C", "event": "kill"} {"at": 2000, "node": "B", "term": 3})"), Violated);
 }
 
+TEST(LateLines, are_at_most_a_second_late) {
+    const auto with_logs_at = [](const std::string& time) {
+        const std::string logs = R"({"at": T, "node": "C", "log": []} {"at": T, "node": "B", "log": [1]})";
+        return status_after(Property::StoredByMajority,
+                            {R"({"at": 10, "node": "A", "commit": 1})", replace_all(logs, "T", time),
+                             R"({"at": 3000, "node": "C", "log": [2]})"});
+    };
+    EXPECT_EQ(with_logs_at("1000"), Holds);
+    EXPECT_EQ(with_logs_at("1100"), Violated);
+}
+
+TEST(LateLines, do_not_excuse_the_removal_of_a_committed_entry) {
+    const auto with = [](std::string_view before, std::string_view after) {
+        return status_after(Property::StoredByMajority,
+                            {kCommitted, before, R"({"at": 30, "node": "C", "log": []})", after});
+    };
+    const std::string third_copy = R"({"at": 20, "node": "B", "log": [2]})";
+    const std::string restart = R"({"at": 30, "node": "C", "event": "restart"})";
+    EXPECT_EQ(with("", R"({"at": 31, "node": "C", "log": [2]})"), Violated);
+    EXPECT_EQ(with(third_copy, ""), Violated);
+    EXPECT_EQ(with(restart, R"({"at": 31, "node": "C", "log": [2]} {"at": 31, "node": "B", "log": [1]})"), Violated);
+    EXPECT_EQ(with(third_copy + ' ' + restart, ""), Holds) << "C may not have stored its copy yet";
+}
+
+TEST(LateLines, deposed_leader_may_overwrite_a_copy_that_no_commit_has_counted) {
+    EXPECT_EQ(status_after(Property::StoredByMajority,
+                           {R"({"at": 5, "node": "C", "log": [2]} {"at": 6, "node": "B", "term": 4, "log": [2, 4]})",
+                            R"({"at": 7, "node": "A", "term": 4, "role": "leader", "log": [2, 4], "commit": 2})",
+                            R"({"at": 8, "node": "C", "term": 3, "log": [3]})"}),
+              Holds);
+}
+
+TEST(LateLines, commit_beyond_the_log_waits_for_the_next_log) {
+    const auto with = [](std::string_view lines) {
+        return status_after(Property::NodeInOrder, {kCommitted, R"({"at": 30, "node": "A", "commit": 2})", lines});
+    };
+    EXPECT_EQ(with(""), Unknown);
+    EXPECT_EQ(with(R"({"at": 40, "node": "A", "log": [2, 2]})"), Holds);
+    EXPECT_EQ(with(R"({"at": 40, "node": "C", "log": [2, 2]})"), Holds);
+    EXPECT_EQ(with(R"({"at": 2000, "node": "A", "log": [2]})"), Violated);
+}
+
+TEST(LateLines, may_be_all_that_justifies_the_commit_of_an_old_entry) {
+    const auto with = [](std::string_view before) {
+        return status_after(Property::LeaderCompleteness,
+                            {before, R"({"at": 30, "node": "C", "term": 3, "role": "leader", "log": [2]})",
+                             R"({"at": 40, "node": "C", "commit": 1})"});
+    };
+    EXPECT_EQ(with(""), Unknown);
+    EXPECT_EQ(with(kCommitted), Holds);
+    EXPECT_EQ(with(R"({"at": 5, "node": "B", "log": [2]})"), Holds) << "every server stores it";
+}
+
 TEST(LateLines, leader_is_judged_by_a_log_of_its_own_term) {
     const auto with = [](Property property, std::string_view lines) {
         return status_after(property, {kCommitted, R"({"at": 30, "node": "B", "term": 3, "role": "leader"})", lines});

@@ -12,6 +12,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/play/text/rule_reason_text.h"
 #include "app/play/text/safety_text.h"
+#include "app/play/text/trace_text.h"
 #include "app/play/ui/shared/evidence_widgets.h"
 #include "app/play/ui/shared/safety_summary.h"
 #include "app/play/ui/shared/scene_view.h"
@@ -221,7 +222,12 @@ void property_section(const Style& style, const RunContext& context, const check
                            *contradiction, actions);
     } else if (status == check::Status::Unknown) {
         const TextStyle text_style(style, kSmall);
-        text_wrapped(style.text(unchecked_property_key(property)), style.theme.text);
+        const auto suspicion = std::ranges::find(verdict.suspicions, property, &check::Violation::property);
+        if (suspicion == verdict.suspicions.end()) {
+            text_wrapped(style.text(unchecked_property_key(property)), style.theme.text);
+        } else {
+            text_wrapped(finding_text(*suspicion, /*is_proved=*/false, context.world, style.catalog), style.theme.text);
+        }
     } else if (status == check::Status::Holds) {
         const TextStyle text_style(style, kSmall);
         text_wrapped(why_it_holds(property, context.world, data.win ? &*data.win : nullptr, style.catalog),
