@@ -98,6 +98,11 @@ std::string state_text(const sim::Server& server, const sim::World& world) {
     const std::string term = known.knows_term(node.id) ? std::to_string(current_term) : "?";
     if (!server.up) return fmt::format("{:<9}  term {}", server.silent ? "silent" : "stopped", term);
     const bool is_learner = !known.can_simulate() && sim::membership_of(world, node.id) == sim::Membership::Learner;
+    if (const sim::LeaderReport* report = known.last_leader_report(node.id)) {
+        return fmt::format("{} {}, as {} reports",
+                           known.knows_role(node.id) ? "leader     term" : "no data    led term", report->term,
+                           raft::name_of(report->reporter));
+    }
     if (!known.knows_state(node.id)) return is_learner ? "no data  learner" : "no data";
     std::string text = fmt::format("{:<9}  term {}", file::name_of(node.role), term);
     if (known.knows(sim::Detail::Commit, node.id)) text += fmt::format("  commit {}", node.commit_index);

@@ -83,7 +83,7 @@ void Program::open_first_screen(Startup& startup) {
     if (!startup.screen_parameters.empty()) apply(ApplyLinkParameters{{}, startup.screen_parameters});
     if (startup.step) apply(GoToStep{*startup.step});
     if (startup.at) {
-        apply(PlayOrPause{});
+        if (session().playing()) apply(PlayOrPause{});
         apply(GoTo{*startup.at});
     }
     if (startup.question) apply(AskWhyNot{startup.question});

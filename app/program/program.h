@@ -135,6 +135,8 @@ class Program {
                      std::string_view error_key);
     void open_run(const file::Scenario& scenario, const std::string& file, const CourseItem* item = nullptr);
     void open_lesson(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
+    void show_whole_trace(sim::Time now);
+    void fit_speed_to(sim::Time duration);
     void watch(const WatchRun& run);
     void begin_run(const CreateCluster& cluster);
     void continue_last_run();

@@ -11,6 +11,7 @@
 #include "raft/core/reflection.h"
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/scenario/scenario.h"
+#include "raft/sim/capabilities.h"
 #include "render/view.h"
 
 namespace app {
@@ -122,18 +123,38 @@ void Program::open_run(const file::Scenario& scenario, const std::string& file, 
     if (scenario.now) opened.session().show_as_saved(*scenario.now);
     push(std::make_shared<RunScreen>(workspace_, std::move(opened),
                                      item != nullptr ? item : course_.find(item_key(kScenarioKind, id))));
+    // A sample of the course plays. Of their own log, users first want to know when something happened, and how it
+    // ended.
+    if (!sim::Capabilities(scenario.config).can_simulate() && item == nullptr)
+        show_whole_trace(scenario.now.value_or(session().end()));
 }
 
-void Program::watch(const WatchRun& run) {
-    // The default speed is adjusted if necessary, so that playing the part takes roughly this long.
+void Program::show_whole_trace(sim::Time now) {
+    session().show_as_saved(now);
+    const sim::Capabilities known(session().run().config());
+    const auto has_log = [&](const sim::Server& server) { return known.knows_log(server.node.id); };
+    if (std::ranges::none_of(session().world().servers, has_log)) apply(ShowLogTable{false});
+    fit_speed_to(session().end());
+    Settings with_timeline = settings();
+    with_timeline.timeline = true;
+    settings_.override_with(std::move(with_timeline));
+    apply(full_time_range(session()));
+}
+
+// Adjusts the default speed if necessary, so that playing this long a part takes a comfortable time.
+void Program::fit_speed_to(sim::Time duration) {
     constexpr double kMinSeconds = 12;
     constexpr double kMaxSeconds = 40;
-    const auto [from, to] = run.part;
-    open_run(run.scenario, "");
-    const double length = static_cast<double>(to - from) / sim::kSecond;
+    const double length = static_cast<double>(duration) / sim::kSecond;
     const double speed =
         std::clamp(kDefaultSpeed, next_faster(length / kMaxSeconds), next_faster(length / kMinSeconds));
     document().play_faster(speed / session().speed());
+}
+
+void Program::watch(const WatchRun& run) {
+    const auto [from, to] = run.part;
+    open_run(run.scenario, "");
+    fit_speed_to(to - from);
     session().play_part(run.part);
     if (!settings().timeline) apply(ToggleTimeline{});
     apply(ShowTimeRange{from, to + (to - from) / 4});

@@ -140,17 +140,19 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
         return;
     }
     // After most events the node is as it was at its last check, and no violation waits for its event. A node with a
-    // mistake is always checked, because check_replaced_entry() needs each of its events.
+    // mistake or in an imported trace is always checked, because some checks need each of its events.
     const sim::Server& server = world.servers[event.node];
     const Node& node = server.node;
     const NodeState& previous = states_[event.node];
     const bool is_checked =
         previous.matches(server) && (node.role != Role::Leader || keeps_progress(node, previous.match_index));
-    if (!is_checked || !unattributed_.empty() || !node.options.mistakes.empty()) check_event(world, event);
+    if (!is_checked || !unattributed_.empty() || !node.options.mistakes.empty() || world.config.imported)
+        check_event(world, event);
 }
 
 // The larger checks are not inlined, so that observe() and check_node() stay small.
 [[gnu::noinline]] void Monitor::check_event(const sim::World& world, const sim::TraceEvent& event) {
+    if (world.config.imported) check_reported_event(world, event);
     const bool continues_step = event.number == next_step_event_ && event.cause == step_cause_;
     if (!continues_step) unattributed_.clear();
     const std::size_t before = violations_.size();

@@ -204,6 +204,7 @@ class Monitor {
 
     // Checks of imported traces.
     bool check_removal(const Context& context, const raft::Node& node, raft::Index index); // true: it is a violation
+    void check_reported_event(const sim::World& world, const sim::TraceEvent& event);
     void check_reported_commit(const Context& context, const raft::Node& node);
     void report_in_trace(const Context& context, Violation violation);
     bool is_suspected(Property property) const;

@@ -22,13 +22,13 @@ bool is_cause_of(NodeId node, const raft::NodeEvent& node_event, const Violation
     switch (violation.property) {
         case Property::ElectionSafety:
         case Property::ElectedByMajority:
-        case Property::LeaderCompleteness: return is(BecomesLeader);
+        case Property::LeaderCompleteness: return is(BecomesLeader, IsNamedLeader);
         case Property::LeaderAppendOnly: return is(RemovesConflict, AppendsEntries, AppendsRequest);
         case Property::LogMatching: return is(AppendsEntries, AppendsRequest, InstallsSnapshot);
         case Property::StateMachineSafety:
             return (is(Applies, AppliesWithoutEffect) && node_event.index == violation.index) || is(InstallsSnapshot);
         case Property::OneVotePerTerm: return violation.erased ? is(ErasesVote) : is(GrantsVote, StartsElection);
-        case Property::TermsOnlyGrow: return is(AdoptsTerm, StartsElection);
+        case Property::TermsOnlyGrow: return is(AdoptsTerm, StartsElection, StartsFromBackup);
         case Property::StoredByMajority:
             return is(Commits, LearnsCommit) || (is(RemovesConflict) && node_event.index <= violation.index);
         case Property::StoredBeforeSent:

@@ -10,6 +10,20 @@
 namespace check {
 RAFTARIUM_ABI_BEGIN
 
+void Monitor::check_reported_event(const sim::World& world, const sim::TraceEvent& event) {
+    const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
+    if (acted == nullptr) return;
+    if (acted->event.kind == raft::NodeEventKind::HasLostEntries) {
+        report({world, event.at, event.number}, {.property = Property::StoredBeforeSent,
+                                                 .node = event.node,
+                                                 .term = acted->event.term,
+                                                 .index = acted->event.index,
+                                                 .circumstance = Circumstance::LostEntries});
+    }
+    // A restored cluster uses its terms again, so its leaders are no rivals of the earlier ones.
+    if (acted->event.kind == raft::NodeEventKind::StartsFromBackup) leaders_.clear();
+}
+
 // The node has removed the committed entry at `index`. Only the leader of a term before the commit can make a correct
 // follower do that, because all later leaders have the entry (§5.4).
 bool Monitor::check_removal(const Context& context, const raft::Node& node, raft::Index index) {

@@ -88,6 +88,7 @@ enum class Circumstance : std::uint8_t {
     RemovedEntry,  // StoredByMajority: the node removed the committed entry `index`
     OldTermCommit, // LeaderCompleteness, only as a suspicion: a leader committed `index`, which is of an earlier term
     AfterRestart,  // TermsOnlyGrow: the node started in the lower term
+    LostEntries,   // StoredBeforeSent: the node says that it lacks entries up to `index`, which it has acknowledged
 };
 
 // A violation of a property, with the evidence.
@@ -113,6 +114,7 @@ struct Violation {
 
 // Returns the id of the violation in files and on the command line. An erased vote is not yet a second vote.
 constexpr std::string_view id_of(const Violation& violation) {
+    if (violation.circumstance == Circumstance::LostEntries) return "entries_lost";
     return violation.erased ? "vote_erased" : id_of(violation.property);
 }
 

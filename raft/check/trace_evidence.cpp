@@ -125,7 +125,7 @@ bool can_judge(Property property, const sim::Config& config) {
     raft::NodeSet with_term; // term 0 means that the term is not reported
     bool has_leader = false;
     for (const raft::Node& state : config.imported->states) {
-        if (state.current_term > 0) with_term.insert(state.id);
+        if (state.current_term > 0 && run.knows_state(state.id)) with_term.insert(state.id);
         has_leader = has_leader || (state.current_term > 0 && state.role == raft::Role::Leader);
     }
     int logs = 0;
@@ -210,6 +210,9 @@ RAFTARIUM_ABI_BEGIN
 Evidence weigh(const Violation& violation, const sim::World& world,
                const std::function<bool(raft::NodeSet)>& is_quorum) {
     if (is_excluded(violation.property, *world.config.imported)) return Evidence::Overturned;
+    // What others say about a node may be out of date.
+    if (violation.property == Property::TermsOnlyGrow && !sim::Capabilities(world).knows_state(violation.node))
+        return Evidence::Overturned;
     const LogReports reports = reports_around(violation.event, violation.node, world);
     const bool is_doubtful = world.config.imported->doubtful_events.contains(violation.event);
     // A line that is out of order shows an older log, and not a removal.

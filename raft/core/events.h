@@ -81,6 +81,10 @@ enum class NodeEventKind : std::uint8_t {
     // Only in imported traces.
     FallsSilent, // the node may be stopped, paused or cut off; the trace cannot tell
     IsHeardAgain,
+    IsNamedLeader,    // the node reports nothing itself, but the peer says that it leads the term
+    IsLostAsLeader,   // the peer no longer says so
+    HasLostEntries,   // the node has acknowledged the entry at `index`, but its log ends before it
+    StartsFromBackup, // the node begins a new cluster with old data, and terms are counted again
 };
 
 class NodeEventInfo {
@@ -165,6 +169,10 @@ constexpr NodeEventInfo info(NodeEventKind kind) {
         case ReceivesPart: return Info("receives_part", HasPeer | HasIndex | SendsMessage);
         case FallsSilent: return Info("falls_silent");
         case IsHeardAgain: return Info("is_heard_again");
+        case IsNamedLeader: return Info("is_named_leader", NewTerm | HasPeer);
+        case IsLostAsLeader: return Info("is_lost_as_leader", HasPeer);
+        case HasLostEntries: return Info("has_lost_entries", HasIndex);
+        case StartsFromBackup: return Info("starts_from_backup", NewTerm);
     }
     return {};
 }

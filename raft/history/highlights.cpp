@@ -64,13 +64,17 @@ constexpr std::array kByWeight{
     Importance{RemovesConflict, Tone::Trouble, false},
     Importance{InstallsSnapshot, Tone::Leader, false},
     Importance{ErasesVote, Tone::Trouble, false},
+    Importance{IsLostAsLeader, Tone::Trouble, false},
     Importance{FallsSilent, Tone::Trouble, false},
     Importance{StepsDown, Tone::Follower, false},
     Importance{GrantsVote, Tone::Candidate, false}, // a candidate that steps down may vote in the same step
     Importance{RequestsPreVotes, Tone::Candidate, false},
     Importance{Commits, Tone::Leader, false},
     Importance{StartsElection, Tone::Candidate, false},
+    Importance{IsNamedLeader, Tone::Leader, false},
     Importance{BecomesLeader, Tone::Leader, false},
+    Importance{StartsFromBackup, Tone::Trouble, false},
+    Importance{HasLostEntries, Tone::Trouble, false},
 };
 
 constexpr std::size_t rank_of(raft::NodeEventKind kind) {
@@ -231,7 +235,10 @@ bool is_same_step(const Highlight& a, const Highlight& b) {
 } // namespace
 
 Highlights::Highlights(const sim::World& start)
-    : cluster_(start), periods_(cluster_), committed_(start.committed.index) {
+    : cluster_(start),
+      periods_(cluster_),
+      committed_(start.committed.index),
+      sees_all_nodes_(sim::Capabilities(start).unobserved_nodes().empty()) {
     find_loads(start);
 }
 

@@ -99,6 +99,9 @@ class Highlights {
     // `start`: the world before the first record.
     explicit Highlights(const sim::World& start);
 
+    // False if an imported trace lacks the lines of some node, which may lead unseen.
+    bool sees_all_nodes() const { return sees_all_nodes_; }
+
     // Adds the next record, with the world after it.
     // A wrong answer gets a row even if it belongs to a steady load.
     void add(const sim::World& world, const Page& page, const Record& record, bool is_wrong_answer = false);
@@ -149,6 +152,7 @@ class Highlights {
     ClusterSummary cluster_;
     LeadershipPeriods periods_;
     raft::Index committed_ = 0;
+    bool sees_all_nodes_;
     std::set<raft::ClientId> loads_; // clients whose newest request belongs to a steady load
     raft::NodeSet changing_;         // leaders with pending membership changes
     Moment moment_;

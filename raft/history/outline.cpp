@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "raft/sim/capabilities.h"
 #include "raft/sim/lease.h"
 #include "raft/sim/membership.h"
 #include "raft/sim/world.h"
@@ -38,7 +39,8 @@ RoleSpan span_of(const sim::World& world, const sim::Server& server) {
             .role = server.up ? server.node.role : raft::Role::Follower,
             .up = server.up,
             .paused = server.paused,
-            .member = sim::is_member(world, server.node.id)};
+            .member = sim::is_member(world, server.node.id),
+            .observed = sim::Capabilities(world.config).knows_state(server.node.id)};
 }
 
 bool is_same_state(const RoleSpan& a, const RoleSpan& b) {
@@ -92,6 +94,7 @@ void Outline::add(const sim::World& world, const sim::TraceEvent& event) {
             add_mark(Mark::Kind::Leader);
             add_successor(event.node, {marks_.back().term, event.at});
             return add_win({marks_.back().term, event.at});
+        case raft::NodeEventKind::IsNamedLeader: return add_mark(Mark::Kind::Leader);
         case raft::NodeEventKind::Commits: return add_commit(event, acted->event);
         case raft::NodeEventKind::TakesSnapshot:
         case raft::NodeEventKind::InstallsSnapshot: return snapshots_[event.node].push_back(event.at);

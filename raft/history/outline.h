@@ -25,7 +25,8 @@ struct RoleSpan {
     raft::Role role = raft::Role::Follower;
     bool up = true;
     bool paused = false;
-    bool member = true; // according to sim::is_member()
+    bool member = true;   // according to sim::is_member()
+    bool observed = true; // false if a trace has no lines of the node; only a leader's role is then known, from others
 };
 
 // An interval during which a leader holds a lease without interruption.

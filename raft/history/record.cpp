@@ -54,8 +54,8 @@ bool is_about_entry(const Record& record) {
 // Writes the entry that a node event refers to, and its holders if the rule depends on them. Returns the next free
 // word.
 std::uint64_t* write_entry(const raft::Node& node, const raft::NodeEvent& event, std::uint64_t* word) {
-    // An entry of term 0 is unset. It is then taken from the node's log, unless the log does not reach that index.
-    const bool uses_event_entry = event.entry.term != 0 || event.index > node.log.last_index();
+    // An entry of term 0 is unset. It is then taken from the node's log, unless the log has no such index.
+    const bool uses_event_entry = event.entry.term != 0 || event.index == 0 || event.index > node.log.last_index();
     const raft::Entry& entry = uses_event_entry ? event.entry : node.log.at(event.index);
     *word++ = entry.term;
     *word++ = static_cast<std::uint64_t>(entry.client) << 32U | entry.request;
@@ -124,7 +124,11 @@ void Page::write(const sim::World& world, const sim::TraceEvent& event) {
     if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
         if (acted->waits_for_disk) record.state |= Record::kWaitsForDisk;
         if (!acted->has_rule) record.state |= Record::kNoRule;
-        return write_node_event(world, acted->event, record);
+        write_node_event(world, acted->event, record);
+        if (!acted->has_rule && acted->event.kind == raft::NodeEventKind::AdoptsTerm &&
+            !sim::Capabilities(world).knew_state_before(event.node, event.at))
+            record.flags |= Record::kFirstReport;
+        return;
     }
     write_other(world, event, record);
 }

@@ -93,6 +93,8 @@ struct Record {
     static constexpr std::uint8_t kRefusal = 64;  // NodeEvent: a vote was refused, and the voter gave the rule
     static constexpr std::uint8_t kIgnored = 128; // NodeEvent: a disabled rule or a mistake changed it
 
+    static constexpr std::uint8_t kFirstReport = 4; // AdoptsTerm in a trace: the node may have had the term before
+
     static constexpr std::uint8_t kLost = 2;        // Message: it is or will be lost
     static constexpr std::uint8_t kDuplicate = 4;   // Message: the network's second copy
     static constexpr std::uint8_t kPositive = 8;    // Message: a reply that grants, accepts, or answers

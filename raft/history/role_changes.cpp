@@ -16,8 +16,8 @@ void RoleChanges::add(const Page& page, const Record& record) {
     }
     if (record.is(raft::NodeEventKind::StartsElection)) add_change(page, record, RoleState::Candidate);
     if (record.is(raft::NodeEventKind::StepsDown)) add_change(page, record, RoleState::Follower);
-    if (!record.is(raft::NodeEventKind::BecomesLeader)) return;
-    add_change(page, record, RoleState::Leader);
+    if (record.is(raft::NodeEventKind::BecomesLeader)) add_change(page, record, RoleState::Leader);
+    if (!record.is(raft::NodeEventKind::BecomesLeader) && !record.is(raft::NodeEventKind::IsNamedLeader)) return;
     if (wins_.empty() || wins_.back().term < record.term) wins_.push_back({record.at, record.term, record.node});
 }
 

@@ -69,6 +69,8 @@ std::string describe_evidence(const check::Violation& violation) {
         case check::Circumstance::AfterRestart:
             return "it started again in term " + term +
                    ", as after a restore from a backup or a loss of its stored state";
+        case check::Circumstance::LostEntries:
+            return "it has lost entries that it acknowledged, up to entry " + index + " at least";
         case check::Circumstance::None: break;
     }
     if (violation.erased)

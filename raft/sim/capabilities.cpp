@@ -17,8 +17,29 @@ bool Capabilities::knows_state(NodeId node) const {
     return is_simulated() || trace_->known_from.at(node) <= now_;
 }
 
+raft::NodeSet Capabilities::unobserved_nodes() const {
+    raft::NodeSet nodes;
+    if (is_simulated()) return nodes;
+    for (std::size_t node = 0; node < trace_->names.size(); ++node) {
+        if (trace_->known_from.at(node) == kNever) nodes.insert(static_cast<NodeId>(node));
+    }
+    return nodes;
+}
+
+const LeaderReport* Capabilities::last_leader_report(NodeId node) const {
+    if (knows_state(node)) return nullptr;
+    const std::vector<LeaderReport>& reports = trace_->leader_reports.at(node);
+    const auto next = std::ranges::upper_bound(reports, now_, {}, &LeaderReport::at);
+    return next == reports.begin() ? nullptr : &*std::prev(next);
+}
+
+NodeId Capabilities::reporter_of(NodeId node) const {
+    const LeaderReport* report = last_leader_report(node);
+    return report != nullptr && now_ < report->until ? report->reporter : raft::kNobody;
+}
+
 bool Capabilities::knows_term(NodeId node) const {
-    return is_simulated() || trace_->term_known_from.at(node) <= now_;
+    return is_simulated() || trace_->term_known_from.at(node) <= now_ || reporter_of(node) != raft::kNobody;
 }
 
 bool Capabilities::knew_state_before(NodeId node, Time time) const {

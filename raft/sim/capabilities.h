@@ -26,6 +26,14 @@ enum class Detail : std::uint8_t {
 };
 inline constexpr std::size_t kDetailCount = static_cast<std::size_t>(Detail::Next) + 1;
 
+// What a node says about a leader that reports nothing itself.
+struct LeaderReport {
+    Time at = 0;
+    raft::Term term = 0;
+    NodeId reporter = raft::kNobody;
+    Time until = kNever; // when the reporter stopped following that leader
+};
+
 // A view of a world or its configuration, which must outlive it.
 class Capabilities {
   public:
@@ -59,8 +67,16 @@ class Capabilities {
     // Whether the detail is known for at least one node.
     bool knows(Detail detail) const;
     bool knows(Detail detail, NodeId node) const;
-    // Whether anything about the node's state is known yet.
+    // Whether the node's own lines or messages have shown anything about its state yet.
     bool knows_state(NodeId node) const;
+    // The nodes for which that never happens.
+    raft::NodeSet unobserved_nodes() const;
+    // The latest report that this node leads, even if it has ended. Returns nullptr if there is none, or if the node's
+    // own state is known.
+    const LeaderReport* last_leader_report(NodeId node) const;
+    // If the node is shown as a leader only because another one says so, returns that one. Otherwise returns kNobody.
+    NodeId reporter_of(NodeId node) const;
+    bool knows_role(NodeId node) const { return knows_state(node) || reporter_of(node) != raft::kNobody; }
     // Whether a line has given the node's term. A trace may report a role or a log without it.
     bool knows_term(NodeId node) const;
     // Whether the node's role and term were already known before this time.

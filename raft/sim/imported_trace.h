@@ -118,6 +118,7 @@ struct ImportedTrace {
     bool has_commands = false;
     bool has_unread_commands = false;   // entries seem to have commands, but under an unknown key
     bool confirms_all_elections = true; // it reports the votes of a majority for every leader
+    std::array<std::vector<LeaderReport>, raft::kMaxNodes> leader_reports; // by leader, sorted by time
 
     // Returns the input with this event number, which must exist.
     const Input& input_at(std::uint64_t number) const {

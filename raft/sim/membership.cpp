@@ -12,9 +12,12 @@ namespace {
 
 // Returns whether the cluster counts the server, or its leader is about to add it.
 bool is_wanted(const World& world, raft::NodeId node) {
+    if (configuration_of(world).contains(node)) return true;
+    const auto adds_node = [node](const Server& server) { return server.node.target_members.contains(node); };
     const auto leader = leader_even_if_paused(world);
-    return configuration_of(world).contains(node) ||
-           (leader && world.servers[*leader].node.target_members.contains(node));
+    if (leader && Capabilities(world).knows_state(*leader)) return adds_node(world.servers[*leader]);
+    // In an imported trace, followers list the learners too.
+    return !Capabilities(world).knows_configurations() && std::ranges::any_of(world.servers, adds_node);
 }
 
 // Returns whether a leader or a candidate counts the server, by a configuration that the server has not received.

@@ -65,14 +65,16 @@ bool has_timer(const Server& server) {
 }
 
 raft::Configuration configuration_of(const World& world) {
-    if (const auto leader = current_leader(world)) {
+    const Capabilities known(world);
+    if (const auto leader = current_leader(world); leader && known.knows_state(*leader)) {
         const raft::Node& node = world.servers[*leader].node;
         const bool is_replaced = world.committed.term > node.current_term; // it may have missed a change
-        if (!is_replaced || !Capabilities(world).knows_configurations()) return node.configuration;
+        if (!is_replaced || !known.knows_configurations()) return node.configuration;
     }
-    const auto newest = std::ranges::max_element(
-        world.servers, {}, [](const Server& server) { return std::tuple(server.up, server.node.log.last_position()); });
-    if (!Capabilities(world).knows_configurations()) return newest->node.configuration;
+    const auto newest = std::ranges::max_element(world.servers, {}, [&](const Server& server) {
+        return std::tuple(known.knows_state(server.node.id), server.up, server.node.log.last_position());
+    });
+    if (!known.knows_configurations()) return newest->node.configuration;
     // A committed change counts even if all nodes that have it are stopped.
     const raft::Log* committed = Commitments(world).log();
     const raft::Index index = committed == nullptr ? 0 : committed->last_configuration_index(0, world.committed.index);

@@ -226,9 +226,7 @@ void write_label_line(const StageCanvas& canvas, raft::NodeId node, std::string_
 }
 
 void write_role_line(const StageCanvas& canvas, raft::NodeId node, DisplayedRole role, float y) {
-    const bool knows_role = canvas.view.visible.roles &&
-                            (sim::Capabilities(canvas.world).knows_state(node) || !sim::is_member(canvas.world, node));
-    if (!knows_role && role != DisplayedRole::Stopped) return;
+    if (!canvas.view.visible.roles && role != DisplayedRole::Stopped) return;
     const std::string_view key = role_label_key(canvas.world, node);
     const bool is_follower = key == "role.follower";
     // Beside a table the picture is fuller, so only the roles that stand out are named.
@@ -236,7 +234,7 @@ void write_role_line(const StageCanvas& canvas, raft::NodeId node, DisplayedRole
     const std::string_view text = canvas.catalog.get(key);
     const bool is_long = text_width(text, canvas.em(), Weight::SemiBold) > canvas.layout_of(node).label.width;
     const TextFormat format{.size = canvas.em(is_long && !canvas.view.presenting ? kSmallText : kNormalText),
-                            .weight = is_follower ? Weight::Regular : Weight::SemiBold,
+                            .weight = is_follower || key == "trace.no_data" ? Weight::Regular : Weight::SemiBold,
                             .color = colors_of(canvas.theme, role).text};
     write_label_line(canvas, node, text, y, format);
 }
@@ -277,6 +275,10 @@ std::string_view role_label_key(const sim::World& world, raft::NodeId node) {
     if (server.silent) return "trace.silent";
     if (role == DisplayedRole::Leader && is_transferring(server.node)) return "role.hands_over";
     const sim::Membership membership = sim::membership_of(world, node);
+    if (server.up && !sim::Capabilities(world).knows_state(node)) {
+        if (role == DisplayedRole::Leader) return "trace.reported_leader";
+        if (membership == sim::Membership::Member) return "trace.no_data";
+    }
     if (role != DisplayedRole::Follower || membership == sim::Membership::Member) return role_key(role);
     // A server learns that it is joining from the leader's messages. A trace may not report whom a server follows, so
     // there the label does not wait for that.

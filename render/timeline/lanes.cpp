@@ -42,6 +42,17 @@ void draw_band(const TimelineCanvas& canvas, const history::RoleSpan& span, floa
                                              .hatched = true});
         return;
     }
+    if (!span.observed && role == DisplayedRole::Follower) {
+        canvas.scene.shapes.emplace_back(Line{{left, y}, {right, y}, {canvas.theme.border, 1}});
+        return;
+    }
+    if (!span.observed) { // a reported leader has only an outline
+        canvas.scene.shapes.emplace_back(Box{.rect = {left, y - height / 2, right - left, height},
+                                             .rounding = 0,
+                                             .fill = faded(color, 0.2F),
+                                             .stroke = {color, canvas.em(0.09F)}});
+        return;
+    }
     if (role == DisplayedRole::Follower && !span.member && !span.paused) {
         canvas.scene.shapes.emplace_back(Line{{left, y}, {right, y}, {color, height, height, 2 * height}});
         return;

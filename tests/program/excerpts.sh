@@ -44,6 +44,26 @@ has .out "D = m2 (9ae759b6c489c5b1)"
 expect 0 explain "$source/tests/file/traces/etcd-json" --at 6501
 has .out "23:03:00.694  D falls silent"
 
+# The log of a single member.
+expect 0 explain etcd-members-before-term.log --at 1
+has .out "A uses the configuration A, with the learner B"
+expect 0 run etcd-one-follower.log
+has .out "B  no data    led term 4, as A reports"
+has .out "C  leader     term 5, as A reports"
+has .out "too little data for election_safety"
+expect 0 shot etcd-one-follower.log --at 20 --out follower.svg
+has follower.svg "Reported leader"
+expect 0 explain etcd-lone-survivor.log --at 2000 --why-not some_leader
+has .out "Because A has only its own pre-vote"
+has .out "B and C have not answered"
+expect 1 check etcd-lost-entries-panic.log
+has .out "node A): it has lost entries that it acknowledged"
+expect 1 run etcd-lost-entries-panic.log
+has .out "A  stopped"
+expect 1 run etcd-restored-from-backup.log
+has .out "violated: terms_only_grow"
+has .out "it started again in term 1, as after a restore"
+
 expect 0 run dslogs-other-words.log
 has .out "A  leader     term 1"
 expect 0 run dslogs-leaders-in-term-0.log

@@ -179,6 +179,8 @@ std::optional<Notice> Session::apply(const SessionAction& action) {
 
 Session::Result Session::handle(PlayOrPause) {
     playing_ = !playing_;
+    // A trace cannot go on after its end, so it plays again.
+    if (playing_ && now_ >= end() && !sim::Capabilities(run_.config()).can_simulate()) go_to(0);
     return {};
 }
 

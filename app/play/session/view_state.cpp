@@ -11,7 +11,7 @@ namespace app {
 namespace {
 
 constexpr sim::Time kMinVisibleSpan = 2 * sim::kMillisecond;
-constexpr sim::Time kMaxVisibleSpan = 24 * 3600 * sim::kSecond;
+constexpr sim::Time kMaxVisibleSpan = sim::kLatest + sim::kLatest / 10; // the longest run, with a margin
 
 // The playhead's position during playback, as a fraction of the width: mostly past, with some space for later events.
 constexpr double kPlayheadPosition = 0.92;

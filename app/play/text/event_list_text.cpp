@@ -342,7 +342,7 @@ std::string leadership_text(const history::Highlights& highlights, std::size_t p
     std::vector<std::string> parts;
     if (current.election_term != 0) {
         const bool superseded = all[highlights.periods().index_at(now)].newest_term > current.election_term;
-        parts.push_back(text_of_election(current, superseded, now, catalog));
+        parts.push_back(text_of_election(current, superseded && highlights.sees_all_nodes(), now, catalog));
     } else {
         const bool has_leader = current.leadership.leader != raft::kNobody;
         if (current.groups_changed) {
@@ -351,7 +351,9 @@ std::string leadership_text(const history::Highlights& highlights, std::size_t p
             parts.push_back(catalog.fill("chapter.term", {{"term", std::to_string(current.leadership.term)}}));
         }
         const sim::Time leaderless_time = has_leader ? 0 : time_without_leader(highlights, period, now);
-        parts.push_back(text_of_leadership(current, leaderless_time, catalog));
+        const bool is_known = has_leader || highlights.sees_all_nodes();
+        parts.push_back(is_known ? text_of_leadership(current, leaderless_time, catalog)
+                                 : std::string(catalog.get("trace.no_known_leader")));
     }
     const raft::Index committed = std::max(current.committed, highlights.committed_at(end)) - current.committed;
     if (committed > 0) parts.push_back(catalog.fill("chapter.committed", {{"count", std::to_string(committed)}}));

@@ -72,8 +72,25 @@ std::string node_event_key(const raft::NodeEvent& event, const Catalog& catalog)
     }
 }
 
-// Returns the key for an event in which a leader sends messages, or an empty string for other events.
-std::string key_of_sending(const history::Record& record, int nodes) {
+bool is_first_report(const history::Record& record) {
+    return record.is(NodeEventKind::AdoptsTerm) && record.is(history::Record::kFirstReport);
+}
+
+// Returns the key of the text under an event for which an imported trace gives no reason.
+std::string_view key_without_reason(const history::Record& record) {
+    switch (static_cast<NodeEventKind>(record.subkind)) {
+        case NodeEventKind::FallsSilent: return "trace.silent.means";
+        case NodeEventKind::IsNamedLeader: return "trace.named_leader.means";
+        case NodeEventKind::IsLostAsLeader: return "trace.lost_leader.means";
+        case NodeEventKind::HasLostEntries: return "trace.lost_entries.means";
+        case NodeEventKind::StartsFromBackup: return "trace.backup.means";
+        default: return is_first_report(record) ? "trace.first_report.means" : "why.not_told";
+    }
+}
+
+// Returns the key of a title that depends on the record's flags, or an empty string for other events.
+std::string key_by_flags(const history::Record& record, int nodes) {
+    if (is_first_report(record)) return "trace.is_in_term";
     if (record.is(history::Record::kInParts)) return "event.sends_snapshot_part";
     if (!record.is(NodeEventKind::SendsHeartbeat)) return {};
     if (nodes == 1) return "event.sends_heartbeat_alone";
@@ -104,10 +121,11 @@ void describe_node_event(Sentence& sentence, const history::Page& page, const hi
                          const Catalog& catalog) {
     const history::Decision decision = history::decision_of(page.node_event_of(record), {});
     const raft::NodeEvent& event = decision.event;
-    const bool has_command = event.entry.term != 0 || event.entry.command.op == raft::Op::Other;
+    const bool has_command =
+        event.entry.term != 0 || event.entry.command.op == raft::Op::Other || event.kind == NodeEventKind::UsesMembers;
     sentence.tone = history::importance_of(event.kind).tone;
-    const std::string sending_key = key_of_sending(record, nodes);
-    sentence.title = catalog.fill(sending_key.empty() ? node_event_key(event, catalog) : sending_key,
+    const std::string special_key = key_by_flags(record, nodes);
+    sentence.title = catalog.fill(special_key.empty() ? node_event_key(event, catalog) : special_key,
                                   {{"node", node_name(sentence.node, catalog)},
                                    {"peer", node_name(event.peer, catalog)},
                                    {"term", std::to_string(event.term)},
@@ -116,7 +134,7 @@ void describe_node_event(Sentence& sentence, const history::Page& page, const hi
                                    {"op", has_command ? command_text(event.entry.command) : std::string()},
                                    {"result", std::to_string(event.result)}});
     if (!record.has_rule() && !event.refused_by) {
-        sentence.detail = catalog.get(event.kind == NodeEventKind::FallsSilent ? "trace.silent.means" : "why.not_told");
+        sentence.detail = catalog.get(key_without_reason(record));
         return;
     }
     // The node accepts the request because it is leader. It may not append anything yet, for example during a

@@ -169,7 +169,7 @@ Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalo
     Lines lines;
     if (const std::string name = name_in_trace(world, id); !name.empty())
         add_fact(lines, catalog.get("facts.told_name"), name);
-    const bool is_known = sim::Capabilities(world).knows_state(id);
+    const bool is_known = sim::Capabilities(world).knows_role(id);
     const bool has_term = sim::Capabilities(world).knows_term(id);
     if (server.silent || (!server.up && !sim::Capabilities(world).knows_log(id))) {
         add_fact(lines, catalog.get("facts.state"),

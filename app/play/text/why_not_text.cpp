@@ -122,6 +122,13 @@ std::string_view statement_suffix(const why::Claim& claim, const sim::World& wor
     return is_behind ? "so_equal" : "so";
 }
 
+// If a true claim about a leader rests on another node's word, returns that node. Otherwise returns kNobody.
+raft::NodeId reporter_of(const why::Claim& claim, const sim::World& world) {
+    if (const auto* leads = std::get_if<why::Leads>(&claim)) return sim::Capabilities(world).reporter_of(leads->node);
+    if (!std::holds_alternative<why::HasLeader>(claim)) return raft::kNobody;
+    return sim::Capabilities(world).reporter_of(*sim::current_leader(world));
+}
+
 // Says which entry is meant, since several may hold the same command, or what the answer assumes.
 std::string details_of(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
     if (std::holds_alternative<why::SurvivesFailure>(claim)) {
@@ -292,9 +299,12 @@ std::string question_text(const why::Claim& claim, const sim::World& world, cons
 }
 
 AnswerText true_claim_text(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
-    return {.title = capitalized(claim_text(claim, statement_suffix(claim, world), world, catalog)),
-            .details = details_of(claim, world, catalog),
-            .is_true = true};
+    AnswerText text{.title = capitalized(claim_text(claim, statement_suffix(claim, world), world, catalog)),
+                    .details = details_of(claim, world, catalog),
+                    .is_true = true};
+    if (const raft::NodeId reporter = reporter_of(claim, world); reporter != raft::kNobody)
+        text.details = catalog.fill("trace.as_reported", {{"peer", node_name(reporter, catalog)}});
+    return text;
 }
 
 AnswerText answer_text(const why::Claim& claim, std::span<const why::Statement> present, const why::Answer& answer,

@@ -117,6 +117,8 @@ Json server_json(const sim::World& world, const sim::Server& server) {
     const bool up = server.up;
     Json object{{"id", node_json(node.id)}, {"up", up}, {"paused", server.paused}};
     if (server.silent) object.emplace("silent", true);
+    if (const raft::NodeId reporter = sim::Capabilities(world).reporter_of(node.id); reporter != raft::kNobody)
+        object.emplace("reported_by", node_json(reporter));
     object.emplace("role", name_of(up ? node.role : raft::Role::Follower));
     object.emplace("term", up ? node.current_term : server.disk.current_term);
     object.emplace("voted_for", node_json(up ? node.voted_for : server.disk.voted_for));

@@ -119,8 +119,8 @@ class AbsenceFinder {
         if (line.term > 0) member.terms[next.time] = line.term;
         if (line.kind == RaftKind::Starts) member.starts.insert(next.time);
         if (line.kind == RaftKind::BecomesCandidate) member.campaigns.insert(next.time);
-        const bool is_from_peer =
-            !line.peer.empty() && line.kind != RaftKind::RequestsVote && line.kind != RaftKind::TransfersLeadership;
+        const bool is_from_peer = !line.peer.empty() && line.kind != RaftKind::RequestsVote &&
+                                  line.kind != RaftKind::TransfersLeadership && line.kind != RaftKind::LosesLeader;
         if (is_from_peer && peer_has_no_log) members_[line.peer].reached.insert(next.time);
     }
 

@@ -33,7 +33,8 @@ std::pair<raft::Term, int> position_in_terms(const EtcdServerLine& line) {
 // right order, unless a restart has undone a term.
 void sort_by_terms(std::span<RaftLine> group) {
     const auto has_term = [](const RaftLine& current) {
-        return current.line.kind != Kind::UsesMembers && current.line.kind != Kind::LosesQuorum;
+        return current.line.kind != Kind::UsesMembers && current.line.kind != Kind::LosesQuorum &&
+               current.line.kind != Kind::HasLostEntries;
     };
     std::vector<raft::Term> terms; // since the last restart in the group
     for (const RaftLine& current : group) {
@@ -123,21 +124,31 @@ void remove_last(RaftLines& lines, Kind kind, sim::Time start) {
 }
 
 // Removes the final lines whose terms a restart has undone, and returns their number.
-// A member logs a new term before it is on its disk, so a crash can undo the term. The lines stay if stored data was
-// lost instead: the member restarts with term 0, or it got another's vote, which it requests after storing the term.
+// A member logs a new term before it is on its disk, so a crash can undo the term. The lines stay if they show that the
+// term was stored: the member started in it, or got another's vote, which it requests after storing the term.
 std::size_t remove_unstored_terms(RaftLines& lines, raft::Term stored) {
     auto first = lines.end();
     while (first != lines.begin() && std::prev(first)->line.term > stored)
         --first;
-    const auto counts_vote_of_peer = [](const RaftLine& current) {
+    const auto shows_stored_term = [](const RaftLine& current) {
         const EtcdServerLine& line = current.line;
-        return line.kind == Kind::CountsVote && !line.is_pre_vote && line.peer != line.node;
+        return line.kind == Kind::Starts ||
+               (line.kind == Kind::CountsVote && !line.is_pre_vote && line.peer != line.node);
     };
-    const bool has_lost_data = stored == 0 || std::any_of(first, lines.end(), counts_vote_of_peer);
-    if (has_lost_data) return 0;
+    if (std::any_of(first, lines.end(), shows_stored_term)) return 0;
     const auto count = static_cast<std::size_t>(lines.end() - first);
     lines.erase(first, lines.end());
     return count;
+}
+
+// Returns whether the process whose start is the first of these lines has lost data that its member had stored.
+bool starts_without_its_data(std::span<const RaftLine> lines) {
+    if (lines.front().line.term == 0 || starts_from_backup(lines.front().line)) return true;
+    for (const RaftLine& later : lines.subspan(1)) {
+        if (later.line.kind == Kind::Starts) break;
+        if (later.line.kind == Kind::HasLostEntries) return true;
+    }
+    return false;
 }
 
 // Returns the lines that show a lasting state, and counts in `undone` those that restarts undid.
@@ -147,25 +158,31 @@ RaftLines lasting_lines(RaftLines lines, std::size_t& undone) {
     RaftLines kept;
     std::optional<sim::Time> started;       // the time of a start that no configuration has followed yet
     std::optional<std::ptrdiff_t> replayed; // the position in `kept` of the latest configuration of that replay
-    for (RaftLine& current : lines) {
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        RaftLine& current = lines[i];
+        const bool continues_replay =
+            replayed && current.time - kept[static_cast<std::size_t>(*replayed)].time <= sim::kSecond;
         if (current.line.kind == Kind::Starts) {
             // These two lines are written by the new process.
             remove_last(kept, Kind::BecomesFollower, current.time);
             remove_last(kept, Kind::UsesMembers, current.time);
-            undone += remove_unstored_terms(kept, current.line.term);
+            if (!starts_without_its_data(std::span(lines).subspan(i)))
+                undone += remove_unstored_terms(kept, current.line.term);
             current.restarts = !kept.empty();
             started = current.time;
             replayed.reset();
         } else if (current.line.kind == Kind::UsesMembers) {
             if (current.line.voters.empty() || (!kept.empty() && kept.back().line == current.line)) continue;
-            const bool continues_replay =
-                replayed && current.time - kept[static_cast<std::size_t>(*replayed)].time <= sim::kSecond;
             if (continues_replay) kept.erase(kept.begin() + *replayed);
             // A member that joins gets the configurations only once it hears from the leader.
             const bool begins_replay =
                 started && (current.time - *started <= kMaxReplayDelay || current.line.voters.size() == 1);
             replayed = continues_replay || begins_replay ? std::optional(std::ssize(kept)) : std::nullopt;
             started.reset();
+        } else if (current.line.kind == Kind::HasLostEntries && continues_replay &&
+                   std::ranges::count(kept[static_cast<std::size_t>(*replayed)].line.voters, current.line.node) == 0) {
+            kept.erase(kept.begin() + *replayed); // the panic has cut the replay short
+            replayed.reset();
         }
         kept.push_back(std::move(current));
     }
@@ -209,11 +226,47 @@ void infer_authors(std::vector<EtcdProcessLine>& lines, const std::vector<Author
     }
 }
 
+// --- Panics ---
+
+// A panic is logged, and then printed once more by Go. Returns whether the line is such a copy. If so, `previous` gets
+// its time in case it has none, because the copy comes first if the newest line does.
+bool merge_repeated_panic(RaftLine& previous, const EtcdServerLine& line) {
+    const auto key = [](const EtcdServerLine& panic) {
+        return std::tuple(panic.kind, panic.last_log_index, panic.own_last_index);
+    };
+    if (line.kind != Kind::HasLostEntries || key(previous.line) != key(line)) return false;
+    if (!previous.line.time && line.time) previous = {line, *line.time};
+    return true;
+}
+
+// Returns the member that wrote the panic at `position`. If one log follows the other, a neighboring line shows it. In
+// mixed logs, it is the member that last started with the index that the panic names.
+std::string author_of_panic(const RaftLines& lines, std::size_t position, bool are_mixed, const std::string& fallback) {
+    const RaftLine& panic = lines[position];
+    const auto may_be_author = [&](const RaftLine& other) {
+        if (!are_mixed) return !other.line.node.empty();
+        return other.line.kind == Kind::Starts && other.line.own_last_index == panic.line.own_last_index;
+    };
+    // The author's lines follow the panic if the newest line comes first, or if the excerpt begins with it.
+    const auto before = std::find_if(lines.rend() - static_cast<std::ptrdiff_t>(position), lines.rend(), may_be_author);
+    const auto after = std::find_if(lines.begin() + static_cast<std::ptrdiff_t>(position), lines.end(), may_be_author);
+    if (before == lines.rend()) return after == lines.end() ? fallback : after->line.node;
+    const auto distance = [&](const RaftLine& other) {
+        return std::pair(other.time > panic.time, std::abs(panic.time - other.time));
+    };
+    return after != lines.end() && distance(*after) < distance(*before) ? after->line.node : before->line.node;
+}
+
 } // namespace
+
+bool starts_from_backup(const EtcdServerLine& line) {
+    return line.kind == Kind::Starts && line.term == 1 && !line.voters.empty();
+}
 
 MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
     MemberLogs logs;
     std::vector<AuthoredLine> authored_lines;
+    RaftLines raft_lines;
     std::size_t skipped = 0;
     sim::Time time = 0; // a line without a time has that of the line before
     bool has_fractions = false;
@@ -221,9 +274,9 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
         if (auto line = read_etcd_server_line(text_line)) {
             time = line->time.value_or(time);
             has_fractions = has_fractions || time % sim::kSecond != 0;
-            authored_lines.push_back({line->node, time, logs.process_lines.size()});
-            if (line->kind != Kind::Redundant)
-                logs.raft_lines[authored_lines.back().author].push_back({std::move(*line), time});
+            if (!line->node.empty()) authored_lines.push_back({line->node, time, logs.process_lines.size()});
+            if (raft_lines.empty() || !merge_repeated_panic(raft_lines.back(), *line))
+                raft_lines.push_back({std::move(*line), time});
             return;
         }
         auto line = read_etcd_process_line(text_line);
@@ -233,6 +286,19 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
         if (!line->author.empty()) authored_lines.push_back({line->author, *line->time, logs.process_lines.size()});
         logs.process_lines.push_back(std::move(*line));
     });
+
+    // Lines before the first time, such as a panic at the top of an excerpt, get that time.
+    const auto first_timed =
+        std::ranges::find_if(raft_lines, [](const RaftLine& line) { return line.line.time.has_value(); });
+    if (first_timed != raft_lines.end())
+        std::for_each(raft_lines.begin(), first_timed, [&](RaftLine& line) { line.time = first_timed->time; });
+    const bool are_mixed = are_logs_mixed(authored_lines);
+    const std::string fallback = are_mixed || authored_lines.empty() ? "unnamed" : authored_lines.front().author;
+    for (std::size_t i = 0; i < raft_lines.size(); ++i) {
+        EtcdServerLine& line = raft_lines[i].line;
+        if (line.kind == Kind::HasLostEntries) line.node = author_of_panic(raft_lines, i, are_mixed, fallback);
+        if (line.kind != Kind::Redundant) logs.raft_lines[line.node].push_back(raft_lines[i]);
+    }
 
     std::size_t undone = 0;
     std::size_t reversed = 0;

@@ -24,6 +24,10 @@ struct MemberLogs {
     std::vector<EtcdProcessLine> process_lines;
 };
 
+// Returns whether the line starts a member from a restored snapshot. Only such a member knows its peers at once in term
+// 1, because no leader is elected before term 2.
+bool starts_from_backup(const EtcdServerLine& line);
+
 // Adds notes to `conversion` about the lines that are left out or reordered.
 MemberLogs read_member_logs(std::string_view text, Conversion& conversion);
 

@@ -56,8 +56,9 @@ constexpr std::array kPhrases{
     Phrase{"%n switched to configuration voters=", Kind::UsesMembers},
     Phrase{"raft.node: %n elected leader %p at term %t", Kind::KnowsLeader},
     Phrase{"raft.node: %n changed leader from %x to %p at term %t", Kind::KnowsLeader},
-    Phrase{"raft.node: %n lost leader %x at term %t", Kind::LosesLeader},
+    Phrase{"raft.node: %n lost leader %p at term %t", Kind::LosesLeader},
     Phrase{"newRaft %n [peers: [", Kind::Starts},
+    Phrase{"tocommit(%i) is out of range [lastIndex(%I)]", Kind::HasLostEntries},
 };
 
 bool consume_prefix(std::string_view& text, std::string_view prefix) {
@@ -129,6 +130,8 @@ std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase)
         const bool has_voters_and_term =
             consume_ids(text, line.voters, 16) && consume_prefix(text, ", term: ") && consume_number(text, line.term);
         if (!has_voters_and_term) return std::nullopt;
+        text.remove_prefix(std::min(text.find("lastindex: "), text.size()));
+        if (consume_prefix(text, "lastindex: ")) consume_number(text, line.own_last_index);
     }
     return line;
 }
@@ -189,7 +192,8 @@ std::string id_after(std::string_view line, std::string_view key) {
 std::optional<EtcdServerLine> read_etcd_server_line(std::string_view line) {
     const auto has = [line](std::string_view word) { return line.find(word) != kNowhere; };
     // Every line that can match has one of these words, so most lines are spared the slow search below.
-    if (!has("term") && !has(" votes") && !has("voters=") && !has("stepped down")) return std::nullopt;
+    if (!has("term") && !has(" votes") && !has("voters=") && !has("stepped down") && !has("tocommit"))
+        return std::nullopt;
     for (std::size_t at = 0; at < line.size(); ++at) {
         const std::string_view before = line.substr(0, at);
         const bool starts_word = at == 0 || before.ends_with(' ') || before.ends_with('\t') || before.ends_with('"') ||
@@ -241,7 +245,7 @@ std::optional<EtcdProcessLine> read_etcd_process_line(std::string_view line) {
     } else if (has("publish") && has("{Name:")) {
         found.kind = PublishesName;
         found.subject = value_after(line, "{Name:");
-    } else if (has("starting local member")) {
+    } else if (has("starting local member") || has("forcing restart")) {
         found.kind = Starts;
     } else if (found.author.empty()) {
         return std::nullopt;

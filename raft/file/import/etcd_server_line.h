@@ -40,6 +40,10 @@ struct EtcdServerLine {
         LosesQuorum,
         TransfersLeadership,
         GetsTimeoutNow,
+        // The panic "tocommit(N) is out of range", which names no node. A leader's heartbeat never has a commit index
+        // beyond
+        // what its receiver has acknowledged. N is in `last_log_index`.
+        HasLostEntries,
     };
 
     Kind kind = Kind::Redundant;
@@ -53,7 +57,7 @@ struct EtcdServerLine {
     std::vector<std::string> voters;
     std::vector<std::string> old_voters; // in joint consensus
     std::vector<std::string> learners;
-    // What a voter prints about itself.
+    // What a member prints about itself when it votes, starts or panics.
     raft::Index own_last_index = 0;
     raft::Term own_last_term = 0;
     std::string vote;   // "0": nobody
@@ -62,7 +66,7 @@ struct EtcdServerLine {
     friend bool operator==(const EtcdServerLine&, const EtcdServerLine&) = default;
 };
 
-// Returns nullopt if the line is not about terms, roles, votes or members.
+// Returns nullopt if the line is not about terms, roles, votes, members or lost entries.
 std::optional<EtcdServerLine> read_etcd_server_line(std::string_view line);
 
 bool is_etcd_server_log(std::string_view text);

@@ -15,6 +15,7 @@
 #include "raft/core/log.h"
 #include "raft/core/rules.h"
 #include "raft/file/import/etcd_absences.h"
+#include "raft/file/import/etcd_reported_leaders.h"
 #include "raft/file/text/json_writer.h"
 
 namespace file {
@@ -122,13 +123,18 @@ class ServerLogConverter {
         }
         choose_names(records);
         Json head{{"event", "cluster"}, {"nodes", names_}, {"at", 0}};
-        const auto first_with_voters = std::ranges::find_if(
-            records, [this](const Record& record) { return !without_omitted(record.line.voters).empty(); });
-        if (first_with_voters != records.end()) head["members"] = without_omitted(first_with_voters->line.voters);
+        if (const std::vector<std::string> voters = initial_voters(records); !voters.empty()) {
+            head["members"] = voters;
+        } else {
+            result_.add_note(
+                {"unlisted_members", "no line lists the members, so the cluster may have more than are shown"});
+        }
         result_.events = one_line(head) + '\n';
         start_ = records.front().time;
-        if (records.front().line.time)
-            result_.source.clock_start = std::max<sim::Time>(start_ + records.front().line.zone, 0);
+        const auto first_timed =
+            std::ranges::find_if(records, [](const Record& record) { return record.line.time.has_value(); });
+        if (first_timed != records.end())
+            result_.source.clock_start = std::max<sim::Time>(start_ + first_timed->line.zone, 0);
         add_labels(logs.process_lines);
         convert_all(records, detail::find_absences(logs));
         return std::move(result_);
@@ -143,6 +149,24 @@ class ServerLogConverter {
         std::optional<EtcdServerLine> announcement; // the line that explains its next change of role
         std::vector<std::string> learners;
     };
+
+    // The first list of voters may follow a removal, so those who took part in elections before it count too. Returns
+    // nothing if there is no such list.
+    std::vector<std::string> initial_voters(const std::vector<Record>& records) const {
+        std::set<std::string> earlier;
+        for (const Record& record : records) {
+            const EtcdServerLine& line = record.line;
+            if (line.kind == Kind::RequestsVote) earlier.insert({line.node, line.peer});
+            if (line.kind == Kind::KnowsLeader || line.kind == Kind::LosesLeader) earlier.insert(line.peer);
+            std::vector<std::string> voters = without_omitted(line.voters);
+            if (voters.empty()) continue;
+            for (const std::string& id : earlier) {
+                if (std::ranges::count(voters, id) == 0) voters.push_back(id);
+            }
+            return without_omitted(voters);
+        }
+        return {};
+    }
 
     void add_labels(const std::vector<detail::EtcdProcessLine>& lines) {
         for (const std::string& id : names_) {
@@ -168,6 +192,10 @@ class ServerLogConverter {
             }
             before.emplace(std::to_address(position), change);
         }
+        std::set<std::string> without_log = names_;
+        for (const Record& record : records)
+            without_log.erase(record.line.node);
+        detail::ReportedLeaders leaders(without_log);
         auto next = before.begin();
         const auto write_changes_before = [&](const Record* record) {
             // In the order of PresenceChange::Kind.
@@ -180,6 +208,7 @@ class ServerLogConverter {
                        {"n", ++last_event_number_}});
                 members_[change.member].absence =
                     change.kind == PresenceChange::Kind::IsHeardAgain ? 0 : last_event_number_;
+                if (change.kind != PresenceChange::Kind::IsHeardAgain) leaders.mark_absent(change.member);
             }
         };
         for (const Record& record : records) {
@@ -188,6 +217,13 @@ class ServerLogConverter {
             if (!names_.contains(record.line.node)) continue;
             if (record.restarts) write({{"event", "restart"}, {"node", record.line.node}});
             convert(record.line, members_[record.line.node]);
+            for (const auto& [leader, reporter, term] : leaders.observe(record.line)) {
+                Json report{
+                    {"event", term ? "is_named_leader" : "is_lost_as_leader"}, {"node", leader}, {"peer", reporter}};
+                if (term) report["term"] = *term;
+                write(report);
+            }
+            if (record.line.kind == Kind::HasLostEntries) leaders.mark_absent(record.line.node);
         }
         write_changes_before(std::to_address(records.end()));
     }
@@ -259,6 +295,7 @@ class ServerLogConverter {
         switch (line.kind) {
             case Kind::Starts:
                 member = {.learners = member.learners};
+                if (detail::starts_from_backup(line)) write_state(line, {{"event", "starts_from_backup"}});
                 write_state(line, {{"role", "follower"}});
                 write_members(line, member);
                 break;
@@ -283,7 +320,11 @@ class ServerLogConverter {
                 member.is_follower = true;
                 break;
             case Kind::BecomesCandidate:
-                write_state(line, {{"event", "starts_election"}, {"role", "candidate"}, {"voted_for", line.node}},
+                write_state(line,
+                            {{"event", "starts_election"},
+                             {"role", "candidate"},
+                             {"voted_for", line.node},
+                             {"votes", {{"granted", Json::array({line.node})}, {"refused", Json::array()}}}},
                             with_cause(reason_to_campaign(member.announcement, line.term), member));
                 member.announcement.reset();
                 member.is_follower = false;
@@ -317,6 +358,13 @@ class ServerLogConverter {
                 if (has_peer(line)) write_state(line, {{"leader", line.peer}});
                 break;
             case Kind::LosesLeader: write_state(line, {{"leader", nullptr}}); break;
+            case Kind::HasLostEntries:
+                write({{"event", "has_lost_entries"},
+                       {"node", line.node},
+                       {"index", line.last_log_index},
+                       {"n", ++last_event_number_}});
+                write({{"event", "kill"}, {"node", line.node}, {"cause", last_event_number_}});
+                break;
             case Kind::Redundant: break;
         }
     }

@@ -21,7 +21,8 @@ RAFTARIUM_ABI_BEGIN
 // For error messages: explains how to open another program's log.
 inline constexpr std::string_view kTraceHint =
     "a line such as { \"event\": \"cluster\", \"nodes\": [1, 2, 3] }; "
-    "raftarium convert creates such lines from dslogs, etcd and tlc logs";
+    "raftarium convert creates such lines from etcd and dslogs logs that give a term or role, as in \"became leader at "
+    "term 2\", and from tlc logs with their \"State 1\"";
 
 // Returns whether the event marks the start of a trace.
 bool starts_trace(std::string_view event);

@@ -225,6 +225,12 @@ void TraceNode::enter_term(raft::Term term) {
     become(raft::Role::Follower);
 }
 
+void TraceNode::assume_leadership(raft::Term term, const raft::Configuration& configuration) {
+    enter_term(term);
+    become(raft::Role::Leader);
+    node_.configuration = configuration;
+}
+
 std::vector<sim::ImportedStep::ReportedEvent> TraceNode::infer_from(const raft::Message& sent) {
     if (sent.term < node_.current_term) return {};
     const raft::Node before = node_;
@@ -313,6 +319,7 @@ void TraceNode::apply_event(const Fields& line, raft::NodeEvent& node_event, con
             break;
         case BecomesLeader: become(raft::Role::Leader); break;
         case AdoptsTerm:
+        case StartsFromBackup:
         case StepsDown: become(raft::Role::Follower); break;
         case GrantsVote:
             node_event.repeated = node_.voted_for == node_event.peer;

@@ -47,6 +47,9 @@ class TraceNode {
     // Infers the node's state from a message that it sends, for a node whose state the trace never reports.
     std::vector<sim::ImportedStep::ReportedEvent> infer_from(const raft::Message& sent);
 
+    // Makes the node the leader of the term, because a node with this configuration says so.
+    void assume_leadership(raft::Term term, const raft::Configuration& configuration);
+
     // Returns whether the trace reports the node's vote in every term.
     bool reports_votes() const { return votes_reported_ && !vote_missing_; }
 

@@ -10,6 +10,7 @@
 #include "raft/file/import/trace_votes.h"
 #include "raft/file/scenario/input_groups.h"
 #include "raft/file/text/numbers.h"
+#include "raft/sim/disk_check.h"
 #include "raft/sim/input_fields.h"
 #include "raft/sim/world.h"
 
@@ -114,6 +115,10 @@ bool is_about_silence(std::optional<raft::NodeEventKind> kind) {
     return kind == raft::NodeEventKind::FallsSilent || kind == raft::NodeEventKind::IsHeardAgain;
 }
 
+bool is_leader_report(std::optional<raft::NodeEventKind> kind) {
+    return kind == raft::NodeEventKind::IsNamedLeader || kind == raft::NodeEventKind::IsLostAsLeader;
+}
+
 bool changes_log(std::optional<raft::NodeEventKind> kind) {
     using enum raft::NodeEventKind;
     return kind == AppendsRequest || kind == AppendsEntries || kind == RemovesConflict || kind == InstallsSnapshot;
@@ -137,7 +142,7 @@ sim::Time read_timestamp(const Field& field) {
 
 bool reports_node_state(std::string_view kind) {
     const auto event = raft::value_named<raft::NodeEventKind>(raft::kNodeEventNames, kind);
-    return kind.empty() || kind == "state" || (event && !is_about_silence(event));
+    return kind.empty() || kind == "state" || (event && !is_about_silence(event) && !is_leader_report(event));
 }
 
 TraceReader::TraceReader(const Fields& header, bool reports_applied) {
@@ -273,6 +278,7 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     }
     const raft::NodeId id = cluster_.names.node(line["node"]);
     if (line.as_field().problem().found()) return;
+    if (is_leader_report(event_kind)) return read_leader_report(id, *event_kind, line);
     set_silent(id, event_kind == raft::NodeEventKind::FallsSilent, line);
     if (is_about_silence(event_kind)) return;
     // A stopped node that does something must have restarted.
@@ -296,6 +302,29 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
         trace_.short_logs.emplace_back(now_, id);
     if (node_events.empty() && node.node() == before) return;
     add_step(id, line, std::move(node_events));
+}
+
+// What others say about a node is used only until the node reports its own state.
+void TraceReader::read_leader_report(raft::NodeId leader, raft::NodeEventKind kind, const Fields& line) {
+    const bool is_named = kind == raft::NodeEventKind::IsNamedLeader;
+    TraceNode& node = nodes_[leader];
+    raft::NodeEvent event(kind, is_named ? line["term"].unsigned_integer(1, sim::kMaxTerm) : node.node().current_term,
+                          {});
+    event.peer = cluster_.names.node(line["peer"]);
+    if (event.peer == leader) line["peer"].reject("a node other than \"node\"");
+    if (line.as_field().problem().found() || trace_.known_from.at(leader) != sim::kNever) return;
+    std::vector<sim::LeaderReport>& reports = trace_.leader_reports.at(leader);
+    if (!reports.empty()) reports.back().until = std::min(reports.back().until, now_);
+    if (is_named) {
+        if (stopped_.at(leader)) add_input(sim::Restart{leader}, line);
+        set_silent(leader, false, line);
+        reports.push_back({.at = now_, .term = event.term, .reporter = event.peer});
+        node.assume_leadership(event.term, nodes_[event.peer].node().configuration);
+    } else {
+        node.reset_volatile_state();
+    }
+    trace_.states.push_back(node.node());
+    add(leader, line, sim::ImportedStep{trace_.states.size() - 1, {{event}}});
 }
 
 // Marks an event as doubtful in two cases. Its line is older than an earlier line of the node, because threads may

@@ -57,6 +57,7 @@ class TraceReader {
     void read_timer(const Fields& line);
     void add_input(const sim::Input& input, const Fields& line);
     void read_node_event(const std::string& kind, const Fields& line);
+    void read_leader_report(raft::NodeId leader, raft::NodeEventKind kind, const Fields& line);
     void mark_doubtful_order(raft::NodeId node, const Fields& line, std::uint64_t first_event);
     void set_silent(raft::NodeId node, bool is_silent, const Fields& line);
     void add(raft::NodeId node, const Fields& line, auto payload);

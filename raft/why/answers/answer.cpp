@@ -7,6 +7,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/why/answers/reasons.h"
+#include "raft/why/answers/trace_facts.h"
 #include "raft/why/safety/failures.h"
 #include "raft/why/safety/present_leader.h"
 #include "raft/why/safety/voters.h"
@@ -44,7 +45,11 @@ struct AddReasons {
         reasons.commit_unknown(claim.node, entry_of(claim.node, claim.index));
     }
     void operator()(const IsUpToDate& claim) { reasons.stale_value(claim.node); }
-    void operator()(const HasLeader&) { reasons.no_leader(); }
+    void operator()(const HasLeader&) {
+        reasons.no_leader();
+        if (const raft::NodeSet unseen = unseen_members(world); !unseen.empty())
+            statements.push_back({.kind = Kind::MayLeadUnseen, .nodes = unseen});
+    }
     void operator()(const VotesFor& claim) { reasons.no_vote(claim.node, claim.candidate); }
     void operator()(const HasLeadersLog& claim) { reasons.other_log(claim.node); }
     void operator()(const IsAnswered& claim) { reasons.no_answer(claim.client); }

@@ -134,6 +134,7 @@ void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
 // Says why the candidate lacks this voter's vote.
 void Reasons::add_voter(const Election& election, NodeId voter) {
     if (const auto refusal = refusal_of(world_, voter, election.candidate)) return add(*refusal);
+    if (const auto answer = counted_answer(world_, voter, election.candidate)) return add(*answer);
     const std::size_t count_before = statements_.size();
     if (const Exchange* exchange = vote_request(election, voter)) {
         add_fate(*exchange);
@@ -245,8 +246,14 @@ void Reasons::no_leader() {
         if (!elects_leader_later) add_who_is_heard();
         return add_election(*election);
     }
-    add({.kind = Kind::NoCandidate});
+    const raft::NodeSet unseen = unseen_members(world_);
+    add({.kind = unseen.empty() ? Kind::NoCandidate : Kind::NoKnownCandidate});
     for (const sim::Server& other : world_.servers) {
+        // A vote shows a candidate that reports nothing, unless that node is already known to have won.
+        const NodeId vote = other.node.voted_for;
+        if (other.up && vote != raft::kNobody && unseen.contains(vote) &&
+            server(vote).node.current_term < other.node.current_term)
+            add({.kind = Kind::VotedForOther, .nodes = {other.node.id}, .peer = vote, .term = other.node.current_term});
         if (!add_if_down(other.node.id) && sim::Capabilities(world_).knows_state(other.node.id) &&
             !can_start_election(world_, other.node.id))
             add({.kind = Kind::NoTimer, .nodes = {other.node.id}});

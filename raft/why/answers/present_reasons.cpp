@@ -152,7 +152,7 @@ struct AddPresentReasons {
     bool add_votes(NodeId node) {
         const raft::Node& candidate = state(node);
         const bool is_pre_vote = is_pre_candidate(candidate);
-        if (!known.knows(sim::Detail::Votes) && !known.knows(sim::Detail::VotedFor)) return false;
+        if (!is_pre_vote && !known.knows(sim::Detail::Votes) && !known.knows(sim::Detail::VotedFor)) return false;
         return add_if_too_few({.kind = is_pre_vote ? Kind::PreVotes : Kind::Votes,
                                .node = node,
                                .nodes = is_pre_vote ? candidate.pre_votes.granted : votes_for(world, candidate),
@@ -222,7 +222,7 @@ struct AddPresentReasons {
         const NodeId best = std::ranges::max_element(world.servers, {}, rank)->node.id;
         if (running.contains(best) && campaigns(best)) {
             add_votes(best);
-        } else if (!quote(answer, {Kind::LeaderStopped, Kind::LeaderPaused})) {
+        } else if (!quote(answer, {Kind::LeaderStopped, Kind::LeaderPaused, Kind::NoKnownCandidate})) {
             add({.kind = Kind::NoCandidate});
         }
     }

@@ -140,6 +140,12 @@ struct Statement {
         RefusedByMistake,     // `nodes` refuse their votes to `node` because of `mistake`
         RejectsLeader,        // `node` is in `term`, which is later than that of the leader `peer`
         LeaderLacksCommitted, // `node`, the leader of `term`, lacks the committed entry `index`
+
+        // Nodes whose own lines an imported trace lacks.
+        NoAnswerCounted, // the candidate `node` has counted no answer of `nodes`
+        RefusalCounted,  // the candidate `node` has counted refusals of `nodes`
+        NoKnownCandidate,
+        MayLeadUnseen, // `nodes`
     };
 
     Kind kind = Kind::NotReached;
@@ -184,10 +190,11 @@ inline constexpr auto kStatementNames = std::to_array<std::string_view>({
     "logs_limit_votes", "can_lead_after_append", "can_lead_after_overwrite", "loss_undecided", "stale_match_index",
     "won_term", "timed_out_first", "few_running", "few_copies", "old_term", "commit_not_heard", "lacks_committed",
     "not_applied", "not_asked", "nothing_in_flight", "term_not_adopted", "makes_mistake", "refused_by_mistake",
-    "rejects_leader", "leader_lacks_committed",
+    "rejects_leader", "leader_lacks_committed", "no_answer_counted", "refusal_counted", "no_known_candidate",
+    "may_lead_unseen",
     // clang-format on
 });
-static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::LeaderLacksCommitted) + 1);
+static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::MayLeadUnseen) + 1);
 
 constexpr std::string_view name_of(Statement::Kind kind) {
     return kStatementNames[static_cast<std::size_t>(kind)];

@@ -37,10 +37,10 @@ struct IsReported {
 
     bool operator()(const Committed& claim) const { return knows_entry(claim.node, claim.index); }
     bool operator()(const KnowsCommitted& claim) const { return knows_entry(claim.node, claim.index); }
-    bool operator()(const Leads& claim) const { return known.knows_state(claim.node); }
+    bool operator()(const Leads& claim) const { return known.knows_role(claim.node); }
     bool operator()(const HasLeader&) const {
-        return std::ranges::all_of(world.servers, [this](const sim::Server& server) {
-            return known.knows_state(server.node.id) || !server.up || !sim::is_member(world, server.node.id);
+        return std::ranges::any_of(world.servers, [this](const sim::Server& server) {
+            return known.knows_role(server.node.id) || !server.up;
         });
     }
     bool operator()(const VotesFor& claim) const {
@@ -71,6 +71,30 @@ std::optional<sim::VoteRequest> vote_request_of(const sim::World& world, NodeId 
     // The trace does not report the candidate's last entry, but its RequestVote of this term may name it.
     const auto sent = sim::last_vote_request(world, candidate);
     return sent && sent->term == own.term ? *sent : own;
+}
+
+raft::NodeSet unseen_members(const sim::World& world) {
+    raft::NodeSet unseen;
+    for (const sim::Server& server : world.servers) {
+        const NodeId node = server.node.id;
+        if (!sim::Capabilities(world).knows_state(node) && (server.up || server.silent) && sim::is_member(world, node))
+            unseen.insert(node);
+    }
+    return unseen;
+}
+
+std::optional<Statement> counted_answer(const sim::World& world, NodeId voter, NodeId candidate) {
+    const sim::Capabilities known(world);
+    const raft::Node& node = world.servers[candidate].node;
+    const bool is_pre_vote = is_pre_candidate(node);
+    const bool counts =
+        is_pre_vote || (node.role == raft::Role::Candidate && known.knows(sim::Detail::Votes, candidate));
+    if (!counts || known.knows_state(voter)) return std::nullopt;
+    const bool has_refused = (is_pre_vote ? node.pre_votes.refused : node.votes_refused).contains(voter);
+    if (!has_refused && !world.servers[voter].up) return std::nullopt;
+    return Statement{.kind = has_refused ? Statement::Kind::RefusalCounted : Statement::Kind::NoAnswerCounted,
+                     .node = candidate,
+                     .nodes = {voter}};
 }
 
 std::optional<NodeId> silent_leader(const sim::World& world) {

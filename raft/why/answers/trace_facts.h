@@ -17,6 +17,13 @@ bool is_reported(const Claim& claim, const sim::World& world);
 // RequestVote. Returns nullopt for a follower.
 std::optional<sim::VoteRequest> vote_request_of(const sim::World& world, NodeId candidate);
 
+// Returns the members that may be running, but have reported nothing so far.
+raft::NodeSet unseen_members(const sim::World& world);
+
+// For a voter that reports nothing itself and whose vote is missing, returns what the candidate has heard from it.
+// Returns nullopt if that is unknown, or if the voter's absence says more.
+std::optional<Statement> counted_answer(const sim::World& world, NodeId voter, NodeId candidate);
+
 // Returns the leader of the highest term, if it has fallen silent.
 std::optional<NodeId> silent_leader(const sim::World& world);
 

@@ -49,6 +49,25 @@ TEST(ImportedTraceWindow, opens_and_plays_to_its_end) {
     EXPECT_TRUE(ui.session().settled());
 }
 
+TEST(ImportedTraceWindow, log_opens_paused_with_its_whole_timeline_in_view) {
+    Interface ui;
+    ui.apply(app::ToggleTimeline{});
+    ASSERT_FALSE(ui.program().settings().timeline);
+    ui.apply(
+        app::OpenPastedText{"2024/03/02 10:00:00 raft.node: a elected leader b at term 4\n"
+                            "2024/03/09 10:00:00 raft.node: a elected leader c at term 5\n"});
+    ui.run_frames(3);
+    constexpr sim::Time kWeek = sim::kSecond * 86'400 * 7;
+    EXPECT_FALSE(ui.session().playing());
+    EXPECT_EQ(ui.session().now(), kWeek);
+    EXPECT_TRUE(ui.program().settings().timeline);
+    EXPECT_EQ(ui.view_state().visible_from, 0);
+    EXPECT_GE(ui.view_state().visible_to, kWeek);
+    ui.key(ImGuiKey_Space);
+    EXPECT_TRUE(ui.session().playing());
+    EXPECT_LT(ui.session().now(), kWeek) << "it plays from its start";
+}
+
 TEST(ImportedTraceWindow, shows_the_notes_and_names_of_converted_logs) {
     Interface ui;
     ui.apply(app::OpenScenario{(tests::source_folder() / "tests/file/traces/etcd-json").string()});

@@ -107,6 +107,7 @@ ComposedLog model_checker_log(sim::Random& random) {
 ComposedLog long_server_log(sim::Random& random) {
     const auto old_lines = random.between(1, 9);
     ComposedLog log{.notes = {{"too_old", {std::to_string(sim::kLatest / sim::kSecond), std::to_string(old_lines)}}}};
+    log.notes["unlisted_members"] = {};
     for (int line = 1; line <= old_lines; ++line)
         log.text += fmt::format("raft2024/01/02 10:00:0{0} INFO: a1 became follower at term {0}\n", line);
     log.text += "raft2024/03/02 10:00:00 INFO: a1 became follower at term 10\n";
@@ -117,7 +118,7 @@ ComposedLog long_server_log(sim::Random& random) {
 ComposedLog copied_server_log(sim::Random& random) {
     const bool is_newest_first = random.chance(50);
     const bool is_repeated = random.chance(50);
-    ComposedLog log;
+    ComposedLog log{.notes = {{"unlisted_members", {}}}};
     for (int term = 1; term <= 4; ++term) {
         std::string lines = fmt::format("raft2024/01/02 10:00:0{0} INFO: a1 became candidate at term {0}\n", term);
         if (is_repeated) lines += lines;

@@ -159,6 +159,9 @@ bool has_majority(const Step& step, raft::NodeSet earlier_votes) {
 void add_events(Registry& registry) {
     add_step(registry, "trace.becomes_leader",
              [](const Phrase&, const Step& step) { return becomes(Role::Leader, step); });
+    add_step(registry, "trace.is_in_term",
+             [](const Phrase& said, const Step& step) { return step.after().current_term == said.number("term"); });
+    registry.general_texts({"trace.first_report.means"});
     add_step(registry, "trace.adds_learner", [](const Phrase& said, const Step& step) {
         return learners_of(step.after()).contains(said.node("peer")) &&
                said.text("op") == app::command_text(raft::command_of(step.after().configuration));

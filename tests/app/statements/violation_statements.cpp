@@ -170,9 +170,10 @@ void add_imported_violations(Registry& registry) {
 
 // The window shows these without a function that returns them.
 void add_verdicts(Registry& registry) {
-    for (const std::string_view id : {"election_safety", "leader_append_only", "log_matching", "leader_completeness",
-                                      "state_machine_safety", "elected_by_majority", "one_vote_per_term",
-                                      "terms_only_grow", "vote_erased", "stored_by_majority", "node_in_order"}) {
+    for (const std::string_view id :
+         {"election_safety", "leader_append_only", "log_matching", "leader_completeness", "state_machine_safety",
+          "elected_by_majority", "one_vote_per_term", "terms_only_grow", "vote_erased", "stored_by_majority",
+          "node_in_order", "entries_lost"}) {
         const std::string key = "safety." + std::string(id) + ".broken";
         registry.statement(key, [id](const Phrase&, const Context& context) {
             return std::ranges::any_of(context.moment.session().history().first_violations(),

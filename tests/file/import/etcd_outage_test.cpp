@@ -1,5 +1,6 @@
 // The logs of real etcd clusters show what was done to them, which truth.txt beside them lists. etcd-json is from
-// version 3.4.16. etcd-text is from 3.4.23, without the lines about its settings and its streams.
+// version 3.4.16. etcd-text is from 3.4.23, without the lines about its settings and its streams. etcd-3.5 is
+// from 3.5.30. etcd-restore is from 3.4.16, with shorter paths in its stack trace.
 #include <gmock/gmock.h>
 
 #include "raft/file/import/date_time.h"
@@ -105,6 +106,76 @@ TEST(MixedEtcdLogs, show_what_was_done) {
     std::erase(lines, "");
     std::ranges::stable_sort(lines, {}, [](std::string_view line) { return split_at(line, ',').at(1); });
     expect_truth("etcd-json", joined(lines));
+}
+
+std::string three_logs_in(const std::string& folder) {
+    return text_in(folder, "m1.log") + text_in(folder, "m2.log") + text_in(folder, "m3.log");
+}
+
+// Returns the labels of the members that have this event, once for each time.
+std::vector<std::string> members_with(std::string_view event, const std::string& log) {
+    const Scenario scenario = converted(log);
+    std::vector<std::string> members;
+    for (const std::string& line : events_in(scenario)) {
+        if (line.ends_with(event))
+            members.push_back(scenario.config.imported->source.labels.at(static_cast<std::size_t>(line.front() - 'A')));
+    }
+    return members;
+}
+
+TEST(EtcdPanic, is_blamed_on_its_member_in_any_order_of_the_lines) {
+    const std::string log = three_logs_in("etcd-3.5");
+    std::vector<std::string_view> lines = split_at(log, '\n');
+    EXPECT_THAT(members_with("has_lost_entries", log), testing::ElementsAre("m1", "m1"));
+    std::ranges::reverse(lines);
+    EXPECT_THAT(members_with("has_lost_entries", joined(lines)), testing::ElementsAre("m1", "m1"));
+    std::erase_if(lines, [](std::string_view line) { return !line.starts_with('{'); });
+    std::ranges::stable_sort(lines, {}, [](std::string_view line) { return split_at(line, ',').at(1); });
+    EXPECT_THAT(members_with("has_lost_entries", joined(lines)), testing::ElementsAre("m1", "m1"));
+    EXPECT_THAT(members_with("has_lost_entries", three_logs_in("etcd-restore")), testing::ElementsAre("m2"));
+    EXPECT_THAT(members_with("has_lost_entries", "panic: tocommit(9) is out of range [lastIndex(0)]."),
+                testing::ElementsAre("unnamed"));
+}
+
+TEST(EtcdRestore, is_named_in_each_log_and_makes_no_second_leader_of_a_term) {
+    const std::string all = three_logs_in("etcd-restore");
+    EXPECT_THAT(members_with("starts_from_backup", all), testing::UnorderedElementsAre("m1", "m2", "m3"));
+    for (const std::string& log : {all, text_in("etcd-restore", "m1.log"), text_in("etcd-restore", "m2.log"),
+                                   text_in("etcd-restore", "m3.log")}) {
+        const std::vector<std::string> violations = violations_in(converted(log));
+        EXPECT_THAT(violations, testing::Contains(testing::StartsWith("terms_only_grow")));
+        EXPECT_THAT(violations, testing::Not(testing::Contains(testing::StartsWith("election_safety"))));
+    }
+    EXPECT_THAT(members_with("starts_from_backup", three_logs_in("etcd-3.5")), testing::IsEmpty());
+}
+
+TEST_P(EtcdOutages, show_in_a_single_log_only_leaders_that_all_logs_confirm) {
+    const auto leaders_in = [](const std::string& text) {
+        const Scenario scenario = converted(text);
+        std::set<std::pair<raft::Term, std::string>> leaders;
+        for (const raft::Node& node : scenario.config.imported->states) {
+            if (node.role == raft::Role::Leader)
+                leaders.emplace(node.current_term, scenario.config.imported->names.at(node.id));
+        }
+        return leaders;
+    };
+    for (const char* name : {"m1.log", "m2.log", "m3.log", "m4.log"})
+        EXPECT_THAT(leaders_in(text_in(folder, name)),
+                    testing::AllOf(testing::IsSubsetOf(leaders_in(log)), testing::Not(testing::IsEmpty())))
+            << name;
+}
+
+TEST(ReportedLeader, lasts_while_a_member_follows_it) {
+    const std::string named =
+        "10:00:01 raft.node: a elected leader c at term 4\n10:00:01 raft.node: b elected leader c at term 4\n"
+        "10:00:02 raft.node: a lost leader c at term 4\n";
+    const auto trace_of = [](const std::string& log) {
+        return converted(replace_all(log, "10:00", "2024/03/02 10:00"));
+    };
+    EXPECT_EQ(sim::current_leader(at_end(trace_of(named))), 2);
+    EXPECT_EQ(sim::current_leader(at_end(trace_of(named + "10:00:03 b became follower at term 5\n"))), std::nullopt);
+    EXPECT_THAT(violations_in(trace_of(named + "10:00:03 raft.node: a elected leader d at term 4\n")),
+                testing::ElementsAre(testing::StartsWith("election_safety")));
 }
 
 } // namespace

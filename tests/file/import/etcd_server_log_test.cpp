@@ -65,7 +65,7 @@ TEST(EtcdServerLog, logs_of_several_members_are_ordered_even_within_a_second) {
 
 TEST(EtcdServerLog, every_format_means_the_same) {
     const Conversion expected = conversion_of(log_of(candidate()));
-    EXPECT_THAT(expected.notes, IsEmpty());
+    EXPECT_THAT(expected.notes, ElementsAre(testing::StartsWith("no line lists the members")));
     const auto without_clock = [](const Conversion& conversion) {
         return replace_all(conversion.events, std::to_string(conversion.source.clock_start.value()), "");
     };
@@ -94,7 +94,7 @@ TEST(EtcdServerLog, keeps_the_time_of_day_that_its_lines_show) {
 
 TEST(EtcdServerLog, other_lines_are_counted) {
     EXPECT_THAT(conversion_of("listening for peers\n" + log_of(voter()) + "\nslow fdatasync\n").notes,
-                ElementsAre("2 lines were not understood"));
+                ElementsAre("2 lines were not understood", testing::StartsWith("no line lists the members")));
 }
 
 TEST(EtcdServerLog, shows_restarts_and_members_also_if_the_older_file_comes_last) {
@@ -146,7 +146,8 @@ TEST(EtcdServerLog, restart_within_a_second_leaves_the_member_running) {
 TEST(EtcdServerLog, of_months_yields_its_last_days) {
     const std::string log = "raft2024/01/02 10:00:00 INFO: a1 became follower at term 2\n" + log_of(voter());
     EXPECT_EQ(conversion_of(log).events, conversion_of(log_of(voter())).events);
-    EXPECT_THAT(conversion_of(log).notes, ElementsAre(testing::HasSubstr("older lines are left out: 1")));
+    EXPECT_THAT(conversion_of(log).notes, ElementsAre(testing::HasSubstr("older lines are left out: 1"),
+                                                      testing::StartsWith("no line lists the members")));
 }
 
 } // namespace

@@ -5,6 +5,7 @@
 
 #include "raft/sim/capabilities.h"
 #include "tests/file/import/conversion_helpers.h"
+#include "tests/source_folder.h"
 
 namespace file {
 namespace {
@@ -165,55 +166,12 @@ TEST(Dslogs, new_process_that_has_forgotten_its_term_is_accused) {
                 ElementsAre(StartsWith("terms_only_grow")));
 }
 
-constexpr std::string_view kTlc = R"(Error: Invariant ElectionSafety is violated.
-Error: The behavior up to this point is:
-State 1: <Initial predicate>
-/\ messages = << >>
-/\ log = (n1 :> <<>> @@ n2 :> <<>> @@ n3 :> << >>)
-/\ state = (n1 :> Follower @@ n2 :> Follower @@ n3 :> Follower)
-/\ commitIndex = (n1 :> 0 @@ n2 :> 0 @@ n3 :> 0)
-/\ currentTerm = (n1 :> 1 @@ n2 :> 1 @@ n3 :> 1)
-/\ votedFor = (n1 :> Nil @@ n2 :> Nil @@ n3 :> Nil)
-
-State 2: <Timeout(n1) line 10, col 5 to line 20, col 50 of module raft>
-/\ messages = << >>
-/\ log = (n1 :> <<>> @@ n2 :> <<>> @@ n3 :> << >>)
-/\ state = (n1 :> Candidate @@ n2 :> Follower @@ n3 :> Follower)
-/\ commitIndex = (n1 :> 0 @@ n2 :> 0 @@ n3 :> 0)
-/\ currentTerm = (n1 :> 2 @@ n2 :> 1 @@ n3 :> 1)
-/\ votedFor = (n1 :> Nil @@ n2 :> Nil @@ n3 :> Nil)
-
-State 3: <RequestVote(n1,n2) line 30, col 5 to line 40, col 50 of module raft>
-/\ messages = ( [ mtype |-> RequestVoteRequest,
-    mterm |-> 2,
-    mlastLogTerm |-> 0,
-    mlastLogIndex |-> 0,
-    msource |-> n1,
-    mdest |-> n2 ] :>
-      1 )
-/\ log = (n1 :> <<>> @@ n2 :> <<>> @@ n3 :> << >>)
-/\ state = (n1 :> Candidate @@ n2 :> Follower @@ n3 :> Follower)
-/\ commitIndex = (n1 :> 0 @@ n2 :> 0 @@ n3 :> 0)
-/\ currentTerm = (n1 :> 2 @@ n2 :> 1 @@ n3 :> 1)
-/\ votedFor = (n1 :> Nil @@ n2 :> Nil @@ n3 :> Nil)
-
-State 4: <Receive(n2) line 50, col 5 to line 60, col 50 of module raft>
-/\ messages = ( [ mtype |-> RequestVoteRequest,
-    mterm |-> 2,
-    mlastLogTerm |-> 0,
-    mlastLogIndex |-> 0,
-    msource |-> n1,
-    mdest |-> n2 ] :>
-      0 )
-/\ log = (n1 :> <<[term |-> 2, value |-> v1]>> @@ n2 :> <<>> @@ n3 :> << >>)
-/\ state = (n1 :> Leader @@ n2 :> Follower @@ n3 :> Follower)
-/\ commitIndex = (n1 :> 0 @@ n2 :> 0 @@ n3 :> 0)
-/\ currentTerm = (n1 :> 2 @@ n2 :> 2 @@ n3 :> 1)
-/\ votedFor = (n1 :> n1 @@ n2 :> n1 @@ n3 :> Nil)
-)";
+std::string tlc_output() {
+    return text_of(tests::source_folder() / "tests/file/traces/tlc.txt");
+}
 
 TEST(TlcTrace, converts_to_node_events_and_messages) {
-    const Scenario scenario = converted(std::string(kTlc));
+    const Scenario scenario = converted(tlc_output());
     EXPECT_EQ(scenario.name, "TLC: Invariant ElectionSafety is violated.");
     EXPECT_THAT(events_in(scenario), Contains("A starts_election"));
     EXPECT_THAT(events_in(scenario), Contains("A message_sent"));
@@ -261,16 +219,15 @@ TEST(TlcTrace, new_term_keeps_the_role_and_reports_no_vote_without_that_variable
 }
 
 TEST(TlcTrace, only_the_first_of_several_is_used) {
-    const std::string two =
-        std::string(kTlc) + "\nError: Invariant Other is violated.\n" + tlc_state(1, "<<>>", "<<1, 1>>");
-    EXPECT_EQ(conversion_of(two).events, conversion_of(std::string(kTlc)).events);
+    const std::string two = tlc_output() + "\nError: Invariant Other is violated.\n" + tlc_state(1, "<<>>", "<<1, 1>>");
+    EXPECT_EQ(conversion_of(two).events, conversion_of(tlc_output()).events);
     EXPECT_THAT(conversion_of(two).notes, ElementsAre("contains 2 error traces; the first is used"));
-    EXPECT_THAT(conversion_of(std::string(kTlc)).notes, IsEmpty());
+    EXPECT_THAT(conversion_of(tlc_output()).notes, IsEmpty());
 }
 
 TEST(ForeignLog, copy_from_a_web_page_converts_the_same) {
     const std::string dslogs = "001000 PERS S0 Saved State T:1 VF:1\n001010 PERS S1 Saved State T:3 VF:1\n";
-    for (const std::string& log : {dslogs, std::string(kTlc)}) {
+    for (const std::string& log : {dslogs, tlc_output()}) {
         const Scenario clean = converted(log);
         EXPECT_EQ(converted(replace_all(log, " ", "\u00A0")).config, clean.config) << log;
         EXPECT_EQ(converted(replace_all("\n" + log, "\n", "\n\u00A0 ")).config, clean.config) << "indented: " << log;
@@ -289,9 +246,9 @@ TEST(CopiedText, unrelated_text_is_distinguished_from_a_malformed_run) {
 }
 
 TEST(TlcTrace, ignores_output_after_the_last_state) {
-    const Scenario clean = converted(std::string(kTlc));
+    const Scenario clean = converted(tlc_output());
     for (const std::string separator : {"\n", " \n"})
-        EXPECT_EQ(converted(std::string(kTlc) + separator + "42 states generated, 7 distinct states found.\n").config,
+        EXPECT_EQ(converted(tlc_output() + separator + "42 states generated, 7 distinct states found.\n").config,
                   clean.config);
 }
 

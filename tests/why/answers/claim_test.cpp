@@ -96,7 +96,8 @@ TEST(ClaimsAboutTraces, know_what_is_committed_though_a_log_does_not_report_its_
 TEST(ClaimsAboutTraces, are_not_asked_for_where_too_little_is_reported) {
     const sim::World world = import_trace(R"({ "node": "A", "role": "candidate", "term": 2 })");
     EXPECT_FALSE(why::is_applicable(why::VotesFor{1, 0}, world)) << "the trace reports nothing about B";
-    EXPECT_FALSE(why::is_applicable(why::HasLeader{}, world));
+    EXPECT_FALSE(why::is_applicable(why::Leads{1}, world));
+    EXPECT_TRUE(why::is_applicable(why::HasLeader{}, world)) << "it is answered from what A knows";
     EXPECT_TRUE(why::is_applicable(why::Leads{0}, world));
 }
 

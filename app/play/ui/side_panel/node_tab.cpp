@@ -42,7 +42,7 @@ void node_row(const Style& style, const sim::World& world, raft::NodeId node, Ac
     const auto number_or_dash = [](bool is_known, auto number) { return is_known ? std::to_string(number) : "–"; };
     const sim::Capabilities capabilities(world);
 
-    const bool has_role = capabilities.knows_state(node) || !server.up;
+    const bool has_role = capabilities.knows_role(node) || !server.up;
     cell(has_role ? role_label(style, world, node) : "–", role_text_color(style.theme, server));
 
     const raft::Term term = server.up ? server.node.current_term : server.disk.current_term;

@@ -11,14 +11,14 @@
 namespace app {
 namespace {
 
-// Moves the playhead to the mouse and centres the timeline there.
+// Moves the playhead to the mouse and centres the timeline there, unless it can show the whole run.
 void handle_mouse(const RunContext& context, const render::Rect& axis, ImVec2 corner, sim::Time end, Actions& actions) {
     if (!is_dragged(ImGuiMouseButton_Left)) return;
     const float fraction = std::clamp((ImGui::GetIO().MousePos.x - corner.x - axis.x) / axis.width, 0.0F, 1.0F);
     const auto at = static_cast<sim::Time>(std::llround(static_cast<double>(fraction) * static_cast<double>(end)));
     if (at == context.session.now()) return;
     const sim::Time span = context.view_state.visible_to - context.view_state.visible_from;
-    const sim::Time from = std::max<sim::Time>(0, at - span / 2);
+    const sim::Time from = span >= end ? 0 : std::max<sim::Time>(0, at - span / 2);
     actions.emplace_back(ShowTimeRange{from, from + span});
     actions.emplace_back(GoTo{at});
 }

@@ -1,0 +1,53 @@
+#include "raft/file/import/etcd_reported_leaders.h"
+
+#include <algorithm>
+
+namespace file::detail {
+RAFTARIUM_ABI_BEGIN
+namespace {
+
+// etcd logs "lost leader" after most of these, but not after a restart, and an excerpt may leave that line out.
+bool leaves_leader(const EtcdServerLine& line, const std::string& leader, raft::Term term) {
+    using enum EtcdServerLine::Kind;
+    if (line.term != 0 && line.term != term) return true;
+    return line.kind == Starts || line.kind == BecomesPreCandidate || line.kind == LosesLeader ||
+           (line.kind == KnowsLeader && line.peer != leader);
+}
+
+} // namespace
+
+std::vector<ReportedLeaders::Change> ReportedLeaders::observe(const EtcdServerLine& line) {
+    std::vector<Change> changes;
+    const auto followed = followed_.find(line.node);
+    if (followed != followed_.end() && leaves_leader(line, followed->second.leader, followed->second.term))
+        stop_following(line.node, changes);
+    if (!without_log_.contains(line.peer)) return changes;
+
+    // An excerpt often begins with the loss of a leader that was named long before.
+    if (line.kind == EtcdServerLine::Kind::LosesLeader && mentioned_.insert(line.peer).second)
+        changes.push_back({line.peer, line.node, std::nullopt});
+    if (line.kind == EtcdServerLine::Kind::KnowsLeader && line.term > 0) {
+        mentioned_.insert(line.peer);
+        followed_[line.node] = {line.peer, line.term};
+        if (raft::Term& term = shown_[line.peer]; term < line.term) {
+            term = line.term;
+            changes.push_back({line.peer, line.node, line.term});
+        }
+    }
+    return changes;
+}
+
+void ReportedLeaders::mark_absent(const std::string& member) {
+    if (const auto followed = followed_.find(member); followed != followed_.end()) followed->second.is_absent = true;
+}
+
+void ReportedLeaders::stop_following(const std::string& member, std::vector<Change>& changes) {
+    const std::string leader = followed_.at(member).leader;
+    followed_.erase(member);
+    const bool has_follower = std::ranges::any_of(
+        followed_, [&](const auto& other) { return other.second.leader == leader && !other.second.is_absent; });
+    if (!has_follower && shown_.erase(leader) > 0) changes.push_back({leader, member, std::nullopt});
+}
+
+RAFTARIUM_ABI_END
+} // namespace file::detail

@@ -1,0 +1,48 @@
+// Follows what the members of an etcd cluster say about leaders whose own logs are not given.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/file/import/etcd_server_line.h"
+
+namespace file::detail {
+RAFTARIUM_ABI_BEGIN
+
+class ReportedLeaders {
+  public:
+    struct Change {
+        std::string leader;
+        std::string reporter;
+        std::optional<raft::Term> term; // nullopt: the reporter no longer follows that leader
+    };
+
+    // `without_log` has the ids of the members whose logs are not given.
+    explicit ReportedLeaders(std::set<std::string> without_log) : without_log_(std::move(without_log)) {}
+
+    // Takes the lines of all members in the order of time. A leader is reported as long as a member follows it.
+    std::vector<Change> observe(const EtcdServerLine& line);
+    // The member has stopped or fallen silent, so its word no longer counts against that of the others.
+    void mark_absent(const std::string& member);
+
+  private:
+    struct Followed {
+        std::string leader;
+        raft::Term term = 0;
+        bool is_absent = false; // the follower
+    };
+
+    void stop_following(const std::string& member, std::vector<Change>& changes);
+
+    std::set<std::string> without_log_;
+    std::map<std::string, Followed> followed_; // by follower
+    std::map<std::string, raft::Term> shown_;  // the reported leaders
+    std::set<std::string> mentioned_;          // the leaders that have had a change
+};
+
+RAFTARIUM_ABI_END
+} // namespace file::detail
