@@ -217,6 +217,8 @@ int write_trial(const LabOptions& options, const lab::Experiment& experiment, co
     if (samples.size() > 1) throw OptionError{"--trial", "is given with a list, expected one value for each setting"};
     const lab::Recording recording =
         lab::record_trial(std::get<lab::Plan>(lab::make_plan(experiment, samples.front().settings)), *options.trial);
+    const lab::Sample sample{samples.front().settings, {recording.outcome}};
+    report_notes(options.experiment, result_notes({&sample}, language.catalog));
     const file::Scenario scenario = trial_scenario(experiment, recording, language);
     if (!options.out.empty()) {
         const int code = write_output(options.out, file::write_scenario(scenario), kExitSuccess);
@@ -265,7 +267,11 @@ int write_results(const LabOptions& options, const lab::Experiment& experiment, 
     for (const LabResult& result : results)
         request.results.push_back(&result);
     if (!options.out.empty()) code = std::max(code, write_plot(options, experiment, request, language, paint_png));
-    if (options.out == "-" || options.csv == "-") return code;
+    const bool has_printed = options.out == "-" || options.csv == "-";
+    // The text report has the notes next to each result.
+    if (has_printed || options.json)
+        report_notes(options.experiment, result_notes(request.samples(), language.catalog));
+    if (has_printed) return code;
     return print(options.json ? lab_json_report(experiment, results, settings)
                               : lab_text_report(experiment, results, settings, language),
                  code);
@@ -339,7 +345,8 @@ void add_setting_option(Subcommand& command, lab::Setting setting, std::vector<l
     const std::map<lab::SettingInfo::Kind, std::string> value_names{
         {Count, "N"}, {Percent, "PERCENT"}, {Time, "MS"}, {Range, "MIN-MAX"}, {Switch, "[on|off]"}, {Choice, "NAME"}};
     std::string help(info.help);
-    if (info.kind == Choice) help += ": " + raft::join(file::split_at(info.values, ','), ", ");
+    const auto name_of_value = [setting](lab::Value value) { return lab::write_value(setting, value); };
+    if (info.kind == Choice) help += ": " + raft::join(lab::offered_values(setting), ", ", name_of_value);
     CLI::Option* option = command.option(option_of(setting), value_names.at(info.kind), help, values, parse);
     option->expected(is_switch ? 0 : 1, 1)->group("Settings; each takes a list, such as 3,5,7");
 }

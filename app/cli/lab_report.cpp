@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "app/lab/lab_text.h"
@@ -54,6 +55,9 @@ file::Json result_json(const lab::Experiment& experiment, const LabResult& resul
     for (const lab::PublishedValue* published : lab::published_for(experiment, result.sample.settings))
         json["published"][std::string(lab::info(published->statistic).name)] = amount_json(published->value);
     if (const auto theory = lab::theory_for(experiment, result.sample.settings)) json["theory"] = amount_json(*theory);
+    const auto other_leaders = std::ranges::count_if(result.sample.outcomes, &lab::Outcome::has_other_leader);
+    if (other_leaders > 0) json["other_leader"] = other_leaders;
+    if (result.sample.is_of_earlier_method) json["earlier_method"] = true;
     return json;
 }
 
@@ -78,11 +82,12 @@ std::string reference_lines(const lab::Experiment& experiment, const lab::Settin
 
 // Names the most extreme trial, and replays it to tell what happened. That story is left out if the replay ends
 // differently, as it may for an outcome from the CSV file of an earlier version of the experiment.
-std::string extreme_trial_line(const lab::Experiment& experiment, const lab::Settings& settings,
+std::string extreme_trial_line(const lab::Experiment& experiment, const lab::Sample& sample,
                                const lab::Outcome& outcome, const Language& language) {
     const lab::Recording recording =
-        lab::record_trial(std::get<lab::Plan>(lab::make_plan(experiment, settings)), outcome.trial);
-    const std::string story = recording.outcome == outcome ? trial_story(recording, language.catalog) : "";
+        lab::record_trial(std::get<lab::Plan>(lab::make_plan(experiment, sample.settings)), outcome.trial);
+    const bool is_same_trial = recording.outcome == outcome && !sample.is_of_earlier_method;
+    const std::string story = is_same_trial ? trial_story(recording, language.catalog) : "";
     std::string line =
         fmt::format("{} · {}", language.catalog.get("lab.extreme"), trial_title(experiment, outcome, language));
     if (!story.empty()) line += " · " + story;
@@ -100,9 +105,11 @@ std::string lab_text_report(const lab::Experiment& experiment, std::span<const L
         for (const std::string& line :
              {result_sentence(experiment, summary, /*is_running=*/false, language),
               confidence_text(summary, experiment.unit, catalog), unstable_timing_text(sample.settings, catalog),
-              extreme_trial_line(experiment, sample.settings, summary.extreme(), language)}) {
+              extreme_trial_line(experiment, sample, summary.extreme(), language)}) {
             if (!line.empty()) text += "  " + lesson::strip_markup(line) + '\n';
         }
+        for (const std::string& note : result_notes({&sample}, catalog))
+            text += "  " + note + '\n';
         text += reference_lines(experiment, sample.settings, language);
     }
     return text + '\n' + caveat_text(experiment, language) + '\n';

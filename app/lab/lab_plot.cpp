@@ -398,6 +398,14 @@ class PlotBuilder {
 
 } // namespace
 
+std::vector<const lab::Sample*> PlotRequest::samples() const {
+    std::vector<const lab::Sample*> all;
+    all.reserve(results.size());
+    for (const LabResult* result : results)
+        all.push_back(&result->sample);
+    return all;
+}
+
 // The swept setting is replaced by a fixed value. That value is 1, because it must also be valid for a preset.
 lab::Settings curve_key(const lab::Settings& settings, std::optional<lab::Setting> sweep) {
     return sweep ? settings.with(*sweep, {1, 1}) : settings;
@@ -429,10 +437,11 @@ render::Scene plot_picture_of(const lab::Experiment& experiment, const PlotReque
     constexpr float kMinWidthInEm = 36;
     const float min_height_in_em = view.presenting ? 34.0F : 42.0F;
     view.font_size = std::min(area.height / min_height_in_em, area.width / kMinWidthInEm);
-    return render::plot_picture(
-        plot_of(experiment, request, language).plot, text_runs(heading),
-        {settings_text(first.sample.settings, common, catalog), counts, caveat_text(experiment, language)},
-        std::move(view), area);
+    std::vector<std::string> notes{settings_text(first.sample.settings, common, catalog), counts};
+    std::ranges::move(result_notes(request.samples(), catalog), std::back_inserter(notes));
+    notes.push_back(caveat_text(experiment, language));
+    return render::plot_picture(plot_of(experiment, request, language).plot, text_runs(heading), notes, std::move(view),
+                                area);
 }
 
 } // namespace app

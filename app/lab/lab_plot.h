@@ -29,6 +29,8 @@ struct PlotRequest {
     std::optional<TrialId> selected = {};
     std::optional<sim::Range> min_extent = {}; // amounts that the axis covers in any case
     bool expects_unfinished = false;           // the axis leaves space for unfinished trials even if there are none
+
+    std::vector<const lab::Sample*> samples() const; // of the results
 };
 
 struct LabPlot {

@@ -74,6 +74,20 @@ std::string with_statistics(std::string sentence, const lab::Summary& summary, l
     return sentence;
 }
 
+bool has_fixed_timeout(const lab::Sample* sample) {
+    const lab::Value timeout = sample->settings.get(Setting::Election);
+    return timeout.min == timeout.max;
+}
+
+// Also true if either the timers or the other settings of the preset were changed, because the note holds then too.
+bool is_based_on_hashicorp(const lab::Sample* sample) {
+    const lab::Settings preset =
+        sample->settings.with(Setting::Preset, *lab::parse_value(Setting::Preset, "hashicorp"));
+    const std::vector<Setting> changed = lab::differences(sample->settings, preset);
+    const auto is_timer = [](Setting setting) { return setting == Setting::Election || setting == Setting::Heartbeat; };
+    return std::ranges::all_of(changed, is_timer) || std::ranges::none_of(changed, is_timer);
+}
+
 } // namespace
 
 std::string amount_text(lab::Amount amount, lab::Unit unit) {
@@ -186,6 +200,26 @@ std::string unstable_timing_text(const lab::Settings& settings, const render::Ca
     return is_unstable ? timing_warning_text(warnings.front(), catalog) : "";
 }
 
+std::vector<std::string> result_notes(const std::vector<const lab::Sample*>& samples, const render::Catalog& catalog) {
+    std::vector<std::string> notes;
+    if (std::ranges::any_of(samples, &lab::Sample::is_of_earlier_method))
+        notes.emplace_back(catalog.get("lab.note.earlier_method"));
+    if (std::ranges::any_of(samples, is_based_on_hashicorp)) notes.emplace_back(catalog.get("lab.note.hashicorp"));
+    if (std::ranges::any_of(samples, has_fixed_timeout)) notes.emplace_back(catalog.get("lab.note.fixed_timeout"));
+    std::size_t trials = 0;
+    std::size_t with_other_leader = 0;
+    for (const lab::Sample* sample : samples) {
+        trials += sample->outcomes.size();
+        with_other_leader +=
+            static_cast<std::size_t>(std::ranges::count_if(sample->outcomes, &lab::Outcome::has_other_leader));
+    }
+    if (with_other_leader > 0) {
+        notes.push_back(catalog.fill("lab.note.other_leader",
+                                     {{"count", count_text(with_other_leader)}, {"trials", count_text(trials)}}));
+    }
+    return notes;
+}
+
 std::string caveat_text(const lab::Experiment& experiment, const Language& language) {
     std::string text(language.catalog.get("lab.left_out"));
     append_sentence(text, localized_text(experiment.caveat, language.code), language.catalog);
@@ -208,9 +242,7 @@ std::string trial_title(const lab::Experiment& experiment, const lab::Outcome& o
 
 std::string trial_story(const lab::Recording& recording, const render::Catalog& catalog) {
     std::string story;
-    const auto add = [&](const std::string& key, std::string_view value = {}) {
-        append_sentence(story, catalog.fill(key, {{"value", value}}), catalog);
-    };
+    const auto add = [&](std::string_view key) { append_sentence(story, catalog.get(key), catalog); };
     const auto add_count = [&](const std::string& key, int count) {
         if (count > 0) append_sentence(story, catalog.fill(key, {{"count", std::to_string(count)}}), catalog);
     };
@@ -221,11 +253,11 @@ std::string trial_story(const lab::Recording& recording, const render::Catalog& 
     }
     add_count("lab.story.crashes", recording.counts.crashes);
     add_count("lab.story.hopeless", recording.counts.hopeless);
+    add_count("lab.story.unheard", recording.counts.unheard);
     add_count("lab.story.splits", recording.counts.split_votes);
     add_count("lab.story.lone", recording.counts.lone_failures);
     add_count("lab.story.leaders", recording.counts.leaders);
-    if (recording.highlight != recording.measurement)
-        add("lab.story.wait", amount_text(recording.highlight.max - recording.highlight.min, lab::Unit::Milliseconds));
+    add_count("lab.story.missed", recording.missed_in_a_row);
     return story;
 }
 

@@ -32,6 +32,8 @@ std::string confidence_text(const lab::Summary& summary, lab::Unit unit, const r
 std::string refusal_text(const lab::Refusal& refusal, const render::Catalog& catalog);
 // Returns a warning if the timing alone may depose a leader or prevent an election, and otherwise an empty text.
 std::string unstable_timing_text(const lab::Settings& settings, const render::Catalog& catalog);
+// Returns a note without markup for each way in which the samples do not measure what their settings suggest.
+std::vector<std::string> result_notes(const std::vector<const lab::Sample*>& samples, const render::Catalog& catalog);
 // What the simulation leaves out, and the experiment's own caveat.
 std::string caveat_text(const lab::Experiment& experiment, const Language& language);
 

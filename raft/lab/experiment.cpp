@@ -236,7 +236,7 @@ std::variant<Experiment, file::Problem> read_experiment(std::string_view json_te
 std::vector<Value> values_of_sweep(const Experiment& experiment, Setting setting) {
     const auto own = experiment.sweep_values.find(setting);
     if (own != experiment.sweep_values.end()) return own->second;
-    std::vector<Value> values = parse_values(setting, info(setting).values);
+    std::vector<Value> values = offered_values(setting);
     if (setting == Setting::Preset) std::erase(values, Value{}); // "none" changes nothing
     return values;
 }

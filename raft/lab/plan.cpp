@@ -81,8 +81,9 @@ void read_scenario_parts(const Fields& root, Plan& plan) {
     plan.measure = read_measure(root["measure"], nodes);
 }
 
-// Returns the lowest client id, from 1, that no input uses. If all are used, it returns the highest id.
-raft::ClientId unused_client(const Plan& plan) {
+// Gives the probes the lowest client ids that no input uses: one for each probe that can be within its deadline at the
+// same time. If all ids are used, they get the highest.
+void choose_clients(Plan& plan) {
     std::vector<bool> is_used(sim::kMaxClientId + 1);
     for (const auto* inputs : {&plan.preparation, &plan.inputs}) {
         for (const sim::TimedInput& timed : *inputs) {
@@ -90,7 +91,13 @@ raft::ClientId unused_client(const Plan& plan) {
             if (const auto* load = std::get_if<sim::Load>(&timed.input)) is_used[load->client] = true;
         }
     }
-    return static_cast<raft::ClientId>(std::find(is_used.begin() + 1, is_used.end() - 1, false) - is_used.begin());
+    plan.client =
+        static_cast<raft::ClientId>(std::find(is_used.begin() + 1, is_used.end() - 1, false) - is_used.begin());
+    const std::int64_t needed = (plan.settings[Setting::Deadline] - 1) / kProbeInterval;
+    for (raft::ClientId id = plan.client + 1; id <= sim::kMaxClientId && std::ssize(plan.further_clients) < needed;
+         ++id) {
+        if (!is_used[id]) plan.further_clients.push_back(id);
+    }
 }
 
 // --- What the settings add ---
@@ -123,20 +130,65 @@ std::vector<sim::TimedInput> inputs_at_start(const Plan& plan, const Topology& t
     return inputs;
 }
 
+// Returns the node whose links lose more than the others, if there is one.
+std::optional<raft::NodeId> node_with_bad_links(const Settings& settings, const Topology& topology) {
+    if (settings[Setting::BadLoss] <= settings[Setting::Loss]) return std::nullopt;
+    return settings.is(Setting::BadNode, "leader") ? topology.leader() : topology.running().back();
+}
+
 // A sim::Loss without a node would also lose the messages of clients, so every input here names a node.
-std::vector<sim::TimedInput> loss_inputs(const Settings& settings, const Topology& topology) {
-    std::vector<sim::TimedInput> inputs;
+std::vector<sim::Loss> loss_inputs(const Settings& settings, const Topology& topology) {
+    std::vector<sim::Loss> inputs;
     const auto loss = static_cast<int>(settings[Setting::Loss]);
     for (const raft::NodeId from : topology.running()) {
-        if (loss > 0) inputs.push_back({0, sim::Loss{loss, from, {}}});
+        if (loss > 0) inputs.push_back({loss, from, {}});
     }
+    const auto node = node_with_bad_links(settings, topology);
+    if (!node) return inputs;
     const auto bad_loss = static_cast<int>(settings[Setting::BadLoss]);
-    if (bad_loss <= loss) return inputs;
-    const raft::NodeId node = settings.is(Setting::BadNode, "leader") ? topology.leader() : topology.running().back();
     // The first input covers the outgoing links and the second the incoming ones. The choice "both" adds both.
-    if (!settings.is(Setting::BadLinks, "incoming")) inputs.push_back({0, sim::Loss{bad_loss, node, {}}});
-    if (!settings.is(Setting::BadLinks, "outgoing")) inputs.push_back({0, sim::Loss{bad_loss, {}, node}});
+    if (!settings.is(Setting::BadLinks, "incoming")) inputs.push_back({bad_loss, node, {}});
+    if (!settings.is(Setting::BadLinks, "outgoing")) inputs.push_back({bad_loss, {}, node});
     return inputs;
+}
+
+raft::NodeSet nodes_unlike_first_leader(const Settings& settings, const Topology& topology) {
+    const auto bad_node = node_with_bad_links(settings, topology);
+    const raft::NodeId leader = topology.leader();
+    raft::NodeSet nodes;
+    for (const raft::NodeId node : topology.running()) {
+        const bool differs_in_loss = (node == bad_node) != (leader == bad_node);
+        if (differs_in_loss || topology.extra_latency(leader, node) > 0) nodes.insert(node);
+    }
+    return nodes;
+}
+
+// The shortest interval at which a node's timer fires.
+sim::Time timer_period(const Settings& settings) {
+    return std::min(settings[Setting::Heartbeat], settings.get(Setting::Election).min);
+}
+
+// A freshly elected leader is healthier than the cluster is in the long run, so a trial first lets that wear off.
+sim::Time warm_up_time(const Plan& plan, const Topology& topology) {
+    const Settings& settings = plan.settings;
+    // These describe the state in which the measurement begins, and a warm-up would destroy that state.
+    const bool has_timed_preparation = !plan.preparation.empty() && plan.preparation.back().at > 0;
+    if (!plan.elects_leader || plan.has_different_logs || has_timed_preparation) return 0;
+    const bool has_random_faults = !plan.losses.empty() || settings[Setting::Uptime] > 0;
+    if (plan.measure.until && !has_random_faults) return 0;
+
+    constexpr int kWarmUpTimeouts = 5;
+    // It can take many elections until the leadership settles at a node with bad links, or away from it.
+    constexpr int kTimeoutsWithBadLinks = 60;
+    constexpr sim::Time kMinWarmUp = 2 * sim::kSecond;
+    constexpr int kMaxWarmUpPeriods = 10'000; // leaves most of kMaxTrialEvents to the measurement
+    const sim::Time timeout = settings.get(Setting::Election).max;
+    sim::Time time = kWarmUpTimeouts * timeout;
+    if (!plan.measure.until) {
+        if (node_with_bad_links(settings, topology)) time = kTimeoutsWithBadLinks * timeout;
+        time = std::max(time, kMinWarmUp);
+    }
+    return std::min(time, kMaxWarmUpPeriods * std::min(timer_period(settings), kProbeInterval));
 }
 
 // --- Limits ---
@@ -158,7 +210,7 @@ std::optional<Conflict> find_contradiction(const Experiment& experiment, const S
 std::optional<Conflict> find_excess(const Plan& plan) {
     using enum Setting;
     const Settings& settings = plan.settings;
-    const sim::Time period = std::min(settings[Heartbeat], settings.get(Election).min);
+    const sim::Time period = timer_period(settings);
     // Timers that fire faster than messages arrive fill the network, and so the memory.
     constexpr std::int64_t kMaxPeriodsInFlight = 200;
     const sim::Time max_delay = kMaxPeriodsInFlight * period;
@@ -212,17 +264,18 @@ std::variant<Plan, Refusal> make_plan(const Experiment& experiment, const Settin
     const Topology topology(settings);
     for (const raft::NodeId node : topology.running())
         plan.running.insert(node);
-    plan.client = unused_client(plan);
+    choose_clients(plan);
     if (plan.has_different_logs) give_different_logs(plan.config, topology);
     const std::vector<sim::TimedInput> first = inputs_at_start(plan, topology);
     plan.preparation.insert(plan.preparation.begin(), first.begin(), first.end());
-    const std::vector<sim::TimedInput> losses = loss_inputs(settings, topology);
+    plan.losses = loss_inputs(settings, topology);
+    plan.warm_up = warm_up_time(plan, topology);
+    if (plan.elects_leader) plan.unlike_first_leader = nodes_unlike_first_leader(settings, topology);
     const auto is_first_crash = [](const sim::TimedInput& timed) {
         return timed.at == 0 && std::holds_alternative<sim::Kill>(timed.input);
     };
     const auto after_crashes = std::ranges::find_if_not(plan.inputs, is_first_crash);
     plan.first_crashes = static_cast<std::size_t>(after_crashes - plan.inputs.begin());
-    plan.inputs.insert(after_crashes, losses.begin(), losses.end());
     return plan;
 }
 

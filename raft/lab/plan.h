@@ -13,7 +13,7 @@ struct Measure {
         Whether,   // whether `condition` holds when `until` does
         TimeWhile, // the share of the duration in which `condition` holds
         Count,     // the number of events that `condition` describes, within the duration
-        Requests,  // the share of the duration in which a client's `command` is answered within the deadline
+        Requests,  // the share of the probes with `command` that are answered within the deadline
     };
     Kind kind = Kind::TimeUntil;
     lesson::Condition condition;
@@ -22,6 +22,9 @@ struct Measure {
 
     Unit unit() const;
 };
+
+// Measure::Kind::Requests sends a request, called a probe, at this interval, whatever the duration is.
+inline constexpr sim::Time kProbeInterval = 100 * sim::kMillisecond;
 
 // A trial with more events counts as unfinished. Any shorter one fits into a history::Run, also in a browser.
 inline constexpr std::uint64_t kMaxTrialEvents = 1'500'000;
@@ -41,6 +44,13 @@ struct Plan {
     std::size_t first_crashes = 0;
     Measure measure;
     raft::ClientId client = 1; // sends the requests of Measure::Kind::Requests; no input uses this id
+    std::vector<raft::ClientId> further_clients = {}; // send them while `client` waits for an answer
+    // How long the losses, the random crashes and the probes go on before the measurement. If it is 0, the losses are
+    // in force from time 0, and the others begin with the measurement.
+    sim::Time warm_up = 0;
+    std::vector<sim::Loss> losses = {};
+    // The nodes that the settings treat unlike the first leader: by region, by slow links or by bad links.
+    raft::NodeSet unlike_first_leader = {};
 };
 
 // A setting whose value does not go with the others.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/core/join.h"
 #include "raft/file/text/numbers.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/presets.h"
@@ -164,6 +165,12 @@ std::vector<Value> parse_values(Setting setting, std::string_view text) {
     return values;
 }
 
+std::vector<Value> offered_values(Setting setting) {
+    std::vector<Value> values = parse_values(setting, info(setting).values);
+    if (setting == Setting::Preset) std::erase(values, *parse_value(setting, "hashicorp"));
+    return values;
+}
+
 std::string write_value(Setting setting, Value value) {
     const SettingInfo& row = info(setting);
     if (row.has_names()) return std::string(file::split_at(row.values, ',')[static_cast<std::size_t>(value.min)]);
@@ -175,7 +182,8 @@ std::string write_value(Setting setting, Value value) {
 
 std::string expected_value(Setting setting) {
     const SettingInfo& row = info(setting);
-    if (row.has_names()) return "one of " + std::string(row.values);
+    const auto name_of_value = [setting](Value value) { return write_value(setting, value); };
+    if (row.has_names()) return "one of " + raft::join(offered_values(setting), ",", name_of_value);
     const std::string limits = " from " + write_value(setting, {row.limits.min, row.limits.min}) + " to " +
                                write_value(setting, {row.limits.max, row.limits.max});
     if (!row.is_time()) return "a whole number" + limits;

@@ -24,14 +24,24 @@ std::size_t tail_length(Iterator probability) {
     return length;
 }
 
-// Wilson's score interval, which does not shrink to a point when all trials agree.
-Estimate estimate_of_share(double share, double trials) {
+// Returns the lower end of a score interval for the mean of values that are at least 0.
+//
+// A sample that has missed some rare, low values has both too high a mean and too low a variance. So each lower mean is
+// tested with the variance that the values would have if zeros made up the difference. That is Wilson's interval for
+// values that are either 0 or `scale`, which have the same first two moments.
+double lowest_plausible_mean(double mean, double variance, double trials) {
+    if (mean <= 0) return 0;
+    const double scale = mean + variance / mean;
+    const double share = mean / scale;
     const double z_squared = kNormalQuantile * kNormalQuantile;
-    const double center = (share * trials + z_squared / 2) / (trials + z_squared);
-    const double radius =
-        kNormalQuantile * std::sqrt(share * (1 - share) * trials + z_squared / 4) / (trials + z_squared);
-    const auto percent = [](double value) { return std::llround(value * kHundredPercent); };
-    return {percent(share), percent(center - radius), percent(center + radius)};
+    const double radius = kNormalQuantile * std::sqrt(share * (1 - share) * trials + z_squared / 4);
+    return scale * (share * trials + z_squared / 2 - radius) / (trials + z_squared);
+}
+
+// The interval does not shrink to a point when all trials agree. For yes or no it is exactly Wilson's.
+Estimate estimate_of_share(double mean, double variance, double trials) {
+    return {std::llround(mean), std::llround(lowest_plausible_mean(mean, variance, trials)),
+            kHundredPercent - std::llround(lowest_plausible_mean(kHundredPercent - mean, variance, trials))};
 }
 
 } // namespace
@@ -99,19 +109,16 @@ std::optional<Estimate> Summary::mean() const {
         const double deviation = static_cast<double>(outcome.value) - average;
         sum_of_squares += deviation * deviation;
     }
-    // If few trials differ from the median, the variance is unreliable. A percentage then gets the interval of a
-    // yes-or-no result, which is safe because no percentage varies more than one that is either 0 or 100.
+    if (unit_ == Unit::YesOrNo || unit_ == Unit::Percent) return estimate_of_share(average, sum_of_squares / n, n);
+    // If few trials differ from the median, the variance is unreliable. The interval of a count is then widened to
+    // allow for rare trials whose count differs by one.
     constexpr std::ptrdiff_t kMinDiffering = 10;
     const auto differing_trials = std::ssize(sorted_) - std::ranges::count(sorted_, median().value, &Outcome::value);
-    if (unit_ == Unit::YesOrNo || (unit_ == Unit::Percent && differing_trials < kMinDiffering))
-        return estimate_of_share(average / kHundredPercent, n);
     double radius = kNormalQuantile * std::sqrt(sum_of_squares / (n - 1) / n);
-    // A count has no such worst case. Its interval is widened to allow for rare trials whose count differs by one.
     if (unit_ == Unit::Count && differing_trials < kMinDiffering)
         radius += kNormalQuantile * kNormalQuantile * kOne / n;
-    const Amount max = unit_ == Unit::Percent ? kHundredPercent : kUnfinished;
     return Estimate{std::llround(average), std::max<Amount>(0, std::llround(average - radius)),
-                    std::min<Amount>(max, std::llround(average + radius))};
+                    std::llround(average + radius)};
 }
 
 RAFTARIUM_ABI_END

@@ -35,6 +35,7 @@ inline constexpr std::size_t kMaxTrials = 1'000'000; // of one job
 struct Outcome {
     TrialNumber trial = 0;
     Amount value = kUnfinished;
+    bool has_other_leader = false; // a node of Plan::unlike_first_leader led when the measurement began
 
     friend bool operator==(const Outcome&, const Outcome&) = default;
 };
@@ -43,6 +44,8 @@ struct Outcome {
 struct Sample {
     Settings settings;
     std::vector<Outcome> outcomes = {}; // sorted by trial
+    // The outcomes are from a CSV file, and were measured without a warm-up. Playing their trials gives other outcomes.
+    bool is_of_earlier_method = false;
 
     friend bool operator==(const Sample&, const Sample&) = default;
 };

@@ -39,6 +39,12 @@ void Trial::Observer::operator()(const sim::World& world, const sim::TraceEvent&
         }
         if (acted->event.kind == raft::NodeEventKind::BecomesLeader) elections[acted->event.term].is_won = true;
     }
+    const auto* message = std::get_if<sim::MessageEvent>(&event.payload);
+    if (message != nullptr && message->kind == sim::MessageEvent::Kind::Delivered &&
+        std::holds_alternative<raft::RequestVote>(message->in_flight.message.body)) {
+        const auto election = elections.find(message->in_flight.message.term);
+        if (election != elections.end()) election->second.is_heard = true;
+    }
     const auto* applied = std::get_if<sim::InputApplied>(&event.payload);
     if (applied != nullptr && std::holds_alternative<sim::Kill>(applied->input)) ++counts.crashes;
     constexpr std::size_t kMaxOpenTerms = 1000; // so that memory does not grow with the trial
@@ -55,6 +61,8 @@ void Trial::Observer::count_oldest_election() {
     if (elections.empty()) return; // the newest election may still be won
     if (election.lacks_majority) {
         ++counts.hopeless;
+    } else if (!election.is_heard) {
+        ++counts.unheard;
     } else if (election.candidates > 1) {
         ++counts.split_votes;
     } else {
@@ -67,11 +75,14 @@ Trial::Trial(const Plan& plan, TrialNumber number, bool records)
       outcome_{number},
       world_(sim::make_world(with_seed(plan.config, number))),
       random_(sim::mix_bits(number)),
-      observer_{.records = records} {
+      observer_{.records = records},
+      needs_warm_up_(plan.warm_up > 0),
+      prober_(plan) {
     // A cluster that cannot elect a leader is measured without one, unless `begin` forbids that.
     constexpr int kTimeoutsToWait = 10;
     enter(Phase::Electing, kTimeoutsToWait * plan.config.timing.election.max);
     if (plan.begin) observer_.counter.listen_for(*plan.begin);
+    if (!needs_warm_up_) start_losses();
     apply_due_inputs();
     if (!plan.elects_leader) start_measuring();
 }
@@ -119,9 +130,16 @@ void Trial::end_phase() {
             return enter(Phase::Preparing, ready_by_ - world_.now);
         case Phase::Preparing:
             if (world_.now >= ready_by_) return enter(Phase::Over, 0);
+            if (std::exchange(needs_warm_up_, false)) {
+                start_losses();
+                start_crashes_and_probes();
+                ready_by_ += plan_->warm_up;
+                return enter(Phase::WarmingUp, plan_->warm_up);
+            }
             if (plan_->has_different_logs) cut_replies();
             // A crash or a request is equally likely at every point between two heartbeats (§9.3).
             return enter(Phase::Offset, random_.between(1, plan_->config.timing.heartbeat));
+        case Phase::WarmingUp: return enter(Phase::Preparing, ready_by_ - world_.now);
         case Phase::Offset:
             // The cluster may have changed meanwhile, for example by deposing the leader that is to crash.
             // So go back to Preparing, whose goal is Plan::begin, and test that again.
@@ -155,6 +173,26 @@ void Trial::restore_links() {
         apply(sim::RestoreLink{cut.from, cut.to, cut.both});
 }
 
+void Trial::start_losses() {
+    for (const sim::Loss& loss : plan_->losses)
+        apply(loss);
+}
+
+void Trial::start_crashes_and_probes() {
+    const Settings& settings = plan_->settings;
+    if (plan_->measure.kind == Measure::Kind::Requests) prober_.start(world_.now);
+    const auto uptime = static_cast<double>(settings[Setting::Uptime]);
+    for (const sim::Server& server : world_.servers) {
+        if (uptime == 0 || !plan_->running.contains(server.node.id)) continue;
+        Machine machine{server.node.id, sim::Random(random_.next()), true, world_.now};
+        // A machine is as likely to be down at the start as later, so that a short trial is not biased.
+        const double cycle = uptime + static_cast<double>(settings[Setting::Downtime]);
+        const bool starts_up = random_fraction(machine.random) * cycle <= uptime;
+        if (starts_up) schedule_change(machine); // otherwise it crashes at once
+        machines_.push_back(machine);
+    }
+}
+
 void Trial::start_measuring() {
     const Settings& settings = plan_->settings;
     const Measure& measure = plan_->measure;
@@ -166,16 +204,12 @@ void Trial::start_measuring() {
     observer_.counter.listen_for(measure.condition);
     if (measure.until) observer_.counter.listen_for(*measure.until);
 
-    const auto uptime = static_cast<double>(settings[Setting::Uptime]);
-    for (const sim::Server& server : world_.servers) {
-        if (uptime == 0 || !plan_->running.contains(server.node.id)) continue;
-        Machine machine{server.node.id, sim::Random(random_.next()), true, world_.now};
-        // A machine is as likely to be down at the start as later, so that a short trial is not biased.
-        const double cycle = uptime + static_cast<double>(settings[Setting::Downtime]);
-        const bool starts_up = random_fraction(machine.random) * cycle <= uptime;
-        if (starts_up) schedule_change(machine); // otherwise it crashes at once
-        machines_.push_back(machine);
-    }
+    const auto leader = sim::current_leader(world_);
+    outcome_.has_other_leader = leader && plan_->unlike_first_leader.contains(*leader);
+
+    if (plan_->warm_up == 0) start_crashes_and_probes();
+    // A probe that is due right now was sent before the measurement, so one at its very end counts instead.
+    if (measure.kind == Measure::Kind::Requests) prober_.count_until(world_.now + settings[Setting::Duration] + 1);
     while (next_input_ < plan_->first_crashes)
         apply(plan_->inputs[next_input_++].input);
     restore_links();
@@ -191,8 +225,7 @@ Amount Trial::measured_value() {
         case Measure::Kind::Count: return kOne * observer_.counter.count(std::get<lesson::Happened>(measure.condition));
         case Measure::Kind::Requests: break;
     }
-    settle_probes();
-    return kHundredPercent * good_probes_ / kProbes;
+    return prober_.finish(world_);
 }
 
 // --- Time and inputs ---
@@ -204,7 +237,7 @@ sim::Listener Trial::listener() {
 }
 
 sim::Time Trial::next_input_time() const {
-    sim::Time next = next_probe_time();
+    sim::Time next = prober_.next_time();
     if (next_preparation_ < plan_->preparation.size()) next = std::min(next, plan_->preparation[next_preparation_].at);
     if (begin_ && next_input_ < plan_->inputs.size()) next = std::min(next, *begin_ + plan_->inputs[next_input_].at);
     for (const Machine& machine : machines_)
@@ -216,7 +249,7 @@ sim::Time Trial::next_input_time() const {
 void Trial::advance() {
     constexpr sim::Time kStride = 50 * sim::kMillisecond;
     const bool measures_time_held = begin_ && plan_->measure.kind == Measure::Kind::TimeWhile;
-    const bool has_condition = !begin_ || measures_time_held || plan_->measure.until;
+    const bool has_condition = begin_ ? measures_time_held || plan_->measure.until : phase_ != Phase::WarmingUp;
     const sim::Time input_time = next_input_time();
     const sim::Time min_stride = has_condition ? 0 : kStride;
     const sim::Time stride_end = std::max(sim::next_due(world_), world_.now + min_stride);
@@ -250,7 +283,7 @@ void Trial::apply_due_inputs() {
         machine.is_up = !machine.is_up;
         schedule_change(machine);
     }
-    if (next_probe_time() <= world_.now) probe();
+    if (prober_.next_time() <= world_.now) apply(prober_.take_next(world_));
 }
 
 // Draws the time of the next crash or restart from an exponential distribution. It is rounded to whole milliseconds,
@@ -261,38 +294,6 @@ void Trial::schedule_change(Machine& machine) const {
     machine.changes_at = world_.now + (length + 1) * sim::kMillisecond;
 }
 
-// --- The client of Measure::Kind::Requests ---
-
-// The duration is divided into kProbes equal parts, with a probe in the middle of each.
-sim::Time Trial::next_probe_time() const {
-    if (!begin_ || plan_->measure.kind != Measure::Kind::Requests || probes_ == kProbes) return sim::kNever;
-    return *begin_ + plan_->settings[Setting::Duration] * (2 * probes_ + 1) / (sim::Time{2} * kProbes);
-}
-
-// Tests whether the cluster answers now. If the client is still waiting, the probe shares the result of that request.
-void Trial::probe() {
-    const sim::Client* client = sim::find_client(world_, plan_->client);
-    if (client == nullptr || client->state != sim::Client::State::Waiting) {
-        settle_probes();
-        apply(sim::Request{plan_->client, {}, plan_->measure.command});
-    }
-    ++probes_;
-    ++open_probes_;
-}
-
-// Counts the open probes as good if the client's request was answered within the deadline.
-void Trial::settle_probes() {
-    const int probes = std::exchange(open_probes_, 0);
-    if (probes == 0) return;
-    const sim::Client& client = *sim::find_client(world_, plan_->client);
-    const sim::Time wait = (client.state == sim::Client::State::Waiting ? world_.now : client.ended) - client.since;
-    if (client.state == sim::Client::State::Done && wait <= plan_->settings[Setting::Deadline]) {
-        good_probes_ += probes;
-    } else if (wait > longest_wait_.max - longest_wait_.min) {
-        longest_wait_ = {client.since, client.since + wait};
-    }
-}
-
 // --- Results ---
 
 Recording Trial::recording() const {
@@ -300,14 +301,16 @@ Recording Trial::recording() const {
     while (!observer.elections.empty())
         observer.count_oldest_election();
     const sim::Range measurement{begin_.value_or(0), world_.now};
+    const auto outage = outcome_.value == kUnfinished ? detail::Prober::Outage() : prober_.longest_outage();
     Recording result{
         .scenario = {.config = with_seed(plan_->config, outcome_.trial), .inputs = recorded_, .until = world_.now},
         .outcome = outcome_,
         .has_begun = begin_.has_value(),
         .measurement = measurement,
-        .highlight = longest_wait_.max > 0 ? longest_wait_ : measurement,
+        .highlight = outage.probes > 0 ? outage.time : measurement,
         .counts = observer.counts,
-        .lacks_majority = !is_majority_up(world_)};
+        .lacks_majority = !is_majority_up(world_),
+        .missed_in_a_row = outage.probes};
     file::guess_input_groups(result.scenario.inputs);
     return result;
 }

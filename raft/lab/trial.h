@@ -5,12 +5,12 @@
 
 #include "raft/file/scenario/scenario.h"
 #include "raft/lab/plan.h"
+#include "raft/lab/prober.h"
 
 namespace lab {
 RAFTARIUM_ABI_BEGIN
 
-// Measure::Kind::Requests looks at this many evenly spaced moments, so the logs do not grow with the duration.
-inline constexpr int kProbes = 100;
+[[deprecated("the number of probes follows from the duration and kProbeInterval")]] inline constexpr int kProbes = 100;
 
 // An election has failed if its term had no leader, and a later term began.
 struct TrialCounts {
@@ -19,6 +19,7 @@ struct TrialCounts {
     int hopeless = 0;      // failed elections, not counted above, whose last candidate found no majority up
     int leaders = 0;       // elections that were won
     int crashes = 0;
+    int unheard = 0; // failed elections, not counted above, in which no RequestVote arrived
 };
 
 struct Recording {
@@ -26,10 +27,11 @@ struct Recording {
     Outcome outcome;
     bool has_begun = false; // false: Plan::begin never held, and the rest describes the wait for it
     sim::Range measurement; // its start and its end
-    sim::Range highlight;   // the longest request that missed its deadline, or else the measurement
+    sim::Range highlight;   // the longest series of probes that missed their deadline, or else the measurement
 
     TrialCounts counts;          // within the measurement
     bool lacks_majority = false; // at the end, no majority of the members is up
+    int missed_in_a_row = 0;     // the length of that series of probes
 };
 
 class Trial {
@@ -48,6 +50,7 @@ class Trial {
     enum class Phase : std::uint8_t {
         Electing,  // waits for the first leader
         Preparing, // waits for Plan::begin
+        WarmingUp, // waits for Plan::warm_up
         Offset,    // waits for a random part of the heartbeat interval
         Measuring,
         Over,
@@ -62,6 +65,7 @@ class Trial {
     struct Election {
         int candidates = 0;
         bool is_won = false;
+        bool is_heard = false; // a RequestVote has arrived
         bool lacks_majority = false;
     };
     struct Observer {
@@ -80,6 +84,8 @@ class Trial {
     void end_phase();
     void cut_replies();
     void restore_links();
+    void start_losses();
+    void start_crashes_and_probes();
     void start_measuring();
     Amount measured_value();
 
@@ -89,9 +95,6 @@ class Trial {
     void apply(const sim::Input& input);
     void apply_due_inputs();
     void schedule_change(Machine& machine) const;
-    sim::Time next_probe_time() const;
-    void probe();
-    void settle_probes();
 
     const Plan* plan_;
     Outcome outcome_;
@@ -102,8 +105,9 @@ class Trial {
     std::vector<sim::TimedInput> recorded_;
 
     Phase phase_ = Phase::Electing;
-    sim::Time phase_end_ = 0;          // the latest time at which the current phase ends
-    sim::Time ready_by_ = 0;           // the end of all waiting for Plan::begin
+    sim::Time phase_end_ = 0; // the latest time at which the current phase ends
+    sim::Time ready_by_ = 0;  // the end of all waiting for Plan::begin
+    bool needs_warm_up_;
     std::optional<sim::Time> begin_;   // of the measurement
     std::size_t next_preparation_ = 0; // indexes into the plan's inputs
     std::size_t next_input_ = 0;
@@ -111,10 +115,7 @@ class Trial {
     std::vector<Machine> machines_;
 
     sim::Time time_held_ = 0; // how long the condition of Measure::Kind::TimeWhile has held
-    int probes_ = 0;          // the probes made so far; see kProbes
-    int open_probes_ = 0;     // the probes whose result depends on the client's current request
-    int good_probes_ = 0;     // those whose request was answered within the deadline
-    sim::Range longest_wait_; // the start and end of the longest request that failed or was late
+    detail::Prober prober_;
 };
 
 // These play a whole trial.

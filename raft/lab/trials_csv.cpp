@@ -12,6 +12,23 @@ namespace lab {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
+// The value of the column "method". A file of the earlier method lacks that column.
+constexpr std::string_view kCurrentMethod = "2";
+
+// Returns whether the two methods can give different outcomes. Where they cannot, files need not name their method.
+bool depends_on_method(const Plan& plan) {
+    return plan.warm_up > 0 || plan.measure.kind == Measure::Kind::Requests ||
+           (plan.elects_leader && !plan.losses.empty()) || !plan.unlike_first_leader.empty();
+}
+
+bool needs_method_column(const Experiment& experiment, std::span<const Sample> samples) {
+    return std::ranges::any_of(samples, [&](const Sample& sample) {
+        const auto plan = make_plan(experiment, sample.settings);
+        return !sample.is_of_earlier_method && std::holds_alternative<Plan>(plan) &&
+               depends_on_method(std::get<Plan>(plan));
+    });
+}
+
 std::string value_column(Unit unit) {
     return "value_" + std::string(name_of(unit));
 }
@@ -77,6 +94,7 @@ class CsvReader {
         settings_.clear();
         sample_by_cells_.clear();
         std::vector<std::string> required{"experiment", "trial", "finished", value_column(experiment_.unit)};
+        if (has_column("method")) required.emplace_back("other_leader");
         for (const Setting setting : kSettings) {
             const std::vector<std::string> columns = columns_of(setting);
             if (!has_column(columns.front()) && !has_column(columns.back())) continue;
@@ -104,6 +122,11 @@ class CsvReader {
         if (trial < 0 || trial % kOne != 0) return reject("trial", "a whole number");
         if (cell("finished") != "yes" && cell("finished") != "no") return reject("finished", "yes or no");
         Outcome outcome{static_cast<TrialNumber>(trial / kOne)};
+        if (has_column("method")) {
+            if (cell("method") != kCurrentMethod) return reject("method", std::string(kCurrentMethod));
+            outcome.has_other_leader = cell("other_leader") == "yes";
+            if (!outcome.has_other_leader && cell("other_leader") != "no") return reject("other_leader", "yes or no");
+        }
         if (cell("finished") == "yes") {
             const std::string column = value_column(experiment_.unit);
             const Amount max = column == "value_percent" ? kHundredPercent : sim::kLatest;
@@ -145,11 +168,15 @@ class CsvReader {
         }
         const auto plan = make_plan(experiment_, settings);
         if (const auto* refusal = std::get_if<Refusal>(&plan)) fail(refusal->location + ' ' + refusal->message);
-        const auto index =
-            static_cast<std::size_t>(std::ranges::find(samples_, settings, &Sample::settings) - samples_.begin());
+        const bool is_earlier =
+            !has_column("method") && std::holds_alternative<Plan>(plan) && depends_on_method(std::get<Plan>(plan));
+        const auto is_same = [&](const Sample& sample) {
+            return sample.settings == settings && sample.is_of_earlier_method == is_earlier;
+        };
+        const auto index = static_cast<std::size_t>(std::ranges::find_if(samples_, is_same) - samples_.begin());
         if (index == kMaxSamples)
             fail("has further settings, expected at most " + std::to_string(kMaxSamples) + " combinations");
-        if (index == samples_.size()) samples_.push_back({settings});
+        if (index == samples_.size()) samples_.push_back({.settings = settings, .is_of_earlier_method = is_earlier});
         return index;
     }
 
@@ -202,6 +229,8 @@ std::string write_csv(const Experiment& experiment, std::span<const Sample> samp
         for (const std::string& column : columns_of(setting))
             text += column + ',';
     }
+    const bool names_method = needs_method_column(experiment, samples);
+    if (names_method) text += "method,other_leader,";
     text += "trial," + value_column(experiment.unit) + ",finished\n";
     for (const Sample& sample : samples) {
         std::string prefix = experiment.id + ',';
@@ -211,7 +240,9 @@ std::string write_csv(const Experiment& experiment, std::span<const Sample> samp
             if (columns_of(setting).size() > 1) prefix += write_value(setting, {max, max}) + ',';
         }
         for (const Outcome& outcome : sample.outcomes) {
-            text += prefix + std::to_string(outcome.trial) + ',';
+            text += prefix;
+            if (names_method) text.append(kCurrentMethod).append(outcome.has_other_leader ? ",yes," : ",no,");
+            text += std::to_string(outcome.trial) + ',';
             text += outcome.value == kUnfinished ? ",no\n" : file::write_milliseconds(outcome.value) + ",yes\n";
         }
     }
@@ -223,6 +254,8 @@ std::optional<file::Problem> read_csv(std::string_view text, const Experiment& e
     std::vector<Sample> merged = samples;
     file::FirstProblem problem;
     CsvReader(experiment, merged, problem).read(text);
+    if (std::ranges::any_of(merged, &Sample::is_of_earlier_method) && needs_method_column(experiment, merged))
+        problem.add("method", "would mix trials of the earlier and the current method, expected only one method");
     for (Sample& sample : merged) {
         std::vector<Outcome>& outcomes = sample.outcomes;
         sort_outcomes(outcomes);

@@ -14,13 +14,14 @@ std::vector<Setting> reported_settings(const Experiment& experiment, std::span<c
 // The key of a setting in reports, with its unit: "election_ms". `part` goes before the unit: "election_min_ms".
 std::string report_key(Setting setting, std::string_view part = {});
 
+// Requires that the samples are not of both methods; see Sample::is_of_earlier_method.
 std::string write_csv(const Experiment& experiment, std::span<const Sample> samples);
 
 inline constexpr std::size_t kMaxSamples = 1000; // of one job
 
 // Adds the rows to the samples with their settings. It also reads files that were concatenated, or that a spreadsheet
-// has saved. A trial that is there already counts once, and is a problem if its value differs. After a problem the
-// samples are unchanged.
+// has saved. A trial that is there already counts once, and is a problem if its value differs. Trials of both the
+// earlier and the current method are a problem too. After a problem the samples are unchanged.
 std::optional<file::Problem> read_csv(std::string_view text, const Experiment& experiment,
                                       std::vector<Sample>& samples);
 

@@ -168,9 +168,9 @@ class Digest {
     }
     void add(const DiskWrite::HeldMessage& held) { add_fields<2>(held); }
     void add(const DiskWrite& write) { add_fields<7>(write); }
-    // The choice to retry is hashed only if it is not the default.
+    // The choice to retry is hashed only if it is not the default. `waits` has no effect once a request is queued.
     void add(const Request& request) {
-        const auto& [client, to, command, retries] = request;
+        const auto& [client, to, command, retries, waits] = request;
         add_all(client, to, command);
         if (!retries) add(retries);
     }

@@ -141,6 +141,8 @@ struct Request {
     raft::Command command;
     // If false, the client sends the request again only after a refusal, or if the user makes it retry.
     bool retries = true;
+    // If false, the client first gives up its outstanding request, if it has one.
+    bool waits = true;
     friend bool operator==(const Request&, const Request&) = default;
 };
 

@@ -163,11 +163,12 @@ struct InputSchema<Request> {
     static constexpr std::string_view kName = "request";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [client, to, command, retries] = input;
+        auto& [client, to, command, retries, waits] = input;
         visit("client", client);
         visit("to", NodeOrLeader{to});
         visit("op", command);
         visit("retries", retries);
+        visit("waits", waits);
     }
 };
 

@@ -52,6 +52,7 @@ void Simulator::submit(const Request& request) {
     Client& client = client_for(request.client);
     if (client.state == Client::State::Waiting) {
         client.queued.push_back(request);
+        if (!request.waits) give_up(client, raft::kNobody);
     } else {
         start_request(client, request);
     }

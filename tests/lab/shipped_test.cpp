@@ -121,6 +121,26 @@ TEST(Reads, take_their_round_trips) {
                                    {"reads=lease regions=3", 4}});
 }
 
+TEST(Reads, with_a_lease_are_not_immune_to_loss) {
+    const auto unanswered = [](const std::string& changes) {
+        const lab::Plan plan = plan_of(shipped("reads"), "reads=lease limit=5s " + changes);
+        return lab::Summary(sample_of(plan, 20), lab::Unit::Milliseconds).unfinished();
+    };
+    EXPECT_EQ(unanswered("loss=5"), 0U);
+    EXPECT_GE(unanswered("loss=70"), 10U);
+    EXPECT_EQ(unanswered("loss=100"), 20U);
+    EXPECT_EQ(unanswered("loss=100 logs=different"), 20U);
+}
+
+// These trials have missed the long outages. The mean of 100,000 trials is 99.79 %.
+TEST(ClusterSize, has_an_interval_that_allows_for_outages_that_did_not_occur) {
+    const lab::Plan plan = plan_of(shipped("cluster-size"), "nodes=3 uptime=600s");
+    const lab::Estimate mean =
+        lab::Summary(sample_of(plan, 100, 7001), lab::Unit::Percent).estimate(Statistic::Mean).value();
+    EXPECT_GT(mean.value, 99'900);
+    EXPECT_LT(mean.low, 99'720);
+}
+
 // Short trials are cheap, and as unbiased as long ones. Elections cost the cluster up to two points.
 TEST(ClusterSize, follows_the_binomial_distribution) {
     const lab::Experiment experiment = shipped("cluster-size");
@@ -140,11 +160,13 @@ TEST(BadLink, a_deaf_follower_needs_pre_vote_and_a_deaf_leader_check_quorum_too)
     const auto share = [&](const std::string& changes) {
         return measure(plan_of(experiment, "bad-loss=100 duration=5s " + changes), 30);
     };
-    EXPECT_LT(share(""), 50);
+    EXPECT_LT(share(""), 70);
     EXPECT_EQ(share("pre-vote=on"), 100);
     EXPECT_EQ(share("bad-node=leader pre-vote=on"), 0);
     EXPECT_NEAR(share("bad-node=leader check-quorum=on"), share(""), 10);
-    EXPECT_GT(share("bad-node=leader pre-vote=on check-quorum=on"), 80);
+    EXPECT_GT(share("bad-node=leader pre-vote=on check-quorum=on"), 99);
+    EXPECT_GT(share("bad-node=leader disregard-candidates=on check-quorum=on"), 99);
+    EXPECT_NE(experiment.conclusion.in("en").find("Pre-Vote or leader stickiness"), std::string_view::npos);
 }
 
 TEST(Predictions, have_the_answer_that_the_trials_give) {

@@ -65,5 +65,30 @@ TEST(Statistics, intervals_hold_the_true_value_in_about_95_of_100_samples) {
     EXPECT_NEAR(coverage(lab::Unit::Percent, Mean, 99'000, rarely_zero), 955, 25);
 }
 
+// As in a real cluster, many trials lose a little to an election, and a few lose much to an outage.
+TEST(Statistics, the_interval_of_a_share_holds_the_true_value_even_if_outages_are_rare) {
+    constexpr int kJobs = 400;
+    sim::Random random(1);
+    for (const int outages_per_mille : {2, 10, 50, 500}) {
+        const lab::Amount truth = lab::kHundredPercent - 200 - lab::Amount{40} * outages_per_mille;
+        int too_high = 0;
+        int too_low = 0;
+        for (int job = 0; job < kJobs; ++job) {
+            lab::Sample sample{lab::Settings()};
+            for (lab::TrialNumber trial = 1; trial <= 200; ++trial) {
+                lab::Amount lost = random.chance(20) ? lab::kOne : 0;
+                if (random.between(1, 1000) <= outages_per_mille) lost += random.between(0, 80 * lab::kOne);
+                sample.outcomes.push_back({trial, lab::kHundredPercent - lost});
+            }
+            const lab::Estimate mean = lab::Summary(sample, lab::Unit::Percent).estimate(Mean).value();
+            too_high += mean.low > truth ? 1 : 0;
+            too_low += mean.high < truth ? 1 : 0;
+            ASSERT_LT(mean.high - mean.low, 10 * lab::kOne);
+        }
+        EXPECT_LE(too_high, kJobs * 0.025) << outages_per_mille;
+        EXPECT_LE(too_high + too_low, kJobs * 0.06) << outages_per_mille;
+    }
+}
+
 } // namespace
 } // namespace lab_tests

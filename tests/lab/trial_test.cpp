@@ -18,6 +18,11 @@ struct Replay {
             .play(sim::InputSequence(scenario.inputs), *scenario.until,
                   [&](const sim::World& world, const sim::TraceEvent& event) {
                       times[std::string(sim::name_of(event))].push_back(event.at);
+                      if (const auto* client = std::get_if<sim::ClientEvent>(&event.payload)) {
+                          sim::Range& request = requests[{client->client, client->request}];
+                          if (client->kind == sim::ClientEvent::Kind::Asks) request = {event.at, sim::kNever};
+                          if (client->kind == sim::ClientEvent::Kind::Done) request.max = event.at;
+                      }
                       const auto* message = std::get_if<sim::MessageEvent>(&event.payload);
                       if (message != nullptr && message->kind == sim::MessageEvent::Kind::Delivered &&
                           std::holds_alternative<raft::AppendEntries>(message->in_flight.message.body) &&
@@ -30,7 +35,8 @@ struct Replay {
     lab::Recording recording;
     lab::Amount value;
     file::Scenario scenario;
-    std::map<std::string, std::vector<sim::Time>> times; // by the name of the event
+    std::map<std::string, std::vector<sim::Time>> times;                           // by the name of the event
+    std::map<std::pair<raft::ClientId, raft::RequestNumber>, sim::Range> requests; // from the start to the answer
 };
 
 void for_some_trials(const lab::Plan& plan, lab::TrialNumber count, const std::function<void(Replay&)>& check) {
@@ -82,21 +88,21 @@ TEST(Trial, of_a_request_has_the_time_of_its_operation) {
     }
 }
 
-TEST(Trial, of_many_writes_has_the_share_of_moments_whose_write_met_its_deadline) {
-    for (const char* id : {"timeouts", "cluster-size", "bad-link"}) {
-        const lab::Plan plan = plan_of(shipped(id), "duration=5s uptime=4s downtime=1s deadline=100");
-        for_some_trials(plan, 4, [](Replay& run) {
-            lab::Amount share = 0;
-            for (sim::Time moment = 25; moment < 5000; moment += 50) {
-                const sim::Time sent =
-                    *(std::ranges::upper_bound(run.times["client_asks"],
-                                               run.recording.measurement.min + moment * sim::kMillisecond) -
-                      1);
-                const auto answer = std::ranges::upper_bound(run.times["client_done"], sent);
-                if (answer != run.times["client_done"].end() && *answer - sent <= 100 * sim::kMillisecond)
-                    share += lab::kOne;
-            }
-            EXPECT_EQ(run.value, share);
+TEST(Trial, of_many_writes_sends_them_at_a_fixed_rate_and_has_the_share_that_met_the_deadline) {
+    for (const auto& [id, deadline] : {std::pair{"timeouts", 350}, {"cluster-size", 100}, {"bad-link", 30}}) {
+        const lab::Plan plan =
+            plan_of(shipped(id), "duration=5s uptime=4s downtime=1s deadline=" + std::to_string(deadline));
+        for_some_trials(plan, 4, [&plan](Replay& run) {
+            const std::vector<sim::Time>& starts = run.times["client_asks"];
+            for (std::size_t i = 1; i < starts.size(); ++i)
+                ASSERT_EQ(starts[i] - starts[i - 1], 100 * sim::kMillisecond);
+            const sim::Time begin = run.recording.measurement.min;
+            const auto in_time = std::ranges::count_if(run.requests, [&](const auto& request) {
+                const auto [sent, answered] = request.second;
+                return sent > begin && sent <= begin + 5 * sim::kSecond &&
+                       answered - sent <= plan.settings[lab::Setting::Deadline];
+            });
+            EXPECT_EQ(run.value, lab::kHundredPercent * in_time / 50);
         });
     }
 }
@@ -136,9 +142,28 @@ TEST(Trial, is_unfinished_if_its_end_or_its_beginning_never_comes) {
     EXPECT_FALSE(late.has_begun || late.lacks_majority);
 }
 
-TEST(Trial, writes_no_more_entries_when_it_is_longer) {
-    Replay run(plan_of(shipped("timeouts"), "election=5-10s uptime=never loss=0 duration=600s"), 1);
-    EXPECT_EQ(std::ssize(run.times["appends_request"]), lab::kProbes);
+TEST(Trial, gives_overlapping_probes_their_whole_deadline_and_piles_up_no_clients) {
+    const lab::Experiment experiment = shipped("timeouts");
+    const std::string slow = "election=1-2s uptime=never loss=0 latency=100 duration=1s "; // a write takes 400 ms
+    EXPECT_EQ(lab::play_trial(plan_of(experiment, slow + "deadline=400"), 1).value, lab::kHundredPercent);
+    EXPECT_EQ(lab::play_trial(plan_of(experiment, slow + "deadline=399"), 1).value, 0);
+    const Replay outage(plan_of(experiment, "down=3 deadline=200"), 1);
+    EXPECT_EQ(outage.requests.rbegin()->first.first, 2U);
+    EXPECT_EQ(outage.recording.missed_in_a_row, 100);
+}
+
+TEST(Trial, does_not_call_a_vote_split_if_no_request_arrived) {
+    for (const char* changes : {"loss=100 limit=2s", "loss=100 limit=2s logs=different"}) {
+        const lab::TrialCounts counts = lab::record_trial(plan_of(shipped("failover"), changes), 1).counts;
+        EXPECT_GT(counts.unheard, 0);
+        EXPECT_EQ(counts.split_votes + counts.lone_failures, 0);
+    }
+}
+
+TEST(Trial, does_not_lose_the_timed_inputs_of_its_world_in_a_warm_up) {
+    const lab::Plan plan = own_plan(R"("world": { "inputs": [{ "at": 500, "do": "kill", "node": "A" }] },
+    "settings": { "duration": 2000 }, "measure": { "count": { "event": "becomes_leader" } })");
+    EXPECT_EQ(lab::play_trial(plan, 1).value, lab::kOne);
 }
 
 } // namespace

@@ -35,6 +35,19 @@ expect 0 lab failover --nodes 2 --heartbeat 1000 --trials 1
 has .out "A follower may time out although its leader is running"
 has .out "No majority of the nodes is up"
 
+# A result has a note if it is not what its settings suggest.
+expect 0 lab failover --loss 100 --limit 2s --trials 1
+has .out "no request for a vote arrived"
+expect 0 lab failover --preset hashicorp --trials 1
+has .out "a real Nomad took about 2.2 s"
+expect 0 lab failover --preset etcd --election 1000 --trials 1 --json
+has .err "enter 1000-1900"
+expect 0 lab writes --regions 3 --leader-region 3 --election 150-300 --heartbeat 50 --distance 30,40 --trials 6 --csv far.csv
+has .out "In 6 of 6 trials, the measurement began with a leader other than"
+expect 0 lab writes --from far.csv --json
+has .out '"other_leader": 6'
+has .err "In 6 of 12 trials"
+
 refused '--logs: is different, expected equal' lab split-votes --logs different
 refused '--sweep: is preset, but' lab failover --sweep preset --pre-vote off --out plot.svg
 refused '--election: "300-150" is not understood' lab failover --election 300-150
@@ -54,7 +67,17 @@ for file in "$stored"/trials/*.csv; do
     experiment=$(basename "$file" .csv)
     [ ! -f "$stored/experiments/$experiment.json" ] || experiment=$stored/experiments/$experiment.json
     expect 0 lab "$experiment" --nodes 3,5 --trials 5 --csv now.csv
-    same now.csv "$file"
+    corrected=$stored-warm-up/trials/$(basename "$file")
+    if [ ! -f "$corrected" ]; then
+        same now.csv "$file"
+        continue
+    fi
+    # Trials of the earlier method still open, stay marked as such, and are not merged with new ones.
+    same now.csv "$corrected"
+    expect 0 lab "$experiment" --from "$file" --csv again.csv
+    has .out "measured by an earlier method"
+    same again.csv "$file"
+    refused 'now.csv: method: would mix trials of the earlier and the current method' lab "$experiment" --from "$file" now.csv
 done
 
 finish

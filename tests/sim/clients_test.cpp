@@ -37,6 +37,19 @@ TEST(Client, request_to_a_follower_is_redirected_to_the_leader) {
     EXPECT_EQ(world.client(1).state, State::Done);
 }
 
+TEST(Client, gives_up_its_outstanding_request_for_one_that_does_not_wait) {
+    WatchedWorld world(config_for(3));
+    world.elect(A);
+    world.apply(Kill{C});
+    world.apply(Request{.client = 1, .to = C, .command = set(5), .waits = false});
+    EXPECT_TRUE(world.events_named("client_unknown").empty());
+    world.apply(Request{.client = 1, .to = A, .command = add(2), .waits = false});
+    EXPECT_EQ(world.events_named("client_unknown").size(), 1U);
+    world.advance(kSecond);
+    EXPECT_EQ(world.client(1).state, State::Done);
+    EXPECT_EQ(world.client(1).result, 2);
+}
+
 TEST(Client, retries_until_there_is_a_leader) {
     WatchedWorld world(config_for(3));
     world.apply(Request{1, B, set(5)});

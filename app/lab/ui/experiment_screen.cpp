@@ -82,10 +82,19 @@ std::string ExperimentScreen::result_text() const {
         {{"setting", settings_text(lab_.view().settings, {&*sweep, 1}, language.catalog)}, {"result", sentence}});
 }
 
+std::vector<std::string> ExperimentScreen::notes() const {
+    if (!has_plot()) return {};
+    return result_notes(lab_.plot_request().samples(), workspace().language().catalog);
+}
+
 std::string ExperimentScreen::spoken_text() const {
     if (part_ == Part::Prediction) return lesson::strip_markup(text_of(lab_.experiment().prediction->question));
     if (part_ == Part::Conclusion) return lesson::strip_markup(text_of(lab_.experiment().conclusion));
-    return is_at_rest_ ? lesson::strip_markup(result_text()) : "";
+    if (!is_at_rest_) return {};
+    std::string text = lesson::strip_markup(result_text());
+    for (const std::string& note : notes())
+        append_sentence(text, note, workspace().language().catalog);
+    return text;
 }
 
 ShareLink ExperimentScreen::link() const {
@@ -281,6 +290,11 @@ void ExperimentScreen::draw_confidence(const Style& style) const {
     if (has_plot()) small_note(style, confidence_text(lab_.result().summary, lab_.experiment().unit, style.catalog));
 }
 
+void ExperimentScreen::draw_notes(const Style& style) const {
+    for (const std::string& note : notes())
+        prose(style, note, style.theme.trouble_text, kSmall);
+}
+
 // Says whether the prediction was right, as long as the settings are those of the right answer.
 void ExperimentScreen::draw_verdict(const Style& style) const {
     if (!prediction_) return;
@@ -394,6 +408,7 @@ void ExperimentScreen::draw_wide(const Style& style, const WindowContext& contex
         draw_heading(style, /*is_compact=*/false, actions);
         if (!has_plot()) return;
         draw_confidence(style);
+        draw_notes(style);
         const float spacing = ImGui::GetStyle().ItemSpacing.y;
         const float note_height = small_note_height(style, caveat_text(lab_.experiment(), workspace().language()));
         // The card has a timeline with a lane for each node.
@@ -420,6 +435,7 @@ void ExperimentScreen::draw_wide(const Style& style, const WindowContext& contex
 void ExperimentScreen::draw_compact(const Style& style, const WindowContext& context, Actions& actions) {
     const auto results = [&] {
         draw_heading(style, /*is_compact=*/true, actions);
+        draw_notes(style);
         if (has_plot()) draw_plot(style, ImGui::GetContentRegionAvail().y, actions);
     };
     const auto panel = [&] {

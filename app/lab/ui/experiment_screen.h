@@ -51,6 +51,7 @@ class ExperimentScreen final : public Screen {
     }
     bool has_plot() const { return part_ != Part::Prediction && !lab_.refusal(); }
     std::string result_text() const;
+    std::vector<std::string> notes() const;
     void go_forward(Actions& actions) const;
     void go_back();
     void select(const TrialId& trial, Actions& actions) const;
@@ -59,6 +60,7 @@ class ExperimentScreen final : public Screen {
     void draw_settings(const Style& style, Actions& actions) const;
     void draw_save_buttons(const Style& style, const WindowContext& context, Actions& actions) const;
     void draw_verdict(const Style& style) const;
+    void draw_notes(const Style& style) const;
     void draw_confidence(const Style& style) const;
     void draw_heading(const Style& style, bool is_compact, Actions& actions) const;
     void draw_plot(const Style& style, float height, Actions& actions);

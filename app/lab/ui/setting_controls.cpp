@@ -245,7 +245,7 @@ void setting_control(const Style& style, Setting setting, LabView& view, std::op
         number_rows(style, setting, view, mistyped);
         return;
     }
-    const std::vector<lab::Value> values = lab::parse_values(setting, info.values);
+    const std::vector<lab::Value> values = lab::offered_values(setting);
     if (info.kind == lab::SettingInfo::Kind::Switch) {
         bool is_on = view.settings[setting] != 0;
         if (checkbox(style, (name + "###" + std::string(info.name)).c_str(), &is_on))
@@ -255,7 +255,7 @@ void setting_control(const Style& style, Setting setting, LabView& view, std::op
     std::vector<std::string> texts;
     std::ranges::transform(values, std::back_inserter(texts),
                            [&](lab::Value value) { return setting_value_text(setting, value, style.catalog); });
-    const std::string& current = texts[static_cast<std::size_t>(view.settings[setting])];
+    const std::string current = setting_value_text(setting, view.settings.get(setting), style.catalog);
     if (const auto chosen = choice_row(style, name, info.name, texts, current)) view.set(setting, values[*chosen]);
 }
 

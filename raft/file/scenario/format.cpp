@@ -126,7 +126,8 @@ int required_format(const Scenario& scenario) {
 }
 
 int required_format(const sim::Input& input) {
-    if (const auto* request = std::get_if<sim::Request>(&input); request != nullptr && !request->retries) return 9;
+    const auto* request = std::get_if<sim::Request>(&input);
+    if (request != nullptr && (!request->retries || !request->waits)) return 9;
     const auto* restart = std::get_if<sim::Restart>(&input);
     if (restart != nullptr && restart->fault != sim::StorageFault::None) return 9;
     return std::visit([]<class InputType>(const InputType&) { return sim::InputSchema<InputType>::kFormat; }, input);

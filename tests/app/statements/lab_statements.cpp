@@ -16,9 +16,23 @@ bool has_majority_up(const sim::World& world) {
     return 2 * std::ranges::count(world.servers, true, &sim::Server::up) > world.node_count();
 }
 
-// Counts the terms that elected no leader and whose StartsElection events match. The last term is left out, because its
-// election may not be over.
-std::ptrdiff_t count_failed_terms(const Measured& run, bool (*matches)(const std::vector<const Event*>&)) {
+bool has_vote_request_arrived(const Measured& run, raft::Term term) {
+    return std::ranges::any_of(run.events, [&](const Event& event) {
+        const auto* acted = event.as<Acted>();
+        if (acted == nullptr || !acted->step->message) return false;
+        return acted->step->message->term == term &&
+               std::holds_alternative<raft::RequestVote>(acted->step->message->body);
+    });
+}
+
+struct FailedTerm {
+    std::size_t candidates;
+    bool has_majority;
+    bool is_heard;
+};
+
+// Counts the matching terms that elected no leader. The last term is left out, because its election may not be over.
+std::ptrdiff_t count_failed_terms(const Measured& run, bool (*matches)(FailedTerm)) {
     std::map<raft::Term, std::vector<const Event*>> candidacies;
     for (const Event& event : run.events) {
         if (event.is(raft::NodeEventKind::StartsElection))
@@ -29,7 +43,10 @@ std::ptrdiff_t count_failed_terms(const Measured& run, bool (*matches)(const std
         if (event.is(raft::NodeEventKind::BecomesLeader))
             candidacies.erase(event.as<Acted>()->step->after().current_term);
     }
-    return std::ranges::count_if(candidacies, [&](const auto& term) { return matches(term.second); });
+    return std::ranges::count_if(candidacies, [&](const auto& term) {
+        return matches({term.second.size(), has_majority_up(*term.second.back()->world),
+                        has_vote_request_arrived(run, term.first)});
+    });
 }
 
 std::ptrdiff_t count_leaders(const Measured& run) {
@@ -37,17 +54,24 @@ std::ptrdiff_t count_leaders(const Measured& run) {
                                  [](const Event& event) { return event.is(raft::NodeEventKind::BecomesLeader); });
 }
 
-sim::Time longest_request(const Measured& run) {
-    sim::Time longest = 0;
-    const auto update_longest = [&](const sim::World& world) {
-        for (const sim::Client& client : world.clients)
-            longest = std::max(longest,
-                               (client.state == sim::Client::State::Waiting ? world.now : client.ended) - client.since);
-    };
+std::ptrdiff_t longest_series_of_late_requests(const Measured& run) {
+    constexpr sim::Time kWriteDeadline = 200 * sim::kMillisecond;
+    std::map<sim::Time, bool> is_late; // by the start of the request
     for (const Event& event : run.events) {
-        if (event.as<sim::ClientEvent>() != nullptr) update_longest(*event.world);
+        const auto* happened = event.as<sim::ClientEvent>();
+        if (happened == nullptr) continue;
+        const sim::Time since = sim::find_client(*event.world, happened->client)->since;
+        if (happened->kind == sim::ClientEvent::Kind::Asks && since + kWriteDeadline <= run.end->now)
+            is_late[since] = true;
+        if (happened->kind == sim::ClientEvent::Kind::Done && event.world->now - since <= kWriteDeadline)
+            is_late[since] = false;
     }
-    update_longest(*run.end);
+    std::ptrdiff_t longest = 0;
+    std::ptrdiff_t series = 0;
+    for (const auto& [since, late] : is_late) {
+        series = late ? series + 1 : 0;
+        longest = std::max(longest, series);
+    }
     return longest;
 }
 
@@ -65,14 +89,17 @@ void add_trial_statements(Registry& registry) {
     });
     add_count("lab.story.splits", [](const Measured& run) {
         return count_failed_terms(
-            run, [](const auto& starts) { return starts.size() > 1 && has_majority_up(*starts.back()->world); });
+            run, [](FailedTerm term) { return term.candidates > 1 && term.has_majority && term.is_heard; });
     });
     add_count("lab.story.lone", [](const Measured& run) {
         return count_failed_terms(
-            run, [](const auto& starts) { return starts.size() == 1 && has_majority_up(*starts.back()->world); });
+            run, [](FailedTerm term) { return term.candidates == 1 && term.has_majority && term.is_heard; });
     });
     add_count("lab.story.hopeless", [](const Measured& run) {
-        return count_failed_terms(run, [](const auto& starts) { return !has_majority_up(*starts.back()->world); });
+        return count_failed_terms(run, [](FailedTerm term) { return !term.has_majority; });
+    });
+    add_count("lab.story.unheard", [](const Measured& run) {
+        return count_failed_terms(run, [](FailedTerm term) { return term.has_majority && !term.is_heard; });
     });
     registry.statement("lab.story.not_begun", [](const Phrase&, const Context& context) {
         return count_leaders(context.detail<Measured>()) == 0;
@@ -80,9 +107,12 @@ void add_trial_statements(Registry& registry) {
     registry.statement("lab.story.no_majority", [](const Phrase&, const Context& context) {
         return !has_majority_up(*context.detail<Measured>().end);
     });
-    registry.statement("lab.story.wait", [](const Phrase& said, const Context& context) {
-        return said.text("value") ==
-               app::amount_text(longest_request(context.detail<Measured>()), lab::Unit::Milliseconds);
+    add_count("lab.story.missed", longest_series_of_late_requests);
+    // The detail has the leader at the start of each measurement. The settings ask for C, the only node of region 3.
+    registry.statement("lab.note.other_leader", [](const Phrase& said, const Context& context) {
+        const auto& leaders = context.detail<std::string>();
+        return said.number("trials") == leaders.size() &&
+               std::cmp_equal(said.number("count"), std::ssize(leaders) - std::ranges::count(leaders, 'C'));
     });
 }
 
@@ -103,18 +133,34 @@ void add_sample_statements(Registry& registry) {
                        [](const Phrase&, const Context& context) { return context.detail<Values>().size() < 6; });
 }
 
+void check_other_leaders(Moment& moment) {
+    const lab::Plan plan = lab_tests::plan_of(lab_tests::shipped("writes"),
+                                              "regions=3 leader-region=3 election=150-300 heartbeat=50 distance=36");
+    const lab::Sample sample = lab_tests::sample_of(plan, 6);
+    std::string leaders;
+    for (const lab::Outcome& outcome : sample.outcomes) {
+        const lab::Recording trial = lab::record_trial(plan, outcome.trial);
+        const Recording run = record(trial.scenario.config, trial.scenario.inputs, trial.measurement.min);
+        leaders += raft::name_of(sim::current_leader(run.end).value());
+    }
+    moment.check(app::result_notes({&sample}, Moment::catalog()).at(0), {.detail = leaders});
+}
+
 void check_laboratory(Moment& moment) {
+    if (moment.seed() == 1) check_other_leaders(moment);
     constexpr std::array kFailovers{"logs=different election=150-155 limit=600", "logs=different loss=40 limit=900",
-                                    "nodes=2 limit=400", "nodes=3 latency=200 limit=1"};
+                                    "nodes=2 limit=400", "loss=100 limit=250", "nodes=3 latency=200 limit=1"};
     static const lab::Experiment kFailover = lab_tests::shipped("failover");
     static const lab::Experiment kTimeouts = lab_tests::shipped("timeouts");
     static const app::Language kLanguage{"en", Moment::catalog(), {}};
-    // Of ten seeds, four run one failover setting each, the fifth runs the timeouts experiment, and the rest nothing.
+    // Of ten seeds, five run one failover setting each, the sixth runs the timeouts experiment, and the rest nothing.
     const std::size_t variant = moment.seed() % 10;
     if (variant > kFailovers.size()) return;
     const bool is_failover = variant < kFailovers.size();
-    const lab::Plan plan = is_failover ? lab_tests::plan_of(kFailover, kFailovers[variant])
-                                       : lab_tests::plan_of(kTimeouts, "nodes=3 duration=2s uptime=600 downtime=300");
+    const char* const crashes = moment.seed() % 20 < 10 ? "nodes=3 duration=2s uptime=600 downtime=300"
+                                                        : "nodes=3 duration=2s uptime=3s downtime=100";
+    const lab::Plan plan =
+        is_failover ? lab_tests::plan_of(kFailover, kFailovers[variant]) : lab_tests::plan_of(kTimeouts, crashes);
     const lab::Recording trial = lab::record_trial(plan, moment.seed());
     const Recording run = record(trial.scenario.config, trial.scenario.inputs, trial.measurement.max);
     moment.check(app::trial_story(trial, Moment::catalog()),

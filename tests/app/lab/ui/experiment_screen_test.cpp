@@ -58,6 +58,15 @@ TEST(ExperimentScreen, four_clicks_lead_from_home_to_a_run_that_shows_why_150_to
     EXPECT_EQ(lab_of(ui).experiment().id, "split-votes");
 }
 
+TEST(ExperimentScreen, opens_a_link_with_the_hashicorp_preset_and_says_what_is_wrong_with_it) {
+    Interface ui;
+    open_experiment(ui, "failover&preset=hashicorp&trials=6");
+    EXPECT_EQ(value_of(ui, Setting::Preset), "hashicorp");
+    EXPECT_THAT(ui.program().screen().spoken_text(), testing::HasSubstr("a real Nomad took about 2.2"));
+    EXPECT_THAT(lab::offered_values(Setting::Preset),
+                testing::Not(testing::Contains(lab_of(ui).view().settings.get(Setting::Preset))));
+}
+
 TEST(ExperimentScreen, a_presentation_remote_leads_from_the_question_to_the_next_experiment) {
     Interface ui({.page = "lab=failover"});
     ui.key(ImGuiKey_PageDown);
