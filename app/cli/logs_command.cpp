@@ -9,6 +9,7 @@
 
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
+#include "app/practice/assumed_cluster.h"
 #include "app/practice/practice_text.h"
 #include "app/system/exit_code.h"
 #include "raft/file/text/json_writer.h"
@@ -20,6 +21,7 @@ namespace {
 
 struct LogsOptions {
     std::vector<std::string> logs;
+    std::optional<std::size_t> nodes;
     bool json = false;
     std::string out;
     std::string language = "en";
@@ -68,49 +70,86 @@ std::string table_text(const practice::TypedLogs& typed, const render::Catalog& 
         rows += '\n';
     }
     std::string text = fmt::format("{:{}}{:3}\n", heading, width, fmt::join(indexes, "")) + rows;
-    if (const std::string ignored = ignored_text(typed, catalog); !ignored.empty()) text += ignored + '\n';
+    if (const std::string notes = reading_notes(typed, catalog); !notes.empty()) text += notes + '\n';
     return text;
 }
 
-std::string json_of(const practice::TypedLogs& typed, const practice::Possibility& possibility) {
-    const practice::Logs& logs = typed.logs;
-    file::Json terms = file::Json::array();
-    file::Json labels = file::Json::array();
+struct LogsAnswers {
+    practice::TypedLogs cluster; // with the nodes that are only assumed
+    practice::Possibility possibility;
+    RepairNodes repair_nodes;
+    std::optional<practice::Repair> repair; // only for a leader and one follower
+};
+
+LogsAnswers answers_about(const practice::TypedLogs& typed, std::optional<std::size_t> nodes) {
+    LogsAnswers answers;
+    answers.cluster = assumed_cluster(typed, nodes);
+    const practice::Logs& logs = answers.cluster.logs;
+    answers.possibility = practice::possibility_of(logs);
+    if (is_leader_and_follower(typed) && can_start_with(logs)) {
+        answers.repair_nodes = default_repair_nodes(answers.cluster, typed.logs.size());
+        answers.repair = practice::repair_of(logs, answers.repair_nodes.leader, answers.repair_nodes.follower);
+    }
+    return answers;
+}
+
+// The answers for a cluster that has exactly these logs.
+file::Json cluster_answers_json(const practice::Logs& logs, const practice::Possibility& possibility) {
     file::Json electable = file::Json::object();
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
-        terms.push_back(logs[node].terms);
-        labels.push_back(practice::label_of(node, typed.labels));
         const raft::NodeSet voters = practice::voters_of(logs, node);
         if (!practice::is_majority(logs, voters)) continue;
         for (const char name : raft::names_of(voters))
             electable[render::node_name(node)].push_back(std::string(1, name));
     }
     const std::optional<bool> is_possible = possibility.is_possible();
-    return file::one_line({{"possible", is_possible ? file::Json(*is_possible) : file::Json()},
-                           {"electable", electable},
-                           {"safe", possibility.obstacle ? file::Json() : file::Json(practice::safe_entry_count(logs))},
-                           {"logs", terms},
-                           {"labels", labels}}) +
-           '\n';
+    return {{"possible", is_possible ? file::Json(*is_possible) : file::Json()},
+            {"electable", electable},
+            {"safe", possibility.obstacle ? file::Json() : file::Json(practice::safe_entry_count(logs))}};
 }
 
-std::string report_of(const practice::TypedLogs& typed, const practice::Possibility& possibility,
-                      const render::Catalog& catalog) {
-    const practice::Logs& logs = typed.logs;
+// The keys at the top level are about the typed logs alone, because scripts rely on that.
+std::string json_of(const practice::TypedLogs& typed, const LogsAnswers& answers) {
+    const bool has_more_nodes = answers.cluster.logs.size() > typed.logs.size();
+    file::Json json =
+        cluster_answers_json(typed.logs, has_more_nodes ? practice::possibility_of(typed.logs) : answers.possibility);
+    for (raft::NodeId node = 0; node < typed.logs.size(); ++node) {
+        json["logs"].push_back(typed.logs[node].terms);
+        json["labels"].push_back(practice::label_of(node, typed.labels));
+    }
+    if (typed.assumed_entries > 0) json["assumed_entries"] = typed.assumed_entries;
+    if (answers.repair) {
+        json["repair"] = {{"leader", render::node_name(answers.repair_nodes.leader)},
+                          {"follower", render::node_name(answers.repair_nodes.follower)},
+                          {"rejected", answers.repair->rejected},
+                          {"kept", answers.repair->kept}};
+    }
+    if (has_more_nodes) {
+        json["larger_cluster"] = cluster_answers_json(answers.cluster.logs, answers.possibility);
+        json["larger_cluster"]["nodes"] = answers.cluster.logs.size();
+    }
+    return file::one_line(json) + '\n';
+}
+
+std::string report_of(const practice::TypedLogs& typed, const LogsAnswers& answers, const render::Catalog& catalog) {
+    const practice::Logs& logs = answers.cluster.logs;
+    const practice::Labels& labels = answers.cluster.labels;
+    const practice::Possibility& possibility = answers.possibility;
     const practice::Caveats caveats = practice::caveats_of(logs, possibility);
-    std::string report = assumptions_text(logs, catalog) + '\n';
+    std::string report = assumptions_text(logs, typed.logs.size(), catalog, labels) + '\n';
     const auto add = [&](std::string_view question_key, const std::string& answer) {
         report += '\n' + std::string(catalog.get(question_key)) + '\n' + answer + '\n';
     };
+    if (answers.repair)
+        add("quiz.kind_repair", repair_text(*answers.repair, answers.repair_nodes.follower, logs, catalog, labels));
     const std::string verdict = catalog.fill("story.sentence", {{"what", possibility_verdict(possibility, catalog)}});
-    const std::string reason = possibility_reason(possibility, caveats, logs, catalog, typed.labels);
+    const std::string reason = possibility_reason(possibility, caveats, logs, catalog, labels);
     add("quiz.kind_possible", verdict + std::string(catalog.get("language.sentence_separator")) + reason);
-    add("quiz.kind_electable", electable_text(logs, catalog, typed.labels));
+    add("quiz.kind_electable", electable_text(logs, catalog, labels));
     // The explanation of how an entry can be lost continues the run that produces the logs. That run may end in higher
     // terms than the typed ones.
     if (!possibility.obstacle) {
-        add("quiz.kind_safe",
-            safe_text(possibility.run ? possibility.run->logs : logs, caveats, catalog, typed.labels));
+        add("quiz.kind_safe", safe_text(possibility.run ? possibility.run->logs : logs, caveats, catalog, labels));
     }
     return table_text(typed, catalog) + '\n' + lesson::strip_markup(report);
 }
@@ -124,13 +163,19 @@ int answer(const LogsOptions& options) {
         return report_bad_input("LOG", "reading", logs_problem_text(*problem, catalog));
 
     const auto& typed = std::get<practice::TypedLogs>(parsed);
-    const practice::Possibility possibility = practice::possibility_of(typed.logs);
+    if (options.nodes && *options.nodes < typed.logs.size()) {
+        throw OptionError{"--nodes", fmt::format("is {}, expected at least {}, the number of logs", *options.nodes,
+                                                 typed.logs.size())};
+    }
+    const LogsAnswers answers = answers_about(typed, options.nodes);
+    const practice::Possibility& possibility = answers.possibility;
     if (possibility.run && !options.out.empty()) {
         const int code = write_output(options.out, file::write_scenario(possibility.run->scenario), kExitSuccess);
         if (code != kExitSuccess || options.out == "-") return code;
     }
-    if (options.json && !typed.ignored.empty()) report_notes("LOG", std::array{ignored_text(typed, catalog)});
-    return print(options.json ? json_of(typed, possibility) : report_of(typed, possibility, catalog), kExitSuccess);
+    const std::string notes = reading_notes(typed, catalog);
+    if (options.json && !notes.empty()) report_notes("LOG", std::array{notes});
+    return print(options.json ? json_of(typed, answers) : report_of(typed, answers, catalog), kExitSuccess);
 }
 
 } // namespace
@@ -144,6 +189,10 @@ void add_logs(Subcommand& program) {
             "LOG", options.logs,
             R"(The terms of each node's entries, such as "1 1 4"; "1 1 4 @5" adds its current term. Or a whole pasted table)")
         ->required();
+    command.option(
+        "--nodes", "N",
+        "The size of the cluster; the other logs are empty (default: the number of logs, but 3 for two logs)",
+        options.nodes, as_number<std::size_t, 1, raft::kMaxNodes>);
     command.parser().add_flag("--json", options.json, "Print the answers as JSON");
     command.option("--out", "OUT", "If the logs can occur, write a run that produces them as a scenario", options.out);
     command.option("--lang", "LANG", "en, zh … (default: en)", options.language);

@@ -5,7 +5,6 @@
 
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_table.h"
-#include "raft/sim/disk_check.h"
 
 namespace app {
 namespace {
@@ -33,11 +32,21 @@ void LogsEditor::edit(std::string text) {
     problem_ = problem == nullptr ? std::nullopt : std::optional(*problem);
     if (problem_) return;
     const practice::TypedLogs before = std::exchange(typed_, std::get<practice::TypedLogs>(std::move(parsed)));
-    if (logs() == before.logs && labels() == before.labels) return;
+    if (!is_leader_and_follower(typed_)) cluster_size_.reset();
+    if (typed_.logs != before.logs || typed_.labels != before.labels || typed_.leader != before.leader) answer();
+}
+
+void LogsEditor::set_cluster_size(std::size_t nodes) {
+    cluster_size_ = nodes;
+    answer();
+}
+
+void LogsEditor::answer() {
+    cluster_ = assumed_cluster(typed_, cluster_size_);
     search(kEffortPerKeystroke);
     const bool is_decided = possibility_.is_possible().has_value();
     seconds_until_search_ = is_decided ? std::nullopt : std::optional(kPauseSeconds);
-    can_start_ = !practice::plain_obstacle(logs()) && !sim::find_problem(practice::cluster_with(logs()));
+    can_start_ = can_start_with(logs());
     table_ = table_of(logs(), labels());
     table_.growable_to = practice::kMaxEntries;
     add_voters(table_, logs());
@@ -51,32 +60,23 @@ void LogsEditor::search(std::size_t effort) {
     caveats_ = practice::caveats_of(logs(), possibility_);
 }
 
-// Selects the unsafe entry with the most copies, and the follower that would lose the most entries.
+// Selects the unsafe entry with the most copies, and the nodes of the repair.
 void LogsEditor::select_defaults() {
-    // Each score below is a pair of values, of which the second breaks ties.
-    const auto best_node = [&](const auto& score) {
-        return static_cast<raft::NodeId>(std::ranges::max_element(logs(), {}, score) - logs().begin());
-    };
     const raft::Index safe_count = table_.safe ? table_.safe->size() : 0;
-    entry_.node = best_node([&](const practice::LogRow& row) {
+    const auto best = std::ranges::max_element(logs(), {}, [&](const practice::LogRow& row) {
         const auto shares_first_unsafe_entry = [&](const practice::LogRow& other) {
             return practice::common_prefix_length(row.terms, other.terms) > safe_count;
         };
         const auto copies = std::ranges::count_if(logs(), shares_first_unsafe_entry);
-        return std::pair(copies, row.terms.size());
+        return std::pair(copies, row.terms.size()); // the length breaks ties
     });
+    entry_.node = static_cast<raft::NodeId>(best - logs().begin());
     entry_.index = std::min<raft::Index>(safe_count + 1, logs()[entry_.node].terms.size());
-    repair_nodes_.leader = best_node([&](const practice::LogRow& row) { return practice::last_position(row.terms); });
-    const practice::LogRow& leader = logs()[repair_nodes_.leader];
-    repair_nodes_.follower = best_node([&](const practice::LogRow& row) {
-        const bool is_follower = &row != &leader;
-        const auto lost_entries = row.terms.size() - practice::common_prefix_length(leader.terms, row.terms);
-        return std::pair(is_follower, lost_entries);
-    });
+    repair_nodes_ = default_repair_nodes(cluster_, typed_.logs.size());
 }
 
 void LogsEditor::select(const TypedEntry& entry) {
-    if (entry.node >= logs().size()) return;
+    if (entry.node >= typed_.logs.size()) return;
     entry_ = {entry.node, std::min<raft::Index>(entry.index, logs()[entry.node].terms.size())};
     answer_about_selection();
 }

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "app/practice/assumed_cluster.h"
 #include "raft/practice/possibility.h"
 #include "render/catalog.h"
 #include "render/term_table.h"
@@ -13,11 +14,6 @@ namespace app {
 struct TypedEntry {
     raft::NodeId node = 0;
     raft::Index index = 0;
-};
-
-struct RepairNodes {
-    raft::NodeId leader = 0;
-    raft::NodeId follower = 0;
 };
 
 // The runs that answer the questions: how the logs came about, how an entry is lost, and how a log is repaired.
@@ -31,8 +27,9 @@ class LogsEditor {
     // While the text is invalid, the other functions describe the last valid text.
     const std::optional<practice::LogsProblem>& problem() const { return problem_; }
     const practice::TypedLogs& typed() const { return typed_; }
-    const practice::Logs& logs() const { return typed_.logs; }
-    const practice::Labels& labels() const { return typed_.labels; }
+    // These two include the nodes that are only assumed.
+    const practice::Logs& logs() const { return cluster_.logs; }
+    const practice::Labels& labels() const { return cluster_.labels; }
     const render::TermTable& table() const { return table_; } // with the answers
 
     const practice::Possibility& possibility() const { return possibility_; }
@@ -51,11 +48,14 @@ class LogsEditor {
     const practice::PlayedRun* run(LogsRun which) const;
 
     void edit(std::string text);
+    // Sets the size of the cluster that two logs are part of, from 2 to raft::kMaxNodes.
+    void set_cluster_size(std::size_t nodes);
     void select(const TypedEntry& entry);
     void select(const RepairNodes& nodes);
     void tick(double seconds);
 
   private:
+    void answer();
     void search(std::size_t effort);
     void select_defaults();
     void answer_about_selection();
@@ -63,6 +63,8 @@ class LogsEditor {
     std::string text_;
     std::optional<practice::LogsProblem> problem_;
     practice::TypedLogs typed_;
+    std::optional<std::size_t> cluster_size_; // the user's choice, which lasts while there are two logs
+    practice::TypedLogs cluster_;
     render::TermTable table_;
     practice::Possibility possibility_;
     practice::Caveats caveats_;

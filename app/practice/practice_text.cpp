@@ -99,10 +99,17 @@ std::string logs_problem_text(const practice::LogsProblem& problem, const Catalo
                                                          {"other", file::printable(problem.other, kMaxQuoted)}});
 }
 
-std::string ignored_text(const practice::TypedLogs& typed, const Catalog& catalog) {
-    if (typed.ignored.empty()) return {};
+std::string reading_notes(const practice::TypedLogs& typed, const Catalog& catalog) {
+    std::string text;
+    if (typed.assumed_entries > 0) {
+        text = catalog.fill("exam.assumes_entries", {{"count", to_string(typed.assumed_entries)},
+                                                     {"index", to_string(typed.assumed_entries + 1)}});
+    }
+    if (typed.ignored.empty()) return text;
     const auto in_quotes = [](const std::string& part) { return "“" + file::printable(part, kMaxQuoted) + "”"; };
-    return catalog.fill("exam.ignored", {{"parts", raft::join(typed.ignored, catalog.get("exam.comma"), in_quotes)}});
+    const std::string parts = raft::join(typed.ignored, catalog.get("exam.comma"), in_quotes);
+    append_sentence(text, catalog.fill("exam.ignored", {{"parts", parts}}), catalog);
+    return text;
 }
 
 std::string_view possibility_verdict(const practice::Possibility& possibility, const Catalog& catalog) {
@@ -182,8 +189,16 @@ std::string electable_text(const practice::Logs& logs, const Catalog& catalog, c
     return text;
 }
 
-std::string assumptions_text(const practice::Logs& logs, const Catalog& catalog) {
-    return catalog.fill("exam.assumes", {{"count", to_string(logs.size())}});
+std::string assumptions_text(const practice::Logs& logs, std::size_t typed_count, const Catalog& catalog,
+                             const Labels& labels) {
+    std::string text = catalog.fill("exam.assumes", {{"count", to_string(logs.size())}});
+    const raft::NodeSet others = raft::NodeSet::first(static_cast<int>(logs.size()))
+                                     .without(raft::NodeSet::first(static_cast<int>(typed_count)));
+    if (others.empty()) return text;
+    const std::string empty_logs = catalog.fill(
+        "exam.assumes_empty", {{"count", to_string(others.size())}, {"nodes", listed_names(others, catalog, labels)}});
+    append_sentence(text, empty_logs, catalog);
+    return text;
 }
 
 std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog,

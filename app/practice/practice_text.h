@@ -12,11 +12,12 @@ namespace app {
 // --- Logs ---
 
 std::string logs_problem_text(const practice::LogsProblem& problem, const render::Catalog& catalog);
-// Returns an empty text if nothing was ignored.
-std::string ignored_text(const practice::TypedLogs& typed, const render::Catalog& catalog);
+// Says which entries were assumed and which parts of the text were not used. It is empty if there are none.
+std::string reading_notes(const practice::TypedLogs& typed, const render::Catalog& catalog);
 
-// What every answer about the logs assumes.
-std::string assumptions_text(const practice::Logs& logs, const render::Catalog& catalog);
+// What every answer about the logs assumes. Only the first `typed_count` logs were typed, and the others are empty.
+std::string assumptions_text(const practice::Logs& logs, std::size_t typed_count, const render::Catalog& catalog,
+                             const practice::Labels& labels = {});
 
 // "Yes", "No" or "Undecided".
 std::string_view possibility_verdict(const practice::Possibility& possibility, const render::Catalog& catalog);

@@ -197,7 +197,7 @@ std::string quiz_question(const Quiz& quiz, const Catalog& catalog) {
                                "quiz.vote",          "quiz.accept",    "quiz.truncate",    "quiz.commit",
                                "quiz.length",        "quiz.retry",     "quiz.retry_index", "quiz.retry_term",
                                "quiz.retry_entries", "quiz.read",      "quiz.quorum"};
-    std::string text = quiz.is_about_message() ? "" : assumptions_text(quiz.logs, catalog);
+    std::string text = quiz.is_about_message() ? "" : assumptions_text(quiz.logs, quiz.logs.size(), catalog);
     append_sentence(text,
                     catalog.fill(kKeys[static_cast<std::size_t>(quiz.kind)],
                                  {{"leader", render::node_name(quiz.leader)},

@@ -65,10 +65,16 @@ std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text) {
     std::ranges::transform(table.logs, cells.begin(), &detail::TypedRow::cells);
     auto logs = detail::read_cells(cells, table.indexes);
     if (const auto* problem = std::get_if<LogsProblem>(&logs)) return *problem;
-    TypedLogs typed{std::get<Logs>(std::move(logs)), labels_of(table.logs), std::move(table.skipped)};
+    TypedLogs typed{std::get<Logs>(std::move(logs)), labels_of(table.logs), std::move(table.skipped),
+                    detail::omitted_entries(table.indexes)};
     for (std::size_t i = 0; i < table.logs.size(); ++i) {
         const detail::TypedRow& row = table.logs[i];
         typed.ignored.insert(typed.ignored.end(), row.remarks.begin(), row.remarks.end());
+        Terms& terms = typed.logs[i].terms;
+        if (typed.assumed_entries > kMaxEntries - terms.size())
+            return LogsProblem{ProblemKind::LateStart, i + 1, table.indexes[0].text};
+        terms.insert(terms.begin(), static_cast<std::size_t>(typed.assumed_entries), 1);
+        if (!typed.leader && row.is_leader) typed.leader = static_cast<NodeId>(i);
         if (!row.current_term) continue;
         if (row.current_term->value() > kMaxTerm)
             return LogsProblem{ProblemKind::NotATerm, i + 1, row.current_term->text};

@@ -40,7 +40,7 @@ struct LogsProblem {
         TwoReadings,   // `word` and `other` are how each reading could be typed
         OtherNotation, // the cell `word` is not written like the first one, `other`
         OtherColumns,  // `word` shows that the columns of the table are not just indexes
-        LateStart,     // the first index is `word`
+        LateStart,     // the first index is `word`, and a log ends after index kMaxEntries
         TooLong,       // the text has more than kMaxTextSize bytes
         SeveralLogs,   // the row `word` may stand for more than one node
     };
@@ -57,6 +57,9 @@ struct TypedLogs {
     Logs logs; // in the order typed
     Labels labels;
     std::vector<std::string> ignored; // captions, indexes and remarks, on which no answer depends
+    // If the typed indexes begin after 1, each log in `logs` begins with this many assumed entries of term 1.
+    Index assumed_entries = 0;
+    std::optional<NodeId> leader = {}; // the first node that the text calls the leader
 };
 
 // Reads a table in which each row has a label, cells and remarks, such as "(a) 1 1 4 @5", and all cells have one

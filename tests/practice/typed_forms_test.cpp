@@ -76,12 +76,21 @@ TEST(TypedForms, are_refused_for_their_own_reason) {
     for (const auto& [text, kind] : {std::pair{"1 1 - 2", Hole},
                                      {"1:1 2:1\n1 1", OtherNotation},
                                      {"S1 | 4 | 1 2\nS2 | 4 | 1", OtherColumns},
-                                     {"index 5 6\n1 1", LateStart},
+                                     {"index 20 21\n1 1", LateStart},
                                      {"Round 2\nS1: 1", TwoReadings},
                                      {"1 2 3 4 5 6\n1 1", TwoReadings}})
         EXPECT_EQ(std::get<LogsProblem>(read_typed_logs(text)).kind, kind) << text;
     const Logs like_indexes{{{1, 2, 3, 4, 5, 6}}, {{1, 1}}};
     EXPECT_EQ(typed(write_logs(like_indexes)).logs, like_indexes);
+}
+
+TEST(TypedForms, keep_indexes_that_begin_after_1) {
+    const TypedLogs read = typed("index 3 4\nS1: 2 2\nS2: -");
+    EXPECT_EQ(read.logs, (Logs{{{1, 1, 2, 2}}, {{1, 1}}}));
+    EXPECT_EQ(read.assumed_entries, 2U);
+    EXPECT_TRUE(read.ignored.empty());
+    EXPECT_EQ(typed("index 19 20\n2 2").logs[0].terms.size(), kMaxEntries);
+    EXPECT_EQ(std::get<LogsProblem>(read_typed_logs("index 7 8 9\nS1: 2 - 3")).word, "8");
 }
 
 TEST(TypedForms, have_a_limit_of_size) {

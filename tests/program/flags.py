@@ -113,6 +113,7 @@ FLAGS = {
     "explore --table": ("explore --table", "explore --log 0 --terms 1"),
     "logs --help": ("logs --help", "--help"),
     "logs --json": ("logs 1 1 --json", "logs 1 1"),
+    "logs --nodes": ("logs 1 1 --nodes 2", "logs 1 1"),
     "logs --out": ("logs 1 1 --out a.json", "logs 1 1"),
     "logs --lang": ("logs 1 1 --lang zh", "logs 1 1"),
     "mark --help": ("mark --help", "--help"),

@@ -22,6 +22,22 @@ expect 0 check origin.json
 # shellcheck disable=SC1111 # the message has these quotation marks
 refused "LOG: reading: Log 2 has “x”" logs "1" "1 x"
 
+# Two logs are part of a larger cluster, and their repair comes first. The top level of the JSON is about them alone.
+pair=$'leader: 2 5 5 5\nfollower: 2 3 3'
+expect 0 logs "$pair"
+grep -m 1 -A 1 '?$' .out >first-answer.txt
+has first-answer.txt "follower removes its entries from index 2 on"
+has .out "Assume a cluster of 3"
+has .out "Yes. "
+has .out "Entry 1 of term 2 is safe"
+expect 0 logs "$pair" --json
+has .out '{ "possible": false, "electable": { "A": ["A", "B"] }, "safe": null, "logs": [[2, 5, 5, 5], [2, 3, 3]], "labels": ["leader", "follower"],'
+has .out '"repair": { "leader": "A", "follower": "B", "rejected": [4, 3, 2], "kept": 1 }, "larger_cluster": { "possible": true,'
+refused "--nodes: is 1, expected at least 2" logs "$pair" --nodes 1
+expect 0 logs $'    7 8 9\nS1: 2\nS2: 2 2 3\nS3: 2 2 4'
+has .out "6 common entries"
+has .out "Entry 8 of term 2 is safe"
+
 # The stored hand-ins have full marks, so variants and moves mean what they meant when they were made.
 stored=$source/tests/compatibility/practice
 assignment=$stored/assignment.json

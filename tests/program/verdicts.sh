@@ -18,7 +18,7 @@ has .out "if C still led term 2"
 expect 0 logs "2 3 4" "2 5" "2 5"
 has .out "Entry 2 of term 5 is safe"
 has .out "entry 2 of term 3 conflicts with a safe entry, so it will be lost, with all that follow it"
-expect 0 logs "1 1 3 3" "1 1 4"
+expect 0 logs "1 1 3 3" "1 1 4" --nodes 2
 has .out "No. "
 has .out "In a cluster of 3, where the other logs are empty, the answer is Yes"
 expect 0 logs "1 2" "1 2" "1 3"

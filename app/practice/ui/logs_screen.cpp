@@ -24,6 +24,9 @@ struct SelectLogEntry : ScreenAction {
 struct SelectRepair : ScreenAction {
     RepairNodes nodes;
 };
+struct SetAssumedClusterSize : ScreenAction {
+    std::size_t nodes = 0;
+};
 struct StartClusterFromLogs : ScreenAction {};
 
 std::string_view logs_run_title_key(LogsRun run) {
@@ -68,7 +71,7 @@ void edit_buttons(const PageContext& context, const LogsEditor& editor) {
         return button(key, is_enabled);
     };
 
-    Logs logs = editor.logs();
+    Logs logs = editor.typed().logs;
     const TypedEntry& entry = editor.entry();
     practice::Terms& terms = logs[entry.node].terms;
     const bool has_entry = entry.index > 0;
@@ -76,9 +79,13 @@ void edit_buttons(const PageContext& context, const LogsEditor& editor) {
     if (button("exam.lower_term", has_entry && terms[position] > 1)) --terms[position];
     if (next_button("exam.raise_term", has_entry && terms[position] < practice::kMaxTerm)) ++terms[position];
     if (next_button("exam.truncate", has_entry)) terms.resize(position);
-    if (next_button("exam.add_node", logs.size() < raft::kMaxNodes)) logs.emplace_back();
-    if (next_button("exam.remove_node", logs.size() > 1)) logs.pop_back();
-    if (logs != editor.logs()) change_logs(context, editor, logs, entry);
+    const std::size_t nodes = editor.logs().size(); // with the assumed ones
+    if (next_button("exam.add_node", nodes < raft::kMaxNodes)) logs.resize(nodes + 1);
+    const bool removes_node = next_button("exam.remove_node", nodes > 1);
+    if (removes_node) logs.resize(nodes - 1);
+    if (logs != editor.typed().logs) change_logs(context, editor, logs, entry);
+    // Otherwise an assumed node would take the place of the removed one.
+    if (removes_node && logs.size() == 2) context.actions.emplace_back(SetAssumedClusterSize{{}, logs.size()});
     if (next_button("exam.clear", true)) {
         // The table keeps the last valid text. An empty text is not valid, so one empty log ("-") goes first.
         context.actions.emplace_back(EditLogs{{}, "-"});
@@ -96,7 +103,8 @@ void draw_table(const PageContext& context, const LogsEditor& editor, bool hides
         scene_item(context.style, render::term_table_scene(table, view, {ImGui::GetContentRegionAvail().x, height}));
     if (!clicked) return;
     const auto& cell = std::get<render::EntryTarget>(*clicked);
-    Logs logs = editor.logs();
+    Logs logs = editor.typed().logs;
+    if (cell.node >= logs.size()) logs = editor.logs(); // the assumed nodes become typed ones
     practice::Terms& terms = logs[cell.node].terms;
     if (cell.index <= terms.size()) {
         context.actions.emplace_back(SelectLogEntry{{}, {cell.node, cell.index}});
@@ -177,7 +185,7 @@ raft::NodeId node_choice_buttons(const PageContext& context, const LogsEditor& e
     ImGui::AlignTextToFramePadding();
     text_colored(style.text(key), style.theme.muted_text);
     raft::NodeId chosen = current;
-    for (raft::NodeId node = 0; node < editor.logs().size(); ++node) {
+    for (raft::NodeId node = 0; node < editor.typed().logs.size(); ++node) {
         if (!offered.contains(node)) continue;
         const std::string label =
             practice::label_of(node, editor.labels()) + "###" + std::string(key) + render::node_name(node);
@@ -215,19 +223,35 @@ void draw_repair(const PageContext& context, const LogsEditor& editor) {
     watch_button(context, editor, LogsRun::Repair, "exam.play_repair");
 }
 
+void choose_cluster_size(const PageContext& context, const LogsEditor& editor) {
+    const Style& style = context.style;
+    ImGui::AlignTextToFramePadding();
+    text_colored(style.text("exam.cluster_size"), style.theme.muted_text);
+    for (const std::size_t nodes : {2U, 3U, 5U, 7U}) {
+        const std::string label = std::to_string(nodes) + "###cluster_of_" + std::to_string(nodes);
+        continue_row(style, label);
+        if (segment_button(style, label, nodes == editor.logs().size()))
+            context.actions.emplace_back(SetAssumedClusterSize{{}, nodes});
+    }
+}
+
 void draw_answers(const PageContext& context, const LogsEditor& editor, bool hides_answers) {
     const Style& style = context.style;
     if (editor.problem()) {
         prose(style, logs_problem_text(*editor.problem(), style.catalog), style.theme.trouble_text);
         return prose(style, style.text("exam.table_is_older"), style.theme.muted_text, kSmall);
     }
-    prose(style, ignored_text(editor.typed(), style.catalog), style.theme.text, kSmall);
+    prose(style, reading_notes(editor.typed(), style.catalog), style.theme.text, kSmall);
     if (hides_answers) return prose(style, style.text("exam.hidden"), style.theme.muted_text);
-    prose(style, assumptions_text(editor.logs(), style.catalog), style.theme.muted_text, kSmall);
+    const bool is_pair = is_leader_and_follower(editor.typed());
+    if (is_pair) choose_cluster_size(context, editor);
+    prose(style, assumptions_text(editor.logs(), editor.typed().logs.size(), style.catalog, editor.labels()),
+          style.theme.muted_text, kSmall);
+    if (is_pair && editor.can_start()) draw_repair(context, editor);
     draw_possibility(context, editor);
     if (editor.can_start()) {
         draw_loss(context, editor);
-        draw_repair(context, editor);
+        if (!is_pair) draw_repair(context, editor);
     }
     if (editor.labels().empty()) return; // the table names the voters
     section_heading(style, style.text("quiz.kind_electable"));
@@ -243,6 +267,10 @@ LogsScreen::LogsScreen(const Workspace& workspace) : PageScreen(workspace) {
 std::string LogsScreen::spoken_text() const {
     const render::Catalog& catalog = workspace().language().catalog;
     if (editor_.problem()) return logs_problem_text(*editor_.problem(), catalog);
+    if (is_leader_and_follower(editor_.typed()) && editor_.repair()) {
+        return lesson::strip_markup(
+            repair_text(*editor_.repair(), editor_.repair_nodes().follower, editor_.logs(), catalog, editor_.labels()));
+    }
     return lesson::strip_markup(
         possibility_reason(editor_.possibility(), editor_.caveats(), editor_.logs(), catalog, editor_.labels()));
 }
@@ -269,6 +297,9 @@ bool LogsScreen::handle(const Action& action, Actions& consequences) {
         editor_.select(select->entry);
     } else if (const auto* repair = action.get_if<SelectRepair>()) {
         editor_.select(repair->nodes);
+    } else if (const auto* size = action.get_if<SetAssumedClusterSize>()) {
+        editor_.set_cluster_size(size->nodes);
+        practice_state(workspace()).last_typed_logs = editor_;
     } else if (const auto* watch = action.get_if<WatchLogsRun>()) {
         if (editor_.run(watch->run) != nullptr) consequences.emplace_back(WatchLesson{lesson_of_run(watch->run)});
     } else if (action.is<StartClusterFromLogs>()) {

@@ -81,7 +81,7 @@ std::variant<Cell, Tokens> first_cell(Tokens rest) {
     return cell;
 }
 
-std::variant<std::vector<Cell>, LogsProblem> cells_of(Tokens rest, std::size_t row) {
+std::variant<std::vector<Cell>, LogsProblem> cells_of(Tokens rest, std::size_t row, Index omitted) {
     std::vector<Cell> cells;
     while (!rest.empty()) {
         auto next = first_cell(rest);
@@ -101,7 +101,8 @@ std::variant<std::vector<Cell>, LogsProblem> cells_of(Tokens rest, std::size_t r
     while (!cells.empty() && cells.back().numbers.empty())
         cells.pop_back();
     const auto hole = std::ranges::find_if(cells, [](const Cell& cell) { return cell.numbers.empty(); });
-    if (hole != cells.end()) return LogsProblem{Refusal::Hole, row, std::to_string(hole - cells.begin() + 1)};
+    if (hole != cells.end())
+        return LogsProblem{Refusal::Hole, row, std::to_string(omitted + static_cast<Index>(hole - cells.begin()) + 1)};
     return cells;
 }
 
@@ -269,7 +270,8 @@ Reading read_cells(std::span<const Tokens> rows, Tokens indexes) {
     Grid grid;
     for (const Tokens row : rows) {
         const bool is_list = !brackets_enclose_entries && !row.empty() && group_size(row) == row.size();
-        auto cells = cells_of(is_list ? row.subspan(1, row.size() - 2) : row, grid.size() + 1);
+        auto cells =
+            cells_of(is_list ? row.subspan(1, row.size() - 2) : row, grid.size() + 1, omitted_entries(indexes));
         if (const auto* problem = std::get_if<LogsProblem>(&cells)) return *problem;
         grid.push_back(std::get<std::vector<Cell>>(std::move(cells)));
     }
@@ -280,6 +282,11 @@ Reading read_cells(std::span<const Tokens> rows, Tokens indexes) {
     const Cell& model = first->front();
     if (const auto problem = find_other_notation(grid, model)) return *problem;
     if (const auto problem = find_hole_below(indexes, grid)) return *problem;
+    // A dummy entry stands only at the very start of a log.
+    if (omitted_entries(indexes) > 0 && model.numbers[model.named_term.value_or(0)].is("0")) {
+        return LogsProblem{Refusal::NotATerm, static_cast<std::size_t>(first - grid.begin()) + 1,
+                           text_of(model.tokens)};
+    }
     if (model.named_term) return terms_in(grid, *model.named_term, kRunLength);
     if (model.numbers.size() == 1) return read_numbers(grid, rows[0]);
     if (model.numbers.size() == 2) return read_pairs(grid);

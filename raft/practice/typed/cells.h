@@ -17,6 +17,11 @@ inline constexpr std::string_view kTermWords = "term 任期";
 // Returns the number in a word such as "T3" or "term3".
 std::optional<Token> prefixed_term(const Token& word);
 
+// Returns the number of entries before the first of these indexes, which may be none.
+inline Index omitted_entries(Tokens indexes) {
+    return indexes.empty() || indexes[0].value() == 0 ? 0 : indexes[0].value() - 1;
+}
+
 // `rows` has the cells of each log, and `indexes` those of the row of indexes, if there is one.
 std::variant<Logs, LogsProblem> read_cells(std::span<const Tokens> rows, Tokens indexes);
 

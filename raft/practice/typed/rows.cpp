@@ -18,6 +18,7 @@ using Rows = std::vector<TypedRow>;
 // Each list holds alternatives that spaces separate, as Token::is expects.
 constexpr std::string_view kNodeWords = "server node peer replica member machine process 节点 服务器";
 constexpr std::string_view kRoleWords = "leader follower candidate 领导者 领导人 跟随者 候选人";
+constexpr std::string_view kLeaderWords = "leader 领导者 领导人";
 constexpr std::string_view kLogWords = "log logs terms entries 日志";
 constexpr std::string_view kIndexWords = "index indexes indices idx logindex slot position entry 索引 日志索引 下标";
 constexpr std::string_view kCurrentTermWords = "@ currentterm current_term 当前任期";
@@ -157,12 +158,21 @@ std::size_t name_size(Tokens row, const CellStyle& style) {
     }
 }
 
+// A remark that only names the row as the leader is used, and so is not listed with the others.
+void add_remark(TypedRow& row, Tokens remark) {
+    if (count_of(remark, Word) == 1 && count_of(remark, kLeaderWords) == 1) {
+        row.is_leader = true;
+    } else {
+        row.remarks.push_back(text_of(remark));
+    }
+}
+
 // Adds the words and numbers to the row's label. Once the label has begun, text in brackets becomes a remark.
 void add_to_label(TypedRow& row, Tokens tokens) {
     while (!tokens.empty()) {
         const std::size_t group = row.label.empty() ? 0 : group_size(tokens);
         const Token& token = tokens.front();
-        if (group > 0) row.remarks.push_back(text_of(tokens.first(group)));
+        if (group > 0) add_remark(row, tokens.first(group));
         const bool is_label_word = token.is(Word) && (row.label.empty() || !token.is(kLogWords));
         if (token.is(Number) || is_label_word) row.label.push_back(token);
         if (token.is(": = :=")) row.has_colon = true;
@@ -171,11 +181,7 @@ void add_to_label(TypedRow& row, Tokens tokens) {
 }
 
 bool begins_comment(Tokens cells, std::size_t at) {
-    if (cells[at].is("# // %")) return true;
-    if (at == 0) return false;
-    if (cells[at].is("down crashed offline")) return true;
-    // An arrow points at the log, unless it is part of a command such as "x <- 5".
-    return cells[at].is("<- <--") && !cells[at - 1].is(Word) && !peek(cells, at + 1).is(Number);
+    return is_comment_mark(cells, at) || (at > 0 && cells[at].is("down crashed offline"));
 }
 
 // Takes what follows the cells: a comment, words in brackets, or words that begin with a role, a name or "log index".
@@ -195,7 +201,7 @@ void take_ending(TypedRow& row, const CellStyle& style) {
             row.is_list_item = is_aside;
             add_to_label(row, rest);
         } else {
-            row.remarks.push_back(text_of(rest));
+            add_remark(row, rest);
         }
         row.cells.resize(at);
         return;
@@ -217,6 +223,7 @@ TypedRow divide(const std::vector<Token>& tokens, const CellStyle& style, bool a
         add_to_label(row, item);
     }
     take_ending(row, style);
+    if (peek(row.label, 0).is(kLeaderWords)) row.is_leader = true;
     return row;
 }
 
@@ -300,6 +307,7 @@ void join_labels_above(Rows& rows) {
         joined.back().cells = row.cells;
         if (row.current_term) joined.back().current_term = row.current_term;
         joined.back().remarks.insert(joined.back().remarks.end(), row.remarks.begin(), row.remarks.end());
+        if (row.is_leader) joined.back().is_leader = true;
         ++pairs;
     }
     // A single pair is not enough to show this layout.
@@ -401,7 +409,6 @@ std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
         if (!is_index.has_value())
             return LogsProblem{ProblemKind::TwoReadings, 1, "A: " + text_of(row.cells), "index: " + text_of(row.cells)};
         if (*is_index) {
-            if (row.cells[0].value() > 1) return LogsProblem{ProblemKind::LateStart, 1, row.cells[0].text};
             table.indexes = row.cells;
             if (peek(row.label, 0).is(kNodeWords)) use_first_cells_as_labels(rows);
         } else {
@@ -412,7 +419,8 @@ std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
             }
             if (!*is_skipped) break;
         }
-        table.skipped.push_back(text_of(row.tokens));
+        const bool shifts_entries = *is_index && omitted_entries(table.indexes) > 0;
+        if (!shifts_entries) table.skipped.push_back(text_of(row.tokens));
         rows.erase(is_top ? rows.begin() : rows.end() - 1);
     }
     return std::nullopt;

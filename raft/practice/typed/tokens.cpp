@@ -75,6 +75,25 @@ bool is_decoration(std::string_view line) {
     return is_border || has("\\begin{") || has("\\end{");
 }
 
+// Returns the text inside the comment if all of it is one, and otherwise the text itself.
+std::string uncommented(std::string_view text) {
+    const std::size_t first = text.find_first_not_of(" \t\n");
+    if (first == std::string_view::npos) return {};
+    const std::string_view trimmed = text.substr(first, text.find_last_not_of(" \t\n") + 1 - first);
+    if (trimmed.starts_with("/*") && trimmed.substr(2).ends_with("*/"))
+        return std::string(trimmed.substr(2, trimmed.size() - 4));
+    std::string inside;
+    for (std::string_view line : file::split_at(trimmed, '\n')) {
+        line.remove_prefix(std::min(line.size(), line.find_first_not_of(" \t")));
+        if (line.empty()) continue;
+        if (!line.starts_with("//") && !is_one_of(line.front(), "#%")) return std::string(text);
+        line.remove_prefix(std::min(line.size(), line.find_first_not_of(line.front())));
+        if (line.starts_with(' ')) line.remove_prefix(1); // further spaces indent the row
+        inside.append(line).push_back('\n');
+    }
+    return inside;
+}
+
 // --- Tokens ---
 
 // Returns the token at the start of the text, which is not empty.
@@ -157,22 +176,40 @@ TokenRow without_separators(Tokens tokens) {
 
 // --- Several logs in one line ---
 
+// Returns whether another log follows the separator at `at`, which is in a comment. None does in "# on 3/5" or "#
+// crashed; back soon".
+bool ends_comment(Tokens line, std::size_t at) {
+    const Token& first = peek(line, at + 1);
+    const Token& second = peek(line, at + 2);
+    if (first.is(Word)) return second.is(": = )") || second.is(Number) || second.is(Open);
+    if (first.is(Number)) return second.is(Number) || (!line[at - 1].is(Number) && !second.is(Word));
+    return first.is(Open) || first.is(Blank);
+}
+
+// Returns the position of the first "/", "|" or ";" that is not part of a remark, or else the size of the line.
+std::size_t find_separator(Tokens line) {
+    bool is_in_comment = false;
+    for (std::size_t at = 0; at < line.size(); at += std::max<std::size_t>(group_size(line.subspan(at)), 1)) {
+        if (line[at].is("/ | ;") && (!is_in_comment || ends_comment(line, at))) return at;
+        is_in_comment = is_in_comment || is_comment_mark(line, at);
+    }
+    return line.size();
+}
+
 // "/", "|" and ";" separate logs in a text of one line. In a longer text they may separate columns, so the line is
 // split only if the first of them is a slash after a space, or comes after adjacent numbers.
 std::vector<TokenRow> split_at_separators(Tokens line, bool is_only_line) {
-    const auto is_separator = [](const Token& token) { return token.is("/ | ;"); };
-    const auto first = std::ranges::find_if(line, is_separator);
-    const bool is_spaced_slash = first != line.end() && first->is("/") && first->gap != Gap::None;
-    const bool splits = (is_only_line && first != line.begin()) || is_spaced_slash ||
-                        has_adjacent_numbers(without_separators({line.begin(), first}));
+    const std::size_t first = find_separator(line);
+    const bool is_spaced_slash = peek(line, first).is("/") && line[first].gap != Gap::None;
+    const bool splits =
+        (is_only_line && first > 0) || is_spaced_slash || has_adjacent_numbers(without_separators(line.first(first)));
     if (!splits) return {without_separators(line)};
     std::vector<TokenRow> rows;
-    auto begin = line.begin();
     while (true) {
-        const auto end = std::find_if(begin, line.end(), is_separator);
-        rows.push_back(without_separators({begin, end}));
-        if (end == line.end()) return rows;
-        begin = end + 1;
+        const std::size_t end = find_separator(line);
+        rows.push_back(without_separators(line.first(end)));
+        if (end == line.size()) return rows;
+        line = line.subspan(end + 1);
     }
 }
 
@@ -195,7 +232,9 @@ void split_at_labels_and_lists(Tokens row, bool is_only_row, std::vector<TokenRo
     const bool has_lists = is_only_row && peek(row, 0).is("[ {") && has_adjacent_numbers(row);
     std::size_t begin = 0;
     for (std::size_t at = 0; at < row.size();) {
-        at += std::max<std::size_t>(group_size(row.subspan(at)), 1);
+        // Among other rows, a label in a comment refers to one of them.
+        const bool is_rest_comment = !is_only_row && is_comment_mark(row, at);
+        at = is_rest_comment ? row.size() : at + std::max<std::size_t>(group_size(row.subspan(at)), 1);
         const bool ends_log = at >= row.size() || repeats_label(row, at) || (has_lists && row[at].is(Open));
         if (!ends_log) continue;
         const Tokens part = row.subspan(begin, at - begin);
@@ -269,8 +308,14 @@ bool is_node_name(const Token& word) {
     return word.is(Word) && (word.text.size() == 1 || is_one_of(word.text.back(), kDigits));
 }
 
+bool is_comment_mark(Tokens tokens, std::size_t at) {
+    if (tokens[at].is("# // %")) return true;
+    // An arrow points at the log, unless it is part of a command such as "x <- 5".
+    return at > 0 && tokens[at].is("<- <--") && !tokens[at - 1].is(Word) && !peek(tokens, at + 1).is(Number);
+}
+
 std::vector<TokenRow> split_into_rows(std::string_view typed) {
-    std::string text = plain_text(typed);
+    std::string text = uncommented(plain_text(typed));
     replace_each(text, "\\\\", "\n");
     for (const std::string_view markup : {"\\hline", "\\toprule", "\\midrule", "\\bottomrule", "**"})
         replace_each(text, markup, "");

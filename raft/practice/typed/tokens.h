@@ -52,8 +52,12 @@ std::string text_of(Tokens tokens);
 // Returns whether the word looks like the name of a node: "a", "S1", "node3".
 bool is_node_name(const Token& word);
 
+// Returns whether the token at `at` is a symbol that begins a comment: "#", "//", "%", or an arrow to the left.
+bool is_comment_mark(Tokens tokens, std::size_t at);
+
 // Splits the text at line ends, and splits a line that holds several logs. Leaves out the borders of tables and the
-// markup of Markdown and LaTeX. No row is empty.
+// markup of Markdown and LaTeX. If the whole text is a comment in source code, it reads what the comment says. No row
+// is empty.
 std::vector<std::vector<Token>> split_into_rows(std::string_view text);
 
 RAFTARIUM_ABI_END

@@ -133,6 +133,31 @@ TEST(TypedLogs, keep_their_labels_when_edited_and_get_no_answers_while_unreadabl
     EXPECT_FALSE(ui.enabled("exam.start"));
 }
 
+TEST(TypedLogs, two_are_part_of_a_larger_cluster_unless_the_user_says_otherwise) {
+    Interface ui;
+    ui.apply(app::OpenTypedLogs{});
+    ui.apply(app::OpenPastedText{"leader: 2 5 5 5\nfollower: 2 3 3"});
+    const app::LogsEditor& editor = screen_as<app::LogsScreen>(ui).editor();
+    EXPECT_TRUE(ui.program().screen().spoken_text().starts_with("follower rejects"));
+    EXPECT_TRUE(editor.possibility().run);
+    EXPECT_EQ(editor.table().safe, practice::Terms{2});
+    ui.click("cluster_of_2");
+    EXPECT_TRUE(editor.possibility().obstacle);
+    ui.choose({"cluster_of_3", "exam.remove_node"});
+    EXPECT_EQ(practice::write_logs(editor.logs()), "2 5 5 5\n2 3 3");
+}
+
+TEST(TypedLogs, are_repaired_by_the_node_that_the_text_calls_the_leader) {
+    app::LogsEditor editor;
+    for (const char* text :
+         {"follower: 1 3 / leader: 1 2", "S1: 1 3 / S2 (leader): 1 2", "C: 1 3 (old leader) / D: 1 2 <- leader"}) {
+        editor.edit(text);
+        EXPECT_EQ(editor.repair().value().run.leaderships.front().leader, 1) << text;
+    }
+    EXPECT_EQ(editor.labels(), (practice::Labels{"C", "D", "E"}));
+    EXPECT_EQ(editor.typed().ignored, std::vector<std::string>{"(old leader)"});
+}
+
 TEST(TypedLogs, an_entry_that_conflicts_with_a_safe_one_can_be_lost) {
     app::LogsEditor editor;
     editor.edit("1 3 / 1 3 / 1 2");

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/framework/text/short_text.h"
+#include "app/practice/assumed_cluster.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_text.h"
 #include "raft/core/join.h"
@@ -103,7 +104,7 @@ void check_answers_about(const Logs& logs, Moment& moment) {
     const practice::Possibility possibility = practice::possibility_of(logs, 3000);
     const practice::Caveats caveats = practice::caveats_of(logs, possibility);
     const Recording origin = recording_of(possibility.run);
-    check(app::assumptions_text(logs, catalog) + app::electable_text(logs, catalog) +
+    check(app::assumptions_text(logs, logs.size(), catalog) + app::electable_text(logs, catalog) +
               app::election_ending(logs, catalog) + app::possibility_reason(possibility, caveats, logs, catalog),
           origin);
     if (!possibility.run) return;
@@ -135,6 +136,12 @@ void check_typed_logs(Moment& moment) {
     sim::Random random(moment.seed());
     check_answers_about(random_logs(random), moment);
     if (moment.seed() != 1) return;
+    for (const auto& [text, nodes] : {std::pair{"index 2 3 / 2 2 / 3", 3U}, {"index 3 4 / 2 2 / 3", 5U}}) {
+        const auto pair = std::get<practice::TypedLogs>(practice::read_typed_logs(text));
+        moment.check_example(app::reading_notes(pair, Moment::catalog()), {.detail = pair.logs});
+        const Logs cluster = app::assumed_cluster(pair, nodes).logs;
+        moment.check_example(app::assumptions_text(cluster, pair.logs.size(), Moment::catalog()), {.detail = cluster});
+    }
     // Random logs rarely have these answers.
     for (const char* text :
          {"1 @3 / 1 @3 / - @2", "1 2 4 / 3 / 1 5", "1 2 / 1 2 / 1 3", "- / -", "1 2 6 / 1 3 7 / 4 / 1 8 / 1 8"})
@@ -212,6 +219,16 @@ bool is_term_in_no_log(const AboutLogs& about, raft::Term term) {
 void add_origins(Registry& registry) {
     add_about_logs(registry, {"exam.assumes"},
                    [](const AboutLogs& about) { return about.said.number("count") == about.logs.size(); });
+    add_about_logs(registry, {"exam.assumes_empty"}, [](const AboutLogs& about) {
+        const NodeSet named = about.said.nodes("nodes");
+        return !named.empty() &&
+               named.without(about.nodes_whose_log([](const Terms& log) { return log.empty(); })).empty();
+    });
+    add_about_logs(registry, {"exam.assumes_entries"}, [](const AboutLogs& about) {
+        const Index count = about.said.number("count");
+        const auto lacks_them = [&](const Terms& log) { return entries_before(log, 2).size() < count; };
+        return about.index() == count + 1 && about.nodes_whose_log(lacks_them).empty();
+    });
     add_about_logs(registry, {"quiz.possible"}, [](const AboutLogs& about) {
         return std::ranges::all_of(about.logs,
                                    [&](const practice::LogRow& row) { return row.current_term == about.term(); });

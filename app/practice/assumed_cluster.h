@@ -1,0 +1,31 @@
+// The cluster in which questions about typed logs are answered, in the window and on the command line.
+#pragma once
+
+#include <optional>
+
+#include "raft/practice/logs.h"
+
+namespace app {
+
+struct RepairNodes {
+    raft::NodeId leader = 0;
+    raft::NodeId follower = 0;
+};
+
+// Two logs usually show a leader and one follower of a larger cluster, and the question is about the repair.
+inline bool is_leader_and_follower(const practice::TypedLogs& typed) {
+    return typed.logs.size() == 2;
+}
+
+// Adds nodes with empty logs until there are `nodes`, which is at most raft::kMaxNodes. By default, two logs get a
+// third node, and other logs get none.
+practice::TypedLogs assumed_cluster(practice::TypedLogs typed, std::optional<std::size_t> nodes);
+
+// Chooses among the first `typed_count` nodes. The leader is the one that the text names, if it can be elected, and
+// otherwise has the most up-to-date log. The follower is the one that loses the most entries.
+RepairNodes default_repair_nodes(const practice::TypedLogs& cluster, std::size_t typed_count);
+
+// Returns whether a cluster can start with these logs on its disks.
+bool can_start_with(const practice::Logs& logs);
+
+} // namespace app
