@@ -67,8 +67,8 @@ int check_files(const CheckOptions& options) {
         code = kExitCheckFailed;
         if (!failure_of(run) && options.required == CheckOptions().required) {
             const std::string advice =
-                "election_safety is judged only if two nodes report their terms and some node has the role of leader; "
-                "--require none accepts less";
+                "nothing was found to be wrong, but election_safety can be judged only from a leader's role and the "
+                "lines of two nodes; --require none accepts less";
             report_notes(options.files[i], std::span(&advice, 1));
         }
     }

@@ -91,7 +91,9 @@ std::optional<why::Claim> old_leader_claim(const sim::World& world) {
 void seek(Session& session, const ExplainOptions& options) {
     session.set_max_events(history::Run::kUnlimited);
     session.set_playing(false);
-    session.apply(GoTo{options.at});
+    // A trace moves the lines of time 0 to the first microsecond.
+    session.apply(
+        GoTo{sim::Capabilities(session.world()).can_simulate() ? options.at : std::max<sim::Time>(options.at, 1)});
     const sim::Time goal = session.seek_target().value_or(session.now());
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
     EventLimit limit("--at", options.max_events);

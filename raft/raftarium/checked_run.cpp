@@ -1,5 +1,6 @@
 #include "raft/raftarium/checked_run.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "raft/core/join.h"
@@ -109,6 +110,8 @@ std::variant<file::Scenario, file::Problem> parse_run_strictly(std::string_view 
     auto parsed = parse_run(text);
     const auto* run = std::get_if<file::Scenario>(&parsed);
     if (run == nullptr || sim::Capabilities(run->config).can_simulate()) return parsed;
+    // The reader has left a note about any such key. Only finding its line needs a second pass.
+    if (sim::Capabilities(run->config).source()->notes.empty()) return parsed;
     const auto problem = file::starts_trace(file::first_event(text)) ? file::find_misspelt_key(text)
                                                                      : file::find_misspelt_key(run->config);
     if (problem) return *problem;
@@ -173,6 +176,10 @@ std::string describe(const check::Verdict& verdict) {
     if (!verdict.violations.empty()) violated.push_back(describe(verdict.violations.front()));
     if (!verdict.breaches.empty() && verdict.breaches.front() != verdict.violations.front())
         violated.push_back(describe(verdict.breaches.front()));
+    // The entries matter more than the term that a node usually loses with them.
+    const auto loss =
+        std::ranges::find(verdict.violations, check::Circumstance::LostEntries, &check::Violation::circumstance);
+    if (loss != verdict.violations.end() && loss != verdict.violations.begin()) violated.push_back(describe(*loss));
     if (verdict.wrong_answer) violated.push_back(describe(*verdict.wrong_answer));
     if (!violated.empty()) return "violated: " + raft::join(violated, "; ");
     if (verdict.has_judged_nothing()) {

@@ -151,6 +151,11 @@ bool starts_without_its_data(std::span<const RaftLine> lines) {
     return false;
 }
 
+bool lists_its_author(const EtcdServerLine& line) {
+    const auto has_author = [&](const std::vector<std::string>& ids) { return std::ranges::count(ids, line.node) > 0; };
+    return has_author(line.voters) || has_author(line.old_voters) || has_author(line.learners);
+}
+
 // Returns the lines that show a lasting state, and counts in `undone` those that restarts undid.
 RaftLines lasting_lines(RaftLines lines, std::size_t& undone) {
     // A member that starts replays all earlier configurations in quick succession. Only the last one is kept.
@@ -160,8 +165,6 @@ RaftLines lasting_lines(RaftLines lines, std::size_t& undone) {
     std::optional<std::ptrdiff_t> replayed; // the position in `kept` of the latest configuration of that replay
     for (std::size_t i = 0; i < lines.size(); ++i) {
         RaftLine& current = lines[i];
-        const bool continues_replay =
-            replayed && current.time - kept[static_cast<std::size_t>(*replayed)].time <= sim::kSecond;
         if (current.line.kind == Kind::Starts) {
             // These two lines are written by the new process.
             remove_last(kept, Kind::BecomesFollower, current.time);
@@ -173,16 +176,18 @@ RaftLines lasting_lines(RaftLines lines, std::size_t& undone) {
             replayed.reset();
         } else if (current.line.kind == Kind::UsesMembers) {
             if (current.line.voters.empty() || (!kept.empty() && kept.back().line == current.line)) continue;
+            const bool continues_replay =
+                replayed && current.time - kept[static_cast<std::size_t>(*replayed)].time <= sim::kSecond;
             if (continues_replay) kept.erase(kept.begin() + *replayed);
             // A member that joins gets the configurations only once it hears from the leader.
             const bool begins_replay =
                 started && (current.time - *started <= kMaxReplayDelay || current.line.voters.size() == 1);
-            replayed = continues_replay || begins_replay ? std::optional(std::ssize(kept)) : std::nullopt;
+            const bool excerpt_begins_in_replay = kept.empty() && !lists_its_author(current.line);
+            replayed = continues_replay || begins_replay || excerpt_begins_in_replay ? std::optional(std::ssize(kept))
+                                                                                     : std::nullopt;
             started.reset();
-        } else if (current.line.kind == Kind::HasLostEntries && continues_replay &&
-                   std::ranges::count(kept[static_cast<std::size_t>(*replayed)].line.voters, current.line.node) == 0) {
-            kept.erase(kept.begin() + *replayed); // the panic has cut the replay short
-            replayed.reset();
+            // A configuration from before the member joined is out of date, even if the log ends with it.
+            if (replayed && !lists_its_author(current.line)) current.line.voters.clear();
         }
         kept.push_back(std::move(current));
     }
@@ -239,23 +244,71 @@ bool merge_repeated_panic(RaftLine& previous, const EtcdServerLine& line) {
     return true;
 }
 
-// Returns the member that wrote the panic at `position`. If one log follows the other, a neighboring line shows it. In
-// mixed logs, it is the member that last started with the index that the panic names.
-std::string author_of_panic(const RaftLines& lines, std::size_t position, bool are_mixed, const std::string& fallback) {
-    const RaftLine& panic = lines[position];
-    const auto may_be_author = [&](const RaftLine& other) {
-        if (!are_mixed) return !other.line.node.empty();
-        return other.line.kind == Kind::Starts && other.line.own_last_index == panic.line.own_last_index;
+// Finds the authors of panics. An operator may wipe the member that is blamed, so in doubt it names none.
+class PanicAuthors {
+  public:
+    PanicAuthors(const std::vector<AuthoredLine>& authored, const RaftLines& raft_lines,
+                 const std::vector<EtcdProcessLine>& process_lines)
+        : authored_(authored), are_mixed_(are_logs_mixed(authored)) {
+        for (const AuthoredLine& line : authored)
+            members_[line.author].lines.insert(line.time);
+        for (const EtcdProcessLine& line : process_lines) {
+            if (line.kind == EtcdProcessLine::Kind::Starts) members_[line.author].starts[*line.time] = std::nullopt;
+        }
+        for (const auto& [line, time, restarts] : raft_lines) {
+            if (line.kind == Kind::Starts) members_[line.node].starts[time] = line.own_last_index;
+        }
+    }
+
+    // `position` is the number of authored lines before the panic.
+    std::string author_of(const RaftLine& panic, std::size_t position) const {
+        std::set<std::string> suspects = are_mixed_ ? std::set<std::string>() : neighbors_of(panic, position);
+        std::erase_if(suspects, [&](const std::string& id) { return runs_on(members_.at(id), panic.time); });
+        if (suspects.size() != 1) suspects = started_with_its_index(panic);
+        return suspects.size() == 1 ? *suspects.begin() : "unnamed";
+    }
+
+  private:
+    struct Activity {
+        std::set<sim::Time> lines;
+        std::map<sim::Time, std::optional<raft::Index>> starts; // with the last index of its log
     };
+
+    // A member panics at the first heartbeat after it connects, which it logs too.
+    static constexpr sim::Time kMaxQuiet = 60 * sim::kSecond;
+    static constexpr sim::Time kMaxStartup = 10 * sim::kSecond;
+
+    // Returns whether the member's next line after the panic is not that of a new process.
+    static bool runs_on(const Activity& member, sim::Time panic) {
+        const auto later = member.lines.upper_bound(panic + sim::kSecond);
+        const auto start = member.starts.lower_bound(panic);
+        return later != member.lines.end() && (start == member.starts.end() || start->first > *later + kMaxStartup);
+    }
+
     // The author's lines follow the panic if the newest line comes first, or if the excerpt begins with it.
-    const auto before = std::find_if(lines.rend() - static_cast<std::ptrdiff_t>(position), lines.rend(), may_be_author);
-    const auto after = std::find_if(lines.begin() + static_cast<std::ptrdiff_t>(position), lines.end(), may_be_author);
-    if (before == lines.rend()) return after == lines.end() ? fallback : after->line.node;
-    const auto distance = [&](const RaftLine& other) {
-        return std::pair(other.time > panic.time, std::abs(panic.time - other.time));
-    };
-    return after != lines.end() && distance(*after) < distance(*before) ? after->line.node : before->line.node;
-}
+    std::set<std::string> neighbors_of(const RaftLine& panic, std::size_t position) const {
+        std::set<std::string> ids;
+        for (std::size_t i = std::max<std::size_t>(position, 1) - 1; i <= position && i < authored_.size(); ++i) {
+            if (std::abs(authored_[i].time - panic.time) <= kMaxQuiet) ids.insert(authored_[i].author);
+        }
+        return ids;
+    }
+
+    std::set<std::string> started_with_its_index(const RaftLine& panic) const {
+        std::set<std::string> ids;
+        for (const auto& [id, member] : members_) {
+            const auto next = member.starts.upper_bound(panic.time);
+            if (next != member.starts.begin() && std::prev(next)->second == panic.line.own_last_index &&
+                !runs_on(member, panic.time))
+                ids.insert(id);
+        }
+        return ids;
+    }
+
+    const std::vector<AuthoredLine>& authored_;
+    bool are_mixed_;
+    std::map<std::string, Activity> members_;
+};
 
 } // namespace
 
@@ -267,6 +320,7 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
     MemberLogs logs;
     std::vector<AuthoredLine> authored_lines;
     RaftLines raft_lines;
+    std::map<std::size_t, std::size_t> panic_positions; // from the position in raft_lines to that in authored_lines
     std::size_t skipped = 0;
     sim::Time time = 0; // a line without a time has that of the line before
     bool has_fractions = false;
@@ -275,9 +329,15 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
             time = line->time.value_or(time);
             has_fractions = has_fractions || time % sim::kSecond != 0;
             if (!line->node.empty()) authored_lines.push_back({line->node, time, logs.process_lines.size()});
-            if (raft_lines.empty() || !merge_repeated_panic(raft_lines.back(), *line))
-                raft_lines.push_back({std::move(*line), time});
+            if (!raft_lines.empty() && merge_repeated_panic(raft_lines.back(), *line)) return;
+            if (line->node.empty()) panic_positions[raft_lines.size()] = authored_lines.size();
+            raft_lines.push_back({std::move(*line), time});
             return;
+        }
+        if (text_line.find("forcing restart") != std::string_view::npos) {
+            conversion.add_note(
+                {"forced_cluster",
+                 "a member was started with --force-new-cluster, which removes all others without a majority"});
         }
         auto line = read_etcd_process_line(text_line);
         if (!text_line.empty() && (!line || line->kind == EtcdProcessLine::Kind::Other)) ++skipped;
@@ -292,12 +352,15 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
         std::ranges::find_if(raft_lines, [](const RaftLine& line) { return line.line.time.has_value(); });
     if (first_timed != raft_lines.end())
         std::for_each(raft_lines.begin(), first_timed, [&](RaftLine& line) { line.time = first_timed->time; });
-    const bool are_mixed = are_logs_mixed(authored_lines);
-    const std::string fallback = are_mixed || authored_lines.empty() ? "unnamed" : authored_lines.front().author;
-    for (std::size_t i = 0; i < raft_lines.size(); ++i) {
-        EtcdServerLine& line = raft_lines[i].line;
-        if (line.kind == Kind::HasLostEntries) line.node = author_of_panic(raft_lines, i, are_mixed, fallback);
-        if (line.kind != Kind::Redundant) logs.raft_lines[line.node].push_back(raft_lines[i]);
+    if (!panic_positions.empty()) {
+        const PanicAuthors authors(authored_lines, raft_lines, logs.process_lines);
+        for (const auto& [panic, position] : panic_positions)
+            raft_lines[panic].line.node = authors.author_of(raft_lines[panic], position);
+    }
+    for (RaftLine& current : raft_lines) {
+        if (current.line.kind == Kind::Redundant) continue;
+        RaftLines& own_lines = logs.raft_lines[current.line.node];
+        own_lines.push_back(std::move(current));
     }
 
     std::size_t undone = 0;

@@ -10,31 +10,35 @@ namespace {
 bool leaves_leader(const EtcdServerLine& line, const std::string& leader, raft::Term term) {
     using enum EtcdServerLine::Kind;
     if (line.term != 0 && line.term != term) return true;
-    return line.kind == Starts || line.kind == BecomesPreCandidate || line.kind == LosesLeader ||
-           (line.kind == KnowsLeader && line.peer != leader);
+    return line.kind == Starts || line.kind == BecomesPreCandidate ||
+           (line.kind == LosesLeader && line.peer == leader) || (line.kind == KnowsLeader && line.peer != leader);
 }
 
 } // namespace
 
 std::vector<ReportedLeaders::Change> ReportedLeaders::observe(const EtcdServerLine& line) {
+    using enum EtcdServerLine::Kind;
     std::vector<Change> changes;
     const auto followed = followed_.find(line.node);
     if (followed != followed_.end() && leaves_leader(line, followed->second.leader, followed->second.term))
         stop_following(line.node, changes);
-    if (!without_log_.contains(line.peer)) return changes;
-
+    const std::string heard = std::exchange(heard_[line.node], line.is_from_leader ? line.peer : "");
+    if (line.kind == BecomesFollower) follow(line.node, heard, line.term, changes);
+    if (line.kind == KnowsLeader) follow(line.node, line.peer, line.term, changes);
     // An excerpt often begins with the loss of a leader that was named long before.
-    if (line.kind == EtcdServerLine::Kind::LosesLeader && mentioned_.insert(line.peer).second)
+    if (line.kind == LosesLeader && without_log_.contains(line.peer) && mentioned_.insert(line.peer).second)
         changes.push_back({line.peer, line.node, std::nullopt});
-    if (line.kind == EtcdServerLine::Kind::KnowsLeader && line.term > 0) {
-        mentioned_.insert(line.peer);
-        followed_[line.node] = {line.peer, line.term};
-        if (raft::Term& term = shown_[line.peer]; term < line.term) {
-            term = line.term;
-            changes.push_back({line.peer, line.node, line.term});
-        }
-    }
     return changes;
+}
+
+void ReportedLeaders::follow(const std::string& member, const std::string& leader, raft::Term term,
+                             std::vector<Change>& changes) {
+    if (!without_log_.contains(leader) || term == 0) return;
+    mentioned_.insert(leader);
+    followed_[member] = {leader, term};
+    if (shown_[leader] >= term) return;
+    shown_[leader] = term;
+    changes.push_back({leader, member, term});
 }
 
 void ReportedLeaders::mark_absent(const std::string& member) {

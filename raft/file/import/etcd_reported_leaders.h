@@ -36,11 +36,13 @@ class ReportedLeaders {
         bool is_absent = false; // the follower
     };
 
+    void follow(const std::string& member, const std::string& leader, raft::Term term, std::vector<Change>& changes);
     void stop_following(const std::string& member, std::vector<Change>& changes);
 
     std::set<std::string> without_log_;
     std::map<std::string, Followed> followed_; // by follower
     std::map<std::string, raft::Term> shown_;  // the reported leaders
+    std::map<std::string, std::string> heard_; // by member: the leader whose higher term its last line reported
     std::set<std::string> mentioned_;          // the leaders that have had a change
 };
 

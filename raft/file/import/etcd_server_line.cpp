@@ -18,9 +18,9 @@ constexpr std::size_t kNowhere = std::string_view::npos;
 
 // --- The message ---
 
-// The messages of raft.go and node.go from version 3.1 on. Placeholders: %n the node, %p its peer, %t its term, %v
+// The messages of raft.go and node.go from version 3.0 on. Placeholders: %n the node, %p its peer, %t its term, %v
 // "Vote" or "PreVote", %i and %l the index and term of the candidate's last entry, %I and %L those of the voter's, %V
-// its vote, %x any id or number, %w any word.
+// its vote, %x any id or number, %w a type of message.
 struct Phrase {
     std::string_view text;
     Kind kind;
@@ -59,6 +59,14 @@ constexpr std::array kPhrases{
     Phrase{"raft.node: %n lost leader %p at term %t", Kind::LosesLeader},
     Phrase{"newRaft %n [peers: [", Kind::Starts},
     Phrase{"tocommit(%i) is out of range [lastIndex(%I)]", Kind::HasLostEntries},
+    Phrase{"%n state.commit %i is out of range [%x, %I]", Kind::HasLostEntries},
+    // Before version 3.1.
+    Phrase{"%n [logterm: %l, index: %i] sent vote request to %p at term %t", Kind::RequestsVote},
+    Phrase{"%n [logterm: %L, index: %I, vote: %V] voted for %p [logterm: %l, index: %i] at term %t", Kind::GrantsVote},
+    Phrase{"%n [logterm: %L, index: %I, vote: %V] rejected vote from %p [logterm: %l, index: %i] at term %t",
+           Kind::RefusesVote},
+    Phrase{"%n received vote from %p at term %t", Kind::CountsVote},
+    Phrase{"%n received vote rejection from %p at term %t", Kind::CountsRefusal},
 };
 
 bool consume_prefix(std::string_view& text, std::string_view prefix) {
@@ -102,7 +110,10 @@ bool consume_placeholder(std::string_view& text, char placeholder, EtcdServerLin
         case 'I': return consume_number(text, line.own_last_index);
         case 'L': return consume_number(text, line.own_last_term);
         case 'V': return consume_id(text, line.vote);
-        case 'w': return consume_prefix(text, text.substr(0, text.find(' ')));
+        case 'w':
+            line.is_from_leader =
+                text.starts_with("MsgHeartbeat ") || text.starts_with("MsgApp ") || text.starts_with("MsgSnap ");
+            return consume_prefix(text, text.substr(0, text.find(' ')));
         case 'v': line.is_pre_vote = consume_prefix(text, "Pre"); return consume_prefix(text, "Vote");
         default: return consume_number(text, ignored, 16); // %x
     }
@@ -126,6 +137,7 @@ std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase)
         rest.remove_prefix(part.size());
     }
     if (line.kind == Kind::UsesMembers && !consume_configuration(text, line)) return std::nullopt;
+    if (line.kind == Kind::HasLostEntries && line.last_log_index <= line.own_last_index) return std::nullopt;
     if (line.kind == Kind::Starts) {
         const bool has_voters_and_term =
             consume_ids(text, line.voters, 16) && consume_prefix(text, ", term: ") && consume_number(text, line.term);
@@ -192,7 +204,7 @@ std::string id_after(std::string_view line, std::string_view key) {
 std::optional<EtcdServerLine> read_etcd_server_line(std::string_view line) {
     const auto has = [line](std::string_view word) { return line.find(word) != kNowhere; };
     // Every line that can match has one of these words, so most lines are spared the slow search below.
-    if (!has("term") && !has(" votes") && !has("voters=") && !has("stepped down") && !has("tocommit"))
+    if (!has("term") && !has(" votes") && !has("voters=") && !has("stepped down") && !has("out of range"))
         return std::nullopt;
     for (std::size_t at = 0; at < line.size(); ++at) {
         const std::string_view before = line.substr(0, at);

@@ -40,9 +40,8 @@ struct EtcdServerLine {
         LosesQuorum,
         TransfersLeadership,
         GetsTimeoutNow,
-        // The panic "tocommit(N) is out of range", which names no node. A leader's heartbeat never has a commit index
-        // beyond
-        // what its receiver has acknowledged. N is in `last_log_index`.
+        // A panic because the commit index in `last_log_index` lies beyond the log. A leader's heartbeat never has one
+        // beyond what its receiver has acknowledged. `node` is empty for "tocommit(N) is out of range".
         HasLostEntries,
     };
 
@@ -60,8 +59,9 @@ struct EtcdServerLine {
     // What a member prints about itself when it votes, starts or panics.
     raft::Index own_last_index = 0;
     raft::Term own_last_term = 0;
-    std::string vote;   // "0": nobody
-    sim::Time zone = 0; // how far the clock was ahead of UTC
+    std::string vote;            // "0": nobody
+    sim::Time zone = 0;          // how far the clock was ahead of UTC
+    bool is_from_leader = false; // HearsHigherTerm: only a leader sends such a message
 
     friend bool operator==(const EtcdServerLine&, const EtcdServerLine&) = default;
 };

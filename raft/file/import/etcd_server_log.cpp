@@ -121,7 +121,7 @@ class ServerLogConverter {
                               "a run lasts at most " + seconds + " s, so the older lines are left out: " + count,
                               {seconds, count}});
         }
-        choose_names(records);
+        choose_names(records, logs.process_lines);
         Json head{{"event", "cluster"}, {"nodes", names_}, {"at", 0}};
         if (const std::vector<std::string> voters = initial_voters(records); !voters.empty()) {
             head["members"] = voters;
@@ -181,8 +181,13 @@ class ServerLogConverter {
     // Writes the events of the records, with the changes of presence between them.
     // Among the lines of the same time, an absence begins right after its member's last one.
     void convert_all(const std::vector<Record>& records, const std::vector<PresenceChange>& changes) {
+        std::set<std::string> without_log = names_;
+        for (const Record& record : records)
+            without_log.erase(record.line.node);
         std::multimap<const Record*, PresenceChange> before; // the key is the record that follows the change
-        for (const PresenceChange& change : changes) {
+        for (PresenceChange change : changes) {
+            // A peer is often reported unreachable before the first line about Raft.
+            if (without_log.contains(change.member)) change.time = std::max(change.time, start_);
             if (!names_.contains(change.member) || change.time < start_ || change.time - start_ > sim::kLatest)
                 continue;
             auto position = std::ranges::lower_bound(records, change.time, {}, &Record::time);
@@ -192,9 +197,6 @@ class ServerLogConverter {
             }
             before.emplace(std::to_address(position), change);
         }
-        std::set<std::string> without_log = names_;
-        for (const Record& record : records)
-            without_log.erase(record.line.node);
         detail::ReportedLeaders leaders(without_log);
         auto next = before.begin();
         const auto write_changes_before = [&](const Record* record) {
@@ -229,7 +231,7 @@ class ServerLogConverter {
     }
 
     // Prefers the members whose logs are given, and then those that were mentioned last.
-    void choose_names(const std::vector<Record>& records) {
+    void choose_names(const std::vector<Record>& records, const std::vector<detail::EtcdProcessLine>& process_lines) {
         std::set<std::string> omitted;
         const auto add = [&](const std::string& name) {
             if (name.empty() || names_.contains(name)) return;
@@ -246,6 +248,13 @@ class ServerLogConverter {
             for (const auto* list : {&record.line.voters, &record.line.old_voters, &record.line.learners})
                 std::ranges::for_each(*list, add);
         });
+        // Without a list of the members, the connections show who else there is.
+        const bool lists_members =
+            std::ranges::any_of(records, [](const Record& record) { return !record.line.voters.empty(); });
+        for (const detail::EtcdProcessLine& line : process_lines) {
+            using enum detail::EtcdProcessLine::Kind;
+            if (!lists_members && (line.kind == LosesPeer || line.kind == ReachesPeer)) add(line.subject);
+        }
         if (!omitted.empty()) result_.note_omitted_nodes(raft::join(omitted, ", "));
     }
 

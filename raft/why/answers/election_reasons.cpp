@@ -249,6 +249,10 @@ void Reasons::no_leader() {
     const raft::NodeSet unseen = unseen_members(world_);
     add({.kind = unseen.empty() ? Kind::NoCandidate : Kind::NoKnownCandidate});
     for (const sim::Server& other : world_.servers) {
+        for_each_node(unseen, [&](NodeId candidate) {
+            const auto refusal = other.up ? refusal_of(world_, other.node.id, candidate) : std::nullopt;
+            if (refusal) add(*refusal);
+        });
         // A vote shows a candidate that reports nothing, unless that node is already known to have won.
         const NodeId vote = other.node.voted_for;
         if (other.up && vote != raft::kNobody && unseen.contains(vote) &&

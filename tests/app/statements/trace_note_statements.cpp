@@ -111,6 +111,10 @@ ComposedLog long_server_log(sim::Random& random) {
     for (int line = 1; line <= old_lines; ++line)
         log.text += fmt::format("raft2024/01/02 10:00:0{0} INFO: a1 became follower at term {0}\n", line);
     log.text += "raft2024/03/02 10:00:00 INFO: a1 became follower at term 10\n";
+    if (random.chance(50)) {
+        log.text += "2024-03-02 10:00:01.000000 I | etcdserver: forcing restart of member a1 in cluster f0\n";
+        log.notes["forced_cluster"] = {};
+    }
     return log;
 }
 

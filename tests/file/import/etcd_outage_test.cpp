@@ -137,6 +137,31 @@ TEST(EtcdPanic, is_blamed_on_its_member_in_any_order_of_the_lines) {
                 testing::ElementsAre("unnamed"));
 }
 
+TEST(EtcdPanic, is_not_blamed_on_a_member_that_runs_on) {
+    const std::string own = text_in("etcd-3.5", "m1.log");
+    const std::string only_panic = own.substr(own.rfind(R"({"level":"panic")"));
+    EXPECT_THAT(members_with("has_lost_entries", only_panic + text_in("etcd-3.5", "m2.log")),
+                testing::ElementsAre("unnamed"));
+}
+
+TEST(EtcdExcerpt, that_ends_in_a_replay_of_old_configurations_keeps_its_member) {
+    const std::string log = text_in("etcd-json", "m2.log");
+    std::vector<std::string_view> lines = split_at(log, '\n');
+    lines.resize(90);
+    EXPECT_EQ(sim::configuration_of(at_end(converted(joined(lines)))).members.size(), 3);
+}
+
+TEST(EtcdExcerpt, shows_other_members_by_their_messages_and_connections) {
+    EXPECT_THAT(
+        events_in(converted(
+            "2024/03/02 10:00:00 peer c became inactive\n"
+            "2024/03/02 10:00:05 a [term: 1] received a MsgHeartbeat message with higher term from b [term: 9]\n"
+            "2024/03/02 10:00:05 a became follower at term 9\n"
+            "2024/03/02 10:00:07 a [logterm: 9, index: 5] sent vote request to b at term 10\n"
+            "2024/03/02 10:00:09 a state.commit 5 is out of range [0, 3]\n")),
+        testing::IsSupersetOf({"C falls_silent", "B is_named_leader", "A message_sent", "A has_lost_entries"}));
+}
+
 TEST(EtcdRestore, is_named_in_each_log_and_makes_no_second_leader_of_a_term) {
     const std::string all = three_logs_in("etcd-restore");
     EXPECT_THAT(members_with("starts_from_backup", all), testing::UnorderedElementsAre("m1", "m2", "m3"));
