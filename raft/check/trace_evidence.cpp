@@ -99,20 +99,33 @@ Evidence weigh_lack(const sim::World& world, NodeId node, raft::Index index, con
 }
 
 // Weighs the finding that a node has removed a committed entry, whether or not a majority still stores it.
-Evidence weigh_removal(const Violation& violation, const LogReports& reports, const sim::World& world) {
+Evidence weigh_removal(const Violation& violation, const LogReports& reports, const sim::World& world,
+                       const std::function<bool(raft::NodeSet)>& is_quorum) {
     const sim::LogReport* before = reports.previous;
     if (before == nullptr || !is_known_to_have(*before, violation.index, violation.expected))
         return Evidence::Overturned;
+    if (reports.next != nullptr && !reports.next->follows_restart) return Evidence::Conclusive;
     // A crash may lose an entry that the node had reported, but had neither stored nor acknowledged.
-    const bool may_have_crashed = world.servers[violation.node].up_since >= before->at;
-    return may_have_crashed ? Evidence::Overturned : Evidence::Conclusive;
+    raft::NodeSet holders;
+    for (const sim::Server& server : world.servers) {
+        if (!has_expected_entry(server.node.log, violation)) continue;
+        if (server.node.match_index[violation.node] >= violation.index) return Evidence::Conclusive;
+        holders.insert(server.node.id);
+    }
+    return is_quorum(holders) ? Evidence::Overturned : Evidence::Open;
 }
 
 // Weighs a commit index that lies beyond the log which the node reported earlier. If the node does not report its log
-// again, it may have the entry, provided that some log reaches that far.
+// again, it may have the entry, provided that some log reaches that far. A leader gains only entries of its own term.
 Evidence weigh_commit_beyond_log(const Violation& violation, const sim::World& world) {
     const Evidence lack = weigh_lack(world, violation.node, violation.index, raft::kUnknownEntry);
-    const bool entry_exists = violation.index <= world.config.imported->highest_reported_index;
+    const sim::ImportedTrace& trace = *world.config.imported;
+    const auto is_reached_in = [&](raft::Term term) {
+        return trace.log_ends.contains(term) && violation.index <= trace.log_ends.at(term);
+    };
+    const bool entry_exists = world.servers[violation.node].node.role == raft::Role::Leader
+                                  ? is_reached_in(violation.term) || is_reached_in(raft::kUnknownEntry.term)
+                                  : violation.index <= trace.highest_reported_index;
     return lack == Evidence::Open && entry_exists ? Evidence::Overturned : lack;
 }
 
@@ -134,8 +147,8 @@ bool can_judge(Property property, const sim::Config& config) {
     const int enough_to_compare = std::min<int>(2, config.options.nodes);
     const sim::ImportedTrace& trace = *config.imported;
     // The lengths of logs do not show whether their entries agree.
-    const bool compares_logs =
-        logs >= enough_to_compare && (trace.has_entry_terms || trace.highest_reported_index == 0);
+    const bool knows_entries = trace.has_entry_terms || trace.highest_reported_index == 0;
+    const bool compares_logs = logs >= enough_to_compare && knows_entries;
     const bool compares_commands = compares_logs && !trace.has_unread_commands;
     const bool commits = run.knows(sim::Detail::Commit);
     const bool votes = run.knows(sim::Detail::VotedFor);
@@ -150,7 +163,7 @@ bool can_judge(Property property, const sim::Config& config) {
         case Property::ElectedByMajority: return has_leader && trace.confirms_all_elections;
         case Property::StoredByMajority:
             // An unknown log may store any entry, so the unknown logs alone must not be a majority.
-            return commits && logs > config.options.nodes - raft::majority_of(config.options.nodes);
+            return commits && knows_entries && logs > config.options.nodes - raft::majority_of(config.options.nodes);
         case Property::StoredBeforeSent: return false; // no trace reports disks
         case Property::NodeInOrder: return commits;
     }
@@ -217,7 +230,7 @@ Evidence weigh(const Violation& violation, const sim::World& world,
     const bool is_doubtful = world.config.imported->doubtful_events.contains(violation.event);
     // A line that is out of order shows an older log, and not a removal.
     if (violation.circumstance == Circumstance::RemovedEntry)
-        return is_doubtful ? Evidence::Overturned : weigh_removal(violation, reports, world);
+        return is_doubtful ? Evidence::Overturned : weigh_removal(violation, reports, world, is_quorum);
     if (violation.disorder == Disorder::CommitBeyondLog && !is_log_up_to_date(world, violation.node))
         return weigh_commit_beyond_log(violation, world);
     // An old entry may have been committed by an earlier leader, in a line that is missing.

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -85,6 +86,7 @@ struct LogReport {
     raft::Role role = raft::Role::Follower;
     raft::Log log;
     std::uint64_t first_event = 0; // the number of the line's first event; 0: it has none
+    bool follows_restart = false;  // the node has restarted since its previous report
 };
 
 // The clocks of threads or machines differ, so a line may be this much too late or too early.
@@ -113,8 +115,9 @@ struct ImportedTrace {
     std::array<Time, raft::kMaxNodes> complete_until{};
     // The first events of the lines that may be out of order among those of their own node.
     std::set<std::uint64_t> doubtful_events;
-    raft::Index highest_reported_index = 0; // the end of the longest log in `log_reports`
-    bool has_entry_terms = false;           // false if logs are given only by their lengths
+    std::map<raft::Term, raft::Index> log_ends; // for each last term in `log_reports`, the highest last index
+    raft::Index highest_reported_index = 0;     // the end of the longest log in `log_reports`
+    bool has_entry_terms = false;               // false if logs are given only by their lengths
     bool has_commands = false;
     bool has_unread_commands = false;   // entries seem to have commands, but under an unknown key
     bool confirms_all_elections = true; // it reports the votes of a majority for every leader

@@ -89,6 +89,7 @@ verdict 1 figure8-commit.jsonl "commits entry 1 of the earlier term 1"
 verdict 2 diverge-command-key.jsonl 'line 8: command: is not read'
 verdict 2 misspelt-role.jsonl 'line 3: Role: looks misspelt'
 verdict 1 two-leaders-state-key.jsonl "required, but not judged: election_safety"
+has .err 'the key "state" is ignored; it may be meant as "role"'
 verdict 1 timer-lines-hide-two-leaders.log "violated: election_safety"
 has .err "lead term 1: S0, S2"
 ! grep -q "2 tests" .err || fail "the lines before the title count as a test"

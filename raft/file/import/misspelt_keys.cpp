@@ -15,8 +15,17 @@ RAFTARIUM_ABI_BEGIN
 namespace {
 
 constexpr std::array<std::string_view, 6> kCheckedKeys{"role", "term", "voted_for", "commit", "applied", "log"};
+constexpr std::array<std::pair<std::string_view, std::string_view>, 9> kSynonymsOfKeys{{{"state", "role"},
+                                                                                        {"currentterm", "term"},
+                                                                                        {"current_term", "term"},
+                                                                                        {"vote", "voted_for"},
+                                                                                        {"commitindex", "commit"},
+                                                                                        {"commit_index", "commit"},
+                                                                                        {"lastapplied", "applied"},
+                                                                                        {"last_applied", "applied"},
+                                                                                        {"entries", "log"}}};
 constexpr std::array<std::string_view, 4> kCommandKeys{"op", "operation", "command", "cmd"};
-constexpr std::array<std::string_view, 3> kEntryPositionKeys{"term", "index", "idx"};
+constexpr std::array<std::string_view, 5> kEntryMetadataKeys{"term", "index", "idx", "type", "kind"};
 
 bool has_member(const JsonValue::Object& object, std::string_view key) {
     return std::ranges::count(object, key, &JsonMember::key) > 0;
@@ -48,6 +57,10 @@ void KeyInspector::inspect(const JsonValue& event) {
         for (const std::string_view key : kCheckedKeys) {
             if (!misspelt_ && is_similar(name, key) && !has_member(*object, key)) misspelt_ = {member.key, key};
         }
+        for (const auto& [synonym, key] : kSynonymsOfKeys) {
+            if (!synonym_ && name == synonym && !has_member(*object, key) && !has_member(*object, "event"))
+                synonym_ = {member.key, key};
+        }
         const auto* text = std::get_if<std::string>(&member.value.value);
         if (member.key == "event" && text != nullptr && normalized(*text) == "appends_request")
             find_command_key(*object);
@@ -68,21 +81,17 @@ void KeyInspector::find_command_key(const JsonValue::Object& object) {
 }
 
 void KeyInspector::inspect_entry(const JsonValue::Object& entry) {
-    if (has_member(entry, "op")) {
-        has_ops_ = true;
-        return;
-    }
+    if (has_member(entry, "op")) return;
     find_command_key(entry);
     for (const JsonMember& member : entry) {
         if (!unknown_entry_key_ &&
-            std::ranges::count(kEntryPositionKeys, std::string_view(normalized(member.key))) == 0)
+            std::ranges::count(kEntryMetadataKeys, std::string_view(normalized(member.key))) == 0)
             unknown_entry_key_ = member.key;
     }
 }
 
-// If other entries have "op", one without it is taken to have no command, whatever else it has.
 std::optional<std::string> KeyInspector::key_of_unread_commands() const {
-    return command_key_ || has_ops_ ? command_key_ : unknown_entry_key_;
+    return command_key_ ? command_key_ : unknown_entry_key_;
 }
 
 std::optional<Problem> find_misspelt_key(std::string_view text) {

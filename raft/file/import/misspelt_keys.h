@@ -28,6 +28,8 @@ class KeyInspector {
 
     // The first key that resembles a key such as "role" which its event lacks, or that stands for an entry's "op".
     const std::optional<MisspeltKey>& misspelt() const { return misspelt_; }
+    // The first key such as "commitIndex" in a line of state without "commit". A logger may mean something else by it.
+    const std::optional<MisspeltKey>& synonym() const { return synonym_; }
     // Returns an unknown key of entries that may hold their commands, or nullopt if no commands seem to be missed.
     std::optional<std::string> key_of_unread_commands() const;
 
@@ -38,9 +40,9 @@ class KeyInspector {
 
     std::map<std::string, std::string> normalized_keys_; // cached, because every line repeats them
     std::optional<MisspeltKey> misspelt_;
+    std::optional<MisspeltKey> synonym_;
     std::optional<std::string> command_key_;       // the first synonym of "op"
     std::optional<std::string> unknown_entry_key_; // the first other key of an entry without "op"
-    bool has_ops_ = false;
 };
 
 // Reports the first misspelt key. Returns nullopt if there is none, or if the text is no trace.

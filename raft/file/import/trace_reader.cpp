@@ -263,6 +263,7 @@ void TraceReader::add_input(const sim::Input& input, const Fields& line) {
     if (stops || std::holds_alternative<sim::Restart>(input)) {
         nodes_[node].reset_volatile_state();
         stopped_.at(node) = stops;
+        restarted_.at(node) = true;
         silent_.at(node) = false;
         trace_.complete_until.at(node) = stops ? sim::kNever : now_;
     }
@@ -292,8 +293,8 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     if (line["term"].present()) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
     trace_.complete_until.at(id) = std::max(trace_.complete_until.at(id), now_ - sim::kMaxClockSkew);
     if (line["log"].present() || changes_log(event_kind)) {
-        trace_.log_reports.at(id).push_back(
-            {now_, node.node().current_term, node.node().role, node.node().log, first_event});
+        trace_.log_reports.at(id).push_back({now_, node.node().current_term, node.node().role, node.node().log,
+                                             first_event, std::exchange(restarted_.at(id), false)});
         record_reported_entries(node.node());
     }
     if (cluster_.nodes_with_log.contains(id) && trace_.log_known_from.at(id) == sim::kNever)
@@ -398,6 +399,8 @@ void TraceReader::record_reported_entries(const raft::Node& node) {
     const raft::Index changed =
         reports.size() < 2 ? 1 : raft::first_difference(reports[reports.size() - 2].log, node.log);
     trace_.highest_reported_index = std::max(trace_.highest_reported_index, node.log.last_index());
+    raft::Index& end = trace_.log_ends[node.log.last_term()];
+    end = std::max(end, node.log.last_index());
     const raft::Index first = std::max<raft::Index>(changed, node.log.uniform_prefix_length() + 1);
     for (raft::Index index = first; index <= node.log.last_index(); ++index) {
         trace_.has_entry_terms |= node.log.term_at(index) != 0;
@@ -407,7 +410,7 @@ void TraceReader::record_reported_entries(const raft::Node& node) {
 
 void TraceReader::note_ignored_keys() {
     std::vector<sim::TraceSource::Note>& notes = trace_.source.notes;
-    if (const auto& key = keys_.misspelt(); key && key->meant != "op") {
+    if (const auto& key = keys_.misspelt() ? keys_.misspelt() : keys_.synonym(); key && key->meant != "op") {
         const std::vector names{printable(key->written), std::string(key->meant)};
         notes.push_back(
             {"misspelt_key", "the key \"" + names[0] + "\" is ignored; it may be meant as \"" + names[1] + '"', names});

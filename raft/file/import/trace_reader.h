@@ -77,6 +77,7 @@ class TraceReader {
     std::vector<TraceNode> nodes_;
     std::array<bool, raft::kMaxNodes> stopped_{};
     std::array<bool, raft::kMaxNodes> silent_{};
+    std::array<bool, raft::kMaxNodes> restarted_{}; // since the node last reported its log
     raft::NodeSet inferred_nodes_;
     TraceMessages messages_;
     KeyInspector keys_;

@@ -60,6 +60,10 @@ TEST(LateLines, do_not_excuse_the_removal_of_a_committed_entry) {
     EXPECT_EQ(with(third_copy, ""), Violated);
     EXPECT_EQ(with(restart, R"({"at": 31, "node": "C", "log": [2]} {"at": 31, "node": "B", "log": [1]})"), Violated);
     EXPECT_EQ(with(third_copy + ' ' + restart, ""), Holds) << "C may not have stored its copy yet";
+    EXPECT_EQ(with(third_copy + R"( {"at": 21, "node": "A", "match": {"C": 1}} )" + restart, ""), Violated);
+    EXPECT_EQ(
+        with(third_copy + R"( {"at": 21, "node": "C", "event": "restart"} {"at": 21, "node": "C", "log": [2]})", ""),
+        Violated);
 }
 
 TEST(LateLines, deposed_leader_may_overwrite_a_copy_that_no_commit_has_counted) {
@@ -77,6 +81,7 @@ TEST(LateLines, commit_beyond_the_log_waits_for_the_next_log) {
     EXPECT_EQ(with(""), Unknown);
     EXPECT_EQ(with(R"({"at": 40, "node": "A", "log": [2, 2]})"), Holds);
     EXPECT_EQ(with(R"({"at": 40, "node": "C", "log": [2, 2]})"), Holds);
+    EXPECT_EQ(with(R"({"at": 40, "node": "B", "log": [1, 1]})"), Unknown);
     EXPECT_EQ(with(R"({"at": 2000, "node": "A", "log": [2]})"), Violated);
 }
 
