@@ -79,6 +79,13 @@ bool has_fixed_timeout(const lab::Sample* sample) {
     return timeout.min == timeout.max;
 }
 
+// Returns whether the warm-up has ended the leadership of the node with bad links in some trials, but not in all.
+bool is_leaving_bad_leader(const lab::Sample* sample) {
+    const auto moved = std::ranges::count_if(sample->outcomes, &lab::Outcome::has_other_leader);
+    return sample->settings[Setting::BadLoss] > 0 && sample->settings.is(Setting::BadNode, "leader") && moved > 0 &&
+           moved < std::ssize(sample->outcomes);
+}
+
 // Also true if either the timers or the other settings of the preset were changed, because the note holds then too.
 bool is_based_on_hashicorp(const lab::Sample* sample) {
     const lab::Settings preset =
@@ -217,6 +224,7 @@ std::vector<std::string> result_notes(const std::vector<const lab::Sample*>& sam
         notes.push_back(catalog.fill("lab.note.other_leader",
                                      {{"count", count_text(with_other_leader)}, {"trials", count_text(trials)}}));
     }
+    if (std::ranges::any_of(samples, is_leaving_bad_leader)) notes.emplace_back(catalog.get("lab.note.unsettled"));
     return notes;
 }
 

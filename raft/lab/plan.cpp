@@ -270,6 +270,11 @@ std::variant<Plan, Refusal> make_plan(const Experiment& experiment, const Settin
     plan.preparation.insert(plan.preparation.begin(), first.begin(), first.end());
     plan.losses = loss_inputs(settings, topology);
     plan.warm_up = warm_up_time(plan, topology);
+    if (plan.measure.kind == Measure::Kind::Requests) {
+        constexpr std::int64_t kEventsPerProbe = 25; // for each node
+        const std::int64_t probes = (plan.warm_up + settings[Setting::Duration]) / kProbeInterval;
+        plan.max_events += static_cast<std::uint64_t>(probes * kEventsPerProbe * settings[Setting::Nodes]);
+    }
     if (plan.elects_leader) plan.unlike_first_leader = nodes_unlike_first_leader(settings, topology);
     const auto is_first_crash = [](const sim::TimedInput& timed) {
         return timed.at == 0 && std::holds_alternative<sim::Kill>(timed.input);

@@ -26,7 +26,8 @@ struct Measure {
 // Measure::Kind::Requests sends a request, called a probe, at this interval, whatever the duration is.
 inline constexpr sim::Time kProbeInterval = 100 * sim::kMillisecond;
 
-// A trial with more events counts as unfinished. Any shorter one fits into a history::Run, also in a browser.
+// A trial with more events, besides those of its probes, counts as unfinished. Any shorter one fits into a
+// history::Run, also in a browser.
 inline constexpr std::uint64_t kMaxTrialEvents = 1'500'000;
 
 // A plan and its trials must stay on one thread, because their logs share storage.
@@ -51,6 +52,7 @@ struct Plan {
     std::vector<sim::Loss> losses = {};
     // The nodes that the settings treat unlike the first leader: by region, by slow links or by bad links.
     raft::NodeSet unlike_first_leader = {};
+    std::uint64_t max_events = kMaxTrialEvents; // with an allowance for the probes
 };
 
 // A setting whose value does not go with the others.

@@ -19,7 +19,7 @@ class Prober {
     // The plan must outlive the prober.
     explicit Prober(const Plan& plan) : plan_(&plan) {}
 
-    void start(sim::Time now) { next_time_ = now + kProbeInterval / 2; }
+    void start(sim::Time first_probe) { next_time_ = first_probe; }
     // From the next probe on, those that are sent before `end` count. Requires start(), and at least one such probe.
     void count_until(sim::Time end);
 

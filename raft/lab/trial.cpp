@@ -92,7 +92,7 @@ bool Trial::play(std::uint64_t max_events) {
     while (phase_ != Phase::Over) {
         if (world_.now >= phase_end_ || has_reached_goal()) {
             end_phase();
-        } else if (world_.events >= kMaxTrialEvents) {
+        } else if (world_.events >= plan_->max_events) {
             phase_ = Phase::Over;
         } else if (world_.events - first_event >= max_events) {
             return false;
@@ -180,7 +180,6 @@ void Trial::start_losses() {
 
 void Trial::start_crashes_and_probes() {
     const Settings& settings = plan_->settings;
-    if (plan_->measure.kind == Measure::Kind::Requests) prober_.start(world_.now);
     const auto uptime = static_cast<double>(settings[Setting::Uptime]);
     for (const sim::Server& server : world_.servers) {
         if (uptime == 0 || !plan_->running.contains(server.node.id)) continue;
@@ -191,6 +190,8 @@ void Trial::start_crashes_and_probes() {
         if (starts_up) schedule_change(machine); // otherwise it crashes at once
         machines_.push_back(machine);
     }
+    // With a fixed phase, the probes of all trials would meet the same point between two heartbeats.
+    if (plan_->measure.kind == Measure::Kind::Requests) prober_.start(world_.now + random_.between(1, kProbeInterval));
 }
 
 void Trial::start_measuring() {

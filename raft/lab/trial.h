@@ -1,6 +1,7 @@
 // Plays one trial of a plan. A trial acts on its world only through inputs, so it is also an ordinary scenario.
 #pragma once
 
+#include <limits>
 #include <map>
 
 #include "raft/file/scenario/scenario.h"
@@ -40,7 +41,7 @@ class Trial {
     Trial(const Plan& plan, TrialNumber number, bool records = false);
 
     // Plays about this many events. Returns whether the trial is over. The outcome does not depend on `max_events`.
-    bool play(std::uint64_t max_events = kMaxTrialEvents);
+    bool play(std::uint64_t max_events = std::numeric_limits<std::uint64_t>::max());
 
     // These two require that the trial is over. recording() also requires that the trial records.
     Outcome outcome() const { return outcome_; }

@@ -24,6 +24,21 @@ TEST(TrialLength, does_not_change_the_share_of_requests) {
                 mean_of_trials(experiment, "election=25-50 duration=12s", 30), 7);
 }
 
+// A write waits for the next heartbeat, which comes as often as the probes do, and then needs 4 ms.
+TEST(Probes, meet_every_point_between_two_heartbeats) {
+    EXPECT_NEAR(
+        mean_of_trials(
+            shipped("timeouts"),
+            "election=300-400 heartbeat=100 uptime=never loss=0 replicate=heartbeat latency=1 deadline=54 duration=200",
+            100),
+        50, 15);
+}
+
+TEST(TrialLength, is_not_limited_by_the_events_of_the_probes) {
+    const lab::Plan plan = plan_of(shipped("timeouts"), "preset=etcd uptime=never loss=0 duration=2000s");
+    EXPECT_EQ(lab::play_trial(plan, 1).value, lab::kHundredPercent);
+}
+
 TEST(TrialLength, does_not_change_the_share_of_time) {
     const lab::Experiment experiment = lossy_experiment(R"({ "time_while": { "leader": "exists" } })");
     EXPECT_NEAR(mean_of_trials(experiment, "duration=200", 300), mean_of_trials(experiment, "duration=10s", 40), 8);

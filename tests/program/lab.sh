@@ -43,10 +43,12 @@ has .out "a real Nomad took about 2.2 s"
 expect 0 lab failover --preset etcd --election 1000 --trials 1 --json
 has .err "enter 1000-1900"
 expect 0 lab writes --regions 3 --leader-region 3 --election 150-300 --heartbeat 50 --distance 30,40 --trials 6 --csv far.csv
-has .out "In 6 of 6 trials, the measurement began with a leader other than"
+has .out "In 6 of all 6 trials, the leader that the settings ask for had been replaced"
 expect 0 lab writes --from far.csv --json
 has .out '"other_leader": 6'
-has .err "In 6 of 12 trials"
+has .err "In 6 of all 12 trials"
+expect 0 lab bad-link --bad-node leader --bad-loss 60 --check-quorum on --pre-vote on --duration 1s --trials 20
+has .out "may depend on the length of a trial"
 
 refused '--logs: is different, expected equal' lab split-votes --logs different
 refused '--sweep: is preset, but' lab failover --sweep preset --pre-vote off --out plot.svg
