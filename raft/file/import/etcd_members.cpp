@@ -289,7 +289,13 @@ class PanicAuthors {
     std::set<std::string> neighbors_of(const RaftLine& panic, std::size_t position) const {
         std::set<std::string> ids;
         for (std::size_t i = std::max<std::size_t>(position, 1) - 1; i <= position && i < authored_.size(); ++i) {
-            if (std::abs(authored_[i].time - panic.time) <= kMaxQuiet) ids.insert(authored_[i].author);
+            const AuthoredLine& neighbor = authored_[i];
+            // If its member wrote more before the panic, the neighbor is only the edge of another log.
+            const std::set<sim::Time>& lines = members_.at(neighbor.author).lines;
+            const auto next = lines.upper_bound(neighbor.time + sim::kSecond);
+            const bool is_last_before = next == lines.end() || *next > panic.time;
+            const bool is_recent = std::abs(neighbor.time - panic.time) <= kMaxQuiet || members_.size() == 1;
+            if (is_last_before && is_recent) ids.insert(neighbor.author);
         }
         return ids;
     }
