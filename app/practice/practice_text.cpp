@@ -268,7 +268,11 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
                                   {"kept", to_string(repair.kept)},
                                   {"next", to_string(repair.kept + 1)}});
     };
-    std::string text = fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up");
+    // Without the new entry, a follower would keep those that lie beyond the leader's log.
+    std::string text = catalog.fill("exam.repair_begins", {{"leader", label_of(leader, labels)},
+                                                           {"term", to_string(repair.run.leaderships.front().term)},
+                                                           {"index", to_string(logs[leader].terms.size() + 1)}});
+    append_sentence(text, fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up"), catalog);
     const bool leader_skips_indexes = logs[follower].terms.size() + 1 < logs[leader].terms.size();
     if (leader_skips_indexes) append_sentence(text, fill("exam.skips"), catalog);
     const bool removes_entries = repair.kept < logs[follower].terms.size();

@@ -33,6 +33,10 @@ has .out "Entry 1 of term 2 is safe"
 expect 0 logs "$pair" --json
 has .out '{ "possible": false, "electable": { "A": ["A", "B"] }, "safe": null, "logs": [[2, 5, 5, 5], [2, 3, 3]], "labels": ["leader", "follower"],'
 has .out '"repair": { "leader": "A", "follower": "B", "rejected": [4, 3, 2], "kept": 1 }, "larger_cluster": { "possible": true,'
+for label in L "new leader" "S1 leader" "S1 (new leader)"; do
+    expect 0 logs "old leader: 1 1 2 2" "$label: 1 1 1" --json
+    has .out '"repair": { "leader": "B"'
+done
 refused "--nodes: is 1, expected at least 2" logs "$pair" --nodes 1
 expect 0 logs $'    7 8 9\nS1: 2\nS2: 2 2 3\nS3: 2 2 4'
 has .out "6 common entries"

@@ -18,7 +18,9 @@ using Rows = std::vector<TypedRow>;
 // Each list holds alternatives that spaces separate, as Token::is expects.
 constexpr std::string_view kNodeWords = "server node peer replica member machine process 节点 服务器";
 constexpr std::string_view kRoleWords = "leader follower candidate 领导者 领导人 跟随者 候选人";
-constexpr std::string_view kLeaderWords = "leader 领导者 领导人";
+constexpr std::string_view kLeaderWords = "leader leader's 领导者 领导人 新领导者";
+constexpr std::string_view kPresentWords = "the new current";
+constexpr std::string_view kPastWords = "old former previous stale deposed ex";
 constexpr std::string_view kLogWords = "log logs terms entries 日志";
 constexpr std::string_view kIndexWords = "index indexes indices idx logindex slot position entry 索引 日志索引 下标";
 constexpr std::string_view kCurrentTermWords = "@ currentterm current_term 当前任期";
@@ -160,7 +162,7 @@ std::size_t name_size(Tokens row, const CellStyle& style) {
 
 // A remark that only names the row as the leader is used, and so is not listed with the others.
 void add_remark(TypedRow& row, Tokens remark) {
-    if (count_of(remark, Word) == 1 && count_of(remark, kLeaderWords) == 1) {
+    if (count_of(remark, Word) == 1 + count_of(remark, kPresentWords) && count_of(remark, kLeaderWords) == 1) {
         row.is_leader = true;
     } else {
         row.remarks.push_back(text_of(remark));
@@ -223,7 +225,8 @@ TypedRow divide(const std::vector<Token>& tokens, const CellStyle& style, bool a
         add_to_label(row, item);
     }
     take_ending(row, style);
-    if (peek(row.label, 0).is(kLeaderWords)) row.is_leader = true;
+    const bool is_called_leader = count_of(row.label, kLeaderWords) > 0 && count_of(row.label, kPastWords) == 0;
+    if (is_called_leader || (row.label.size() == 1 && row.label[0].is("l"))) row.is_leader = true;
     return row;
 }
 

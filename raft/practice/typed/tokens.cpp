@@ -88,6 +88,7 @@ std::string uncommented(std::string_view text) {
         if (line.empty()) continue;
         if (!line.starts_with("//") && !is_one_of(line.front(), "#%")) return std::string(text);
         line.remove_prefix(std::min(line.size(), line.find_first_not_of(line.front())));
+        if (!line.empty() && is_one_of(line.front(), "0123456789")) return std::string(text); // "#1" numbers a node
         if (line.starts_with(' ')) line.remove_prefix(1); // further spaces indent the row
         inside.append(line).push_back('\n');
     }
@@ -182,7 +183,8 @@ bool ends_comment(Tokens line, std::size_t at) {
     const Token& first = peek(line, at + 1);
     const Token& second = peek(line, at + 2);
     if (first.is(Word)) return second.is(": = )") || second.is(Number) || second.is(Open);
-    if (first.is(Number)) return second.is(Number) || (!line[at - 1].is(Number) && !second.is(Word));
+    const bool is_fraction = line[at - 1].is(Number) && first.gap == Gap::None;
+    if (first.is(Number)) return second.is(Number) || (!is_fraction && !second.is(Word));
     return first.is(Open) || first.is(Blank);
 }
 

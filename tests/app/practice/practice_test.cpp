@@ -138,7 +138,8 @@ TEST(TypedLogs, two_are_part_of_a_larger_cluster_unless_the_user_says_otherwise)
     ui.apply(app::OpenTypedLogs{});
     ui.apply(app::OpenPastedText{"leader: 2 5 5 5\nfollower: 2 3 3"});
     const app::LogsEditor& editor = screen_as<app::LogsScreen>(ui).editor();
-    EXPECT_TRUE(ui.program().screen().spoken_text().starts_with("follower rejects"));
+    EXPECT_TRUE(ui.program().screen().spoken_text().starts_with(
+        "Suppose that leader wins term 6 and appends a new entry at index 5. follower rejects"));
     EXPECT_TRUE(editor.possibility().run);
     EXPECT_EQ(editor.table().safe, practice::Terms{2});
     ui.click("cluster_of_2");

@@ -336,6 +336,10 @@ std::vector<Index> probes_of(const AboutLogs& about) {
 }
 
 void add_repairs(Registry& registry) {
+    add_about_logs(registry, {"exam.repair_begins"}, [](const AboutLogs& about) {
+        const raft::Log& log = about.example.run->end.servers[about.said.node("leader")].node.log;
+        return about.index() == about.log("leader").size() + 1 && about.has_entry(practice::terms_of(log));
+    });
     add_about_logs(registry, {"exam.matches_at_once"}, [](const AboutLogs& about) {
         return probes_of(about) == std::vector<Index>{about.log("leader").size()};
     });
