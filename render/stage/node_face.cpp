@@ -65,7 +65,7 @@ void draw_name_row(const StageCanvas& canvas, const NodeSymbol& node, Point at, 
     write_centered(canvas.scene, at - shift, node_name(node.node),
                    {size, Weight::Bold, Align::Center, is_leader ? canvas.theme.leader_text : canvas.theme.text});
     if (!is_leader) return;
-    // A phone has no space for the label of a reported leader, so its star is pale too.
+    // A small stage has no space for the label of a reported leader, so its star is pale too.
     const bool is_reported = !sim::Capabilities(canvas.world).knows_state(node.node);
     draw_star(canvas.scene, at + shift + Point{0, 0.03F * size}, 0.42F * size,
               is_reported ? faded(canvas.theme.leader, 0.35F) : canvas.theme.leader);

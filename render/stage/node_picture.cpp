@@ -208,11 +208,15 @@ DisplayedRole visible_role(const StageCanvas& canvas, const sim::Server& server)
     return canvas.view.visible.roles || role == DisplayedRole::Stopped ? role : DisplayedRole::Follower;
 }
 
+bool fits_label(const StageCanvas& canvas, raft::NodeId node, std::string_view text, const TextFormat& format) {
+    return text_width(text, crisp_size(format.size), format.weight) <=
+           canvas.layout_of(node).label.width + canvas.em(0.6F);
+}
+
 // Writes a line of the node's label, aligned towards the node, unless it is too wide. `y` is the middle of the line.
 void write_label_line(const StageCanvas& canvas, raft::NodeId node, std::string_view text, float y, TextFormat format) {
     const NodeLayout& node_layout = canvas.layout_of(node);
-    const float max_width = node_layout.label.width + canvas.em(0.6F);
-    if (text.empty() || text_width(text, crisp_size(format.size), format.weight) > max_width) return;
+    if (text.empty() || !fits_label(canvas, node, text, format)) return;
     float x = node_layout.center.x;
     format.align = Align::Center;
     if (node_layout.side == Side::Left) {
@@ -231,11 +235,13 @@ void write_role_line(const StageCanvas& canvas, raft::NodeId node, DisplayedRole
     const bool is_follower = key == "role.follower";
     // Beside a table the picture is fuller, so only the roles that stand out are named.
     if (is_follower && canvas.view.visible.log_table) return;
-    const std::string_view text = canvas.catalog.get(key);
+    std::string_view text = canvas.catalog.get(key);
     const bool is_long = text_width(text, canvas.em(), Weight::SemiBold) > canvas.layout_of(node).label.width;
     const TextFormat format{.size = canvas.em(is_long && !canvas.view.presenting ? kSmallText : kNormalText),
                             .weight = is_follower || key == "trace.no_data" ? Weight::Regular : Weight::SemiBold,
                             .color = colors_of(canvas.theme, role).text};
+    if (key == "trace.reported_leader" && !fits_label(canvas, node, text, format))
+        text = canvas.catalog.get("trace.reported_brief");
     write_label_line(canvas, node, text, y, format);
 }
 

@@ -45,7 +45,7 @@ bool has_no_known_candidate(const Phrase&, const Story& story) {
 }
 
 const std::map<std::string, StoryPredicate>& predicates() {
-    static const std::map<std::string, StoryPredicate> all{
+    static const std::map<std::string, StoryPredicate> kPredicates{
         {"event.is_named_leader",
          [](const Phrase& said, const Story& story) {
              return story.episode == Follows && said.node("node") == story.leader &&
@@ -90,7 +90,7 @@ const std::map<std::string, StoryPredicate>& predicates() {
              return story.episode == Campaigns && said.nodes("nodes") == raft::NodeSet{story.leader, story.third};
          }},
     };
-    return all;
+    return kPredicates;
 }
 
 std::string answer_about_leader(const history::Run& run, const sim::World& world) {
@@ -142,7 +142,7 @@ const Registration kMemberLog([](Registry& registry) {
         });
     }
     registry.rare_in_one_form({"answer.may_lead_unseen", "answer.refusal_counted"});
-    registry.labels({"safety.entries_lost", "trace.no_data"});
+    registry.labels({"safety.entries_lost", "trace.no_data", "trace.reported_brief"});
     registry.general_texts(
         {"trace.named_leader.means", "trace.lost_leader.means", "trace.lost_entries.means", "trace.backup.means"});
     registry.source("log of one member", check_member_log);
