@@ -43,26 +43,30 @@ bool is_similar(std::string_view a, std::string_view b) {
 } // namespace
 
 // The trace reader is case-sensitive, so "Role" counts as misspelt too.
-const std::string& KeyInspector::normalized(const std::string& key) {
-    const auto [position, is_new] = normalized_keys_.try_emplace(key);
-    if (is_new) position->second = normalize_name(key);
-    return position->second;
+const KeyInspector::Meaning& KeyInspector::meaning_of(const std::string& key) {
+    const auto [position, is_new] = meanings_.try_emplace(key);
+    Meaning& meaning = position->second;
+    if (!is_new) return meaning;
+    meaning.normalized = normalize_name(key);
+    for (const std::string_view known : kCheckedKeys) {
+        if (key != known && is_similar(meaning.normalized, known)) meaning.similar_to = known;
+    }
+    for (const auto& [synonym, known] : kSynonymsOfKeys) {
+        if (meaning.normalized == synonym) meaning.synonym_of = known;
+    }
+    return meaning;
 }
 
 void KeyInspector::inspect(const JsonValue& event) {
     const auto* object = std::get_if<JsonValue::Object>(&event.value);
     if (object == nullptr) return;
+    const auto lacks = [object](std::string_view key) { return !key.empty() && !has_member(*object, key); };
     for (const JsonMember& member : *object) {
-        const std::string& name = normalized(member.key);
-        for (const std::string_view key : kCheckedKeys) {
-            if (!misspelt_ && is_similar(name, key) && !has_member(*object, key)) misspelt_ = {member.key, key};
-        }
-        for (const auto& [synonym, key] : kSynonymsOfKeys) {
-            if (!synonym_ && name == synonym && !has_member(*object, key) && !has_member(*object, "event"))
-                synonym_ = {member.key, key};
-        }
+        const Meaning& meaning = meaning_of(member.key);
+        if (!misspelt_ && lacks(meaning.similar_to)) misspelt_ = {member.key, meaning.similar_to};
+        if (!synonym_ && lacks(meaning.synonym_of) && lacks("event")) synonym_ = {member.key, meaning.synonym_of};
         const auto* text = std::get_if<std::string>(&member.value.value);
-        if (member.key == "event" && text != nullptr && normalized(*text) == "appends_request")
+        if (member.key == "event" && text != nullptr && meaning_of(*text).normalized == "appends_request")
             find_command_key(*object);
         const auto* list = std::get_if<JsonValue::List>(&member.value.value);
         if (list == nullptr || member.key != "log") continue;
@@ -75,7 +79,8 @@ void KeyInspector::inspect(const JsonValue& event) {
 void KeyInspector::find_command_key(const JsonValue::Object& object) {
     if (command_key_ || has_member(object, "op")) return;
     for (const JsonMember& member : object) {
-        if (std::ranges::count(kCommandKeys, std::string_view(normalized(member.key))) > 0) command_key_ = member.key;
+        if (std::ranges::count(kCommandKeys, std::string_view(meaning_of(member.key).normalized)) > 0)
+            command_key_ = member.key;
     }
     if (command_key_ && !misspelt_) misspelt_ = {*command_key_, "op"};
 }
@@ -85,7 +90,7 @@ void KeyInspector::inspect_entry(const JsonValue::Object& entry) {
     find_command_key(entry);
     for (const JsonMember& member : entry) {
         if (!unknown_entry_key_ &&
-            std::ranges::count(kEntryMetadataKeys, std::string_view(normalized(member.key))) == 0)
+            std::ranges::count(kEntryMetadataKeys, std::string_view(meaning_of(member.key).normalized)) == 0)
             unknown_entry_key_ = member.key;
     }
 }

@@ -34,11 +34,17 @@ class KeyInspector {
     std::optional<std::string> key_of_unread_commands() const;
 
   private:
+    struct Meaning {
+        std::string normalized;
+        std::string_view similar_to; // a key that is read, or empty
+        std::string_view synonym_of; // the same
+    };
+
     void inspect_entry(const JsonValue::Object& entry);
     void find_command_key(const JsonValue::Object& object);
-    const std::string& normalized(const std::string& key);
+    const Meaning& meaning_of(const std::string& key);
 
-    std::map<std::string, std::string> normalized_keys_; // cached, because every line repeats them
+    std::map<std::string, Meaning> meanings_; // cached, because every line repeats its keys
     std::optional<MisspeltKey> misspelt_;
     std::optional<MisspeltKey> synonym_;
     std::optional<std::string> command_key_;       // the first synonym of "op"
