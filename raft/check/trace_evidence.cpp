@@ -87,7 +87,7 @@ Evidence weigh_lack(const sim::World& world, NodeId node, raft::Index index, con
     const std::vector<sim::LogReport>& all = world.config.imported->log_reports.at(node);
     auto report = std::ranges::upper_bound(all, world.now, {}, &sim::LogReport::at);
     const auto present = std::ranges::lower_bound(all, world.now, {}, &sim::LogReport::at);
-    if (present != report) {
+    if (present != report && !std::prev(report)->may_be_longer) {
         if (may_have_entry(std::prev(report)->log, index, entry)) return Evidence::Overturned;
         if (present != all.begin() && is_known_to_have(*std::prev(present), index, entry)) return Evidence::Conclusive;
     }
@@ -104,7 +104,8 @@ Evidence weigh_removal(const Violation& violation, const LogReports& reports, co
     const sim::LogReport* before = reports.previous;
     if (before == nullptr || !is_known_to_have(*before, violation.index, violation.expected))
         return Evidence::Overturned;
-    if (reports.next != nullptr && !reports.next->follows_restart) return Evidence::Conclusive;
+    if (reports.next == nullptr || reports.next->may_be_longer) return Evidence::Overturned;
+    if (!reports.next->follows_restart) return Evidence::Conclusive;
     // A crash may lose an entry that the node had reported, but had neither stored nor acknowledged.
     raft::NodeSet holders;
     for (const sim::Server& server : world.servers) {

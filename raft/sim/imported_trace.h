@@ -87,6 +87,7 @@ struct LogReport {
     raft::Log log;
     std::uint64_t first_event = 0; // the number of the line's first event; 0: it has none
     bool follows_restart = false;  // the node has restarted since its previous report
+    bool may_be_longer = false;    // it has installed a snapshot, and may have kept the entries after it (§7)
 };
 
 // The clocks of threads or machines differ, so a line may be this much too late or too early.

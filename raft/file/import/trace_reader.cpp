@@ -293,8 +293,9 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     if (line["term"].present()) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
     trace_.complete_until.at(id) = std::max(trace_.complete_until.at(id), now_ - sim::kMaxClockSkew);
     if (line["log"].present() || changes_log(event_kind)) {
+        const bool may_be_longer = event_kind == raft::NodeEventKind::InstallsSnapshot && !line["log"].present();
         trace_.log_reports.at(id).push_back({now_, node.node().current_term, node.node().role, node.node().log,
-                                             first_event, std::exchange(restarted_.at(id), false)});
+                                             first_event, std::exchange(restarted_.at(id), false), may_be_longer});
         record_reported_entries(node.node());
     }
     if (cluster_.nodes_with_log.contains(id) && trace_.log_known_from.at(id) == sim::kNever)

@@ -66,6 +66,15 @@ TEST(LateLines, do_not_excuse_the_removal_of_a_committed_entry) {
         Violated);
 }
 
+TEST(LateLines, may_show_the_entries_that_a_node_kept_after_a_snapshot) {
+    EXPECT_EQ(
+        status_after(Property::StoredByMajority,
+                     {R"({"at": 5, "node": "C", "log": [2, 2]} {"at": 6, "node": "A", "log": [2, 2], "commit": 2})",
+                      R"({"at": 7, "node": "C", "event": "installs_snapshot", "peer": "A", "index": 1})",
+                      R"({"at": 8, "node": "C", "snapshot": 1, "log": [2]})"}),
+        Holds);
+}
+
 TEST(LateLines, deposed_leader_may_overwrite_a_copy_that_no_commit_has_counted) {
     EXPECT_EQ(status_after(Property::StoredByMajority,
                            {R"({"at": 5, "node": "C", "log": [2]} {"at": 6, "node": "B", "term": 4, "log": [2, 4]})",
