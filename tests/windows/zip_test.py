@@ -128,7 +128,7 @@ def a_hand_in_is_found_behind_a_long_path_and_a_gbk_name(windows):
 
 def stored_trials_are_the_same_on_several_threads(windows):
     done = windows.run("lab", "timeouts", "--nodes", "3,5", "--trials", "5", "--threads", "3", "--csv", "-")
-    assert done.stdout == (STORED / "lab" / "trials" / "timeouts.csv").read_bytes()
+    assert done.stdout == (STORED / "lab-warm-up" / "trials" / "timeouts.csv").read_bytes()
 
 
 def the_command_line_reads_and_writes_files(windows):
