@@ -89,15 +89,15 @@ click() {
     settle
 }
 
-# dismiss X Y: clicks a close button, and moves the pointer to a corner, where it opens no tooltip.
-dismiss() {
+# click_and_leave X Y: clicks, and moves the pointer to a corner, where it opens no tooltip.
+click_and_leave() {
     click "$1" "$2"
     xdotool mousemove 2 2
     settle
 }
 
 # Closes the line below the top bar that introduces a scenario.
-close_introduction() { dismiss 1248 64; }
+close_introduction() { click_and_leave 1248 64; }
 
 # compress FILE: saves FILE as the current picture, with a palette.
 compress() { pngquant --force --strip --nofs --speed 1 --output "$pictures/$name.png" 64 "$1"; }
@@ -184,7 +184,7 @@ picture_manual_mode() {
     open_window '' "$story" --at 165
     close_introduction
     press m
-    dismiss 678 88 # the notice about the new future
+    click_and_leave 678 88 # the notice about the new future
     press space
     save
 }
@@ -216,13 +216,13 @@ picture_challenge() {
     click 948 324  # B
     click 1140 324
     click 1000 440
-    dismiss 70 660 # the prediction
+    click_and_leave 70 660 # the prediction
     save
 }
 
 picture_exam_logs() {
     open_window '' '#challenge=all'
-    dismiss 335 140
+    click_and_leave 335 140
     save
 }
 
@@ -239,9 +239,9 @@ picture_exam_result() {
 # The class is generated, with random mistakes.
 picture_marks() {
     local file
-    open_window '' "$pictures/../../tests/compatibility/assignment-id/assignment.json"
-    for file in moodle.zip worksheet.csv; do
-        xdotool key ctrl+o sleep 1 key ctrl+a type "$pictures/class/$file"
+    open_window '' "$pictures/../examples/homework/assignment.json"
+    for file in submissions.zip worksheet.csv; do
+        xdotool key ctrl+o sleep 1 key ctrl+a type "$pictures/../examples/homework/$file"
         press Return
     done
     save
@@ -261,6 +261,67 @@ picture_break_it() {
 
 picture_with_the_rule() {
     open_window '' '#breaks=vote_once_per_term&beat=6'
+    save
+}
+
+picture_first_challenge() {
+    open_window '' '#challenge=elect-a-leader'
+    click_and_leave 1140 244 # A times out
+    save
+}
+
+picture_teach() {
+    open_window '' '#place=teach'
+    save
+}
+
+picture_two_leaders() {
+    open_window '' '#trace=two-leaders'
+    save
+}
+
+picture_lecture_plan() {
+    open_window '' '#topic=lecture-45'
+    save 0 0 "$width" 380
+}
+
+picture_show_of_hands() {
+    open_window '' walkthrough --beat 68
+    press p shift+h
+    xdotool key --delay 300 1 4 Tab 2 2
+    click_and_leave 900 695 # leaves the field, whose cursor blinks
+    save
+}
+
+picture_assignment() {
+    open_window '' '#place=teach'
+    xdotool mousemove 200 360 sleep 0.3 click 1 sleep 2 type --delay 100 'Week 3: elections'
+    click 1000 222
+    click 1000 322
+    click_and_leave 1000 494
+    save
+}
+
+picture_bug() {
+    grep '^{' "$pictures/../guides/your-raft.md" >"$work/example.jsonl"
+    open_window '' "$work/example.jsonl"
+    save
+}
+
+picture_outage() {
+    open_window '' "$pictures/../../tests/file/traces/etcd-3.5"
+    click_and_leave 1050 190 # B asks for pre-votes
+    press w
+    save
+}
+
+picture_too_short() {
+    open_window '' '#lab=timeouts&latency=20-40&uptime=never&heartbeat=100&sweep=election'
+    save
+}
+
+picture_too_long() {
+    open_window '' '#lab=failover&logs=different&latency=20-40&loss=2&heartbeat=100&election=1000-2000&keep=election:300-600&keep=election:500-1000'
     save
 }
 

@@ -1,5 +1,6 @@
 """The manual agrees with the repository: docs/lessons.md lists exactly the shipped lessons and scenarios, README.md
-counts them correctly, and every relative link, anchor and picture leads somewhere."""
+counts them correctly, and every relative link, anchor and picture leads somewhere. The guides are short, and call
+controls by the names that they have on the screen."""
 
 import collections
 import pathlib
@@ -9,8 +10,12 @@ import urllib.parse
 
 README = pathlib.Path("README.md")
 CATALOGUE = pathlib.Path("docs/lessons.md")
+GUIDES = sorted(pathlib.Path("docs/guides").glob("*.md"))
 PAGES = [README, pathlib.Path("HACKING.md"), pathlib.Path("assets/lessons/README.md"),
-         *sorted(pathlib.Path("docs").glob("*.md"))]
+         *sorted(pathlib.Path("docs").glob("*.md")), *GUIDES]
+# It has the links that a released README or program gives.
+RELEASED_LINKS = pathlib.Path("tests/program/released_links.md")
+MAX_GUIDE_WORDS = 1000  # five minutes of reading
 
 
 def prose(page):
@@ -57,9 +62,24 @@ def catalogue_problems(kind):
         yield f'{README}: expected it to say "{len(shipped)} {kind}"'
 
 
+def guide_problems():
+    """In a guide, bold text is the name of a control, a card or a chapter."""
+    assets = "".join(path.read_text(encoding="utf-8") for path in pathlib.Path("assets").rglob("*.json"))
+    first_links = re.findall(r"\]\((docs/[^)]*\.md)", prose(README))[:len(GUIDES)]
+    for guide in GUIDES:
+        words = prose(guide).split()
+        if len(words) > MAX_GUIDE_WORDS:
+            yield f"{guide}: it has {len(words)} words, expected at most {MAX_GUIDE_WORDS}"
+        for name in re.findall(r"\*\*(.*?)\*\*", " ".join(words)):
+            if f'"{name}"' not in assets:
+                yield f"{guide}: nothing on the screen is called {name}"
+        if guide.as_posix() not in first_links:
+            yield f"{README}: expected a link to {guide} before those to the reference"
+
+
 def main():
-    problems = [*catalogue_problems("lessons"), *catalogue_problems("scenarios")]
-    for page in PAGES:
+    problems = [*catalogue_problems("lessons"), *catalogue_problems("scenarios"), *guide_problems()]
+    for page in [*PAGES, RELEASED_LINKS]:
         problems += link_problems(page)
     print(*problems, f"manual: {len(problems)} problems in {len(PAGES)} pages", sep="\n")
     return 1 if problems else 0

@@ -5,7 +5,8 @@ export RAFTARIUM_PAGE=$source/app/platform/web/index.html # the web version may 
 
 # So many of them each page shows at least; a page that shows none is not here.
 declare -A expected=([README.md]=2 [assets/lessons/README.md]=5 [docs/command-line.md]=10 [docs/events.md]=5
-    [docs/explorer.md]=5 [docs/homework.md]=3 [docs/lab.md]=10 [docs/performance.md]=5 [docs/rules.md]=2 [docs/scenario-files.md]=5)
+    [docs/explorer.md]=5 [docs/homework.md]=3 [docs/lab.md]=10 [docs/performance.md]=5 [docs/rules.md]=2 [docs/scenario-files.md]=5
+    [docs/guides/etcd.md]=1 [docs/guides/timeouts.md]=1 [docs/guides/your-raft.md]=1)
 for page in "${!expected[@]}"; do
     [ -s "$source/$page" ] || fail "$page is missing or empty"
 done
@@ -16,9 +17,19 @@ run_block() {
     case $1 in
         sh) run_lines "$2" ;;
         json) open_file "$2" ;;
-        jsonc | text | go | rust | cpp | cmake | html | js) ;;
+        jsonl) echo "$2" >example.jsonl ;; # a trace with a bug, which the page's commands check
+        text) [[ $page != docs/guides/* || $previous_language != sh ]] || expect_printed "$2" ;;
+        jsonc | go | rust | cpp | cmake | html | js) ;;
         *) fail "$page: a code block of language \"$1\", which $0 does not know" ;;
     esac
+}
+
+# A guide quotes lines from the output of the command above.
+expect_printed() {
+    local line
+    while read -r line; do
+        grep -qF -- "$line" .out || fail "$page: the command does not print: $line"
+    done <<<"$1"
 }
 
 # Sets `reason`: why a line of `sh` is not run; empty: it is.
@@ -70,12 +81,14 @@ open_file() {
 mkdir bin
 ln -s "$program" bin/raftarium
 ln -s "$source/assets" assets
+ln -s "$source/docs" docs
 ln -s "$source/tests" tests
 total=0
-for path in "$source"/README.md "$source"/docs/*.md "$source"/assets/lessons/README.md "$source"/third_party/README.md; do
+for path in "$source"/README.md "$source"/docs/{,guides/}*.md "$source"/assets/lessons/README.md "$source"/third_party/README.md; do
     page=${path#"$source/"}
     count=0
     language=
+    previous_language=
     block=
     while IFS= read -r line; do
         if [[ $line == '```'* ]]; then
@@ -85,6 +98,7 @@ for path in "$source"/README.md "$source"/docs/*.md "$source"/assets/lessons/REA
                 block=
             else
                 run_block "$language" "$block"
+                previous_language=$language
                 language=
             fi
         elif [ -n "$language" ]; then
