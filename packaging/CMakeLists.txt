@@ -39,7 +39,7 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_PACKAGE_CONTACT "Raftarium <raftarium@localhost>")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "teaches the Raft consensus algorithm, live")
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION "Nodes run a real Raft engine, slowed down until one can watch it: terms, votes,
-timeouts, logs, messages on their way. Kill nodes, cut links, submit values,
+timeouts, logs, messages on their way. Crash nodes, cut links, submit values,
 stop time, step, rewind, and read why each thing happened. With lessons, in
 English and Chinese.")
 set(CPACK_DEBIAN_PACKAGE_SECTION education)

@@ -12,7 +12,7 @@
   <description>
     <p>
       Five nodes run a real Raft engine, slowed down until one can watch it: terms, votes, timeouts, logs, messages on
-      their way. Kill nodes, cut links, partition the cluster, submit values, stop time, step, rewind, and read why each
+      their way. Crash nodes, cut links, partition the cluster, submit values, stop time, step, rewind, and read why each
       thing happened, with the rule and the section of the paper it comes from.
     </p>
     <p>With a walkthrough and lessons that ask questions, in English and Chinese.</p>

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "raft/sim/capabilities.h"
+
 namespace render {
 namespace {
 
@@ -25,7 +27,8 @@ Timeline timeline_of(const history::History& history, sim::Time from, sim::Time 
                       .to = std::clamp(known, from, from + span),
                       .detailed = span / kMaxRounds <= outline.longest_heartbeat(from, to) &&
                                   outline.message_count(from, to) <= kMaxMessages,
-                      .messages = {}};
+                      .messages = {},
+                      .is_imported = !sim::Capabilities(history.newest_world()).accepts_inputs()};
     if (!timeline.detailed) return timeline;
     const sim::Time end = std::min(to, known);
     // The start moves in steps, so that the cache stays valid while old messages scroll out of view.

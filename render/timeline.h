@@ -19,6 +19,7 @@ struct Timeline {
     // provides message counts.
     bool detailed = true;
     Messages messages;
+    bool is_imported = false; // the run is a trace of another program
 };
 
 // Lets timeline_of() read the messages once per event, and not in every frame.

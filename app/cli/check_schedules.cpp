@@ -7,6 +7,7 @@
 #include "app/cli/subcommand.h"
 #include "app/system/os/atomic_file.h"
 #include "raft/check/shrink.h"
+#include "raft/core/plural.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/numbers.h"
 #include "raft/raftarium/checked_run.h"
@@ -33,9 +34,9 @@ int report_failure(const check::ScheduleSearch::Failure& failure, const std::opt
     const check::ShrinkResult shrunk = *check::shrink(failure.schedule);
     const raft::Options& options = shrunk.schedule.config.options;
     std::string report =
-        fmt::format("schedule with seed {}: violated: {}\nminimized: {} nodes, {} inputs, violated: {}\n", failure.seed,
-                    raftarium::describe(failure.finding), options.nodes, shrunk.schedule.inputs.size(),
-                    raftarium::describe(shrunk.finding));
+        fmt::format("schedule with seed {}: violated: {}\nminimized: {}, {}, violated: {}\n", failure.seed,
+                    raftarium::describe(failure.finding), raft::pluralize(options.nodes, "node"),
+                    raft::pluralize(shrunk.schedule.inputs.size(), "input"), raftarium::describe(shrunk.finding));
     if (!failure.schedule.config.options.disabled_rules.empty()) {
         report += options.disabled_rules.empty() ? "it also fails with all rules enabled\n"
                                                  : "it passes with all rules enabled\n";
@@ -67,11 +68,11 @@ int check_schedules(const ScheduleOptions& options) {
         options.seed, options.schedules, disabled_rules,
         [&](std::uint64_t done) { show_progress("playing schedules", done, options.schedules); });
     if (search.failure) return report_failure(*search.failure, options.out);
-    return print(
-        fmt::format("{} schedules from seed {}: all {} properties held, no answer to a client was found inconsistent, "
-                    "every step passed its checks, and each cluster recovered after the faults, {} events\n",
-                    options.schedules, options.seed, check::kPropertyIds.size(), search.events),
-        kExitSuccess);
+    return print(fmt::format("{} from seed {}: all {} properties held, no answer to a client was found inconsistent, "
+                             "every step passed its checks, and each cluster recovered after the faults, {}\n",
+                             raft::pluralize(options.schedules, "schedule"), options.seed, check::kPropertyIds.size(),
+                             raft::pluralize(search.events, "event")),
+                 kExitSuccess);
 }
 
 } // namespace app

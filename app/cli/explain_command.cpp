@@ -136,7 +136,7 @@ std::string inapplicable_claim_message(const why::Claim& claim, const sim::World
                ", expected another question or moment";
     }
     return "refers to something that does not exist at " + moment +
-           ", expected a running node, or an entry, client or message that exists then";
+           ", expected a node that is up, or an entry, client or message that exists then";
 }
 
 int explain_run(const ExplainOptions& options) {

@@ -11,6 +11,7 @@
 #include "app/play/files/open_document.h"
 #include "app/play/text/trace_text.h"
 #include "app/system/os/atomic_file.h"
+#include "raft/core/plural.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/export/shiviz.h"
 #include "raft/file/export/state_json.h"
@@ -96,7 +97,7 @@ std::string state_text(const sim::Server& server, const sim::World& world) {
     const raft::Node& node = server.node;
     const raft::Term current_term = server.up ? node.current_term : server.disk.current_term;
     const std::string term = known.knows_term(node.id) ? std::to_string(current_term) : "?";
-    if (!server.up) return fmt::format("{:<9}  term {}", server.silent ? "silent" : "stopped", term);
+    if (!server.up) return fmt::format("{:<9}  term {}", server.silent ? "silent" : "down", term);
     const bool is_learner = !known.can_simulate() && sim::membership_of(world, node.id) == sim::Membership::Learner;
     if (const sim::LeaderReport* report = known.last_leader_report(node.id)) {
         return fmt::format("{} {}, as {} reports",
@@ -118,7 +119,7 @@ std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scen
     if (!text.empty()) text += ": ";
     text += file::write_milliseconds(world.now) + " ms";
     if (sim::Capabilities(world).knows_timing()) text += fmt::format(", seed {}", scenario.config.seed);
-    text += fmt::format(", {} events\n", world.events);
+    text += fmt::format(", {}\n", raft::pluralize(world.events, "event"));
     for (const sim::Server& server : world.servers) {
         text += fmt::format("{}  {}", raft::name_of(server.node.id), state_text(server, world));
         if (const std::string original = name_in_trace(world, server.node.id); !original.empty())

@@ -265,6 +265,7 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
         return catalog.fill(key, {{"leader", label_of(leader, labels)},
                                   {"follower", label_of(follower, labels)},
                                   {"rejected", rejected},
+                                  {"count", to_string(repair.rejected.size())},
                                   {"kept", to_string(repair.kept)},
                                   {"next", to_string(repair.kept + 1)}});
     };

@@ -284,7 +284,7 @@ std::string log_entry_text(const raft::Log& log, raft::Index index) {
 }
 
 std::string role_text(const sim::Server& server) {
-    return server.up ? std::string(file::name_of(server.node.role)) : "stopped";
+    return server.up ? std::string(file::name_of(server.node.role)) : "down";
 }
 
 std::string vote_text(const raft::Node& node) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "raft/core/join.h"
+#include "raft/core/plural.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/import/misspelt_keys.h"
 #include "raft/file/import/trace_files.h"
@@ -68,8 +69,7 @@ std::string describe_evidence(const check::Violation& violation) {
             return "as the leader of term " + term + ", it commits entry " + index + " of the earlier term " +
                    std::to_string(violation.expected.term) + " without an entry of its own term (Figure 8)";
         case check::Circumstance::AfterRestart:
-            return "it started again in term " + term +
-                   ", as after a restore from a backup or a loss of its stored state";
+            return "it restarted in term " + term + ", as after a restore from a backup or a loss of its stored state";
         case check::Circumstance::LostEntries:
             return "it has lost entries that it acknowledged, up to entry " + index + " at least";
         case check::Circumstance::None: break;
@@ -168,7 +168,7 @@ std::optional<std::string> failure_of(const CheckedRun& run) {
 }
 
 std::string describe(const CheckedRun& run) {
-    return failure_of(run).value_or(describe(run.verdict) + ", " + std::to_string(run.world.events) + " events");
+    return failure_of(run).value_or(describe(run.verdict) + ", " + raft::pluralize(run.world.events, "event"));
 }
 
 std::string describe(const check::Verdict& verdict) {

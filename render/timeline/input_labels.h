@@ -10,7 +10,7 @@
 
 namespace render {
 
-// A short label for an input: "cut A B | C D E", "C stops", "SET 5".
+// A short label for an input: "cut A B | C D E", "C crashes", "SET 5".
 std::string input_label(const sim::Input& input, int nodes, const Catalog& catalog);
 
 // A short label for an input group. `after`: which nodes can reach each other after these inputs.

@@ -203,12 +203,19 @@ MarkRank rank_of(const MarkGroup& group) {
     return MarkRank::NewTerm;
 }
 
+std::string single_input_label(const TimelineCanvas& canvas, const history::Mark& mark, int nodes) {
+    // A trace does not distinguish a crash from a clean shutdown.
+    if (canvas.timeline.is_imported && std::holds_alternative<sim::Kill>(mark.input))
+        return canvas.catalog.fill("trace.goes_down", {{"node", node_name(mark.node)}});
+    return input_label(mark.input, nodes, canvas.catalog);
+}
+
 MarkStyle input_style(const TimelineCanvas& canvas, const MarkGroup& group) {
     const int nodes = static_cast<int>(canvas.timeline.outline->node_count());
     const history::Mark& last = group.mark();
     MarkStyle style{.at = group.at, .rank = rank_of(group), .merged_count = group.merged_count, .box = {}};
     if (group.marks.size() == 1) {
-        if (!group.unlabeled) style.label = input_label(last.input, nodes, canvas.catalog);
+        if (!group.unlabeled) style.label = single_input_label(canvas, last, nodes);
         style.nodes = set_of(last.node);
     } else {
         std::vector<sim::Input> inputs;

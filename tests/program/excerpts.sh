@@ -59,10 +59,16 @@ has .out "B and C have not answered"
 expect 1 check etcd-lost-entries-panic.log
 has .out "node A): it has lost entries that it acknowledged"
 expect 1 run etcd-lost-entries-panic.log
-has .out "A  stopped"
+has .out "A  down"
+# A trace does not distinguish a crash from a clean shutdown.
+printf '%s\n' '{"event":"cluster","nodes":["A","B","C"]}' '{"at":100,"node":"A","event":"kill"}' >shutdown.jsonl
+expect 0 run shutdown.jsonl
+grep -q ', 1 event$' .out || fail "a single event is not counted in the singular"
+expect 0 shot shutdown.jsonl --at 100 --out shutdown.svg
+has shutdown.svg "A goes down"
 expect 1 run etcd-restored-from-backup.log
 has .out "violated: terms_only_grow"
-has .out "it started again in term 1, as after a restore"
+has .out "it restarted in term 1, as after a restore"
 
 expect 0 run dslogs-other-words.log
 has .out "A  leader     term 1"

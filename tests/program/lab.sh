@@ -32,7 +32,7 @@ has .out '"pre_vote": false, "check_quorum": true'
 expect 0 lab writes --sweep nodes --slow 3 --trials 1
 has .err "left out the values for which --slow is 3"
 expect 0 lab failover --nodes 2 --heartbeat 1000 --trials 1
-has .out "A follower may time out although its leader is running"
+has .out "A follower may time out although its leader is up"
 has .out "No majority of the nodes is up"
 
 # A result has a note if it is not what its settings suggest.

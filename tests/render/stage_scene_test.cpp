@@ -91,7 +91,7 @@ TEST(Stage, stopped_node_is_grey_and_hatched_and_shows_its_disk) {
         const auto* circle = std::get_if<Circle>(&shape);
         return circle != nullptr && circle->hatched;
     }));
-    EXPECT_TRUE(has_text(scene, "Stopped"));
+    EXPECT_TRUE(has_text(scene, "Down"));
     // Its log is still there, but what was committed is not known any more.
     const auto entry = std::find_if(scene.hits.begin(), scene.hits.end(), [](const HitArea& area) {
         return area.target == Target(EntryTarget{2, 1});

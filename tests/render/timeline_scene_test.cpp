@@ -173,8 +173,8 @@ TEST(TimelineScene, simultaneous_inputs_share_a_label_with_a_count) {
     history::Run run = render_tests::with_leader_c(
         {{ms(600), sim::Kill{2}}, {ms(600), sim::Kill{0}, true}, {ms(600), sim::Heal{}}, {ms(600), sim::Pause{1}}});
     const Scene scene = draw(run, 0, ms(1000), ms(1000));
-    EXPECT_TRUE(has_text(scene, "A C stop (+1)")) << "healing an intact network does not count";
-    EXPECT_FALSE(has_text(scene, "A stops"));
+    EXPECT_TRUE(has_text(scene, "A C crash (+1)")) << "healing an intact network does not count";
+    EXPECT_FALSE(has_text(scene, "A crashes"));
 }
 
 // Not every input is a fault.
@@ -365,7 +365,7 @@ TEST(TimelineScene, fault_labels_have_priority_over_other_marks) {
     const Scene scene = draw(run, 0, ms(60'000), ms(60'000));
     EXPECT_TRUE(std::ranges::any_of(scene.shapes, [](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
-        return text != nullptr && text->text.starts_with("A stops");
+        return text != nullptr && text->text.starts_with("A crashes");
     }));
 }
 

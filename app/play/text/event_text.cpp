@@ -280,7 +280,7 @@ void describe_input(Sentence& sentence, const history::Page& page, const history
         sentence.title = timing_text(&page.timing_before(record), set->timing, catalog);
     }
     if (record.is_input<sim::Kill>() && record.is(history::Record::kReported))
-        sentence.title = catalog.fill("timeline.kill", {{"node", node_name(record.node, catalog)}});
+        sentence.title = catalog.fill("trace.goes_down", {{"node", node_name(record.node, catalog)}});
     if (record.is_input<sim::FireTimer>() && record.role() != raft::Role::Leader)
         sentence.title = catalog.fill("input.times_out", {{"node", node_name(record.node, catalog)}});
     if (sentence.title.empty()) sentence.title = input_text(input, nodes, catalog);

@@ -14,7 +14,7 @@
 namespace app {
 
 // Returns the short name of the input group that begins at index `first`, in a cluster of `nodes` nodes, for the
-// timeline and for branch names: "cut A B | C D E", "C stops". It is derived from the inputs alone.
+// timeline and for branch names: "cut A B | C D E", "C crashes". It is derived from the inputs alone.
 std::string input_group_name(const sim::InputSequence& sequence, std::size_t first, int nodes,
                              const render::Catalog& catalog);
 

@@ -234,7 +234,7 @@ std::string_view box_key(raft::Box box) {
 std::string citation_of(raft::Rule rule, const Catalog& catalog) {
     const raft::RuleInfo& info = raft::info(rule);
     std::string text(catalog.get(box_key(info.box)));
-    if (info.number != 0) text += " " + std::to_string(info.number);
+    if (info.number != 0) text = catalog.fill("box.rule", {{"box", text}, {"number", std::to_string(info.number)}});
     const bool is_from_thesis = info.box == raft::Box::Members || info.box == raft::Box::LeadershipTransfer;
     if (is_from_thesis) return text + " · " + catalog.fill("box.section_of_thesis", {{"section", info.section}});
     return text + " · §" + std::string(info.section);
@@ -256,7 +256,7 @@ std::string citation_of(const history::Decision& decision, const Catalog& catalo
         return std::string(catalog.get("box.candidates")) + " · §5.2";
     // In Figure 13, the receiver's steps 7 and 8 (discard the log) apply if step 6 (keep it) does not.
     if (event.kind == raft::NodeEventKind::InstallsSnapshot && event.reason.rule == raft::Rule::KeepLogAfterSnapshot)
-        return std::string(catalog.get("box.install_snapshot")) + " 7, 8 · §7";
+        return std::string(catalog.get("box.install_snapshot_discards")) + " · §7";
     return citation_of(decision.rule(), catalog);
 }
 

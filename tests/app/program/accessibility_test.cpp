@@ -207,7 +207,7 @@ TEST(Accessibility, a_node_has_its_facts_and_opens_its_menu) {
     Interface ui({.scenario = app_tests::quiet_scenario(), .at = 600 * sim::kMillisecond});
     EXPECT_NE(find_node(ui, Role::Button, "Node A").value().description.find("term"), std::string::npos);
     press_button(ui, "Node A");
-    press_button(ui, "Kill");
+    press_button(ui, "Crash");
     EXPECT_FALSE(ui.world().servers[0].up);
 }
 

@@ -203,7 +203,7 @@ TEST(Branches, are_named_after_the_differing_input_not_the_first_one) {
         return app::name_by_user_action(run, run.fork({0, kMs}, std::move(inputs)), english());
     };
     EXPECT_EQ(name_of({request, {600 * kMs, sim::Kill{1}}}), "B stops at 0.600 s") << "the same input at a later time";
-    EXPECT_EQ(name_of({request}), "Without “B stops” at 0.400 s");
+    EXPECT_EQ(name_of({request}), "Without “B crashes” at 0.400 s");
     EXPECT_EQ(name_of({kill, {450 * kMs, sim::Kill{2}}, request}), "C stops at 0.450 s");
     EXPECT_EQ(name_of({}), "No action from 0.001 s on") << "two inputs were left out";
     EXPECT_EQ(name_of({kill}), "Without “SET 3” at 0.500 s");

@@ -163,6 +163,15 @@ TEST(Palette, finds_a_name_in_either_language) {
     EXPECT_EQ(address_of(ui), "challenge=figure-8");
 }
 
+TEST(Palette, finds_the_crash_commands_by_the_word_kill_too) {
+    Interface ui;
+    for (const char* query : {"crash", "kill"}) {
+        search_palette(ui, query);
+        EXPECT_TRUE(ui.exists("found_keys.kill")) << query;
+        ui.press("Esc");
+    }
+}
+
 TEST(Palette, lists_every_command_and_flaw_and_runs_a_command_from_a_page) {
     Interface ui({.page = "place=teach"});
     search_palette(ui, "");

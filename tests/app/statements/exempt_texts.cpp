@@ -9,7 +9,7 @@ const Registration kExemptTexts([](Registry& registry) {
     // clang-format off
     // Texts that only wrap other registered texts, and the titles of items.
     registry.labels({
-        "box.section_of_thesis", "break.card_of_fault", "break.card_of_mistake", "break.card_of_rule",
+        "box.rule", "box.section_of_thesis", "break.card_of_fault", "break.card_of_mistake", "break.card_of_rule",
         "break.title_of_fault", "break.title_of_mistake", "break.title_of_rule", "break.title_of_several",
         "course.again", "course.continue", "course.continue_at", "course.minutes", "course.minutes_left",
         "course.to_topic", "hand.does", "hand.does.finger",

@@ -161,6 +161,13 @@ void add_events(Registry& registry) {
              [](const Phrase&, const Step& step) { return becomes(Role::Leader, step); });
     add_step(registry, "trace.is_in_term",
              [](const Phrase& said, const Step& step) { return step.after().current_term == said.number("term"); });
+    registry.statement("trace.goes_down", [](const Phrase& said, const Context& context) {
+        return std::ranges::any_of(context.detail<Example>().events(), [&](const Event& event) {
+            const auto* applied = event.as<Applied>();
+            return applied != nullptr && event.node == said.node("node") &&
+                   std::holds_alternative<sim::Kill>(applied->input);
+        });
+    });
     registry.general_texts({"trace.first_report.means"});
     add_step(registry, "trace.adds_learner", [](const Phrase& said, const Step& step) {
         return learners_of(step.after()).contains(said.node("peer")) &&

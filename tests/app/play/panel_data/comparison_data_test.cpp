@@ -54,12 +54,11 @@ TEST(Comparison, key_shows_both_branches_at_the_same_time_and_escape_ends_it) {
     EXPECT_EQ(comparison->world.now, ui.session().now());
     EXPECT_FALSE(ui.world().servers[2].up);
     EXPECT_TRUE(comparison->world.servers[2].up);
-    EXPECT_EQ(comparison->current_name, "C stops at 0.700 s");
+    EXPECT_EQ(comparison->current_name, "C crashes at 0.700 s");
     ASSERT_TRUE(comparison->divergence);
     EXPECT_EQ(comparison->divergence->at, 700 * kMs) << "the input is the first difference";
     EXPECT_NE(comparison->current_event, comparison->other_event);
-    EXPECT_TRUE(
-        std::ranges::any_of(comparison->rows, [](const app::ComparedRow& row) { return row.label == "Stopped"; }));
+    EXPECT_TRUE(std::ranges::any_of(comparison->rows, [](const app::ComparedRow& row) { return row.label == "Down"; }));
     ui.key(ImGuiKey_Escape);
     EXPECT_EQ(comparison_in(ui), nullptr);
     EXPECT_FALSE(ui.exists("go_on_here"));

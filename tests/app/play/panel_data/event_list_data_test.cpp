@@ -194,12 +194,12 @@ TEST(EventList, drops_the_events_of_a_replaced_branch) {
     app_tests::seek_to(session, 700 * kMs);
     session.apply(app::ApplyInputs{sim::Kill{4}});
     session.tick(0);
-    EXPECT_EQ(list.newest_title(), "E is killed");
+    EXPECT_EQ(list.newest_title(), "E crashes");
     EXPECT_EQ(list.rows().size(), list.past_count()) << "no later events are known";
     session.apply(app::Undo{});
     session.tick(0);
     list.rows(); // updates the cache
-    EXPECT_NE(list.newest_title(), "E is killed");
+    EXPECT_NE(list.newest_title(), "E crashes");
 }
 
 TEST(EventList, has_complete_texts_in_every_language) {
@@ -378,7 +378,7 @@ TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {
     sim::Config config;
     config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);
     history::Run run(config, {{10 * kMs, sim::FireTimer{0}}, {10 * kMs, sim::FireTimer{1}}});
-    const std::string note = "; it ignores the rule “one vote per term” (RequestVote 2 · §5.2)";
+    const std::string note = "; it ignores the rule “one vote per term” (RequestVote rule 2 · §5.2)";
     int second_votes = 0;
     for (const app::Sentence& sentence : sentences_until(run, {0, 60 * kMs}, /*with_minor=*/true)) {
         if (!sentence.detail.ends_with(note)) continue;
@@ -445,8 +445,8 @@ TEST(EventList, lists_inputs_applied_during_playback) {
     ui.run_frames(5);
     ASSERT_TRUE(ui.session().playing());
     const std::vector<app::ListedEvent>& rows = ui.program().data().events->rows;
-    EXPECT_TRUE(has_title(rows, raft::name_of(leader) + std::string(" is killed")));
-    EXPECT_TRUE(has_title(rows, raft::name_of(other) + std::string(" is killed")));
+    EXPECT_TRUE(has_title(rows, raft::name_of(leader) + std::string(" crashes")));
+    EXPECT_TRUE(has_title(rows, raft::name_of(other) + std::string(" crashes")));
 }
 
 TEST(EventList, keeps_the_newest_row_visible_when_the_window_gets_smaller) {

@@ -61,7 +61,7 @@ TEST(BranchTree, lists_children_below_their_parent_latest_first) {
     EXPECT_EQ(tree[2].parent_row, 1U);
     EXPECT_EQ(tree[3].parent_row, 0U);
     EXPECT_EQ(tree[3].fork_time, 400 * kMs);
-    EXPECT_EQ(app::branch_name(session.run(), 3, english()), "C stops at 0.400 s");
+    EXPECT_EQ(app::branch_name(session.run(), 3, english()), "C crashes at 0.400 s");
     // The current branch comes first, then its parent, then the parent's other children.
     EXPECT_EQ(branches(app::nearest_branches(tree, 3, 2)), (std::vector<history::BranchId>{0, 3}));
     EXPECT_EQ(branches(app::nearest_branches(tree, 2, 2)), (std::vector<history::BranchId>{1, 2}));
@@ -127,7 +127,7 @@ TEST(DeletedBranch, is_omitted_from_files_and_the_others_are_renumbered) {
     EXPECT_EQ(app_tests::inputs_of(reopened), app_tests::inputs_of(session));
     EXPECT_EQ(app::branch_name(reopened.run(), 1, english()), "Without C");
     reopened.apply(app::RenameBranch{1, ""});
-    EXPECT_EQ(app::branch_name(reopened.run(), 1, english()), "C stops at 0.400 s");
+    EXPECT_EQ(app::branch_name(reopened.run(), 1, english()), "C crashes at 0.400 s");
 }
 
 // After any sequence of actions the current branch exists and is saved correctly, and everything can be undone and

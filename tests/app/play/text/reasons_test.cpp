@@ -124,7 +124,7 @@ TEST(Reasons, an_entry_in_the_snapshot_of_a_stopped_node_is_committed) {
 
 TEST(Reasons, a_flaw_is_not_named_where_it_decides_nothing) {
     EXPECT_THAT(explain(counterexample("catch_up_before_voting"), 125 * kMs, why::Leads{kB}),
-                AllOf(HasSubstr("B is stopped"), Not(HasSubstr("rule"))));
+                AllOf(HasSubstr("B is down"), Not(HasSubstr("rule"))));
 }
 
 TEST(Reasons, a_mistake_that_is_too_strict_ignores_no_rule_and_endangers_no_property) {

@@ -81,7 +81,7 @@ TEST(InputGroups, keep_the_event_list_in_order) {
     ui.run_frames();
     ui.program().apply(app::ApplyInputs{{sim::Kill{0}, sim::Kill{1}, sim::Kill{2}}});
     ui.run_frames();
-    EXPECT_EQ(count_titles(ui, "A, B and C are killed"), 1);
+    EXPECT_EQ(count_titles(ui, "A, B and C crash"), 1);
     const auto events = sentences(ui);
     EXPECT_TRUE(std::ranges::is_sorted(events, {}, &app::Sentence::number));
 }
@@ -92,7 +92,7 @@ TEST(InputGroups, are_listed_after_earlier_events_at_the_same_time) {
     ui.program().apply(app::CreateSituation{sim::Situation::KillAfterFirstCopy});
     ui.run_frames();
     const auto events = sentences(ui);
-    EXPECT_TRUE(events.back().title.ends_with(" is killed after one message is delivered")) << events.back().title;
+    EXPECT_TRUE(events.back().title.ends_with(" crashes after one message is delivered")) << events.back().title;
 }
 
 TEST(InputGroups, have_one_mark_on_the_timeline) {
@@ -111,8 +111,8 @@ TEST(InputGroups, have_one_mark_on_the_timeline) {
             return text != nullptr && text->text == label;
         });
     };
-    EXPECT_EQ(count_labels("A B stop"), 1);
-    EXPECT_EQ(count_labels("A stops"), 0);
+    EXPECT_EQ(count_labels("A B crash"), 1);
+    EXPECT_EQ(count_labels("A crashes"), 0);
 }
 
 } // namespace
