@@ -31,7 +31,7 @@ expect 0 explore --nodes 3 --terms 6 --log 4 --memory 10
 has .out "memory limit"
 has .out "Nothing breaks in any run of up to"
 expect 0 explore --seconds 1
-has .out "Not found in this time"
+has .out "Not found within the time limit"
 
 for bad in "--off gravity" "--off empty_disk" "--mistake vote_once_per_term" "--nodes 10" "--terms 0" "--at 5" "--goal {"; do
     read -ra words <<<"$bad"

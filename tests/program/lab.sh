@@ -37,16 +37,16 @@ has .out "No majority of the nodes is up"
 
 # A result has a note if it is not what its settings suggest.
 expect 0 lab failover --loss 100 --limit 2s --trials 1
-has .out "no request for a vote arrived"
+has .out "no vote request arrived"
 expect 0 lab failover --preset hashicorp --trials 1
 has .out "a real Nomad took about 2.2 s"
 expect 0 lab failover --preset etcd --election 1000 --trials 1 --json
 has .err "enter 1000-1900"
 expect 0 lab writes --regions 3 --leader-region 3 --election 150-300 --heartbeat 50 --distance 30,40 --trials 6 --csv far.csv
-has .out "In 6 of all 6 trials, the leader that the settings ask for had been replaced"
+has .out "In 6 of the 6 trials, the intended leader had been replaced"
 expect 0 lab writes --from far.csv --json
 has .out '"other_leader": 6'
-has .err "In 6 of all 12 trials"
+has .err "In 6 of the 12 trials"
 expect 0 lab bad-link --bad-node leader --bad-loss 60 --check-quorum on --pre-vote on --duration 1s --trials 20
 has .out "may depend on the length of a trial"
 

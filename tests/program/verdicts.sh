@@ -17,12 +17,12 @@ has .out "cluster of 3, in which all nodes have just restarted and no message is
 has .out "if C still led term 2"
 expect 0 logs "2 3 4" "2 5" "2 5"
 has .out "Entry 2 of term 5 is safe"
-has .out "entry 2 of term 3 conflicts with a safe entry, so it will be lost, with all that follow it"
+has .out "entry 2 of term 3 conflicts with a safe entry, so it will be lost, along with all that follow it"
 expect 0 logs "1 1 3 3" "1 1 4" --nodes 2
 has .out "No. "
 has .out "In a cluster of 3, where the other logs are empty, the answer is Yes"
 expect 0 logs "1 2" "1 2" "1 3"
-has .out "Without a leader in a term that no log shows, the answer is No"
+has .out "must appear in some log, the answer is No"
 expect 0 logs "1 2" "1 2" "1 2" "1" "1 3"
 has .out "leads term 4"
 has .out "E wins term 5"
@@ -70,7 +70,7 @@ expect 1 explore "$source/assets/counterexamples/vote_once_per_term.json" --term
 has .out "already broken"
 expect 0 explore explore-read-index-proof.json --terms 1 --log 1 --memory 10
 has .out "Proved within these bounds"
-has .out "nor the results of ReadIndex"
+has .out "or the results of ReadIndex"
 expect 1 explore explore-read-index-proof.json --off commit_only_current_term --terms 4 --log 1 --memory 100
 has .out "Leader Completeness is violated"
 

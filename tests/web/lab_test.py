@@ -14,6 +14,6 @@ def a_link_opens_an_experiment_whose_trials_are_those_of_the_desktop(page):
     late = sum(row["nodes"] == "3" and float(row["value_ms"]) > 180 for row in rows)
     page.tells(f"{late} of 5 trials did not finish")
     page.ask("location.hash = '#lab=failover&preset=etcd&nodes=3&latency=0.2-2'")
-    page.tells("Half of the outages are over in 1.2")
+    page.tells("Half of the outages end within 1.2")
     assert "election=1000-1900" in page.ask("return location.hash")
     page.rests()

@@ -235,7 +235,7 @@ TEST(Challenges, say_what_decided_and_in_red_what_a_missing_rule_allowed) {
 
 TEST(Challenges, do_not_say_that_an_entry_of_an_earlier_term_needs_more_copies) {
     const app::Caption caption = caption_after("figure-8", "timeout E, E>B, B>E, E>C, C>E, E>A, A>E, E>A, A>E");
-    EXPECT_THAT(caption.text, AllOf(HasSubstr("no number of copies commits it"), Not(HasSubstr("majority"))));
+    EXPECT_THAT(caption.text, AllOf(HasSubstr("counting copies cannot commit it"), Not(HasSubstr("majority"))));
     EXPECT_THAT(caption.note, HasSubstr("§5.4.2"));
 }
 

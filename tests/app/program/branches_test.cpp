@@ -188,7 +188,7 @@ TEST(Branches, name_says_the_leader_if_the_input_targets_the_leader) {
         return app::name_by_user_action(run, run.fork({0, kMs}, std::move(inputs)), english());
     };
     const sim::Time at = 400 * kMs;
-    EXPECT_EQ(name_of({{at, sim::Kill{sim::kTheLeader}}, {at, sim::Kill{1}}}), "The leader stops at 0.400 s");
+    EXPECT_EQ(name_of({{at, sim::Kill{sim::kTheLeader}}, {at, sim::Kill{1}}}), "The leader crashes at 0.400 s");
     EXPECT_EQ(name_of({{at, sim::Isolate{sim::kTheLeader}}}), "Isolate the leader at 0.400 s");
     EXPECT_EQ(name_of({{at, sim::Cut{sim::kTheLeader, 1}}}), "Cut the leader–B at 0.400 s");
 }
@@ -202,9 +202,10 @@ TEST(Branches, are_named_after_the_differing_input_not_the_first_one) {
     const auto name_of = [&](Inputs inputs) {
         return app::name_by_user_action(run, run.fork({0, kMs}, std::move(inputs)), english());
     };
-    EXPECT_EQ(name_of({request, {600 * kMs, sim::Kill{1}}}), "B stops at 0.600 s") << "the same input at a later time";
+    EXPECT_EQ(name_of({request, {600 * kMs, sim::Kill{1}}}), "B crashes at 0.600 s")
+        << "the same input at a later time";
     EXPECT_EQ(name_of({request}), "Without “B crashes” at 0.400 s");
-    EXPECT_EQ(name_of({kill, {450 * kMs, sim::Kill{2}}, request}), "C stops at 0.450 s");
+    EXPECT_EQ(name_of({kill, {450 * kMs, sim::Kill{2}}, request}), "C crashes at 0.450 s");
     EXPECT_EQ(name_of({}), "No action from 0.001 s on") << "two inputs were left out";
     EXPECT_EQ(name_of({kill}), "Without “SET 3” at 0.500 s");
 }

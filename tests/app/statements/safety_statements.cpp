@@ -387,10 +387,10 @@ const Registration kSafety([](Registry& registry) {
     registry.labels({"safety.another", "safety.linearizable", "safety.nothing_yet", "safety.rests_on",
                      "language.sentence_separator", "safety.vote_erased"});
     registry.general_texts({"safety.linearizable.means"});
-    for (const std::string_view id : check::kPropertyIds) {
+    for (const std::string_view id : check::kPropertyIds)
         registry.labels({"safety." + std::string(id)});
-        registry.general_texts({"safety." + std::string(id) + ".means"});
-    }
+    for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i)
+        registry.general_texts({"safety." + std::string(check::kPropertyIds[i]) + ".means"});
     // Only imported traces have these.
     registry.rare({"safety.see.not_told", "safety.not_told", "safety.not_told_logs", "safety.linearizable.not_told"});
     // The usual runs are too few for these.

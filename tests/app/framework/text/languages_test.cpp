@@ -128,7 +128,11 @@ TEST(Catalog, every_event_judgement_and_property_has_a_sentence) {
     }
     for (const std::string_view id : check::kPropertyIds) {
         EXPECT_TRUE(english.contains("safety." + std::string(id))) << id;
-        EXPECT_TRUE(english.contains("safety." + std::string(id) + ".means")) << id;
+    }
+    // The Safety tab defines only the properties of Figure 3.
+    for (std::size_t i = 0; i < check::kPropertyIds.size(); ++i) {
+        const std::string key = "safety." + std::string(check::kPropertyIds[i]) + ".means";
+        EXPECT_EQ(english.contains(key), i < check::kFigure3PropertyCount) << key;
     }
 }
 
