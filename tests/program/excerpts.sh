@@ -28,7 +28,7 @@ for change in "10000 AB" "20000 AB, with the learner D" "30000 ABD"; do
     has .out "05-04 09:00:${change:0:2}.000"
 done
 
-for outage in shuts-down:stopped killed:silent; do
+for outage in shuts-down:down killed:silent; do
     log=etcd-leader-${outage%:*}.log
     expect 0 run "$log" --until 3999
     has .out "A  leader"

@@ -20,7 +20,7 @@ expect 0 logs "1 2" "1 2" "1 3" --out origin.json
 has .out "No entry of term 4 remains"
 expect 0 check origin.json
 # shellcheck disable=SC1111 # the message has these quotation marks
-refused "LOG: reading: Log 2 has “x”" logs "1" "1 x"
+refused "LOG: reading: Log 2 contains “x”" logs "1" "1 x"
 
 # Two logs are part of a larger cluster, and their repair comes first. The top level of the JSON is about them alone.
 pair=$'leader: 2 5 5 5\nfollower: 2 3 3'

@@ -350,7 +350,7 @@ TEST(Challenges, a_finger_solves_figure_8_and_the_screen_says_why_e_won) {
     ui.click("quiz.no");
     EXPECT_THAT(ui.program().screen_reader_text(),
                 AllOf(HasSubstr("Not quite"), HasSubstr("ends in term 3 and the voter’s in term 2"),
-                      HasSubstr("Figure 2, RequestVote rule 2")));
+                      HasSubstr("Figure 2, RequestVote step 2")));
     EXPECT_EQ(player_of(ui).answer(), (practice::Answer{"timeout E", "deliver 2", "deliver 4"}));
     ui.click("menu.undo");
     EXPECT_EQ(player_of(ui).answer(), practice::Answer{"timeout E"});

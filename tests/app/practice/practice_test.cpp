@@ -67,7 +67,7 @@ TEST(Practice, a_wrong_decision_names_the_line_of_figure_2) {
     ui.apply(app::OpenLink{"#challenge=whose-log-is-newer"});
     ui.click("choice_yes");
     EXPECT_THAT(ui.program().screen_reader_text(),
-                testing::AllOf(HasSubstr("Not quite"), HasSubstr("Figure 2, RequestVote rule 2")));
+                testing::AllOf(HasSubstr("Not quite"), HasSubstr("Figure 2, RequestVote step 2")));
 }
 
 TEST(Practice, keeps_the_run_and_its_keys_out_of_the_way) {

@@ -378,7 +378,7 @@ TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {
     sim::Config config;
     config.options.disabled_rules.insert(raft::Rule::VoteOncePerTerm);
     history::Run run(config, {{10 * kMs, sim::FireTimer{0}}, {10 * kMs, sim::FireTimer{1}}});
-    const std::string note = "; it ignores the rule “one vote per term” (RequestVote rule 2 · §5.2)";
+    const std::string note = "; it ignores the rule “one vote per term” (RequestVote step 2 · §5.2)";
     int second_votes = 0;
     for (const app::Sentence& sentence : sentences_until(run, {0, 60 * kMs}, /*with_minor=*/true)) {
         if (!sentence.detail.ends_with(note)) continue;
