@@ -96,7 +96,7 @@ def a_screen_reader_does_a_lesson_a_challenge_and_a_question(page):
     if reader.nodes("button", "Yes"):
         reader.press("Yes")
     reader.reads("Two of three nodes are a majority")
-    reader.find("button", "Next, a ")
+    reader.find("button", "Next challenge: ")
 
     reader.press("Practice")
     reader.press("Can these logs occur")
