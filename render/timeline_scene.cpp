@@ -9,6 +9,7 @@
 #include "render/timeline/canvas.h"
 #include "render/timeline/lanes.h"
 #include "render/timeline/leases.h"
+#include "render/timeline/log_marks.h"
 #include "render/timeline/marks.h"
 #include "render/timeline/operations.h"
 

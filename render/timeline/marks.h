@@ -1,4 +1,4 @@
-// Draws the timeline's marks with their labels, and its commits and snapshots.
+// Draws the timeline's marks with their labels.
 #pragma once
 
 #include <vector>
@@ -13,11 +13,5 @@ float top_of_line(const TimelineCanvas& canvas, float x, const std::vector<Rect>
 // Draws the marks for terms and leaders, faults and requests, bookmarks and alarms. Returns the rectangles of their
 // labels.
 std::vector<Rect> draw_marks(const TimelineCanvas& canvas);
-
-// Draws a commit on the lane of the leader, and smaller marks where followers learn of it.
-void draw_commits(const TimelineCanvas& canvas);
-
-// Draws a small snapshot icon on a node's lane where it takes or installs a snapshot, as many as fit.
-void draw_snapshots(const TimelineCanvas& canvas);
 
 } // namespace render
