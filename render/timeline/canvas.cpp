@@ -11,7 +11,10 @@ std::optional<TimelineItem> item_at(std::span<const TimelineItemArea> areas, Poi
     float best_distance = 0;
     for (const TimelineItemArea& candidate : areas) {
         if (best != nullptr && candidate.item.kind < best->item.kind) continue;
-        const auto candidate_distance = distance_within(candidate.area, at);
+        auto candidate_distance = distance_within(candidate.area, at);
+        // All of a label belongs to its mark, even where the line of another mark passes behind it.
+        if (candidate_distance && candidate.area.rect && candidate.item.kind >= TimelineItem::Kind::Mark)
+            candidate_distance = -1.0F;
         if (!candidate_distance ||
             (best != nullptr && candidate.item.kind == best->item.kind && *candidate_distance >= best_distance))
             continue;

@@ -67,5 +67,15 @@ TEST(Alarm, label_has_priority_over_all_other_marks) {
     EXPECT_TRUE(labeled);
 }
 
+TEST(Alarm, label_takes_a_click_although_another_mark_lies_behind_it) {
+    const TimelineItem alarm{.at = ms(10), .ended = ms(10), .target = TimeTarget{ms(10)}};
+    const TimelineItem other{.at = ms(90), .ended = ms(90), .target = TimeTarget{ms(90)}};
+    const std::vector<TimelineItemArea> areas{
+        {other, {.target = other.target, .a = {90, 0}, .b = {90, 40}, .radius = 5, .rect = {}}},
+        {alarm, {.target = alarm.target, .a = {}, .b = {}, .radius = 0, .rect = Rect{10, 0, 100, 20}}}};
+    EXPECT_EQ(item_at(areas, {90, 10}), alarm);
+    EXPECT_EQ(item_at(areas, {90, 30}), other);
+}
+
 } // namespace
 } // namespace render
