@@ -229,5 +229,17 @@ TEST(ShowOfHands, is_entered_twice_and_the_class_then_answers) {
     EXPECT_EQ(ui.program().lesson()->pending_choice()->chosen, 1U); // the second round decides
 }
 
+TEST(ShowOfHands, second_round_takes_numbers_without_a_click) {
+    Interface ui({.lesson = "walkthrough"});
+    ui.apply(app::GoToStep{31}); // the first question
+    ui.click("show_of_hands");
+    ui.click("other_round");
+    ui.run_frames(3); // Dear ImGui moves the focus in the following frames
+    ui.type("9");
+    ui.click("accept");
+    ASSERT_TRUE(ui.program().lesson()->pending_choice());
+    EXPECT_EQ(ui.program().lesson()->pending_choice()->chosen, 0U);
+}
+
 } // namespace
 } // namespace app_tests

@@ -28,6 +28,8 @@ constexpr int kMaxHands = 9999;
 void HandsDialog::draw_bar(const Style& style, std::size_t round, std::size_t choice, float available_width) {
     int& hands = hands_[round][choice];
     const bool is_current = round == current_round();
+    const bool is_new_round = is_current && (ImGui::IsWindowAppearing() || has_round_changed_);
+    if (is_new_round && choice == 0 && style.touch_size <= 0) focus_next_item();
     ImGui::SetNextItemWidth(style.em * kCountFieldWidth);
     ImGui::BeginDisabled(!is_current);
     const std::string id = "###hands_" + std::to_string(round + 1) + '_' + std::to_string(choice + 1);
@@ -94,7 +96,6 @@ void HandsDialog::draw_choices(const Style& style, const Plan& plan) {
             draw_wrapped({x, y}, width, plan.choices[choice], style.theme.text);
         }
         ImGui::SetCursorScreenPos({x, y + plan.label_height});
-        if (choice == 0 && ImGui::IsWindowAppearing() && style.touch_size <= 0) ImGui::SetKeyboardFocusHere();
         draw_bar(style, 0, choice, width);
         if (!has_second_round_) continue;
         ImGui::SetCursorScreenPos({x, y + plan.label_height + ImGui::GetFrameHeightWithSpacing()});
@@ -117,7 +118,8 @@ void HandsDialog::show(const Style& style, const Plan& plan, Actions& actions) {
     ImGui::EndChild();
     ImGui::SetCursorPos({left, buttons_top});
     const std::string_view other_round = has_second_round_ ? "hands.first_round" : "hands.second_round";
-    if (ImGui::Button(style.imgui_label(other_round, "other_round").c_str())) has_second_round_ = !has_second_round_;
+    has_round_changed_ = ImGui::Button(style.imgui_label(other_round, "other_round").c_str());
+    if (has_round_changed_) has_second_round_ = !has_second_round_;
     ImGui::SameLine();
     // The lesson goes on with the choice of the class.
     const std::vector<int>& hands = hands_[current_round()];

@@ -40,6 +40,7 @@ class HandsDialog {
     std::string question_;                  // identifies the question of the counts
     std::array<std::vector<int>, 2> hands_; // by round and choice
     bool has_second_round_ = false;
+    bool has_round_changed_ = false; // since the last frame
 };
 
 } // namespace app
