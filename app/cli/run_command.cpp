@@ -97,7 +97,7 @@ std::string state_text(const sim::Server& server, const sim::World& world) {
     const raft::Node& node = server.node;
     const raft::Term current_term = server.up ? node.current_term : server.disk.current_term;
     const std::string term = known.knows_term(node.id) ? std::to_string(current_term) : "?";
-    if (!server.up) return fmt::format("{:<9}  term {}", server.silent ? "silent" : "down", term);
+    if (!server.up) return fmt::format("{:<9}  term {}", server.silent ? "silent" : "stopped", term);
     const bool is_learner = !known.can_simulate() && sim::membership_of(world, node.id) == sim::Membership::Learner;
     if (const sim::LeaderReport* report = known.last_leader_report(node.id)) {
         return fmt::format("{} {}, as {} reports",

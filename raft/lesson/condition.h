@@ -164,7 +164,7 @@ bool is_event_name(std::string_view name);
 // follower, of term 3", "becomes_leader: 2 times".
 std::string describe_actual(const Condition& condition, const StepProgress& progress);
 
-// All nodes in one line: "A: leader, term 2, log [1: SET 5], commit index 1; B: stopped, …".
+// All nodes in one line: "A: leader, term 2, log [1: SET 5], commit index 1; B: down, …".
 std::string describe_nodes(const sim::World& world);
 
 RAFTARIUM_ABI_END

@@ -51,7 +51,8 @@ lesson::CompiledLesson load_checked(const std::string& text) {
 std::vector<std::string> shipped_lesson_names() {
     std::vector<std::string> names;
     for (const auto& entry : fs::directory_iterator(lessons_folder())) {
-        if (entry.path().extension() == ".json") names.push_back(entry.path().stem().string());
+        const bool is_translation = entry.path().stem().has_extension(); // such as walkthrough.de.json
+        if (entry.path().extension() == ".json" && !is_translation) names.push_back(entry.path().stem().string());
     }
     std::ranges::sort(names);
     return names;

@@ -28,7 +28,7 @@ for change in "10000 AB" "20000 AB, with the learner D" "30000 ABD"; do
     has .out "05-04 09:00:${change:0:2}.000"
 done
 
-for outage in shuts-down:down killed:silent; do
+for outage in shuts-down:stopped killed:silent; do
     log=etcd-leader-${outage%:*}.log
     expect 0 run "$log" --until 3999
     has .out "A  leader"
@@ -43,6 +43,20 @@ has .out "Because D, which led term 2, is silent."
 has .out "D = m2 (9ae759b6c489c5b1)"
 expect 0 explain "$source/tests/file/traces/etcd-json" --at 6501
 has .out "23:03:00.694  D falls silent"
+# B asks for pre-votes in term 6, so it is no obstacle that A is in that term too.
+expect 0 explain "$source/tests/file/traces/etcd-json" --at 42706 --why-not some_leader
+has .out "B has only its own pre-vote"
+! grep -q "already in term" .out || fail "a pre-vote is said to fail because of the voter's term"
+
+# A trace without commands.
+cat >terms-only.jsonl <<END
+{"event": "cluster", "nodes": ["A", "B", "C"]}
+{"at": 1, "node": "B", "term": 1, "log": [1]}
+{"at": 2, "node": "A", "term": 1, "role": "leader", "log": [1], "commit": 1}
+{"at": 3, "node": "C", "term": 2, "role": "leader", "log": []}
+END
+expect 0 explain terms-only.jsonl --at 3
+has .out "A committed a command from term 1 as entry 1."
 
 # The log of a single member.
 expect 0 explain etcd-members-before-term.log --at 1
@@ -59,7 +73,7 @@ has .out "B and C have not answered"
 expect 1 check etcd-lost-entries-panic.log
 has .out "node A): it has lost entries that it acknowledged"
 expect 1 run etcd-lost-entries-panic.log
-has .out "A  down"
+has .out "A  stopped"
 # A trace does not distinguish a crash from a clean shutdown.
 printf '%s\n' '{"event":"cluster","nodes":["A","B","C"]}' '{"at":100,"node":"A","event":"kill"}' >shutdown.jsonl
 expect 0 run shutdown.jsonl

@@ -173,7 +173,7 @@ TEST(TimelineScene, simultaneous_inputs_share_a_label_with_a_count) {
     history::Run run = render_tests::with_leader_c(
         {{ms(600), sim::Kill{2}}, {ms(600), sim::Kill{0}, true}, {ms(600), sim::Heal{}}, {ms(600), sim::Pause{1}}});
     const Scene scene = draw(run, 0, ms(1000), ms(1000));
-    EXPECT_TRUE(has_text(scene, "A C crash (+1)")) << "healing an intact network does not count";
+    EXPECT_TRUE(has_text(scene, "A C go down (+1)")) << "healing an intact network does not count";
     EXPECT_FALSE(has_text(scene, "A crashes"));
 }
 

@@ -1,4 +1,4 @@
-// The random runs for all tests of texts. They use every option and every kind of input, and about half of them have
+// The random runs for all tests of texts. They use most options and every kind of input, and about half of them have
 // a flaw: a disabled rule, a mistake or a disk that loses data. Most are like a lecture: a
 // small cluster and a few inputs, many of them just before the moment at which the run is looked at.
 #pragma once

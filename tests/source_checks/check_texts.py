@@ -68,10 +68,10 @@ def main(root):
     problems = [f"en.json: {key}: no source uses this key" for key in unused_keys(catalog, string_literals(root))]
 
     texts = [(f"en.json: {key}", text) for key, text in catalog.items()]
-    for file in sorted((root / "assets/lessons").glob("*.json")):
+    for file in sorted((root / "assets").rglob("*.json")):
         texts += [(file.name, text) for text in english_texts(json.loads(file.read_text(encoding="utf-8")))]
     if len(texts) == len(catalog):
-        problems.append("assets/lessons: no English text was found")
+        problems.append("assets: no English text was found")
     for location, text in texts:
         without_placeholders = re.sub(r"\{\w+\}", "", text)
         if found := OTHER_WORDS_FOR_CRASH.search(without_placeholders):

@@ -139,7 +139,7 @@ def a_screen_reader_moves_a_slider_and_enters_a_value(page):
 def tab_reaches_the_answers_of_a_question_that_enter_has_opened(page):
     move_to(page, "Can these logs occur", Keys.TAB)
     page.press(Keys.ENTER)
-    page.tells("Can correct Raft")
+    page.tells("In a correct Raft cluster")
     move_to(page, "Yes", Keys.TAB)
     page.press(Keys.ENTER)
     move_to(page, "Next", Keys.TAB)

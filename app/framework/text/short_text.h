@@ -43,7 +43,7 @@ std::string role_name(raft::Role role, const render::Catalog& catalog);
 // "A B | C D E".
 std::string groups_text(const sim::Partition& partition, int nodes);
 
-// Describes an input, such as "C is killed" or "Partition A B | C D E".
+// Describes an input, such as "C crashes" or "Partition A B | C D E".
 // The text never says who caused the input, because a run does not record whether the user, a file or a lesson did.
 std::string input_text(const sim::Input& input, int nodes, const render::Catalog& catalog);
 

@@ -8,6 +8,7 @@
 #include "app/framework/text/languages.h"
 #include "app/framework/text/short_text.h"
 #include "app/play/text/rule_reason_text.h"
+#include "raft/core/foreign_command.h"
 #include "raft/core/join.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
@@ -177,9 +178,15 @@ std::string why_it_holds(Property property, const sim::World& world, const Win* 
     return text;
 }
 
+// A trace may report only the term of an entry.
+std::string contradicting_entry_text(const raft::Entry& entry, const Catalog& catalog) {
+    if (entry.command != raft::kUnknownEntry.command || entry.term == 0) return command_text(entry.command);
+    return catalog.fill("safety.unknown_command", {{"term", std::to_string(entry.term)}});
+}
+
 ContradictionText text_of(const check::Violation& violation, const Catalog& catalog) {
-    const std::string expected = command_text(violation.expected.command);
-    std::string found = command_text(violation.found.command);
+    const std::string expected = contradicting_entry_text(violation.expected, catalog);
+    std::string found = contradicting_entry_text(violation.found, catalog);
     // Two clients may send the same command. Without an extra word, the two different entries would look like one.
     if (found == expected) found = catalog.fill("safety.another", {{"entry", found}});
     const auto fill = [&](std::string_view part) {

@@ -118,8 +118,9 @@ void Reasons::add_voter_facts(NodeId voter, NodeId candidate) {
     if (!sim::Capabilities(world_).knows_state(voter)) return add({.kind = Kind::NotReported, .nodes = {voter}});
     // A node that asks for pre-votes is still a follower. It asks about an election in its next term.
     const raft::Node& asking = server(candidate).node;
-    const sim::VoteRequest next{asking.current_term + 1, sim::EntryId{asking.log.last_index(), asking.log.last_term()}};
-    const sim::VoteRequest assumed = sim::Capabilities(world_).knows_all_events() ? next : sim::VoteRequest{};
+    sim::VoteRequest assumed{asking.current_term + 1, std::nullopt};
+    if (sim::Capabilities(world_).knows_all_events())
+        assumed.last_entry = sim::EntryId{asking.log.last_index(), asking.log.last_term()};
     const sim::VoteRequest request = vote_request_of(world_, candidate).value_or(assumed);
     std::optional<Statement> obstacle = obstacle_to_vote(world_, voter, candidate, request);
     if (!obstacle) {

@@ -384,8 +384,8 @@ const Registration kSafety([](Registry& registry) {
     registry.statements(
         {"safety.see.not_told", "safety.not_told", "safety.not_told_logs", "safety.linearizable.not_told"},
         [](const Phrase&, const Context& context) { return !sim::Capabilities(context.world).knows_all_events(); });
-    registry.labels({"safety.another", "safety.linearizable", "safety.nothing_yet", "safety.rests_on",
-                     "language.sentence_separator", "safety.vote_erased"});
+    registry.labels({"safety.another", "safety.unknown_command", "safety.linearizable", "safety.nothing_yet",
+                     "safety.rests_on", "language.sentence_separator", "safety.vote_erased"});
     registry.general_texts({"safety.linearizable.means"});
     for (const std::string_view id : check::kPropertyIds)
         registry.labels({"safety." + std::string(id)});

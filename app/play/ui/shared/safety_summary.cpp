@@ -1,6 +1,7 @@
 #include "app/play/ui/shared/safety_summary.h"
 
 #include "app/framework/ui/rich_text.h"
+#include "app/framework/ui/widgets.h"
 #include "app/play/text/safety_text.h"
 
 namespace app {
@@ -33,6 +34,10 @@ void safety_summary(const Style& style, const RunContext& context, ImVec2 size, 
         const bool is_first_violation = name.empty() && verdict.status_of(property) == Violated;
         if (is_first_violation) name = style.text("safety." + std::string(check::id_of(property)));
         if (verdict.status_of(property) == Unknown && status == Holds) status = Unknown;
+    }
+    if (!name.empty()) {
+        const std::string sentence = style.catalog.fill("stage.violated", {{"property", name}});
+        if (text_width(sentence) + style.em <= size.x) name = sentence;
     }
     // A client can get a wrong answer while all five properties hold.
     if (name.empty() && verdict.wrong_answer) name = name_of(*context.session.wrong_answer(), style.catalog);

@@ -81,7 +81,7 @@ TEST(InputGroups, keep_the_event_list_in_order) {
     ui.run_frames();
     ui.program().apply(app::ApplyInputs{{sim::Kill{0}, sim::Kill{1}, sim::Kill{2}}});
     ui.run_frames();
-    EXPECT_EQ(count_titles(ui, "A, B and C crash"), 1);
+    EXPECT_EQ(count_titles(ui, "A, B and C go down"), 1);
     const auto events = sentences(ui);
     EXPECT_TRUE(std::ranges::is_sorted(events, {}, &app::Sentence::number));
 }
@@ -111,7 +111,7 @@ TEST(InputGroups, have_one_mark_on_the_timeline) {
             return text != nullptr && text->text == label;
         });
     };
-    EXPECT_EQ(count_labels("A B crash"), 1);
+    EXPECT_EQ(count_labels("A B go down"), 1);
     EXPECT_EQ(count_labels("A crashes"), 0);
 }
 
