@@ -110,7 +110,7 @@ std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<c
     }
     if (run != nullptr && !skipped.empty()) {
         const std::string names = raft::join(skipped, ", ");
-        run->add_note({"other_files", "left out, as no trace or known log: " + names, {names}});
+        run->add_note({"other_files", "skipped files of unknown format: " + names, {names}});
     }
     return imported;
 }
