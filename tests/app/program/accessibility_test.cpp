@@ -67,7 +67,7 @@ class AccessibilityIn : public testing::TestWithParam<const char*> {
 };
 
 INSTANTIATE_TEST_SUITE_P(Language, AccessibilityIn, testing::Values("en", "zh"),
-                         [](const auto& info) { return std::string(info.param); });
+                         [](const auto& test) { return std::string(test.param); });
 
 TEST_P(AccessibilityIn, every_control_of_every_screen_and_its_menus_has_a_name) {
     std::vector<std::string> pages{"topic=elections",  "lesson=walkthrough", "challenge=elect-a-leader",
