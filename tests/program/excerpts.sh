@@ -69,7 +69,7 @@ expect 0 shot etcd-one-follower.log --at 20 --out follower.svg
 has follower.svg "Reported leader"
 expect 0 explain etcd-lone-survivor.log --at 2000 --why-not some_leader
 has .out "Because A has only its own pre-vote"
-has .out "B and C have not answered"
+has .out "B and C have not replied"
 expect 1 check etcd-lost-entries-panic.log
 has .out "node A): it has lost entries that it acknowledged"
 expect 1 run etcd-lost-entries-panic.log
