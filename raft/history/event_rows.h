@@ -1,5 +1,4 @@
-// The rows of the event list, as ranges of time: one highlight, several similar ones, or heartbeat rounds. The list and
-// the arrow keys use the same rows.
+// The rows of the event list, as ranges of time: one highlight, several similar ones, or heartbeat rounds.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +14,7 @@ RAFTARIUM_ABI_BEGIN
 
 struct EventRow {
     sim::Time from = 0;    // time of its first event
-    sim::Time to = 0;      // time of its last event; the arrow keys go there
+    sim::Time to = 0;      // time of its last event
     std::size_t first = 0; // its first highlight; for heartbeat rounds: the highlight after them
     std::size_t count = 0; // number of highlights; 0 for a row of heartbeat rounds
     std::size_t rounds = 0;
@@ -39,7 +38,7 @@ struct RowsAround {
 RowsAround rows_around(const Highlights& highlights, sim::Time now, std::size_t before, std::size_t after,
                        const ExpandedRows& expanded);
 
-// The row to which the arrow keys go from a time: the one that ends next after it (as far as is known), or that ended
+// The row that ends next after a time (as far as is known), or that ended
 // last before it. From within an open row or heartbeat rounds, row_before returns the previous row.
 std::optional<EventRow> row_after(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded);
 std::optional<EventRow> row_before(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded);

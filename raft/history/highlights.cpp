@@ -178,29 +178,6 @@ bool is_election_event(NodeEventKind kind) {
     }
 }
 
-SimilarStep similar_step_of(NodeEventKind kind) {
-    switch (kind) {
-        case NodeEventKind::AppendsEntries: return SimilarStep::AppendsEntries;
-        case NodeEventKind::LearnsCommit: return SimilarStep::LearnsCommit;
-        case NodeEventKind::GrantsVote: return SimilarStep::GrantsVote;
-        case NodeEventKind::RefusesVote: return SimilarStep::RefusesVote;
-        case NodeEventKind::CountsVote: return SimilarStep::CountsVote;
-        case NodeEventKind::CountsRefusal: return SimilarStep::CountsRefusal;
-        case NodeEventKind::GrantsPreVote: return SimilarStep::GrantsPreVote;
-        case NodeEventKind::RefusesPreVote: return SimilarStep::RefusesPreVote;
-        case NodeEventKind::CountsPreVote: return SimilarStep::CountsPreVote;
-        case NodeEventKind::CountsPreVoteRefusal: return SimilarStep::CountsPreVoteRefusal;
-        case NodeEventKind::DisregardsCandidate: return SimilarStep::DisregardsCandidate;
-        case NodeEventKind::AdoptsTerm: return SimilarStep::AdoptsTerm;
-        case NodeEventKind::RejectsEntries: return SimilarStep::RejectsEntries;
-        case NodeEventKind::BacksUp: return SimilarStep::BacksUp;
-        case NodeEventKind::RemovesConflict: return SimilarStep::RemovesConflict;
-        case NodeEventKind::KeepsUncommitted: return SimilarStep::KeepsUncommitted;
-        case NodeEventKind::TakesSnapshot: return SimilarStep::TakesSnapshot;
-        default: return SimilarStep::Nothing;
-    }
-}
-
 // True if both are the same step: taken by another node, or in response to another node.
 bool is_same_step(const Highlight& a, const Highlight& b) {
     if (a.similar_step != b.similar_step) return false;
@@ -233,6 +210,35 @@ bool is_same_step(const Highlight& a, const Highlight& b) {
 }
 
 } // namespace
+
+SimilarStep similar_step_of(NodeEventKind kind) {
+    switch (kind) {
+        case NodeEventKind::AppendsEntries: return SimilarStep::AppendsEntries;
+        case NodeEventKind::LearnsCommit: return SimilarStep::LearnsCommit;
+        case NodeEventKind::GrantsVote: return SimilarStep::GrantsVote;
+        case NodeEventKind::RefusesVote: return SimilarStep::RefusesVote;
+        case NodeEventKind::CountsVote: return SimilarStep::CountsVote;
+        case NodeEventKind::CountsRefusal: return SimilarStep::CountsRefusal;
+        case NodeEventKind::GrantsPreVote: return SimilarStep::GrantsPreVote;
+        case NodeEventKind::RefusesPreVote: return SimilarStep::RefusesPreVote;
+        case NodeEventKind::CountsPreVote: return SimilarStep::CountsPreVote;
+        case NodeEventKind::CountsPreVoteRefusal: return SimilarStep::CountsPreVoteRefusal;
+        case NodeEventKind::DisregardsCandidate: return SimilarStep::DisregardsCandidate;
+        case NodeEventKind::AdoptsTerm: return SimilarStep::AdoptsTerm;
+        case NodeEventKind::RejectsEntries: return SimilarStep::RejectsEntries;
+        case NodeEventKind::BacksUp: return SimilarStep::BacksUp;
+        case NodeEventKind::RemovesConflict: return SimilarStep::RemovesConflict;
+        case NodeEventKind::KeepsUncommitted: return SimilarStep::KeepsUncommitted;
+        case NodeEventKind::TakesSnapshot: return SimilarStep::TakesSnapshot;
+        default: return SimilarStep::Nothing;
+    }
+}
+
+bool is_grouped_by_peer(SimilarStep step) {
+    return step == SimilarStep::CountsVote || step == SimilarStep::CountsRefusal ||
+           step == SimilarStep::CountsPreVote || step == SimilarStep::CountsPreVoteRefusal ||
+           step == SimilarStep::BacksUp || step == SimilarStep::KeepsUncommitted;
+}
 
 Highlights::Highlights(const sim::World& start)
     : cluster_(start),

@@ -68,6 +68,12 @@ enum class SimilarStep : std::uint8_t {
     LoadReplication,         // replication of the requests of a steady load
 };
 
+// Never returns the last two, which depend on the state of the cluster.
+SimilarStep similar_step_of(raft::NodeEventKind kind);
+
+// Returns whether one node takes the step for each of several peers. Otherwise several nodes take it.
+bool is_grouped_by_peer(SimilarStep step);
+
 struct Highlight {
     sim::Time at = 0;
     std::uint64_t number = 0; // the most important event at that time

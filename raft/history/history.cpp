@@ -29,10 +29,14 @@ void DerivedData::add(const sim::World& world, const sim::TraceEvent& event, con
     const Record& record = page.records().back();
     outline.add(world, event);
     operations.add(world, event);
-    highlights.add(world, page, record, is_wrong_answer(record, operations));
+    const bool is_wrong = is_wrong_answer(record, operations);
+    highlights.add(world, page, record, is_wrong);
+    stops.add(world, page, record, is_wrong);
     roles.add(page, record);
     if (record.kind == Record::Kind::NodeEvent) rules.add(record.node, record.at, judged_rules(page, record));
+    const std::size_t violations_before = safety.violations().size();
     safety.observe(world, event);
+    if (safety.violations().size() > violations_before) stops.add_violation(record.at, event.number);
 }
 
 // Listens to the world and records each event.

@@ -18,6 +18,7 @@
 #include "raft/history/record.h"
 #include "raft/history/role_changes.h"
 #include "raft/history/rule_usage.h"
+#include "raft/history/stops.h"
 #include "raft/sim/cursor.h"
 
 namespace history {
@@ -64,6 +65,7 @@ struct DerivedData {
     RoleChanges roles;
     RuleUses rules;
     check::Monitor safety;
+    Stops stops;
 };
 
 class History;
@@ -150,6 +152,9 @@ class History {
     const Operations& operations() const { return derived_.operations; }
     const Highlights& highlights() const { return highlights_; }
     const RoleChanges& roles() const { return derived_.roles; }
+    const Stops& stops() const { return derived_.stops; }
+    // All of it, in the state from which a copy can continue with the next event.
+    const DerivedData& derived() const { return derived_; }
     // How often each rule decided something: in total, and up to and including a time.
     const RuleUses& rules() const { return derived_.rules; }
     RuleUses rules_at(sim::Time t) const;

@@ -128,6 +128,10 @@ struct Record {
     bool is_input() const {
         return kind == Kind::Input && subkind == sim::Input(InputType{}).index();
     }
+    template <class Body>
+    bool has_body() const {
+        return kind == Kind::Message && body == raft::Body(std::in_place_type<Body>).index();
+    }
     raft::Role role() const { return static_cast<raft::Role>(state & kRole); }
     bool up() const { return (state & kUp) != 0; }
     bool paused() const { return (state & kPaused) != 0; }

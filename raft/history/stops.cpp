@@ -1,0 +1,479 @@
+#include "raft/history/stops.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/history/highlights.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/input_group.h"
+#include "raft/sim/logs.h"
+
+namespace history {
+RAFTARIUM_ABI_BEGIN
+namespace {
+
+using raft::NodeEventKind;
+
+// --- Phases and topics ---
+
+enum class Phase : std::uint8_t { Sent, Received, Answered, Decided };
+
+Phase phase_of(StopKind kind) {
+    switch (kind) {
+        case StopKind::Action:
+        case StopKind::Campaigns:
+        case StopKind::AppendsRequest:
+        case StopKind::SendsEntries: return Phase::Sent;
+        case StopKind::CountsVotes:
+        case StopKind::CannotCommit:
+        case StopKind::BacksUp: return Phase::Answered;
+        case StopKind::Commits:
+        case StopKind::Elected: return Phase::Decided;
+        default: return Phase::Received;
+    }
+}
+
+// Returns whether several events of this kind can share a sentence.
+bool can_share_stop(StopKind kind, const Record& record) {
+    if (record.kind != Record::Kind::NodeEvent) return false;
+    if (kind == StopKind::Other || kind == StopKind::Flawed)
+        return similar_step_of(static_cast<NodeEventKind>(record.subkind)) != SimilarStep::Nothing;
+    return kind != StopKind::Deposed && phase_of(kind) != Phase::Decided;
+}
+
+StopEvent::Topic topic_of(StopKind kind, const Record& record) {
+    StopEvent::Topic topic{.kind = kind, .term = record.term};
+    switch (kind) {
+        // These stops cover all candidates of the term.
+        case StopKind::AdoptsTerm:
+        case StopKind::Votes:
+        case StopKind::CountsVotes: break;
+        case StopKind::Campaigns: topic.rule = record.rule; break;
+        case StopKind::AppendsRequest: topic.common_node = record.node; break;
+        case StopKind::Follows: topic.common_node = record.peer; break;
+        default:
+            const bool is_by_peer = record.kind == Record::Kind::NodeEvent &&
+                                    is_grouped_by_peer(similar_step_of(static_cast<NodeEventKind>(record.subkind)));
+            topic.common_node = is_by_peer ? record.node : record.peer;
+            topic.subkind = record.subkind;
+            topic.rule = record.rule;
+            topic.first = kind == StopKind::LearnsCommit ? record.last : record.first;
+            topic.last = record.last;
+    }
+    return topic;
+}
+
+// Returns whether the same event may happen again with every heartbeat or timeout, and change nothing.
+bool may_repeat_endlessly(StopKind kind, const Record& record) {
+    const bool is_for_client = record.kind == Record::Kind::Client || record.is(NodeEventKind::RedirectsClient) ||
+                               record.is(NodeEventKind::QueuesRead) || record.is(NodeEventKind::AnswersRead) ||
+                               record.is(NodeEventKind::RecognizesRetry);
+    return !is_for_client && (kind == StopKind::SendsEntries || kind == StopKind::RejectsEntries ||
+                              kind == StopKind::Other || kind == StopKind::Flawed);
+}
+
+// --- Facts about the world ---
+
+bool has_role(const sim::World& world, raft::NodeId node, raft::Role role) {
+    return node < world.node_count() && world.servers[node].up && world.servers[node].node.role == role;
+}
+
+bool term_has_leader(const sim::World& world, raft::Term term) {
+    return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
+        return server.node.current_term == term && has_role(world, server.node.id, raft::Role::Leader);
+    });
+}
+
+// Returns whether the node's requests arrive at no node that reaches a majority. Its elections then disturb nobody.
+bool is_confined_to_minority(const sim::World& world, raft::NodeId node) {
+    const ClusterSummary cluster(world);
+    return std::ranges::none_of(world.servers, [&](const sim::Server& other) {
+        const sim::Link& link = world.network.link(node, other.node.id);
+        const bool receives = other.node.id == node || (other.up && !link.cut && link.loss_percent < 100);
+        return receives && cluster.reaches_majority(other.node.id);
+    });
+}
+
+bool is_client_of_load(const sim::World& world, raft::ClientId id) {
+    const sim::Client* client = sim::find_client(world, id);
+    return client != nullptr && client->recent.from_load;
+}
+
+// Returns whether the node event is part of the normal handling of a request of a steady load.
+bool handles_load(const sim::World& world, const Page& page, const Record& record) {
+    switch (static_cast<NodeEventKind>(record.subkind)) {
+        case NodeEventKind::AppendsRequest:
+        case NodeEventKind::AppendsEntries:
+        case NodeEventKind::KeepsUncommitted:
+        case NodeEventKind::Commits:
+        case NodeEventKind::LearnsCommit:
+        case NodeEventKind::TakesSnapshot: {
+            const raft::Log& log = world.servers[record.node].node.log;
+            return record.last != 0 && record.last <= log.last_index() &&
+                   is_client_of_load(world, log.at(record.last).client);
+        }
+        case NodeEventKind::QueuesRead:
+        case NodeEventKind::AnswersRead: return is_client_of_load(world, page.node_event_of(record).entry.client);
+        default: return false;
+    }
+}
+
+// Returns whether AppendEntries will reach a node that lacks its last entry and is not in a later term.
+bool brings_new_entries(const sim::World& world, const Record& sent) {
+    const raft::Log& log = world.servers[sent.node].node.log;
+    const sim::Server& receiver = world.servers[sent.peer];
+    // While a message waits for the disk, its sender may be deposed and lose the entry.
+    if (sent.last > log.last_index() || is_client_of_load(world, log.at(sent.last).client)) return false;
+    return !sent.is(Record::kLost) && receiver.up && !receiver.paused && receiver.node.current_term <= sent.term &&
+           !sim::has_same_entry(receiver.node.log, log, sent.last);
+}
+
+// Returns whether the log of each follower that is up ends with the leader's last entry.
+bool logs_end_alike(const sim::World& world, const raft::Node& leader) {
+    return std::ranges::all_of(world.servers, [&](const sim::Server& server) {
+        return !server.up || !raft::replicates_to(leader, server.node.id) ||
+               server.node.log.last_position() == leader.log.last_position();
+    });
+}
+
+// A leader that probes further back than a few entries only repeats what the first probes have shown.
+bool is_late_probe(const sim::World& world, StopKind kind, const Record& record) {
+    constexpr raft::Index kEarlyProbes = 3;
+    if (kind != StopKind::RejectsEntries && kind != StopKind::BacksUp) return false;
+    const bool is_rejection = kind == StopKind::RejectsEntries;
+    const raft::Log& leaders_log = world.servers[is_rejection ? record.peer : record.node].node.log;
+    const raft::Log& followers_log = world.servers[is_rejection ? record.node : record.peer].node.log;
+    return record.last + kEarlyProbes <= std::min(leaders_log.last_index(), followers_log.last_index());
+}
+
+std::optional<StopKind> classify_election_event(const sim::World& world, const Record& record) {
+    if (record.is(NodeEventKind::StartsElection)) return StopKind::Campaigns;
+    if (record.is(NodeEventKind::AdoptsTerm)) return StopKind::AdoptsTerm;
+    if (record.is(NodeEventKind::GrantsVote)) {
+        if ((record.state & Record::kRepeated) == 0) return StopKind::Votes;
+    } else if (record.is(NodeEventKind::RefusesVote)) {
+        // That a vote is taken was clear when it was given to the rival.
+        if (record.rule != raft::Rule::VoteOncePerTerm) return StopKind::RefusesVote;
+    } else if (!term_has_leader(world, record.term)) {
+        return StopKind::CountsVotes;
+    }
+    return std::nullopt;
+}
+
+// Settings at time 0 only set the scene.
+bool is_initial_setting(const Record& record, const sim::InputTraits& traits) {
+    using sim::ActsOn;
+    return record.at == 0 && traits.acts_on != ActsOn::Process && traits.acts_on != ActsOn::Links &&
+           traits.acts_on != ActsOn::Timer && traits.acts_on != ActsOn::Client;
+}
+
+} // namespace
+
+sim::Time max_gap_in_stop(const sim::Config& config) {
+    if (config.time_mode == sim::TimeMode::Manual) return 0;
+    // On a very slow network, a round trip would merge timeouts that have nothing to do with each other.
+    const sim::Time round_trip = 2 * config.timing.latency.max + config.timing.disk;
+    return std::min(round_trip, config.timing.election.min / 3);
+}
+
+// --- Choosing the events ---
+
+void Stops::add(const sim::World& world, const Page& page, const Record& record, bool is_wrong_answer) {
+    std::optional<StopKind> kind;
+    if (record.kind == Record::Kind::Input) {
+        add_input(world, page, record);
+    } else if (!sim::Capabilities(world).knows_all_events()) {
+        if (!is_minor(page, record)) kind = StopKind::Other;
+    } else if (record.kind == Record::Kind::Message) {
+        kind = classify_message(world, record);
+    } else if (record.kind == Record::Kind::NodeEvent) {
+        kind = classify_node_event(world, page, record);
+    } else if (record.kind == Record::Kind::Client) {
+        kind = is_wrong_answer ? StopKind::Flawed : classify_client_event(page, record);
+    }
+    if (kind) add_event(world, page, record, *kind);
+}
+
+void Stops::add_violation(sim::Time at, std::uint64_t number) {
+    events_.push_back({.at = at, .number = number, .topic = {.kind = StopKind::Violation}});
+    newest_cause_ = 0;
+    first_open_ = events_.size();
+}
+
+void Stops::add_input(const sim::World& world, const Page& page, const Record& record) {
+    const sim::InputTraits traits = sim::traits_of(page.input_of(record));
+    if (record.is_input<sim::Kill>()) {
+        followed_terms_[record.node] = 0;
+        leaders_.remove(record.node);
+    }
+    if (traits.meaning != sim::InputMeaning::ClientRequest) {
+        recent_topics_.clear();
+        futile_term_ = 0;
+    }
+    // In manual mode every event has a trigger, so only the event decides whether there is a stop.
+    const bool is_trigger = traits.meaning == sim::InputMeaning::Trigger;
+    if (is_trigger && world.config.time_mode == sim::TimeMode::Manual) return;
+    const bool continues_action = record.is(Record::kSameAction) && contents_at(record.at).action != 0;
+    if (continues_action || is_initial_setting(record, traits)) return;
+    events_.push_back({.at = record.at, .number = page.number_of(record), .topic = {.kind = StopKind::Action}});
+    newest_cause_ = 0;
+    if (!is_trigger) first_open_ = events_.size();
+}
+
+std::optional<StopKind> Stops::classify_message(const sim::World& world, const Record& record) {
+    if (record.is(sim::MessageEvent::Kind::Sent)) {
+        if (record.last != 0 && record.has_body<raft::AppendEntries>() && brings_new_entries(world, record))
+            return StopKind::SendsEntries;
+    } else if (record.is(Record::kFromClient)) {
+        is_first_attempt_ = std::erase(first_attempts_, record.client) > 0;
+    } else if (record.node == new_leader_ && record.has_body<raft::AppendEntriesReply>()) {
+        new_leader_ = raft::kNobody;
+        if (leaders_.size() > 1) return StopKind::TwoLeaders;
+    }
+    return std::nullopt;
+}
+
+std::optional<StopKind> Stops::classify_client_event(const Page& page, const Record& record) {
+    using Kind = sim::ClientEvent::Kind;
+    if (record.is(Record::kFromLoad)) return std::nullopt;
+    const sim::ClientEvent event = page.client_event_of(record);
+    if (event.kind == Kind::Asks) first_attempts_.push_back(event.client);
+    // The answer to a write says no more than its commit has said.
+    const bool gets_value = event.kind == Kind::Done && event.command.op == raft::Op::Get;
+    if (event.kind == Kind::Asks || event.kind == Kind::Failed || gets_value) return StopKind::Other;
+    return std::nullopt;
+}
+
+std::optional<StopKind> Stops::classify_node_event(const sim::World& world, const Page& page, const Record& record) {
+    const auto event = static_cast<NodeEventKind>(record.subkind);
+    const bool accepts_leader = event == NodeEventKind::AcceptsHeartbeat || event == NodeEventKind::AppendsEntries ||
+                                event == NodeEventKind::InstallsSnapshot;
+    const bool is_first_contact =
+        accepts_leader && std::exchange(followed_terms_[record.node], record.term) != record.term;
+    if (handles_load(world, page, record)) return std::nullopt;
+
+    std::optional<StopKind> kind;
+    switch (event) {
+        case NodeEventKind::AcceptsHeartbeat:
+            if (is_first_contact) kind = StopKind::Follows;
+            break;
+        case NodeEventKind::BecomesLeader:
+            leaders_.insert(record.node);
+            new_leader_ = record.node;
+            kind = StopKind::Elected;
+            break;
+        case NodeEventKind::StepsDown:
+            if (record.rule == raft::Rule::FollowLeaderOfThisTerm) kind = StopKind::Concedes;
+            if (leaders_.contains(record.node)) kind = StopKind::Deposed;
+            leaders_.remove(record.node);
+            break;
+        case NodeEventKind::StartsElection:
+        case NodeEventKind::AdoptsTerm:
+        case NodeEventKind::GrantsVote:
+        case NodeEventKind::RefusesVote:
+        case NodeEventKind::CountsVote:
+        case NodeEventKind::CountsRefusal:
+            if (repeats_futile_election(world, record)) return std::nullopt;
+            kind = classify_election_event(world, record);
+            break;
+        case NodeEventKind::AppendsRequest:
+        case NodeEventKind::AppendsEntries:
+        case NodeEventKind::RejectsEntries:
+        case NodeEventKind::RemovesConflict:
+        case NodeEventKind::BacksUp:
+        case NodeEventKind::MatchAdvances:
+        case NodeEventKind::KeepsUncommitted:
+        case NodeEventKind::Commits:
+        case NodeEventKind::LearnsCommit: kind = classify_log_event(world, record); break;
+        case NodeEventKind::RedirectsClient:
+        case NodeEventKind::RefusesRequest:
+            if (is_first_attempt_) kind = StopKind::Other;
+            break;
+        case NodeEventKind::QueuesRead: // a leader without a majority queues each retry again
+            if (is_first_attempt_ || ClusterSummary(world).reaches_majority(record.node)) kind = StopKind::Other;
+            break;
+        case NodeEventKind::RecognizesRetry: // without an entry to wait for, the leader answers it
+            if (record.last == 0) kind = StopKind::Other;
+            break;
+        case NodeEventKind::SendsWhileWriting: // the stop is that of the messages
+        case NodeEventKind::CountsPreVote:     // and here that of the voters
+        case NodeEventKind::CountsPreVoteRefusal: break;
+        default:
+            if (!is_minor(page, record)) kind = StopKind::Other;
+    }
+    if (record.is(Record::kIgnored) && (kind || !is_minor(page, record))) return StopKind::Flawed;
+    return kind;
+}
+
+std::optional<StopKind> Stops::classify_log_event(const sim::World& world, const Record& record) {
+    switch (static_cast<NodeEventKind>(record.subkind)) {
+        case NodeEventKind::AppendsRequest: return StopKind::AppendsRequest;
+        case NodeEventKind::Commits: return StopKind::Commits;
+        case NodeEventKind::LearnsCommit: return StopKind::LearnsCommit;
+        case NodeEventKind::AppendsEntries:
+            // The node catches up if the message already says that the entry is committed.
+            if (record.first <= world.servers[record.node].node.commit_index) is_repairing_ = true;
+            return StopKind::StoresEntries;
+        case NodeEventKind::RemovesConflict: is_repairing_ = true; return StopKind::ReplacesEntries;
+        case NodeEventKind::BacksUp: is_repairing_ = true; return StopKind::BacksUp;
+        case NodeEventKind::RejectsEntries:
+            if (has_role(world, record.peer, raft::Role::Leader)) return StopKind::RejectsEntries;
+            break;
+        case NodeEventKind::KeepsUncommitted:
+            if (record.rule != raft::Rule::CommitOnlyOnMajority || !ClusterSummary(world).reaches_majority(record.node))
+                return StopKind::CannotCommit;
+            break;
+        case NodeEventKind::MatchAdvances: {
+            const raft::Node& leader = world.servers[record.node].node;
+            if (!is_repairing_ || !logs_end_alike(world, leader)) break;
+            is_repairing_ = false;
+            const bool is_about_to_commit =
+                leader.commit_index < leader.log.last_index() && leader.log.last_term() == leader.current_term;
+            // Logs that end alike are equal only by the Log Matching Property.
+            if (world.config.options.is_correct_raft() && !is_about_to_commit) return StopKind::LogsAgree;
+            break;
+        }
+        default: break;
+    }
+    return std::nullopt;
+}
+
+bool Stops::repeats_futile_election(const sim::World& world, const Record& record) {
+    const bool is_candidates_event = record.role() != raft::Role::Follower && !record.is(NodeEventKind::RefusesVote);
+    const raft::NodeId candidate = is_candidates_event ? record.node : record.peer;
+    if (candidate >= world.node_count() || !is_confined_to_minority(world, candidate)) return false;
+    if (futile_term_ == 0) futile_term_ = record.term;
+    return record.term != futile_term_;
+}
+
+// Also remembers the topic.
+bool Stops::repeats_topic(const Record& record, const Topic& topic) {
+    const auto recent = std::ranges::find_if(recent_topics_, [&](const RecentTopic& other) {
+        return other.node == record.node && other.peer == record.peer && other.topic.kind == topic.kind &&
+               other.topic.subkind == topic.subkind;
+    });
+    if (recent != recent_topics_.end()) return std::exchange(recent->topic, topic) == topic;
+    recent_topics_.push_back({record.node, record.peer, topic});
+    return false;
+}
+
+// --- Grouping the events ---
+
+void Stops::add_event(const sim::World& world, const Page& page, const Record& record, StopKind kind) {
+    StopEvent event{.at = record.at,
+                    .number = page.number_of(record),
+                    .topic = topic_of(kind, record),
+                    .is_repetitive = is_late_probe(world, kind, record)};
+    const bool is_simulated = sim::Capabilities(world).knows_all_events();
+    if (is_simulated && may_repeat_endlessly(kind, record) && repeats_topic(record, event.topic)) return;
+
+    // A trace need not report causes, so all that a node does at one time counts as a step.
+    const std::uint64_t cause = is_simulated ? page.cause_of(record) : 1;
+    const int weight = weight_of(page, record);
+    const bool is_same_step =
+        newest_cause_ != 0 && cause == newest_cause_ && record.node == newest_node_ && record.at == events_.back().at;
+    if (is_same_step) {
+        if (std::pair(kind, weight) < std::pair(events_.back().topic.kind, newest_weight_)) return;
+        remove_newest_event();
+    }
+    newest_cause_ = cause;
+    newest_node_ = record.node;
+    newest_weight_ = weight;
+
+    if (can_share_stop(kind, record)) continue_stop(event, max_gap_in_stop(world.config));
+    if (kind == StopKind::Elected && !events_.empty() && events_.back().topic.kind == StopKind::CountsVotes)
+        events_.mutable_back().is_passed_in_playback = record.at - events_.back().at <= max_gap_in_stop(world.config);
+    events_.push_back(event);
+}
+
+void Stops::remove_newest_event() {
+    const std::uint32_t distance = events_.back().distance_to_previous;
+    events_.pop_back();
+    if (distance != 0) events_.mutable_at(events_.size() - distance).is_continued = false;
+}
+
+// Links the event to the last one with its topic, unless a later phase has begun in the same term. The stop would then
+// come after that of its own effects.
+void Stops::continue_stop(StopEvent& event, sim::Time max_gap) {
+    constexpr std::uint32_t kMaxDistance = 64; // bounds the work if a trace has thousands of events at one time
+    for (std::uint32_t distance = 1; distance <= kMaxDistance && first_open_ + distance <= events_.size(); ++distance) {
+        const StopEvent& earlier = events_[events_.size() - distance];
+        if (event.at - earlier.at > max_gap) return;
+        if (earlier.topic == event.topic) {
+            event.distance_to_previous = distance;
+            events_.mutable_at(events_.size() - distance).is_continued = true;
+            return;
+        }
+        const bool is_of_same_term = earlier.topic.term == event.topic.term;
+        const bool is_later_phase = phase_of(earlier.topic.kind) > phase_of(event.topic.kind);
+        // The phase of other events is not known.
+        const bool may_be_later_phase = earlier.topic.kind == StopKind::Other || earlier.topic.kind == StopKind::Flawed;
+        if (is_of_same_term && (is_later_phase || may_be_later_phase)) return;
+    }
+}
+
+// --- Reading ---
+
+std::size_t Stops::first_after(sim::Time time) const {
+    return static_cast<std::size_t>(std::ranges::upper_bound(events_, time, {}, &StopEvent::at) - events_.begin());
+}
+
+std::optional<sim::Time> Stops::after(sim::Time time) const {
+    for (std::size_t i = first_after(time); i < events_.size(); ++i) {
+        if (!events_[i].is_continued) return events_[i].at;
+    }
+    return std::nullopt;
+}
+
+std::optional<sim::Time> Stops::before(sim::Time time) const {
+    for (std::size_t i = first_after(time - 1); i-- > 0;) {
+        if (!events_[i].is_continued) return events_[i].at;
+    }
+    return std::nullopt;
+}
+
+StopInterval Stops::interval_at(sim::Time time) const {
+    const auto is_passed = [&](std::size_t i) { return events_[i].is_continued || events_[i].is_passed_in_playback; };
+    std::size_t next = first_after(time);
+    std::size_t past_count = next;
+    while (next < events_.size() && is_passed(next))
+        ++next;
+    while (past_count > 0 && is_passed(past_count - 1))
+        --past_count;
+    StopInterval interval;
+    if (next < events_.size()) interval.to = events_[next].at;
+    if (past_count > 0) {
+        interval.from = events_[past_count - 1].at;
+        interval.is_repetitive = events_[past_count - 1].is_repetitive;
+    }
+    return interval;
+}
+
+bool Stops::has_event_at(sim::Time time) const {
+    const std::size_t end = first_after(time);
+    return end > 0 && events_[end - 1].at == time;
+}
+
+Stops::Contents Stops::contents_at(sim::Time time) const {
+    Contents contents;
+    std::optional<std::size_t> main;
+    for (std::size_t i = first_after(time - 1); i < events_.size() && events_[i].at == time; ++i) {
+        if (events_[i].topic.kind == StopKind::Action) {
+            contents.action = events_[i].number;
+            main.reset();
+        } else if (!main || events_[i].topic.kind >= events_[*main].topic.kind) {
+            main = i;
+        }
+    }
+    if (!main) return contents;
+    contents.kind = events_[*main].topic.kind;
+    for (std::size_t i = *main;; i -= events_[i].distance_to_previous) {
+        contents.events.push_back(events_[i].number);
+        if (events_[i].distance_to_previous == 0) break;
+    }
+    std::ranges::reverse(contents.events);
+    return contents;
+}
+
+RAFTARIUM_ABI_END
+} // namespace history

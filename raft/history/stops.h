@@ -1,0 +1,149 @@
+// The stops of a branch: the moments at which a lecturer would speak. The arrow keys, the caption and slow motion all
+// follow them.
+//
+// An election or a write passes through phases: messages are sent, received and answered, and something is decided.
+// What several nodes do in one phase is one stop, at the last of their events. What only repeats itself is no stop:
+// heartbeats, a steady load, a client's retries, and further elections in a minority.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "raft/history/record.h"
+#include "raft/history/shared_list.h"
+
+namespace history {
+RAFTARIUM_ABI_BEGIN
+
+// Sorted from least to most important. If a step or a moment has several kinds, the most important one represents it.
+enum class StopKind : std::uint8_t {
+    Violation,  // of a safety property; it ends a phase early, and any other event of its moment says more
+    TwoLeaders, // a new leader has taken over, and an old one is still there
+    AdoptsTerm,
+    Follows, // a node accepts its first heartbeat of a term, or its first since it restarted
+    LearnsCommit,
+    Concedes, // a candidate hears from the winner
+    SendsEntries,
+    CountsVotes,
+    CannotCommit,
+    LogsAgree, // after a repair
+    BacksUp,
+    Other, // any other event that is not minor, and every such event of an imported trace
+    RejectsEntries,
+    RefusesVote,
+    Votes,
+    StoresEntries,
+    AppendsRequest,
+    ReplacesEntries,
+    Campaigns,
+    Commits,
+    Deposed,
+    Flawed, // a disabled rule or a mistake has changed the event, or a client gets a wrong answer
+    Elected,
+    Action, // the first input of an input group
+};
+
+// An event that is worth a stop. A step of a node has at most one.
+struct StopEvent {
+    // Events with the same topic can share a sentence. Fields that do not matter for the kind keep their defaults.
+    struct Topic {
+        StopKind kind = StopKind::Other;
+        std::uint8_t subkind = 0; // of the record
+        raft::Rule rule{};
+        raft::NodeId common_node = raft::kNobody; // such as the leader whose message they all receive
+        raft::Term term = 0;
+        raft::Index first = 0;
+        raft::Index last = 0;
+        friend bool operator==(const Topic&, const Topic&) = default;
+    };
+
+    sim::Time at = 0;
+    std::uint64_t number = 0; // in the history
+    Topic topic;
+    std::uint32_t distance_to_previous = 0; // in Stops, back to the event that it continues; 0 if there is none
+    bool is_continued = false;              // a later event belongs to the same stop
+    bool is_passed_in_playback = false;     // it is a tally just before the deciding vote
+    bool is_repetitive = false;             // it is one of many probes of a long repair
+};
+
+// The time from one stop to the next, during playback.
+struct StopInterval {
+    sim::Time from = -1;        // -1: there was no stop yet
+    sim::Time to = sim::kNever; // kNever: no later stop is known
+    bool is_repetitive = false; // the stop at `from` is not worth slow motion
+};
+
+// Returns the longest time between two events of one stop. So a stop may still move until this much more is known.
+sim::Time max_gap_in_stop(const sim::Config& config);
+
+class Stops {
+  public:
+    // Adds the next record, with the world after it.
+    void add(const sim::World& world, const Page& page, const Record& record, bool is_wrong_answer);
+    // Makes the time of the newest event a stop.
+    void add_violation(sim::Time at, std::uint64_t number);
+
+    // These return the time of the nearest stop, not counting one at `time` itself.
+    std::optional<sim::Time> after(sim::Time time) const;
+    std::optional<sim::Time> before(sim::Time time) const;
+    StopInterval interval_at(sim::Time time) const;
+
+    // Returns whether an event that is worth a stop happens at this time, even if later events continue it.
+    bool has_event_at(sim::Time time) const;
+
+    struct Contents {
+        std::uint64_t action = 0; // the first input of the moment's last input group; 0: there is none
+        // The most important of the moment's events after that action, preceded by the events that it continues.
+        std::vector<std::uint64_t> events = {};
+        StopKind kind = StopKind::Action; // of `events`, unless that is empty
+    };
+    // The result does not depend on later events.
+    Contents contents_at(sim::Time time) const;
+
+  private:
+    using Topic = StopEvent::Topic;
+
+    // The latest topic of one kind between two nodes.
+    struct RecentTopic {
+        raft::NodeId node = raft::kNobody;
+        raft::NodeId peer = raft::kNobody;
+        Topic topic;
+    };
+
+    void add_input(const sim::World& world, const Page& page, const Record& record);
+    std::optional<StopKind> classify_message(const sim::World& world, const Record& record);
+    std::optional<StopKind> classify_client_event(const Page& page, const Record& record);
+    std::optional<StopKind> classify_node_event(const sim::World& world, const Page& page, const Record& record);
+    std::optional<StopKind> classify_log_event(const sim::World& world, const Record& record);
+    bool repeats_futile_election(const sim::World& world, const Record& record);
+    bool repeats_topic(const Record& record, const Topic& topic);
+    void add_event(const sim::World& world, const Page& page, const Record& record, StopKind kind);
+    void remove_newest_event();
+    void continue_stop(StopEvent& event, sim::Time max_gap);
+    std::size_t first_after(sim::Time time) const;
+
+    SharedList<StopEvent> events_; // sorted by time
+
+    // The newest of events_ has this cause, node and weight (highlights.h).
+    std::uint64_t newest_cause_ = 0;
+    raft::NodeId newest_node_ = raft::kNobody;
+    int newest_weight_ = 0;
+    std::size_t first_open_ = 0; // no earlier event can be continued, because an action has come between
+
+    // An action clears these two, so that its consequences are shown even if they have happened before.
+    std::vector<RecentTopic> recent_topics_;
+    raft::Term futile_term_ = 0; // of the first election in a minority; 0: there was none
+
+    std::array<raft::Term, raft::kMaxNodes> followed_terms_{}; // by node: the last term whose leader it has accepted
+    raft::NodeSet leaders_;
+    raft::NodeId new_leader_ = raft::kNobody; // it has had no reply to AppendEntries yet
+    bool is_repairing_ = false;
+    std::vector<raft::ClientId> first_attempts_; // the clients whose new request has not reached a node yet
+    bool is_first_attempt_ = false;              // of the request that was delivered last
+};
+
+RAFTARIUM_ABI_END
+} // namespace history
