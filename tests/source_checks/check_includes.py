@@ -13,7 +13,7 @@ import sys
 # Each folder, and the folders that it may include besides itself.
 ENGINE = ["raft/core", "raft/step_check", "raft/sim"]
 FILE = ["raft/file/text", "raft/file/scenario", "raft/file/import", "raft/file/export"]
-WHY = ["raft/why", "raft/why/causes", "raft/why/safety", "raft/why/answers", "raft/why/what_if"]
+WHY = ["raft/why", "raft/why/causes", "raft/why/safety", "raft/why/story", "raft/why/answers", "raft/why/what_if"]
 MAY_INCLUDE = {
     **{folder: ENGINE[:position] for position, folder in enumerate(ENGINE)},
     **{folder: ["raft/core", "raft/sim", *FILE[:position]] for position, folder in enumerate(FILE)},

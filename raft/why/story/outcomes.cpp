@@ -1,0 +1,176 @@
+#include "raft/why/story/outcomes.h"
+
+#include <algorithm>
+
+#include "raft/sim/logs.h"
+#include "raft/why/safety/voters.h"
+
+namespace why {
+RAFTARIUM_ABI_BEGIN
+namespace {
+
+using raft::NodeEventKind;
+
+bool stores_append(const sim::Server& server, const WriteHistory::Append& append) {
+    const raft::Log& log = sim::log_of(server);
+    return append.index <= log.last_index() && log.at(append.index) == append.entry;
+}
+
+// Returns the node's last event at this time that may have changed its role or term.
+std::uint64_t role_event_at(const history::History& history, raft::NodeId node, sim::Time at) {
+    std::uint64_t number = history.first_event_at(at);
+    for (const auto& [page, record] : history.events(at, at)) {
+        const bool changes_role = record.is(NodeEventKind::StartsElection) || record.is(NodeEventKind::StepsDown) ||
+                                  record.is_input<sim::Kill>();
+        if (record.node == node && changes_role) number = page.number_of(record);
+    }
+    return number;
+}
+
+// Returns the event with which the node that appended the entry stopped leading, or 0 if it still leads.
+std::uint64_t end_of_leadership(const WriteHistory::Append& append, const history::History& history, sim::Time now) {
+    const auto& lane = history.outline().lane(append.leader);
+    const sim::Time appended_at = history.event(append.event).record.at;
+    auto span = std::ranges::upper_bound(lane, appended_at, {}, &history::RoleSpan::from) - 1;
+    for (; span != lane.end() && span->from <= now; ++span) {
+        if (span->up && span->role == raft::Role::Leader && span->term == append.entry.term) continue;
+        return std::max(append.event, role_event_at(history, append.leader, span->from));
+    }
+    return 0;
+}
+
+// Returns the first event that committed this index, or 0 if it was committed before the run began.
+std::uint64_t first_commit_of(raft::Index index, const history::History& history) {
+    const auto& highlights = history.highlights().all();
+    const auto first = std::ranges::lower_bound(highlights, index, {}, &history::Highlight::committed);
+    if (first == highlights.end()) return 0;
+    for (const auto& [page, record] : history.events(first->at, first->at)) {
+        if (record.is(NodeEventKind::Commits) && record.last >= index) return page.number_of(record);
+    }
+    return 0;
+}
+
+// An entry that is not in the committed log can never get there once its index is taken, or once that log has reached
+// a later term. Before that, a single copy may be enough (Figure 8). Returns the index whose commit has ruled the entry
+// out, or 0.
+raft::Index index_that_rules_out(const WriteHistory::Append& append, const raft::Log& committed, raft::Index last) {
+    raft::Index index = std::min(append.index, last);
+    if (index < append.index && committed.term_at(index) <= append.entry.term) return 0;
+    while (index > 1 && committed.term_at(index - 1) > append.entry.term)
+        --index;
+    return index;
+}
+
+// Returns the event since which none of the write's entries can be committed and its client sends no other, or 0.
+std::uint64_t event_that_loses(const WriteHistory& write, const history::History& history, const sim::World& world) {
+    const raft::Log* committed = sim::Commitments(world).log();
+    // With a flaw, even an overwritten entry may come back.
+    if (!world.config.options.is_correct_raft() || committed == nullptr || !write.has_all_appends) return 0;
+    if (write.retries && write.end_event == 0) return 0;
+    std::uint64_t event = write.retries ? write.end_event : 0;
+    for (const WriteHistory::Append& append : write.appends) {
+        const raft::Index index = index_that_rules_out(append, *committed, world.committed.index);
+        if (index == 0) return 0;
+        event = std::max({event, append.event, first_commit_of(index, history)});
+    }
+    return event;
+}
+
+// Returns whether the event may have changed who stores the entry, or whose copies count.
+bool may_change_copies(const history::RecordedEvent& event, const WriteHistory::Append& append,
+                       const sim::World& world) {
+    const auto& [page, record] = event;
+    if (record.is(NodeEventKind::AppendsEntries)) {
+        return record.first <= append.index && append.index <= record.last &&
+               stores_append(world.servers[record.node], append);
+    }
+    if (record.is(NodeEventKind::AppendsRequest))
+        return page.node_event_of(record).entry.command.op == raft::Op::Members;
+    if (record.is(NodeEventKind::RemovesConflict)) return record.last <= append.index;
+    if (record.is_input<sim::Kill>()) return page.unsaved_state_of(record).any();
+    if (record.is_input<sim::Restart>())
+        return std::get<sim::Restart>(page.input_of(record)).fault != sim::StorageFault::None;
+    return record.is(NodeEventKind::InstallsSnapshot);
+}
+
+// Returns an event since which the entry has had the same copies. It is the last change, unless that is so long ago
+// that the search gives up.
+std::uint64_t last_change_of_copies(const WriteHistory::Append& append, const history::History& history,
+                                    const sim::World& world) {
+    constexpr std::size_t kMaxSearchedMoments = 1000;
+    const history::Highlights& highlights = history.highlights();
+    const std::size_t end = highlights.first_after(world.now);
+    for (std::size_t i = end; i-- > 0;) {
+        const history::Highlight& moment = highlights.all()[i];
+        std::uint64_t found = 0;
+        for (const history::RecordedEvent& event : history.events(moment.at, moment.at)) {
+            if (event.number() == append.event || may_change_copies(event, append, world)) found = event.number();
+        }
+        if (found != 0) return found;
+        if (end - i == kMaxSearchedMoments) return moment.number;
+    }
+    return append.event;
+}
+
+// Returns nullptr if none of the write's entries is committed.
+const WriteHistory::Append* committed_append(const WriteHistory& write, const sim::World& world) {
+    const sim::Commitments commitments(world);
+    for (const WriteHistory::Append& append : write.appends) {
+        for (const sim::Server& server : world.servers) {
+            if (stores_append(server, append) &&
+                commitments.status_of(server.node.id, append.index) != sim::Commitment::NotCommitted)
+                return &append;
+        }
+    }
+    return nullptr;
+}
+
+} // namespace
+
+WriteOutcome outcome_of_write(const WriteHistory& write, const history::History& history, const sim::World& world) {
+    using Kind = WriteOutcome::Kind;
+    if (write.appends.empty()) return {};
+    if (const WriteHistory::Append* append = committed_append(write, world)) {
+        // With a flaw, the first commit of an index may have been that of another entry.
+        const std::uint64_t commit =
+            world.config.options.is_correct_raft() ? first_commit_of(append->index, history) : write.commit_event;
+        if (commit == 0) return {};
+        return {.kind = Kind::Committed, .append = *append, .since_event = commit};
+    }
+    const WriteHistory::Append& append = write.appends.back();
+    const std::uint64_t deposed = end_of_leadership(append, history, world.now);
+    const std::uint64_t lost = deposed == 0 ? 0 : event_that_loses(write, history, world);
+    if (lost != 0) return {.kind = Kind::Lost, .append = append, .since_event = std::max(lost, deposed)};
+
+    raft::NodeSet holders;
+    for (const sim::Server& server : world.servers) {
+        if (stores_append(server, append)) holders.insert(server.node.id);
+    }
+    const std::uint64_t since = std::max(deposed, last_change_of_copies(append, history, world));
+    const raft::NodeSet members = all_members(world.servers[append.leader].node.configuration);
+    const int copies = holders.intersection_with(members).size();
+    if (deposed == 0 && copies < raft::majority_of(members.size()))
+        return {Kind::LacksCopies, append, copies, members.size(), since};
+    return {Kind::Open, append, holders.size(), world.node_count(), since};
+}
+
+OpenElection open_election(raft::Term term, sim::Time from, const history::History& history, const sim::World& world) {
+    OpenElection election;
+    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+        const auto& lane = history.outline().lane(node);
+        auto span = std::ranges::upper_bound(lane, from, {}, &history::RoleSpan::from) - 1;
+        bool was_candidate = false;
+        for (; span != lane.end() && span->from <= world.now; ++span) {
+            const bool is_candidate = span->up && span->role == raft::Role::Candidate && span->term == term;
+            if (is_candidate != was_candidate)
+                election.since_event = std::max(election.since_event, role_event_at(history, node, span->from));
+            was_candidate = is_candidate;
+            if (span->term > term) break;
+        }
+        if (was_candidate) election.candidates.insert(node);
+    }
+    return election;
+}
+
+RAFTARIUM_ABI_END
+} // namespace why
