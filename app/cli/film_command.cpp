@@ -117,6 +117,11 @@ FilmPart part_of_step(const std::shared_ptr<const lesson::CompiledLesson>& lesso
     return part;
 }
 
+SlowMotion slow_motion_of(const FilmOptions& options) {
+    if (options.slow_motion) return SlowMotion::Everything;
+    return options.slow_elections ? SlowMotion::Elections : SlowMotion::Off;
+}
+
 struct FrameCount {
     std::uint64_t recorded = 0;
     std::uint64_t total = 0;
@@ -135,9 +140,9 @@ std::optional<int> record_part(FilmPart& part, const FilmMoments& moments, const
         cursor.play(inputs, moments.at(frame));
         view.motion = moments.motion(frame, cursor.world(), inputs);
         if (part.lesson != nullptr) part.subject.focus = focus_of(*part.lesson, part.step, cursor.world());
-        const CaptionTrack::Frame moment{
-            .history = run.history(0), .world = cursor.world(), .seconds = 1.0 / kFilmFrameRate};
-        const Caption* caption = options.has_captions ? &captions.update(moment, catalog) : nullptr;
+        const Caption* caption = nullptr;
+        if (options.has_captions)
+            caption = &captions.update(run, cursor.world(), part.times.speed, slow_motion_of(options), catalog);
         const auto error = writer.add(picture_of(part.subject, cursor.world(), view, options.style, caption));
         if (error) return report_bad_input(options.out, "film", *error);
     }
@@ -178,14 +183,12 @@ int record_film(const FilmOptions& options, const FilmWriterFactory& start_film)
     if (const auto* problem = std::get_if<file::Problem>(&loaded_parts))
         return report_bad_input(options.file, *problem);
     auto& parts = std::get<std::deque<FilmPart>>(loaded_parts);
-    SlowMotion slow_motion = options.slow_elections ? SlowMotion::Elections : SlowMotion::Off;
-    if (options.slow_motion) slow_motion = SlowMotion::Everything;
     FrameCount frames;
     std::vector<FilmMoments> moments; // of each part
     for (FilmPart& part : parts) {
         history::Run& run = part.subject.run;
         play_to(run, part.times.to, {options.steps ? "--beats" : "--to", options.max_events});
-        moments.emplace_back(part.times, run, slow_motion);
+        moments.emplace_back(part.times, run, slow_motion_of(options));
         frames.total += static_cast<std::uint64_t>(moments.back().frame_count());
     }
     const double seconds = static_cast<double>(frames.total) / kFilmFrameRate;

@@ -84,9 +84,9 @@ using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, Pr
 struct PlayOrPause {};
 struct StepToNextEvent {};
 struct StepToPreviousEvent {};
-struct StepToRow { // Steps to the next or previous row of the event list.
+struct StepToStop { // Steps to the next or previous stop (raft/history/stops.h).
     bool forward = true;
-    std::set<std::uint64_t> expanded; // the expanded events, copied from ViewState
+    std::set<std::uint64_t> expanded; // copied from ViewState; each step of an expanded row is a stop too
 };
 // Seeks to the next occurrence of the target, simulating further if necessary. If `immediate` is false, plays there at
 // the current speed.
@@ -145,7 +145,7 @@ struct Undo {};       // Undoes the last action that changed the run.
 struct Redo {};
 
 using SessionAction =
-    std::variant<PlayOrPause, StepToNextEvent, StepToPreviousEvent, StepToRow, SeekForward, SeekBackward, GoTo,
+    std::variant<PlayOrPause, StepToNextEvent, StepToPreviousEvent, StepToStop, SeekForward, SeekBackward, GoTo,
                  GoToStart, GoToEnd, SetSpeed, Faster, Slower, ApplyInputs, AddServer, RestoreBranch, ShowBranch,
                  ShowVariation, RenameBranch, DeleteBranch, SetBookmark, CancelSeek, Undo, Redo>;
 

@@ -74,6 +74,7 @@ FilmRecording::FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFil
     : writer_(std::move(writer)),
       path_(film.path),
       speed_(film.speed),
+      slow_motion_(slow_motion),
       run_(std::move(run)),
       moments_(moments_of(run_, film, slow_motion)),
       cursor_(history::replay(run_, {0, film.from})) {
@@ -92,10 +93,7 @@ std::optional<std::string> FilmRecording::record_frames(const Style& style, cons
                              .speed = speed_,
                              .violation = &violation_,
                              .motion = moments_.motion(frames_done_, cursor_.world(), inputs)};
-        if (captions_) {
-            moment.caption = &captions_->update(
-                {.history = moment.history, .world = moment.world, .seconds = 1.0 / kFilmFrameRate}, style.catalog);
-        }
+        if (captions_) moment.caption = &captions_->update(run_, moment.world, speed_, slow_motion_, style.catalog);
         if (auto error = writer_->add(export_of(style, view_state, moment, contents).scenes)) return error;
         ++frames_done_;
         if (frames_done_ == moments_.frame_count()) writer_->end();

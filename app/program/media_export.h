@@ -71,6 +71,7 @@ class FilmRecording {
     std::unique_ptr<FilmWriter> writer_;
     std::string path_;
     double speed_;
+    SlowMotion slow_motion_;
     history::Run run_;
     FilmMoments moments_;
     sim::Cursor cursor_;

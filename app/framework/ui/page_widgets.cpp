@@ -137,12 +137,12 @@ void card_pane(const Style& style, const char* id, float height, const std::func
               render::kNone, 0, contents);
 }
 
-void prose(const Style& style, std::string_view text, render::Color color, float size) {
+void prose(const Style& style, std::string_view text, render::Color color, float size, float max_width) {
     if (text.empty()) return;
     const float scale = style.presenting ? std::max(size, kNormal) : size;
     const render::Paragraph paragraph =
         render::layout_sentence(text_runs(text), SymbolScope::node_count(), style.em * scale,
-                                ImGui::GetContentRegionAvail().x, CatalogScope::catalog());
+                                std::min(max_width, ImGui::GetContentRegionAvail().x), CatalogScope::catalog());
     draw_paragraph(style, text, paragraph, ImGui::GetCursorScreenPos(), color);
     ImGui::Dummy({1, std::ceil(paragraph.height())});
 }

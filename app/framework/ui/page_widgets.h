@@ -40,7 +40,8 @@ void draw_side_by_side(const Style& style, float left_share, const std::function
 void card_pane(const Style& style, const char* id, float height, const std::function<void()>& contents);
 
 // Wrapped text with **bold** words.
-void prose(const Style& style, std::string_view text, render::Color color, float size = kNormal);
+void prose(const Style& style, std::string_view text, render::Color color, float size = kNormal,
+           float max_width = FLT_MAX);
 void title_text(const Style& style, std::string_view text);
 // The title and the text below it that begin a page, from the catalog keys KEY and KEY.about.
 void page_heading(const Style& style, const std::string& key);

@@ -70,9 +70,9 @@ Outcome trigger_if_any(const ManualMode& manual, std::size_t index, const ViewSt
     return {trigger_event(manual, index, view_state)};
 }
 
-// When the list shows every message, each event is a row.
+// When the list shows every message, each event is a stop.
 Action step_action(const ViewState& view_state, bool forward) {
-    if (!view_state.minor_events) return StepToRow{forward, view_state.expanded};
+    if (!view_state.minor_events) return StepToStop{forward, view_state.expanded};
     if (forward) return StepToNextEvent{};
     return StepToPreviousEvent{};
 }

@@ -5,51 +5,63 @@
 #include <string>
 #include <string_view>
 
+#include "app/framework/cached.h"
+#include "app/play/panel_data/world_version.h"
+#include "app/play/session/slow_motion.h"
 #include "app/play/text/caption_text.h"
+#include "raft/history/run.h"
 
 namespace app {
 
-// A paused run shows the caption of its latest event. While the run plays, the caption changes only for events that
-// matter, and then stays long enough to be read. It may therefore lag a little behind the picture, but is never ahead.
+// A run that rests at a stop shows the caption of that stop. While the run plays, it shows that of the latest stop for
+// a few seconds, unless the next one follows too soon for reading. At all other times the caption says how things
+// stand. So it is never ahead of the picture, and never behind it.
 class CaptionTrack {
   public:
     enum class Playback : std::uint8_t { Paused, Stepping, Playing };
 
     struct Frame {
-        const history::History& history;
+        const history::Run& run;
+        history::BranchId branch = 0;
         const sim::World& world; // at the frame's time
         Playback playback = Playback::Playing;
-        double seconds = 0;        // of real time since the last frame
-        std::uint64_t version = 0; // of the session; what the user does is announced at once
+        history::StopInterval interval = {}; // Playing: the one that contains the frame's time
+        double speed = 1;                    // Playing: including slow motion
         std::string_view language = {};
         bool every_message = false; // minor events have captions too
-        const history::ExpandedRows* expanded = nullptr;
     };
 
     // The result is valid until the next call.
     const Caption& update(const Frame& frame, const render::Catalog& catalog);
+    // For a frame of a film of the run's first branch, which must be known up to the film's end.
+    const Caption& update(const history::Run& run, const sim::World& world, double speed, SlowMotion slow_motion,
+                          const render::Catalog& catalog);
 
   private:
-    // What a caption is made from. If any of this changes, the caption is replaced at once.
+    struct Subject {
+        enum class Kind : std::uint8_t { Cluster, Stop, Moment };
+        Kind kind = Kind::Cluster;
+        sim::Time at = 0; // of the stop or moment
+        friend bool operator==(const Subject&, const Subject&) = default;
+    };
     struct Source {
         history::Identity identity;
-        std::uint64_t version = 0;
+        Subject subject;
+        WorldVersion world; // the one that the caption describes
         std::string language;
-        bool every_message = false;
         friend bool operator==(const Source&, const Source&) = default;
     };
 
-    void show_latest_event(const Frame& frame, const render::Catalog& catalog);
-    void show_news(const Frame& frame, const render::Catalog& catalog);
-    void show(Caption caption, sim::Time at);
-    void mark_as_past();
+    static Subject subject_while_playing(const Frame& frame);
+    Subject subject_while_paused(const Frame& frame) const;
 
-    Caption caption_;
-    double seconds_visible_ = 0;
-    sim::Time announced_until_ = -1; // no earlier event gets a caption
-    raft::Term split_term_ = 0;      // the latest term whose split vote was announced
-    Source source_;
-    bool is_latest_event_ = false; // the caption is that of a run paused at `announced_until_`
+    Cached<Source, Caption> caption_;
+    Caption past_caption_; // shown during a step
+
+    // The last frame of playback, so that a pause does not take away the caption that is being read.
+    history::Identity played_branch_;
+    sim::Time played_until_ = -1;
+    Subject played_subject_;
 };
 
 } // namespace app

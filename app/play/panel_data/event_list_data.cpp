@@ -114,7 +114,7 @@ ListedEvent make_row(const history::History& history, const history::EventRow& r
     MomentText text = text_of_moment(history, is_load_entry ? row.to : row.from, /*include_minor=*/false, catalog);
     event.weight = text.has_input ? ListedEvent::Weight::Heavy : ListedEvent::Weight::Normal;
     if (row.count > 1 && !is_load_entry) {
-        event.sentences = {sentence_of_grouped_row(highlights, row, text, catalog)};
+        event.sentences = {sentence_of_grouped_row(history, row, text, catalog)};
     } else {
         event.sentences = std::move(text.sentences);
         event.details = std::move(text.other_titles);

@@ -1,6 +1,6 @@
 // The event list around the current time. It has rows and lines:
 //
-// * A row is one step of the arrow keys.
+// * A row is one moment, or several in which nodes take the same step (raft/history/event_rows.h).
 // * A line is what the Events tab shows. Usually it summarizes the rows of one story (event_stories.h), and a last line
 //   unfolds the later events if they are known.
 //
@@ -27,7 +27,7 @@ struct ListedEvent {
     enum class Weight { Quiet, Normal, Heavy };
 
     std::uint64_t id = 0; // stable for the lifetime of the row
-    sim::Time at = 0;     // a click goes there: the last time of a row, or the first of a story
+    sim::Time at = 0;     // a click goes there: the last time of a row, or since when the line of a story is true
     std::string heading;  // of the period that starts with this row; may be empty
     std::vector<Sentence> sentences;
     std::vector<std::string> details; // other events at the same time

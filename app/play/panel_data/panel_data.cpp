@@ -16,6 +16,7 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
     RowLimits limits = view.limits;
     if (step != nullptr && step->span().max == history.known_until()) limits.after = 0;
     PanelData data;
+    data.caption = view.caption;
     data.events = &list_events(cache.events, history,
                                {.now = now,
                                 .language = language,
@@ -32,7 +33,8 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
         timeline_card(cache.timeline_card, session, view.hovered, view_state.visible_from, catalog, language);
     if (is_open(Tab::Safety)) data.safety = &safety_data(cache.safety, session);
     if (is_open(Tab::Why)) {
-        data.why = &why_data(cache.why, session, *data.events, view_state, language, catalog);
+        const std::uint64_t captioned_event = view.caption == nullptr || session.playing() ? 0 : view.caption->event;
+        data.why = &why_data(cache.why, session, *data.events, view_state, language, catalog, captioned_event);
         data.trials = &cache.why.trials.results();
         data.trials_running = cache.why.trials.active();
     }

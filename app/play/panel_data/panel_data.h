@@ -51,6 +51,7 @@ struct PanelDataCache {
 struct PanelView {
     RowLimits limits;                   // of the event list
     std::optional<HoveredItem> hovered; // on the timeline
+    const Caption* caption = nullptr;
 };
 
 PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewState& view_state, const PanelView& view,

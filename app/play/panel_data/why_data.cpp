@@ -180,11 +180,17 @@ std::optional<WhatIfTrials::Question> trial_question_of(const Session& session, 
 } // namespace
 
 const WhyData& why_data(WhyCache& cache, const Session& session, const EventListData& list, const ViewState& view_state,
-                        std::string_view language, const render::Catalog& catalog) {
+                        std::string_view language, const render::Catalog& catalog, std::uint64_t captioned_event) {
     const sim::World& world = session.world();
     const bool has_question = view_state.question && why::is_applicable(*view_state.question, world);
     std::optional<Sentence> sentence;
-    if (!has_question) sentence = cached_newest_event(cache, session, list, view_state, language, catalog);
+    if (!has_question && captioned_event != 0 && !view_state.selected_node()) {
+        const auto [page, record] = session.history().event(captioned_event);
+        sentence = sentence_of(page, record, world.node_count(), catalog);
+        if (history::is_wrong_answer(record, session.history().operations())) mark_as_wrong(*sentence, catalog);
+    } else if (!has_question) {
+        sentence = cached_newest_event(cache, session, list, view_state, language, catalog);
+    }
 
     std::optional<WhatIfTrials::Question> trial_question;
     if (has_question) trial_question = trial_question_of(session, *view_state.question, language);

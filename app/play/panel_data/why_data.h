@@ -124,9 +124,10 @@ struct WhyCache {
     WhatIfTrials trials;
 };
 
-// `list` is the event list at the current time; its newest event is explained.
+// `list` is the event list at the current time; its newest event is explained. If no node is selected, the event
+// with the number `captioned_event` is explained instead, unless that is 0.
 const WhyData& why_data(WhyCache& cache, const Session& session, const EventListData& list, const ViewState& view_state,
-                        std::string_view language, const render::Catalog& catalog);
+                        std::string_view language, const render::Catalog& catalog, std::uint64_t captioned_event = 0);
 
 // For the Node tab: what has become of a candidate's requests to the members whose votes it lacks.
 const std::vector<ReasonText>& missing_votes(WhyCache& cache, const Session& session, raft::NodeId candidate,

@@ -12,39 +12,22 @@
 namespace app {
 namespace {
 
-// A row of similar steps is complete when this much time has passed without another one.
-constexpr sim::Time kGroupGap = sim::kSecond;
-
 // The search discards its scratch page when it holds this many records.
 constexpr std::size_t kMaxRecords = 4'000;
 
 } // namespace
 
-void EventSearch::RowWatch::operator()(const sim::World& world, const sim::TraceEvent& event) {
+void EventSearch::HighlightWatch::operator()(const sim::World& world, const sim::TraceEvent& event) {
     if (page == nullptr || page->size() >= kMaxRecords) page = std::make_unique<history::Page>(event.number);
     page->write(world, event);
-    row.highlights.add(world, *page, page->records().back());
+    highlights.add(world, *page, page->records().back());
 }
 
-std::optional<sim::Time> EventSearch::RowWatch::match_time(const sim::World& world, sim::Time) {
-    history::Highlights& highlights = row.highlights;
+std::optional<sim::Time> EventSearch::HighlightWatch::match_time(const sim::World& world, sim::Time) {
     highlights.finish_moment();
-    if (kind) {
-        const bool matches =
-            !highlights.all().empty() && highlights.all().back().at == world.now && highlights.all().back().is(*kind);
-        return matches ? std::optional(world.now) : std::nullopt;
-    }
-    const std::optional<history::EventRow> next = history::row_after(highlights, row.after, row.expanded);
-    if (!next) return std::nullopt;
-    if (next->open) { // a repeating row is complete only when something else happens
-        if (!row.partial_end && next->from > row.after) row.partial_end = next->to;
-        return std::nullopt;
-    }
-    const bool is_single = next->count == 0 || next->is_child ||
-                           highlights.all()[next->first].similar_step == history::SimilarStep::Nothing;
-    const bool complete = is_single || history::row_after(highlights, next->to, row.expanded) ||
-                          world.now - next->to >= kGroupGap || sim::next_due(world) == sim::kNever;
-    return complete ? std::optional(next->to) : std::nullopt;
+    const bool matches =
+        !highlights.all().empty() && highlights.all().back().at == world.now && highlights.all().back().is(kind);
+    return matches ? std::optional(world.now) : std::nullopt;
 }
 
 void EventSearch::MessageWatch::operator()(const sim::World&, const sim::TraceEvent& event) {
@@ -82,8 +65,7 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
                                           const sim::World& world) {
     return std::visit(raft::Overloaded{
                           [&](history::EventKind kind) -> Watch {
-                              return RowWatch{.row = {.highlights = history::Highlights(world), .expanded = {}},
-                                              .kind = kind};
+                              return HighlightWatch{history::Highlights(world), kind};
                           },
                           [](const MessageTo& message) -> Watch { return MessageWatch{message.node}; },
                           [](const RuleApplied& applied) -> Watch { return RuleWatch{applied}; },
@@ -99,23 +81,14 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
 
 EventSearch::EventSearch(const history::Run& run, history::BranchTime from, const SearchTarget& target,
                          sim::Time latest)
-    : EventSearch(run, from, watch_for(target, sim::make_world(run.config()), history::replay(run, from).world()),
-                  latest, /*from_beginning=*/std::holds_alternative<PropertyViolated>(target)) {}
-
-EventSearch::EventSearch(const history::Run& run, history::BranchTime from, NextRow row, sim::Time latest)
-    : EventSearch(run, from, RowWatch{.row = std::move(row)}, latest, /*from_beginning=*/false) {}
-
-// With `from_beginning`, the watch also sees the events before `from`, as the check of the safety properties requires.
-EventSearch::EventSearch(const history::Run& run, history::BranchTime from, Watch watch, sim::Time latest,
-                         bool from_beginning)
     : inputs_(run.inputs(from.branch).to_vector()),
-      cursor_(from_beginning ? sim::Cursor(run.config())
-                             : run.history(from.branch).keyframe_at_or_before(from.at).start),
-      watch_(std::move(watch)),
+      cursor_(history::replay(run, from)),
+      watch_(watch_for(target, sim::make_world(run.config()), cursor_.world())),
       from_(from.at),
       latest_(latest),
       at_(from.at) {
-    if (!from_beginning) cursor_.play(sim::InputSequence(inputs_), from.at);
+    // The check of the safety properties must also see the events before `from`.
+    if (std::holds_alternative<PropertyViolated>(target)) cursor_ = sim::Cursor(run.config());
 }
 
 EventSearch::Status EventSearch::advance(std::uint64_t events) {
@@ -129,7 +102,7 @@ EventSearch::Status EventSearch::advance_with(AnyWatch& watch, std::uint64_t eve
     while (cursor_.world().events - before < events) {
         const sim::Time next = cursor_.next_time(inputs);
         quiescent_ = next == sim::kNever;
-        if (next > latest_) return finish_without_match();
+        if (next > latest_) return Status::NotFound;
         cursor_.play(inputs, next, sim::Listener(watch));
         at_ = std::max(from_, next);
         if (next <= from_) continue;
@@ -139,14 +112,6 @@ EventSearch::Status EventSearch::advance_with(AnyWatch& watch, std::uint64_t eve
         }
     }
     return Status::Searching;
-}
-
-// A row that never stops repeating is never complete, so its partial end serves as the match.
-EventSearch::Status EventSearch::finish_without_match() {
-    const auto* row_watch = std::get_if<RowWatch>(&watch_);
-    if (row_watch == nullptr || !row_watch->row.partial_end) return Status::NotFound;
-    at_ = *row_watch->row.partial_end;
-    return Status::Found;
 }
 
 namespace {

@@ -12,21 +12,12 @@
 
 #include "app/framework/action.h"
 #include "raft/check/verdict.h"
-#include "raft/history/event_rows.h"
+#include "raft/history/highlights.h"
 #include "raft/history/rule_usage.h"
 #include "raft/history/run.h"
 #include "raft/lesson/condition.h"
 
 namespace app {
-
-// The search target "the next complete row of the event list".
-struct NextRow {
-    history::Highlights highlights;
-    history::ExpandedRows expanded;
-    sim::Time after = 0; // find the first row after this time, which may be before the end of the known history
-    // For a row that keeps repeating, its end so far. The search returns this time if the repetition never stops.
-    std::optional<sim::Time> partial_end = std::nullopt;
-};
 
 // Searches for an event that has not been simulated yet. The search simulates ahead on a copy, so that the run can then
 // advance exactly to the event and no further.
@@ -34,10 +25,9 @@ class EventSearch {
   public:
     // Searches after `from`, up to and including `latest`.
     EventSearch(const history::Run& run, history::BranchTime from, const SearchTarget& target, sim::Time latest);
-    EventSearch(const history::Run& run, history::BranchTime from, NextRow row, sim::Time latest);
 
     // Sets the notice to show if nothing is found, and whether the run jumps to a match instead of playing to it.
-    EventSearch&& with_outcome(Notice not_found_notice, bool immediate = true) && {
+    EventSearch&& with_outcome(Notice not_found_notice, bool immediate) && {
         not_found_notice_ = std::move(not_found_notice);
         immediate_ = immediate;
         return std::move(*this);
@@ -58,9 +48,9 @@ class EventSearch {
 
   private:
     // Each watch observes the events. After each moment, match_time() returns the time of a match, if any.
-    struct RowWatch {
-        NextRow row;
-        std::optional<history::EventKind> kind = std::nullopt; // nullopt: the next row
+    struct HighlightWatch {
+        history::Highlights highlights;
+        history::EventKind kind;
         std::unique_ptr<history::Page> page = {};
 
         void operator()(const sim::World& world, const sim::TraceEvent& event);
@@ -93,14 +83,12 @@ class EventSearch {
         void operator()(const sim::World& world, const sim::TraceEvent& event) { counter(world, event); }
         std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
     };
-    using Watch = std::variant<RowWatch, MessageWatch, RuleWatch, SafetyWatch, ConditionWatch>;
+    using Watch = std::variant<HighlightWatch, MessageWatch, RuleWatch, SafetyWatch, ConditionWatch>;
 
     static Watch watch_for(const SearchTarget& target, const sim::World& initial, const sim::World& world);
-    EventSearch(const history::Run& run, history::BranchTime from, Watch watch, sim::Time latest, bool from_beginning);
 
     template <class AnyWatch>
     Status advance_with(AnyWatch& watch, std::uint64_t events);
-    Status finish_without_match();
 
     std::vector<sim::TimedInput> inputs_;
     sim::Cursor cursor_;

@@ -65,8 +65,10 @@ FilmMoments::FilmMoments(const FilmTimes& times, const history::Run& run, SlowMo
     while (at < static_cast<double>(times.to)) {
         times_.push_back(static_cast<sim::Time>(at));
         cursor.play(inputs, times_.back());
-        const double speed = slowed_speed(times.speed, slow_motion, cursor.world());
-        at += speed * static_cast<double>(sim::kSecond) / kFilmFrameRate;
+        const history::StopInterval interval = run.history(0).stops().interval_at(times_.back());
+        const double speed = slowed_speed(times.speed, slow_motion, cursor.world(), interval);
+        at = std::min(at + speed * static_cast<double>(sim::kSecond) / kFilmFrameRate,
+                      static_cast<double>(frame_limit(times.speed, slow_motion, interval)));
     }
     times_.push_back(times.to);
 }

@@ -27,7 +27,7 @@ static_assert(kManualStep >= render::kDepartureTime + render::kApproachTime);
 // A step backward returns to the origin of the last step forward. Returns whether these origins stay valid after the
 // action.
 bool keeps_step_origins(const SessionAction& action, sim::TimeMode time_mode) {
-    return std::holds_alternative<StepToRow>(action) || std::holds_alternative<StepToNextEvent>(action) ||
+    return std::holds_alternative<StepToStop>(action) || std::holds_alternative<StepToNextEvent>(action) ||
            std::holds_alternative<StepToPreviousEvent>(action) || is_annotation(action) ||
            (std::holds_alternative<ApplyInputs>(action) && time_mode == sim::TimeMode::Manual);
 }
@@ -170,6 +170,7 @@ std::optional<Notice> Session::apply(const SessionAction& action) {
         seek_target_.reset();
         rewind_to_.reset();
         search_.reset();
+        stop_search_.reset();
         if (!is_playback(action)) pause_at_.reset();
     }
     std::optional<Notice> notice = std::visit([&](const auto& alternative) { return handle(alternative); }, action);
@@ -406,7 +407,7 @@ void Session::make_undoable(std::size_t first) {
     undo_.reset(std::move(steps));
 }
 
-void Session::tick(double seconds, double speed) {
+void Session::tick(double seconds, double speed, sim::Time limit) {
     pause_.seconds += seconds;
     if (step_) {
         step_->advance(seconds);
@@ -416,14 +417,16 @@ void Session::tick(double seconds, double speed) {
         continue_seek();
     } else if (search_) {
         continue_search();
+    } else if (stop_search_) {
+        continue_stop_search();
     } else {
-        advance_time(seconds, speed);
+        advance_time(seconds, speed, limit);
     }
     if (!playing_ && !step_) begin_pause();
     world_ = current_world();
 }
 
-void Session::advance_time(double seconds, double speed) {
+void Session::advance_time(double seconds, double speed, sim::Time limit) {
     if (!playing_ || seconds * speed <= 0) return;
     const double elapsed = seconds * speed * static_cast<double>(sim::kSecond) + remainder_;
     const double whole_micros = std::floor(elapsed);
@@ -432,7 +435,7 @@ void Session::advance_time(double seconds, double speed) {
     sim::Time last = std::min(playback_limit(), sim::kLatest); // playback pauses when it gets here
     if (stop_ && *stop_ >= now_) last = std::min(last, *stop_);
     if (pause_at_) last = std::min(last, *pause_at_);
-    const sim::Time until = std::min(now_ + step, last);
+    const sim::Time until = std::min({now_ + step, last, limit});
     // If a frame cannot simulate all its events, simulated time passes more slowly.
     const sim::Time before = now_;
     const bool reached = simulate_until(until);
@@ -502,6 +505,7 @@ void Session::show(history::BranchTime position) {
     stop_.reset();
     pause_at_.reset();
     search_.reset();
+    stop_search_.reset();
     undo_.reset();
     playing_ = false;
     run_.at(position); // simulates all the way now, where a seek could take several frames

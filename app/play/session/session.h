@@ -16,6 +16,7 @@
 #include "app/play/session/undo_history.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/history/run.h"
+#include "raft/history/stop_forecast.h"
 #include "raft/sim/bookmark.h"
 #include "raft/why/safety/wrong_answer.h"
 
@@ -67,9 +68,13 @@ class Session {
     // Returns and clears the notice that came up while time passed.
     std::optional<Notice> take_notice() { return std::exchange(pending_notice_, std::nullopt); }
 
-    // Lets `seconds` of real time pass. `speed` replaces the speed that the user chose, as for slow motion.
-    void tick(double seconds, double speed);
+    // Lets `seconds` of real time pass. `speed` replaces the speed that the user chose, as for slow motion, and
+    // playback goes no further than `limit` in this call.
+    void tick(double seconds, double speed, sim::Time limit = sim::kNever);
     void tick(double seconds) { tick(seconds, speed_); }
+
+    // Returns the stops before and after now(), looking ahead as far as playback needs (kForecastSeconds).
+    history::StopInterval stop_interval() const;
 
     // If this is set, a step forward takes about a second of real time, in which now() moves to the step's end. The
     // session is not playing() meanwhile. Otherwise a step is immediate.
@@ -105,7 +110,7 @@ class Session {
     };
     std::optional<Progress> progress() const;
     // Returns whether no seek or search is in progress.
-    bool settled() const { return !seek_target_ && !search_; }
+    bool settled() const { return !seek_target_ && !search_ && !stop_search_; }
 
     // Pauses at the time at which the run was saved, after simulating everything that was known then.
     void show_as_saved(sim::Time now);
@@ -147,7 +152,7 @@ class Session {
     Result handle(PlayOrPause);
     Result handle(StepToNextEvent);
     Result handle(StepToPreviousEvent);
-    Result handle(const StepToRow& step);
+    Result handle(const StepToStop& step);
     Result handle(const SeekForward& action);
     Result handle(const SeekBackward& action);
     Result handle(const GoTo& to);
@@ -179,9 +184,10 @@ class Session {
     void play_step_from(sim::Time from);
     bool return_to_step_origin();
     void begin_pause();
-    void advance_time(double seconds, double speed);
+    void advance_time(double seconds, double speed, sim::Time limit);
     bool pause_at_violation(sim::Time after);
     void continue_search();
+    void continue_stop_search();
     sim::Time playback_limit() const;
     bool ends_in_manual_mode() const;
     void compare_with_recording();
@@ -201,6 +207,14 @@ class Session {
     sim::Time seek_start_ = 0;
     std::optional<sim::Time> rewind_to_; // where to go once the seek target is reached
     std::optional<EventSearch> search_;
+    // A step forward whose end has not been found yet.
+    struct StopSearch {
+        sim::Time latest = 0;
+        sim::Time fallback = 0; // the step ends here if there is no stop up to `latest`
+        sim::Time searched_until = 0;
+    };
+    std::optional<StopSearch> stop_search_;
+    mutable history::StopForecast forecast_; // a cache
 
     bool plays_steps_ = false;
     std::optional<history::BranchId> compared_branch_;

@@ -4,8 +4,10 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/session/session.h"
+#include "app/play/session/slow_motion.h"
 #include "raft/core/reflection.h"
 #include "raft/history/event_rows.h"
+#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
@@ -13,9 +15,16 @@ namespace {
 // The approximate number of events searched per frame.
 constexpr std::uint64_t kSearchEventsPerFrame = 30'000;
 
-// How far to search ahead for the next row of the event list, and back for the last message.
-constexpr sim::Time kNextRowHorizon = 60 * sim::kSecond;
+// The same during playback, for each of a frame's few calls.
+constexpr std::uint64_t kForecastEventsPerCall = 1'000;
+
+// How far to search back for the last message.
 constexpr sim::Time kMessageHorizon = 60 * sim::kSecond;
+
+// A cluster counts as quiet if it has no stop for this long. That allows for a few timeouts of nodes and clients.
+sim::Time quiet_duration(const sim::Timing& timing) {
+    return 3 * std::max(timing.election.max, sim::kAnswerTimeout);
+}
 
 // Returns the notice for a failed search. `direction` is "none" for a forward search and "earlier" for a backward one.
 Notice not_found_notice(const SearchTarget& target, std::string_view direction, sim::Time within) {
@@ -69,6 +78,9 @@ struct LastOccurrence {
 
 std::optional<Session::Progress> Session::progress() const {
     if (seek_target_) return Progress{.from = seek_start_, .to = *seek_target_, .now = now_, .is_search = false};
+    if (stop_search_)
+        return Progress{
+            .from = now_, .to = stop_search_->latest, .now = stop_search_->searched_until, .is_search = true};
     if (!search_) return std::nullopt;
     return Progress{.from = search_->from(), .to = search_->latest(), .now = search_->at(), .is_search = true};
 }
@@ -142,36 +154,47 @@ Session::Result Session::handle(StepToPreviousEvent) {
     return {};
 }
 
-Session::Result Session::handle(const StepToRow& step) {
+Session::Result Session::handle(const StepToStop& step) {
     playing_ = false;
     const history::Highlights& known = history().highlights();
     if (!step.forward) {
         if (return_to_step_origin()) return {};
         const auto row = history::row_before(known, now_, step.expanded);
-        go_to(row ? row->to : 0);
+        go_to(std::max(history().stops().before(now_).value_or(0), row && row->is_child ? row->to : 0));
         return {};
     }
     step_origins_.push_back(now_);
-    const auto row = history::row_after(known, now_, step.expanded);
-    if (row && !row->open) {
-        step_to(row->to);
-        return {};
+    StopSearch search;
+    if (const auto row = history::row_after(known, now_, step.expanded); row && row->is_child) {
+        search.latest = search.fallback = row->to;
+    } else if (!sim::Capabilities(world_).can_simulate()) {
+        search.latest = search.fallback = end();
+    } else {
+        // In manual mode there are no rounds of heartbeats, and each event that the user has triggered is a step.
+        const bool is_manual = world_.config.time_mode == sim::TimeMode::Manual;
+        search.fallback =
+            is_manual ? std::min(run_.next_event(position()), end()) : history::end_of_next_round(run_, position());
+        const sim::Time last_input = has_input_after(now_) ? run_.inputs(branch_).back().at : now_;
+        search.latest = std::max({search.fallback, last_input, now_ + quiet_duration(world_.config.timing)});
     }
-    // In manual mode, each event that the user triggered is a step, even if it has no row.
-    if (world_.config.time_mode == sim::TimeMode::Manual && now_ < history().known_until()) {
-        step_to(run_.next_event(position()));
-        return {};
-    }
-    // A repeating row may continue beyond the known history, and all of it is one step.
-    const sim::Time from = history().known_until();
-    NextRow next{.highlights = known,
-                 .expanded = step.expanded,
-                 .after = now_,
-                 .partial_end = row ? std::optional(row->to) : std::nullopt};
-    search_ = EventSearch(run_, {branch_, from}, std::move(next), std::min(from + kNextRowHorizon, sim::kLatest))
-                  .with_outcome({.key = "sought.none_row", .values = {{"time", seconds_text(kNextRowHorizon, 0)}}});
-    continue_search();
+    stop_search_ = search;
+    continue_stop_search();
     return take_notice();
+}
+
+void Session::continue_stop_search() {
+    const StopSearch search = *stop_search_;
+    const auto forecast = forecast_.look_ahead(run_, position(), search.latest, kSearchEventsPerFrame);
+    stop_search_->searched_until = std::max(now_, forecast.final_until);
+    if (!forecast.is_complete) return;
+    stop_search_.reset();
+    const sim::Time next = forecast.stops.after(now_).value_or(sim::kNever);
+    step_to(next <= search.latest ? next : search.fallback);
+}
+
+history::StopInterval Session::stop_interval() const {
+    const sim::Time latest = now_ + static_cast<sim::Time>(kForecastSeconds * speed_ * sim::kSecond);
+    return forecast_.look_ahead(run_, position(), latest, kForecastEventsPerCall).stops.interval_at(now_);
 }
 
 Session::Result Session::handle(const SeekForward& action) {

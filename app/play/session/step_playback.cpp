@@ -18,7 +18,7 @@ constexpr double kSecondsAfterTimeLapse = 0.75;
 
 // The minimum real seconds for a message to travel its path, or for a ring to run down.
 constexpr double kRoutineSeconds = 4.0 / 60; // any message or heartbeat ring; in under four frames it would jump
-constexpr double kNewsSeconds = 0.45;        // a message whose arrival gets a row in the event list
+constexpr double kNewsSeconds = 0.45;        // a message whose arrival belongs to a stop, or ends the step
 constexpr double kElectionRingSeconds = 0.8; // the ring of an election timeout
 
 // A step shows at most this many of its last events, and passes the earlier ones in the time-lapse. This bounds the
@@ -46,11 +46,6 @@ struct Stretch {
     }
 };
 
-bool has_highlight_at(const history::History& history, sim::Time at) {
-    const history::Highlights& highlights = history.highlights();
-    return highlights.first_after(at - 1) != highlights.first_after(at);
-}
-
 // Slows the stretch down for everything that moves in this world. The step ends at `step_end`.
 void make_world_visible(Stretch& stretch, const sim::World& world, const history::History& history,
                         sim::Time step_end) {
@@ -59,7 +54,8 @@ void make_world_visible(Stretch& stretch, const sim::World& world, const history
             stretch.make_visible({message->sent, message->sent + render::kDepartureTime}, kNewsSeconds / 2);
             continue;
         }
-        const bool is_news = !message->lost && message->due <= step_end && has_highlight_at(history, message->due);
+        const bool ends_step = message->due == step_end;
+        const bool is_news = ends_step || (message->due < step_end && history.stops().has_event_at(message->due));
         const sim::Progress progress = sim::progress_at(*message, world.now);
         const sim::Time flight_time = progress.elapsed + progress.remaining;
         stretch.make_visible({message->due - flight_time, message->due}, is_news ? kNewsSeconds : kRoutineSeconds);

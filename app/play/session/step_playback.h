@@ -13,7 +13,7 @@ namespace app {
 std::vector<render::Approach> approaches_of(const sim::InputSequence& inputs, const sim::World& world,
                                             sim::Time until = sim::kNever);
 
-// A step plays as fast as the eye can follow. It slows down for messages whose arrival gets a row in the event list. If
+// A step plays as fast as the eye can follow. It slows down for messages whose arrival belongs to a stop. If
 // that would take too long, the beginning passes in a time-lapse, and only the end is played.
 class StepPlayback {
   public:

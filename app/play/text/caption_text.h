@@ -4,9 +4,10 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
-#include "raft/history/event_rows.h"
 #include "raft/history/history.h"
+#include "raft/why/answers/claim.h"
 #include "render/picture.h"
 
 namespace app {
@@ -15,7 +16,7 @@ namespace app {
 struct Caption {
     enum class Tone : std::uint8_t {
         Plain,
-        Past,    // something newer is about to happen, or it happened a while ago
+        Past,    // something newer is about to happen
         Prompt,  // it asks or advises the user
         Trouble, // a flaw has acted
     };
@@ -25,6 +26,9 @@ struct Caption {
     Tone tone = Tone::Plain;
     std::string warning = {};    // above the text, in place of the note
     raft::NodeSet subjects = {}; // the stage marks them
+    // The button "Why?" asks why the claim is false, or else explains the event. Without either there is no button.
+    std::optional<why::Claim> question = {};
+    std::uint64_t event = 0;
 
     friend bool operator==(const Caption&, const Caption&) = default;
 };
@@ -35,18 +39,30 @@ void mark_subjects(render::View& view, const Caption& caption);
 // Puts the caption below a picture, and marks its subjects. `texts` then refers to the caption.
 void add_to_picture(const Caption& caption, render::PictureTexts& texts, render::View& view);
 
-// Describes the last row of the event list up to this time, or the state of the cluster if there is none yet.
-Caption caption_of_last_row(const history::History& history, sim::Time now, const history::ExpandedRows& expanded,
-                            const render::Catalog& catalog);
+// The values for the placeholders of the texts "caption.*", which mostly have the same names.
+struct CaptionFacts {
+    raft::NodeId node = raft::kNobody;
+    raft::NodeId peer = raft::kNobody;
+    raft::NodeSet nodes = {}; // their number chooses the plural; if there are none, {agreeing} does
+    raft::Term term = 0;
+    raft::Term other_term = 0;
+    raft::Index first = 0; // {entries} names the entries from `first` to `index`
+    raft::Index index = 0;
+    std::string op = {};
+    std::string old_op = {};
+    raft::Quorum quorum = {}; // {agreeing}, {needed} and {members}
+};
+std::string fill_caption(std::string_view key, const CaptionFacts& facts, const render::Catalog& catalog);
 
-// Describes what happened at exactly this time, even if it is too minor for a row.
+// These turn the title and the detail of a Sentence into the two lines of a caption.
+std::string full_sentence(std::string_view clause, const render::Catalog& catalog);
+std::string note_of_reason(const std::string& reason, const render::Catalog& catalog);
+
+// Describes one event in the words of the event list, with only the condition that decided it.
+Caption caption_of_event(const history::History& history, const history::RecordedEvent& event,
+                         const render::Catalog& catalog);
+
+// Describes the most important event at exactly this time, however minor it is. Empty if there are only inputs.
 Caption caption_of_moment(const history::History& history, sim::Time at, const render::Catalog& catalog);
-
-// Returns the term of a split vote (§5.2): several candidates reach a majority of the nodes, but the votes are so
-// divided that none of them can win. Returns nullopt if there is none, and always for a flawed cluster or a trace.
-std::optional<raft::Term> split_term(const sim::World& world);
-
-// `term` must be the result of split_term().
-Caption caption_of_split_vote(const sim::World& world, raft::Term term, const render::Catalog& catalog);
 
 } // namespace app

@@ -68,13 +68,13 @@ std::optional<Sentence> abandoned_change_sentence(const history::Highlights& hig
         .citation = {}};
 }
 
+} // namespace
+
 void mark_as_wrong(Sentence& answer, const Catalog& catalog) {
     answer.tone = history::Tone::Trouble;
     answer.title = catalog.fill("event.wrong_answer", {{"answer", answer.title}});
     answer.detail = catalog.get("event.wrong_answer.means");
 }
-
-} // namespace
 
 MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor, const Catalog& catalog) {
     const int nodes = history.newest_world().node_count();
@@ -83,7 +83,6 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
     std::map<raft::NodeId, MostImportant> by_node;
     std::vector<AppliedInput> inputs;
     MomentText text;
-    int max_weight = 0;
     for (const auto& [page, record] : history.events(at, at)) {
         const bool is_wrong = history::is_wrong_answer(record, history.operations());
         const bool listed = include_minor || is_wrong || !history::is_minor(page, record);
@@ -97,8 +96,6 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
         }
         if (!listed || is_superseded(history, record)) continue;
         const int weight = history::weight_of(page, record);
-        if (weight > max_weight) text.op = command_text_of(page, record);
-        max_weight = std::max(max_weight, weight);
         const std::size_t index = all.size();
         all.push_back(sentence_of(page, record, nodes, catalog));
         if (is_wrong) mark_as_wrong(all.back(), catalog);
@@ -216,8 +213,22 @@ Sentence sentence_of_load(const history::Highlights& highlights, const history::
 
 } // namespace
 
-Sentence sentence_of_grouped_row(const history::Highlights& highlights, const history::EventRow& row,
-                                 const MomentText& first, const Catalog& catalog) {
+std::string title_of_similar_steps(raft::NodeSet nodes, const history::RecordedEvent& example, const Catalog& catalog) {
+    const auto& [page, record] = example;
+    const TitleKeys keys = keys_of(history::similar_step_of(static_cast<raft::NodeEventKind>(record.subkind)));
+    return catalog.fill(record.first < record.last ? keys.several : keys.single,
+                        {{"nodes", listed_names(nodes, catalog)},
+                         {"node", node_name(record.node, catalog)},
+                         {"peer", node_name(record.peer, catalog)},
+                         {"first", std::to_string(record.first)},
+                         {"index", std::to_string(record.last)},
+                         {"term", std::to_string(record.term)},
+                         {"op", command_text_of(page, record)}});
+}
+
+Sentence sentence_of_grouped_row(const history::History& history, const history::EventRow& row, const MomentText& first,
+                                 const Catalog& catalog) {
+    const history::Highlights& highlights = history.highlights();
     const HighlightSlice group = highlights.all().slice(row.first, row.count);
     const history::Highlight& highlight = group.front();
     if (highlight.similar_step == history::SimilarStep::LoadReplication)
@@ -234,26 +245,15 @@ Sentence sentence_of_grouped_row(const history::Highlights& highlights, const hi
         sentence.rule.reset();
         return sentence;
     }
-    // These events are grouped by the peer, not by the node.
-    const bool by_peer = highlight.similar_step == history::SimilarStep::CountsVote ||
-                         highlight.similar_step == history::SimilarStep::CountsRefusal ||
-                         highlight.similar_step == history::SimilarStep::CountsPreVote ||
-                         highlight.similar_step == history::SimilarStep::CountsPreVoteRefusal ||
-                         highlight.similar_step == history::SimilarStep::BacksUp;
+    const bool by_peer = history::is_grouped_by_peer(highlight.similar_step);
     raft::NodeSet nodes;
-    for (const history::Highlight& member : group)
-        nodes.insert(by_peer ? member.peer : member.node);
-    if (nodes.size() == 1) return sentence;
+    for (const history::Highlight& member : group) {
+        const raft::NodeId named = by_peer ? member.peer : member.node;
+        if (named < raft::kMaxNodes) nodes.insert(named);
+    }
+    if (nodes.size() <= 1) return sentence;
     if (!by_peer) sentence.node = raft::kNobody;
-    const TitleKeys keys = keys_of(highlight.similar_step);
-    sentence.title = catalog.fill(highlight.first < highlight.last ? keys.several : keys.single,
-                                  {{"nodes", listed_names(nodes, catalog)},
-                                   {"node", node_name(highlight.node, catalog)},
-                                   {"peer", node_name(highlight.peer, catalog)},
-                                   {"first", std::to_string(highlight.first)},
-                                   {"index", std::to_string(highlight.last)},
-                                   {"term", std::to_string(highlight.term)},
-                                   {"op", first.op}});
+    sentence.title = title_of_similar_steps(nodes, history.event(highlight.number), catalog);
     return sentence;
 }
 

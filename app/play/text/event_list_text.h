@@ -16,17 +16,24 @@ namespace app {
 struct MomentText {
     std::vector<Sentence> sentences;       // in order; mostly one for each node, client and input
     std::vector<std::string> other_titles; // titles of the less important events of the same nodes
-    std::string op;         // the command of the entry in the most important event, such as "SET 5"; may be empty
-    bool has_input = false; // the user did something
+    bool has_input = false;                // the user did something
 };
 
 // With `include_minor`, heartbeats and other minor events are included.
 MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor,
                           const render::Catalog& catalog);
 
+// Changes the sentence of a client's answer to say that the answer is wrong.
+void mark_as_wrong(Sentence& answer, const render::Catalog& catalog);
+
+// Says that several nodes take the same step as the example, or that its node takes the step for each of them; see
+// history::is_grouped_by_peer.
+std::string title_of_similar_steps(raft::NodeSet nodes, const history::RecordedEvent& example,
+                                   const render::Catalog& catalog);
+
 // Describes several similar highlights in one row. `first` is the text of the first one.
-Sentence sentence_of_grouped_row(const history::Highlights& highlights, const history::EventRow& row,
-                                 const MomentText& first, const render::Catalog& catalog);
+Sentence sentence_of_grouped_row(const history::History& history, const history::EventRow& row, const MomentText& first,
+                                 const render::Catalog& catalog);
 
 // Describes a row of heartbeat rounds.
 Sentence sentence_of_rounds(const history::EventRow& row, const render::Catalog& catalog);

@@ -118,8 +118,9 @@ bool adds_several_servers(const raft::NodeEvent& event) {
 }
 
 void describe_node_event(Sentence& sentence, const history::Page& page, const history::Record& record, int nodes,
-                         const Catalog& catalog) {
-    const history::Decision decision = history::decision_of(page.node_event_of(record), {});
+                         const Catalog& catalog, Conditions conditions) {
+    history::Decision decision = history::decision_of(page.node_event_of(record), {});
+    if (conditions == Conditions::Deciding) decision.conditions = {};
     const raft::NodeEvent& event = decision.event;
     const bool has_command =
         event.entry.term != 0 || event.entry.command.op == raft::Op::Other || event.kind == NodeEventKind::UsesMembers;
@@ -293,10 +294,13 @@ std::string event_key(NodeEventKind kind) {
     return event_key_for_name(raft::name_of(kind));
 }
 
-Sentence sentence_of(const history::Page& page, const history::Record& record, int nodes, const Catalog& catalog) {
+Sentence sentence_of(const history::Page& page, const history::Record& record, int nodes, const Catalog& catalog,
+                     Conditions conditions) {
     Sentence sentence{.at = record.at, .number = page.number_of(record), .node = record.node};
     switch (record.kind) {
-        case history::Record::Kind::NodeEvent: describe_node_event(sentence, page, record, nodes, catalog); break;
+        case history::Record::Kind::NodeEvent:
+            describe_node_event(sentence, page, record, nodes, catalog, conditions);
+            break;
         case history::Record::Kind::Message: describe_message(sentence, page, record, catalog); break;
         case history::Record::Kind::Timer: describe_timer(sentence, record, catalog); break;
         case history::Record::Kind::Disk: describe_disk(sentence, record, catalog); break;

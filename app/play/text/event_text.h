@@ -29,9 +29,12 @@ struct Sentence {
     std::vector<std::string> parts = {};       // one text per input, if the sentence describes several inputs
 };
 
+// Which conditions the reason of a granted request names.
+enum class Conditions : std::uint8_t { All, Deciding };
+
 // Describes a record of the page; `nodes` is the size of the cluster.
 Sentence sentence_of(const history::Page& page, const history::Record& record, int nodes,
-                     const render::Catalog& catalog);
+                     const render::Catalog& catalog, Conditions conditions = Conditions::All);
 
 // The key of an event's title. Tests check that every language has it.
 std::string event_key(raft::NodeEventKind kind);

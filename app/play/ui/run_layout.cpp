@@ -400,7 +400,7 @@ void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size, floa
         ImGui::SetCursorPos({0, available_height});
         stage_controls(style_, context_, controls, {memory_.stage, memory_.stage_corner, memory_.value}, actions_);
     }
-    run_caption(style_, context_, caption);
+    run_caption(style_, context_, caption, actions_);
     ImGui::EndChild();
 }
 

@@ -171,7 +171,12 @@ std::string RunScreen::spoken_lesson_text() const {
 
 std::string RunScreen::spoken_text() const {
     if (document_.lesson_in_control()) return spoken_lesson_text();
-    if (data_.events == nullptr) return {}; // before the first frame
+    if (data_.events == nullptr) return {};                           // before the first frame
+    if (data_.caption != nullptr && !document_.session().playing()) { // a stop need not have a row
+        std::string text = data_.caption->text;
+        if (!data_.caption->note.empty()) append_sentence(text, data_.caption->note, catalog());
+        return text;
+    }
     const auto past = std::span(data_.events->rows).first(data_.events->past_count);
     for (auto row = past.rbegin(); row != past.rend(); ++row) {
         if (row->is_heartbeats || row->sentences.empty()) continue;
@@ -187,11 +192,22 @@ std::string RunScreen::spoken_focus() const {
     return target ? app::spoken_text(*target, document_.session().world(), catalog()) : std::string();
 }
 
+// A lesson has its own text and its own speed.
+bool RunScreen::follows_stops() const {
+    return document_.session().playing() && !document_.lesson_in_control();
+}
+
+history::StopInterval RunScreen::stop_interval() const {
+    return follows_stops() ? document_.session().stop_interval() : history::StopInterval{};
+}
+
+SlowMotion RunScreen::slow_motion() const {
+    return settings().slow_motion && follows_stops() ? SlowMotion::Everything : SlowMotion::Off;
+}
+
 double RunScreen::speed() const {
     const Session& session = document_.session();
-    const bool slows = settings().slow_motion && session.playing() && !document_.lesson_in_control();
-    return slowed_speed(session.speed(), slows ? SlowMotion::Everything : SlowMotion::Off, session.world(),
-                        document_.speed_factor());
+    return slowed_speed(session.speed(), slow_motion(), session.world(), stop_interval(), document_.speed_factor());
 }
 
 void RunScreen::tick(const Style& style, double seconds) {
@@ -200,7 +216,8 @@ void RunScreen::tick(const Style& style, double seconds) {
     // A press first skips to the end of the step that is being played, so that quick presses do not queue up.
     if (is_anything_pressed()) session.finish_step();
     session.set_plays_steps(!style.reduced_motion);
-    session.tick(seconds, frozen() ? 0 : speed());
+    session.tick(seconds, frozen() ? 0 : speed(),
+                 frame_limit(session.speed(), slow_motion(), stop_interval(), document_.speed_factor()));
     discard_requests_of_healed_sides(view_state_, groups, session.world());
     advance_lesson(seconds);
     if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
@@ -208,7 +225,7 @@ void RunScreen::tick(const Style& style, double seconds) {
     send_held_requests();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
 
-    update_panel_data(style, seconds);
+    update_panel_data(style);
     dismiss_outdated_refusal();
 }
 
@@ -222,35 +239,35 @@ void RunScreen::dismiss_outdated_refusal() {
     if (current_reason.key != notice->key) notice.reset();
 }
 
-void RunScreen::update_panel_data(const Style& style, double seconds) {
+void RunScreen::update_panel_data(const Style& style) {
     Session& session = document_.session();
     if (document_.lesson_in_control()) view_state_.compared_branch.reset(); // a lesson shows a single branch
     session.set_compared_branch(view_state_.compared_branch);
     if (view_state_.compared_branch) session.advance_other_branch(*view_state_.compared_branch);
     // Reset the timeline's hover state if it belongs to another run.
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
-    data_ =
-        panel_data(memory_.panel_data, session, view_state_,
-                   {memory_.side.events.load_range(), memory_.timeline.hovered}, style.catalog, settings().language);
+    const Caption* caption = document_.lesson_in_control() ? nullptr : &update_caption(style);
+    data_ = panel_data(memory_.panel_data, session, view_state_,
+                       {memory_.side.events.load_range(), memory_.timeline.hovered, caption}, style.catalog,
+                       settings().language);
     if (document_.lesson_in_control() && lesson()->run_beside() != nullptr && !view_state_.is_why_revealed()) {
         data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
     }
-    if (!document_.lesson_in_control()) data_.caption = &advance_captions(style, seconds);
 }
 
-const Caption& RunScreen::advance_captions(const Style& style, double seconds) {
+const Caption& RunScreen::update_caption(const Style& style) {
     using Playback = CaptionTrack::Playback;
     const Session& session = document_.session();
     Playback playback = session.playing() ? Playback::Playing : Playback::Paused;
     if (session.step() != nullptr) playback = Playback::Stepping;
-    return memory_.panel_data.captions.update({.history = session.history(),
+    return memory_.panel_data.captions.update({.run = session.run(),
+                                               .branch = session.position().branch,
                                                .world = session.world(),
                                                .playback = playback,
-                                               .seconds = seconds,
-                                               .version = session.version(),
+                                               .interval = stop_interval(),
+                                               .speed = speed(),
                                                .language = settings().language,
-                                               .every_message = view_state_.minor_events,
-                                               .expanded = &view_state_.expanded},
+                                               .every_message = view_state_.minor_events},
                                               style.catalog);
 }
 
@@ -262,7 +279,7 @@ RunContext RunScreen::context(const WindowContext& window) const {
             .data = data_,
             .scenario_hint = scenario_hint(),
             .earlier_runs = play_state(workspace()).autosave.earlier(),
-            .speed = speed(),
+            .speed = clamp_speed(speed()), // between two close stops, the true number would not fit its button
             .is_finished = is_finished(),
             .lesson = lesson(),
             .card_languages = lesson_languages(),
@@ -374,7 +391,7 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
 
 // Removes from the view what the action will make outdated.
 void RunScreen::clear_view_before(const SessionAction& action) {
-    if (std::holds_alternative<StepToRow>(action)) view_state_.card_open = false; // it would cover the step
+    if (std::holds_alternative<StepToStop>(action)) view_state_.card_open = false; // it would cover the step
     // The hovered item may have changed, so hide its card until the mouse moves.
     if (std::holds_alternative<ApplyInputs>(action)) {
         view_state_.hovered.reset();

@@ -53,6 +53,9 @@ class RunScreen final : public Screen {
     void handle_after_lesson(const LessonAction& action, Actions& consequences);
     std::optional<ShareLink> link_to_step() const;
     std::string_view scenario_hint() const;
+    bool follows_stops() const;
+    history::StopInterval stop_interval() const;
+    SlowMotion slow_motion() const;
     double speed() const; // the effective playback speed, including slow motion
     CardLanguages lesson_languages() const;
     LessonOptions lesson_options() const; // requires a lesson
@@ -61,9 +64,9 @@ class RunScreen final : public Screen {
     std::string spoken_lesson_text() const;
     void clear_view_before(const SessionAction& action);
     void dismiss_outdated_refusal();
-    void update_panel_data(const Style& style, double seconds);
+    void update_panel_data(const Style& style);
     void advance_lesson(double seconds);
-    const Caption& advance_captions(const Style& style, double seconds);
+    const Caption& update_caption(const Style& style);
     void send_held_requests();
     void focus_question();
     void save_progress();

@@ -1,9 +1,10 @@
 // Checks the summaries in the event list. A row that groups several events must say what happened in its period. The
-// line of a story (all events of one request, election or log repair) must describe its present state.
+// line of a story (all events of one request, election or log repair) must be true at the time that it shows, and
+// must still describe the present state.
 #include <algorithm>
-#include <cctype>
 #include <set>
 #include <span>
+#include <stdexcept>
 
 #include "app/framework/text/short_text.h"
 #include "app/play/panel_data/event_list_data.h"
@@ -39,7 +40,7 @@ void check_rows(Moment& moment) {
         const app::MomentText text = app::text_of_moment(history, row.from, /*include_minor=*/false, Moment::catalog());
         const Subject subject{.detail = RowPeriod{row.from, row.to}};
         if (row.count > 1)
-            moment.check(app::sentence_of_grouped_row(highlights, row, text, Moment::catalog()).title, subject);
+            moment.check(app::sentence_of_grouped_row(history, row, text, Moment::catalog()).title, subject);
         // The sentence about a dropped change of members has no event, and comes last.
         if (row.count == 1 && !text.sentences.empty()) moment.check(text.sentences.back().title, subject);
         previous_end = row.to;
@@ -189,22 +190,27 @@ const Registration kEventRows([](Registry& registry) {
 
 // --- Stories ---
 
-// The subject of a story's line is its first event.
+// The subject of a story's line is its first event, and the detail is the time that it shows.
 void check_stories(Moment& moment) {
     const history::ExpandedRows none;
     app::EventListCache cache;
     const app::EventListData& list = app::list_events(
         cache, moment.session().history(),
         {.now = moment.now(), .expanded = none, .limits = {10'000, 0}, .world = &moment.world()}, Moment::catalog());
+    sim::Cursor cursor(moment.run().config);
     for (const app::ListedEvent& line : list.lines) {
+        if (line.at < cursor.now()) throw std::logic_error("the lines are not sorted by time");
+        cursor.play(sim::InputSequence(moment.run().inputs), line.at);
         const bool is_story = line.fold_key != 0;
         if (!is_story) continue;
-        const Subject subject{.event = &moment.past().event(line.sentences.front().number)};
+        const Event* first = &moment.past().event(line.sentences.front().number);
         std::vector<std::string> texts = line.details;
         texts.push_back(line.sentences.front().title);
         for (const std::string& text : texts) {
             // Any other text is the sentence of one of its events.
-            if (phrases_in(text).front().key.starts_with("line.")) moment.check(text, subject);
+            if (!phrases_in(text).front().key.starts_with("line.")) continue;
+            moment.check(text, {.event = first, .world = &cursor.world(), .detail = line.at});
+            moment.check(text, {.event = first, .detail = line.at});
         }
     }
 }
@@ -213,7 +219,7 @@ void check_stories(Moment& moment) {
 bool has_acted(const Context& context, raft::NodeId node, NodeEventKind kind,
                const std::function<bool(const Event&, const Acted&)>& matches) {
     return std::ranges::any_of(
-        context.moment.past().between(context.subject.event->at, context.moment.now()),
+        context.moment.past().between(context.subject.event->at, context.world.now),
         [&](const Event& event) { return event.node == node && event.is(kind) && matches(event, *event.as<Acted>()); });
 }
 
@@ -225,8 +231,9 @@ bool holds_for_each(raft::NodeSet nodes, const std::function<bool(raft::NodeId)>
     return !nodes.empty();
 }
 
-bool commits(const Recording& recording, const raft::Entry& request) {
+bool commits(const Recording& recording, const raft::Entry& request, sim::Time until = sim::kNever) {
     return std::ranges::any_of(recording.steps, [&](const auto& step) {
+        if (step->world.now > until) return false;
         const raft::Node& node = step->after();
         for (raft::Index i = step->before.commit_index + 1; i <= std::min(node.commit_index, node.log.last_index());
              ++i) {
@@ -254,7 +261,7 @@ void add_entry_statement(Registry& registry, std::string_view key,
     registry.statement(key, [is_true](const Phrase& said, const Context& context) {
         const auto& request = std::get<sim::ClientEvent>(context.subject.event->payload);
         const Event* append = nullptr;
-        for (const Event& event : context.moment.past().events) {
+        for (const Event& event : context.moment.past().between(0, context.world.now)) {
             if (!event.is(NodeEventKind::AppendsRequest)) continue;
             const raft::Entry& entry = event.as<Acted>()->event.entry;
             if (entry.client == request.client && entry.request == request.request) append = &event;
@@ -269,7 +276,7 @@ void add_entry_statement(Registry& registry, std::string_view key,
 bool has_client_event(const Context& context,
                       const std::function<bool(const Event&, const sim::ClientEvent&)>& matches) {
     const auto& request = std::get<sim::ClientEvent>(context.subject.event->payload);
-    return std::ranges::any_of(context.moment.past().events, [&](const Event& event) {
+    return std::ranges::any_of(context.moment.past().between(0, context.world.now), [&](const Event& event) {
         const auto* other = event.as<sim::ClientEvent>();
         return other != nullptr && other->client == request.client && other->request == request.request &&
                matches(event, *other);
@@ -278,18 +285,18 @@ bool has_client_event(const Context& context,
 
 void add_request_stories(Registry& registry) {
     using Append = const raft::NodeEvent&;
-    add_entry_statement(
-        registry, "line.committed", [](const Phrase&, Append append, raft::NodeId, const Context& context) {
-            // With a flaw, the entry may have replaced one below its node's commit index.
-            const auto covers_it = [&](const sim::Server& server) {
-                return !server.node.options.is_correct_raft() && append.index <= server.node.commit_index &&
-                       server.node.log.at(append.index) == append.entry;
-            };
-            return commits(context.moment.past(), append.entry) ||
-                   std::ranges::any_of(context.world.servers, covers_it);
-        });
+    add_entry_statement(registry, "line.committed",
+                        [](const Phrase&, Append append, raft::NodeId, const Context& context) {
+                            // With a flaw, an entry may be committed more than once.
+                            const auto at = context.detail<sim::Time>();
+                            const bool is_dated_late = context.moment.world().config.options.is_correct_raft() &&
+                                                       commits(context.moment.past(), append.entry, at - 1);
+                            return commits(context.moment.past(), append.entry, at) && !is_dated_late;
+                        });
     add_entry_statement(registry, "line.lost", [](const Phrase&, Append append, raft::NodeId, const Context& context) {
-        return is_never_committed(context, append.entry);
+        const sim::EntryId& committed = context.world.committed;
+        return is_never_committed(context, append.entry) &&
+               (committed.index >= append.index || committed.term > append.entry.term);
     });
     add_entry_statement(
         registry, "line.waits", [](const Phrase& said, Append append, raft::NodeId node, const Context& context) {
@@ -311,6 +318,15 @@ void add_request_stories(Registry& registry) {
         return has_client_event(context, [&](const Event&, const sim::ClientEvent& event) {
             return event.kind == sim::ClientEvent::Kind::Done && said.text("op") == app::command_text(event.command) &&
                    said.text("result") == std::to_string(event.result);
+        });
+    });
+    registry.statement("line.since", [](const Phrase& said, const Context& context) {
+        const auto has_ended = [](const Event&, const sim::ClientEvent& event) {
+            return event.kind >= sim::ClientEvent::Kind::Done;
+        };
+        return !has_client_event(context, has_ended) && has_client_event(context, [&](const Event& event,
+                                                                                      const sim::ClientEvent& client) {
+            return client.kind == sim::ClientEvent::Kind::Asks && said.text("time") == app::seconds_text(event.at);
         });
     });
     registry.statement("line.no_retry", [](const Phrase& said, const Context& context) {
@@ -337,7 +353,9 @@ void add_request_stories(Registry& registry) {
 void add_election_stories(Registry& registry) {
     registry.statement("line.wins", [](const Phrase& said, const Context& context) {
         return has_acted(context, said.node("node"), NodeEventKind::BecomesLeader,
-                         [&](const Event&, const Acted& acted) { return acted.event.term == said.number("term"); });
+                         [&](const Event& event, const Acted& acted) {
+                             return acted.event.term == said.number("term") && event.at == context.detail<sim::Time>();
+                         });
     });
     registry.statement("line.candidates", [](const Phrase& said, const Context& context) {
         return std::cmp_equal(said.number("count"), said.nodes("nodes").size()) &&
@@ -349,7 +367,7 @@ void add_election_stories(Registry& registry) {
     });
     registry.statement("line.no_winner", [](const Phrase& said, const Context& context) {
         const auto happened = [&](NodeEventKind kind) {
-            return std::ranges::any_of(context.moment.past().events, [&](const Event& event) {
+            return std::ranges::any_of(context.moment.past().between(0, context.world.now), [&](const Event& event) {
                 return event.is(kind) && event.as<Acted>()->event.term == said.number("term");
             });
         };
@@ -366,9 +384,10 @@ void add_election_stories(Registry& registry) {
 
 void add_repair_stories(Registry& registry) {
     registry.statement("line.steps_down", [](const Phrase& said, const Context& context) {
-        return has_acted(context, said.node("node"), NodeEventKind::StepsDown, [](const Event&, const Acted& acted) {
-            return acted.step->before.role == raft::Role::Leader;
-        });
+        return has_acted(
+            context, said.node("node"), NodeEventKind::StepsDown, [&](const Event& event, const Acted& acted) {
+                return acted.step->before.role == raft::Role::Leader && event.at == context.detail<sim::Time>();
+            });
     });
     registry.statements({"line.overwrites", "line.sends_missing"}, [](const Phrase& said, const Context& context) {
         const auto kind =
@@ -379,20 +398,6 @@ void add_repair_stories(Registry& registry) {
             });
         });
     });
-    registry.statements({"line.is_lost", "line.are_lost"}, [](const Phrase& said, const Context& context) {
-        // Each command that is never committed is erased from the listed ones, and none may remain.
-        std::string unexplained = said.text("op") + (said.has("ops") ? said.text("ops") : "");
-        for (const Event& event : context.moment.past().events) {
-            if (!event.is(NodeEventKind::AppendsRequest)) continue;
-            const raft::Entry& entry = event.as<Acted>()->event.entry;
-            const std::string op = app::command_text(entry.command);
-            const std::size_t at = unexplained.find(op);
-            // "SET 1" must not match the beginning of "SET 12".
-            const bool is_whole = at != std::string::npos && std::isdigit(unexplained.c_str()[at + op.size()]) == 0;
-            if (is_whole && is_never_committed(context, entry)) unexplained.erase(at, op.size());
-        }
-        return unexplained.empty();
-    });
 }
 
 const Registration kStoryLines([](Registry& registry) {
@@ -400,9 +405,8 @@ const Registration kStoryLines([](Registry& registry) {
     add_request_stories(registry);
     add_election_stories(registry);
     add_repair_stories(registry);
-    registry.labels({"line.and"});
     // The clients of these runs retry. EventList.calls_a_write_lost_only_if_it_is_never_committed has ones that do not.
-    registry.rare({"line.no_retry", "line.lost", "line.is_lost", "line.are_lost"});
+    registry.rare({"line.no_retry", "line.lost"});
 });
 
 } // namespace

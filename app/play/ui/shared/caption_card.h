@@ -11,12 +11,14 @@ namespace app {
 struct CaptionCardPlan {
     ImVec2 size;             // it stays the same for all captions, so that nothing around the card moves
     bool is_compact = false; // less padding, and a smaller note
-    // A subtitle is centered vertically, and omits a note that does not fit. Any other caption scrolls.
+    // A subtitle is centered vertically, and omits a note that does not fit. It keeps space at its right for
+    // the button "Why?". Any other caption scrolls.
     bool is_subtitle = false;
 };
 
 // Draws at ImGui's cursor. The text is as large as fits. `draw_buttons` adds a row of buttons below it.
-void caption_card(const Style& style, const Caption& caption, const CaptionCardPlan& plan,
+// Returns whether "Why?" was pressed.
+bool caption_card(const Style& style, const Caption& caption, const CaptionCardPlan& plan,
                   const std::function<void()>& draw_buttons = {});
 
 } // namespace app

@@ -48,12 +48,17 @@ RunCaptionPlan plan_run_caption(const Style& style, ImVec2 stage_size, StageCont
     return below_controls(kWithoutNote);
 }
 
-void run_caption(const Style& style, const RunContext& context, const RunCaptionPlan& plan) {
+void run_caption(const Style& style, const RunContext& context, const RunCaptionPlan& plan, Actions& actions) {
     if (plan.card.height <= 0) return;
     const SymbolScope symbols(style, context.world);
     ImGui::SetCursorPos({plan.card.x, plan.card.y});
-    caption_card(style, *context.data.caption,
-                 {.size = {plan.card.width, plan.card.height}, .is_compact = true, .is_subtitle = true});
+    const Caption& caption = *context.data.caption;
+    const CaptionCardPlan card{.size = {plan.card.width, plan.card.height}, .is_compact = true, .is_subtitle = true};
+    if (!caption_card(style, caption, card)) return;
+    // The Why tab would otherwise move on to later events, or explain the selected node.
+    if (context.session.playing()) actions.emplace_back(PlayOrPause{});
+    actions.emplace_back(Select{});
+    actions.emplace_back(AskWhyNot{caption.question});
 }
 
 } // namespace app

@@ -18,6 +18,6 @@ struct RunCaptionPlan {
 RunCaptionPlan plan_run_caption(const Style& style, ImVec2 stage_size, StageControlsPlan& controls);
 
 // Draws in the current ImGui window, which is the stage.
-void run_caption(const Style& style, const RunContext& context, const RunCaptionPlan& plan);
+void run_caption(const Style& style, const RunContext& context, const RunCaptionPlan& plan, Actions& actions);
 
 } // namespace app

@@ -1,4 +1,4 @@
-// The rows of the event list, and the arrow keys that step through them.
+// The rows of the event list, and the stops of the arrow keys.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -36,41 +36,37 @@ std::vector<sim::Time> stop_times(app::Session& session, const app::SessionActio
 
 class EventRows : public testing::TestWithParam<std::uint64_t> {};
 
-TEST_P(EventRows, are_each_visited_once_by_the_arrow_keys) {
+TEST_P(EventRows, of_faults_wins_and_commits_are_stops_in_both_directions) {
     app::Session session(random_run(GetParam()));
-    app_tests::seek_to(session, kEnd);
-    const history::Highlights& known = session.history().highlights();
-    const auto listed = history::rows_around(known, kEnd, 100'000, 0, {});
-    ASSERT_EQ(listed.rows.size(), listed.past);
-    std::vector<sim::Time> ends;
-    for (const history::EventRow& row : listed.rows) {
-        if (!row.open) ends.push_back(row.to);
+    app_tests::seek_to(session, 0);
+    std::vector<sim::Time> forward = stop_times(session, app::StepToStop{true, {}});
+    const history::History& known = session.history();
+    for (const history::Highlight& highlight : known.highlights().all()) {
+        const bool commits =
+            highlight.is(history::EventKind::Commit) && highlight.similar_step != history::SimilarStep::LoadReplication;
+        const bool needs_stop = commits || highlight.wins_election || highlight.is(history::EventKind::Fault);
+        if (!needs_stop || highlight.at == 0 || highlight.at > kEnd) continue;
+        EXPECT_TRUE(std::ranges::binary_search(forward, highlight.at)) << highlight.at;
     }
-    ASSERT_FALSE(ends.empty());
-    EXPECT_TRUE(std::ranges::is_sorted(ends));
-
-    const std::size_t closed_row_count = ends.size();
-    session.apply(app::GoTo{0});
-    std::vector<sim::Time> forward = stop_times(session, app::StepToRow{true, {}}, closed_row_count);
-    EXPECT_EQ(forward, ends);
+    // After a jump, steps backward leave out the rounds of heartbeats.
+    std::erase_if(forward, [&](sim::Time at) { return !known.stops().has_event_at(at); });
+    ASSERT_FALSE(forward.empty());
+    app_tests::seek_to(session, forward.back());
     forward.insert(forward.begin(), 0);
     forward.pop_back();
     std::ranges::reverse(forward);
-    EXPECT_EQ(stop_times(session, app::StepToRow{false, {}}), forward);
+    EXPECT_EQ(stop_times(session, app::StepToStop{false, {}}), forward);
 }
 
-TEST_P(EventRows, are_the_same_whether_later_events_are_known_or_not) {
+TEST_P(EventRows, have_the_same_stops_whether_later_events_are_known_or_not) {
     app::Session known(random_run(GetParam()));
     app_tests::seek_to(known, kEnd + 2 * sim::kSecond);
     app_tests::seek_to(known, 0);
     app::Session unknown(random_run(GetParam()));
     app_tests::seek_to(unknown, 0);
-    const auto steps = stop_times(unknown, app::StepToRow{true, {}});
+    const auto steps = stop_times(unknown, app::StepToStop{true, {}});
     ASSERT_FALSE(steps.empty());
-    const auto known_stops = stop_times(known, app::StepToRow{true, {}});
-    ASSERT_FALSE(known_stops.empty());
-    for (const sim::Time at : known_stops)
-        EXPECT_TRUE(std::ranges::find(steps, at) != steps.end() || at > kEnd - sim::kSecond) << at;
+    EXPECT_EQ(stop_times(known, app::StepToStop{true, {}}), steps);
     EXPECT_LE(unknown.run().known_until(unknown.position().branch), std::max(kEnd, unknown.now()))
         << "nothing after it is known";
 }
@@ -123,19 +119,27 @@ TEST_P(EventRows, headings_agree_with_the_world) {
     }
 }
 
-TEST(HeartbeatRounds, are_one_step_of_the_arrow_keys) {
-    app::Session session(app_tests::quiet_scenario());
-    app_tests::seek_to(session, 60 * sim::kSecond);
-    const auto back = stop_times(session, app::StepToRow{false, {}}, 1);
+TEST(HeartbeatRounds, are_skipped_on_the_way_to_an_input_and_back) {
+    file::Scenario scenario = app_tests::quiet_scenario();
+    scenario.inputs = {{90 * sim::kSecond, sim::Kill{0}}};
+    app::Session session(scenario);
+    app_tests::seek_to(session, 10 * sim::kSecond);
+    const auto back = stop_times(session, app::StepToStop{false, {}}, 1);
     ASSERT_EQ(back.size(), 1U);
     EXPECT_LT(back.front(), sim::kSecond) << "one step goes back to the election";
-    const sim::Time known = session.run().known_until(0);
-    session.apply(app::StepToRow{true, {}});
-    while (session.progress())
-        session.tick(0);
-    EXPECT_GT(session.now(), 59 * sim::kSecond);
-    EXPECT_EQ(session.run().known_until(0), known) << "a search does not extend the known history";
-    EXPECT_EQ(stop_times(session, app::StepToRow{false, {}}, 1), back);
+    stop_times(session, app::StepToStop{true, {}}, 1);
+    EXPECT_EQ(session.now(), 90 * sim::kSecond);
+    EXPECT_EQ(session.run().known_until(0), session.now()) << "a search does not extend the known history";
+    EXPECT_EQ(stop_times(session, app::StepToStop{false, {}}, 1), back);
+}
+
+TEST(ExpandedRow, has_a_stop_for_each_of_its_steps) {
+    app::Session session(app_tests::quiet_scenario());
+    app_tests::seek_to(session, sim::kSecond);
+    const auto highlights = session.history().highlights().all(); // a timeout, and then four votes
+    app_tests::seek_to(session, highlights[0].at);
+    EXPECT_EQ(stop_times(session, app::StepToStop{true, {highlights[1].number}}, 2),
+              std::vector({highlights[1].at, highlights[2].at}));
 }
 
 INSTANTIATE_TEST_SUITE_P(Random, EventRows, testing::Range<std::uint64_t>(1, 13));

@@ -27,7 +27,7 @@ std::vector<std::string> lines_of_rows(const std::string& keys, const std::strin
         if (row.count == 0) continue;
         const app::MomentText text = app::text_of_moment(history, row.from, false, catalog);
         if (row.count > 1) {
-            lines.push_back(app::sentence_of_grouped_row(history.highlights(), row, text, catalog).title);
+            lines.push_back(app::sentence_of_grouped_row(history, row, text, catalog).title);
             continue;
         }
         for (const app::Sentence& sentence : text.sentences)

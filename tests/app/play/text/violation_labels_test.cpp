@@ -70,7 +70,7 @@ std::vector<std::string> texts_on_stage(const app::Session& session) {
 int stops_with(app::Session& session, const std::string& part, sim::Time until) {
     int count = 0;
     for (int i = 0; i < 200 && session.now() < until; ++i) {
-        session.apply(app::StepToRow{.forward = true, .expanded = {}});
+        session.apply(app::StepToStop{.forward = true, .expanded = {}});
         while (!session.settled())
             session.tick(0);
         if (testing::Value(texts_on_stage(session), Contains(HasSubstr(part)))) ++count;

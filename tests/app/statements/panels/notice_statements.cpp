@@ -147,11 +147,6 @@ void add_search_notices(Registry& registry) {
             return violation->at > context.world.now;
         });
     });
-    registry.statement("sought.none_row", [](const Phrase&, const Context& context) {
-        return std::ranges::none_of(context.moment.future().steps, [](const auto& step) {
-            return step->before.role != step->after().role || step->before.log != step->after().log;
-        });
-    });
 }
 
 void add_other_predicates(Registry& registry) {
@@ -180,8 +175,8 @@ const Registration kNotices([](Registry& registry) {
     registry.source("searches for conditions", check_search_notices);
     // No source produces these yet: drawing code or the program chooses most of them.
     registry.rare({"rules.told", "rules.not_told", "node.log_not_told", "rules.off", "rules.switched_off",
-                   "rules.not_kept_to", "sought.none_row", "faults.why_drop_in_flight", "setup.own_latencies",
-                   "panel.no_events", "keys.why_no_cause", "compared.will_be_lost"});
+                   "rules.not_kept_to", "faults.why_drop_in_flight", "setup.own_latencies", "panel.no_events",
+                   "keys.why_no_cause", "compared.will_be_lost"});
 });
 
 } // namespace

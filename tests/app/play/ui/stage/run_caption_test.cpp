@@ -5,6 +5,7 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/files/open_document.h"
+#include "raft/why/story/status.h"
 #include "tests/app/interface.h"
 
 namespace {
@@ -41,8 +42,8 @@ TEST(RunCaption, each_step_of_an_election_says_what_happened_and_why_and_marks_i
                                              [](const sim::Server& server) { return server.node.role; });
     const raft::NodeId id = candidate->node.id;
     const std::string name(1, raft::name_of(id));
-    EXPECT_EQ(caption_in(ui).text, name + " starts an election.");
-    EXPECT_THAT(caption_in(ui).note, testing::AllOf(HasSubstr("timer"), HasSubstr("§5.2")));
+    EXPECT_EQ(caption_in(ui).text, name + " times out and asks for votes.");
+    EXPECT_EQ(caption_in(ui).note, "It moves to term 1 and votes for itself.");
     EXPECT_EQ(caption_in(ui).subjects, raft::NodeSet{id});
     ui.press("→");
     EXPECT_THAT(caption_in(ui).text, testing::EndsWith("vote for " + name + "."));
@@ -50,7 +51,7 @@ TEST(RunCaption, each_step_of_an_election_says_what_happened_and_why_and_marks_i
     ui.queue(ImGuiKey_RightArrow);
     for (ui.run_frames(1); !sim::current_leader(ui.world()); ui.run_frames(1))
         ASSERT_THAT(caption_in(ui).text, testing::Not(HasSubstr("leader")));
-    EXPECT_EQ(caption_in(ui).text, name + " becomes leader of term 1.");
+    EXPECT_EQ(caption_in(ui).text, name + " becomes the leader of term 1.");
 }
 
 TEST(RunCaption, is_there_in_presentation_size_and_on_a_phone) {
@@ -83,10 +84,41 @@ TEST(RunCaption, while_playing_it_stays_long_enough_and_names_what_matters) {
         EXPECT_GE(caption.frames, 90) << caption.text;
         story += caption.text + "\n";
     }
-    for (const char* part : {"starts an election", "becomes leader", "commitIndex", "becomes a follower", "removes"})
+    for (const char* part :
+         {"asks for votes", "becomes the leader", "both act as leaders", "commits", "steps down", "replace"})
         EXPECT_THAT(story, HasSubstr(part));
-    for (const char* part : {"heartbeat", "learn"})
-        EXPECT_THAT(story, testing::Not(HasSubstr(part)));
+}
+
+TEST(RunCaption, while_playing_it_never_describes_a_phase_that_the_picture_has_left) {
+    for (const bool has_slow_motion : {true, false}) {
+        app_tests::Setup setup{
+            .scenario = app_tests::quiet_scenario(), .settings = {.panels_hidden = true}, .size = {1280, 720}};
+        setup.scenario.inputs = {{320 * sim::kMillisecond, sim::Request{1, std::nullopt, {raft::Op::Set, 5}}}};
+        setup.settings.slow_motion = has_slow_motion;
+        Interface ui(setup);
+        for (; ui.session().now() < 450 * sim::kMillisecond; ui.run_frames(1)) {
+            const auto says = [&](const char* words) { return caption_in(ui).text.find(words) != std::string::npos; };
+            const bool is_about_election = says("no leader") || says("vote") || says("candidate");
+            ASSERT_EQ(is_about_election, !sim::current_leader(ui.world())) << caption_in(ui).text;
+            const bool is_about_open_write = says("sends") || says("appends") || says("store") || says("replicating");
+            ASSERT_EQ(is_about_open_write, !ui.world().clients.empty() && ui.world().committed.index == 0)
+                << caption_in(ui).text;
+        }
+    }
+}
+
+TEST(RunCaption, stays_during_a_pause_and_offers_the_full_reason) {
+    Interface ui({.scenario = app_tests::quiet_scenario(), .at = 0});
+    ui.press("→");
+    ui.press("→");
+    const app::Caption votes = caption_in(ui);
+    EXPECT_THAT(votes.note, testing::Not(HasSubstr("not outdated")));
+    ui.apply(app::PlayOrPause{});
+    ui.click("caption_why");
+    EXPECT_FALSE(ui.session().playing());
+    EXPECT_EQ(caption_in(ui), votes);
+    ASSERT_NE(ui.program().data().why, nullptr);
+    EXPECT_THAT(ui.program().data().why->event.value().sentence.detail, HasSubstr("not outdated"));
 }
 
 TEST(RunCaption, says_that_a_leader_steps_down_when_it_votes) {
@@ -95,7 +127,7 @@ TEST(RunCaption, says_that_a_leader_steps_down_when_it_votes) {
     ui.apply(app::ApplyInputs{sim::FireTimer{static_cast<raft::NodeId>(1 - leader)}});
     while (ui.world().servers[leader].node.role == raft::Role::Leader)
         ui.press("→");
-    EXPECT_THAT(caption_in(ui).text, testing::AllOf(HasSubstr("becomes a follower"), HasSubstr("grants its vote")));
+    EXPECT_THAT(caption_in(ui).text, HasSubstr("steps down and votes for"));
 }
 
 TEST(RunCaption, what_the_user_does_is_announced_at_once) {
@@ -113,14 +145,15 @@ TEST(RunCaption, announces_a_split_vote_when_playing_and_when_stepping) {
         EXPECT_THAT(captions_while_playing(ui, 300 * sim::kMillisecond).back().text, HasSubstr("is split"));
     }
     Interface ui({.scenario = scenario, .at = 0});
-    EXPECT_EQ(caption_in(ui).text, "No leader yet.");
+    EXPECT_EQ(caption_in(ui).text, "There is no leader yet.");
     ui.press("→");
-    EXPECT_THAT(caption_in(ui).text, HasSubstr("A starts an election. C starts an election."));
+    EXPECT_THAT(caption_in(ui).text, HasSubstr("A and C each ask for votes"));
     while (caption_in(ui).text.find("is split") == std::string::npos) {
         ASSERT_FALSE(sim::current_leader(ui.world()));
         ui.press("→");
     }
-    EXPECT_THAT(caption_in(ui).note, HasSubstr("voted for"));
+    EXPECT_EQ(caption_in(ui).text, "The vote is split, 2 to 2.");
+    EXPECT_TRUE(ui.world().network.in_flight().empty());
 }
 
 TEST(RunCaption, candidates_without_a_reachable_majority_are_no_split_vote) {
@@ -128,7 +161,7 @@ TEST(RunCaption, candidates_without_a_reachable_majority_are_no_split_vote) {
     for (const sim::Input& input :
          std::vector<sim::Input>{sim::Kill{2}, sim::Kill{3}, sim::Kill{4}, sim::FireTimer{0}, sim::FireTimer{1}})
         sim::apply(world, input);
-    EXPECT_FALSE(app::split_term(world));
+    EXPECT_TRUE(why::candidates_of_split_vote(world).empty());
 }
 
 } // namespace

@@ -1,0 +1,160 @@
+#include "app/play/text/action_caption.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/framework/text/short_text.h"
+#include "app/play/text/input_group_text.h"
+#include "app/play/text/status_caption.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/cuts.h"
+#include "raft/sim/logs.h"
+
+namespace app {
+namespace {
+
+using render::Catalog;
+
+std::vector<AppliedInput> inputs_of_action(const history::History& history, std::uint64_t first_input,
+                                           const sim::World& world, const Catalog& catalog) {
+    std::vector<AppliedInput> inputs;
+    for (const auto& [page, record] : history::EventRange(history, first_input, world.events + 1)) {
+        if (record.kind != history::Record::Kind::Input) continue;
+        if (!inputs.empty() && !record.is(history::Record::kSameAction)) break;
+        inputs.push_back({.input = page.input_of(record),
+                          .groups = page.groups_of(record),
+                          .sentence = sentence_of(page, record, world.node_count(), catalog),
+                          .same_group = !inputs.empty()});
+    }
+    return inputs;
+}
+
+// Returns whether the input only asks for an event or reorders events, which then say more than it does.
+bool is_shown_by_its_effect(const AppliedInput& applied) {
+    const sim::InputTraits traits = sim::traits_of(applied.input);
+    return traits.meaning == sim::InputMeaning::Trigger || traits.meaning == sim::InputMeaning::Disturbance ||
+           traits.meaning == sim::InputMeaning::Maintenance || traits.acts_on == sim::ActsOn::Members ||
+           traits.acts_on == sim::ActsOn::Leadership || std::holds_alternative<sim::Request>(applied.input);
+}
+
+sim::Groups groups_before(const history::History& history, std::uint64_t input) {
+    const auto& marks = history.outline().marks();
+    auto mark = std::ranges::lower_bound(marks, input, {}, &history::Mark::number);
+    while (mark != marks.begin()) {
+        --mark;
+        if (mark->kind == history::Mark::Kind::ByUser) return mark->groups;
+    }
+    return {};
+}
+
+// Requires more than one group.
+std::string partition_text(const sim::Groups& groups, int nodes, const Catalog& catalog) {
+    if (groups.count > 2) return catalog.fill("caption.groups", {{"groups", std::to_string(groups.count)}});
+    raft::NodeSet smaller;
+    for (raft::NodeId node = 0; node < nodes; ++node) {
+        if (groups.by_node[node] == 0) smaller.insert(node);
+    }
+    raft::NodeSet larger = raft::NodeSet::first(nodes).without(smaller);
+    if (smaller.size() > larger.size()) std::swap(smaller, larger);
+    return catalog.fill("caption.cut_off", {{"nodes", listed_names(smaller, catalog)},
+                                            {"count", std::to_string(smaller.size())},
+                                            {"others", listed_names(larger, catalog)}});
+}
+
+// Returns an empty string if the sentence of the event list will do.
+std::string links_text(std::span<const AppliedInput> inputs, const sim::Groups& before, const sim::World& world,
+                       const Catalog& catalog) {
+    const sim::Input& input = inputs.back().input;
+    const sim::Groups& after = inputs.back().groups;
+    if (before.count > 1 && sim::cuts_of(world) == sim::Cuts{}) return std::string(catalog.get("caption.healed"));
+    if (after.count > before.count || (after.count > 1 && std::holds_alternative<sim::Partition>(input)))
+        return partition_text(after, world.node_count(), catalog);
+    if (inputs.size() > 1) return {};
+    if (const auto* cut = std::get_if<sim::Cut>(&input))
+        return fill_caption(cut->both ? "caption.cut" : "caption.cut_one_way", {cut->from, cut->to}, catalog);
+    if (const auto* link = std::get_if<sim::RestoreLink>(&input))
+        return fill_caption(link->both ? "caption.restored" : "caption.restored_one_way", {link->from, link->to},
+                            catalog);
+    return {};
+}
+
+// Says what a crash or a change of links means for the leader, or for the election of one.
+std::string consequence_text(const sim::World& world, const Catalog& catalog) {
+    const why::Status status = why::status_of(world);
+    if (status.kind == why::Status::Kind::SeveralLeaders && why::reachable_quorum(world, status.node).is_reached())
+        return caption_of_status(status, world, catalog).note;
+    if (const std::optional<raft::NodeId> leader = sim::current_leader(world)) {
+        if (why::reachable_quorum(world, *leader).is_reached()) return reach_text(world, *leader, catalog);
+        return fill_caption("caption.leads_minority",
+                            {.node = *leader, .term = world.servers[*leader].node.current_term}, catalog);
+    }
+    const bool has_no_majority =
+        status.kind == why::Status::Kind::NoMajority || status.kind == why::Status::Kind::FutileElections;
+    return has_no_majority ? std::string(catalog.get("caption.no_majority")) : std::string();
+}
+
+// Returns an empty string unless a node still follows one of the crashed nodes.
+std::string crashed_leader_text(raft::NodeSet crashed, const sim::World& world, const Catalog& catalog) {
+    const auto follower = std::ranges::find_if(world.servers, [&](const sim::Server& server) {
+        return server.up && server.node.leader != raft::kNobody && crashed.contains(server.node.leader);
+    });
+    if (follower == world.servers.end()) return {};
+    const raft::Log& log = sim::log_of(world.servers[follower->node.leader]);
+    const raft::Index last = log.last_index();
+    if (last <= world.committed.index) return std::string(catalog.get("caption.leader_crashed"));
+    CaptionFacts facts{.op = command_text(log.at(last).command)};
+    for (const sim::Server& server : world.servers) {
+        if (sim::has_same_entry(sim::log_of(server), log, last)) facts.nodes.insert(server.node.id);
+    }
+    return fill_caption("caption.left_behind", facts, catalog);
+}
+
+std::string note_of_action(const sim::Input& input, raft::NodeSet nodes, const sim::World& world,
+                           const Catalog& catalog) {
+    if (std::holds_alternative<sim::Pause>(input)) return std::string(catalog.get("caption.pause.note"));
+    if (std::holds_alternative<sim::Restart>(input) && world.config.options.is_correct_raft())
+        return std::string(catalog.get("caption.restart.note"));
+    if (std::holds_alternative<sim::Kill>(input)) {
+        const std::string text = crashed_leader_text(nodes, world, catalog);
+        return text.empty() ? consequence_text(world, catalog) : text;
+    }
+    if (sim::traits_of(input).acts_on == sim::ActsOn::Links) return consequence_text(world, catalog);
+    return {};
+}
+
+} // namespace
+
+Caption caption_of_action(const history::History& history, std::uint64_t first_input, const Caption& effect,
+                          const sim::World& world, const Catalog& catalog) {
+    const std::vector<AppliedInput> inputs = inputs_of_action(history, first_input, world, catalog);
+    if (!effect.text.empty() && std::ranges::all_of(inputs, is_shown_by_its_effect)) return effect;
+
+    const Sentence sentence = input_group_sentences(inputs, world.node_count(), catalog).back();
+    Caption caption{full_sentence(sentence.title, catalog), note_of_reason(sentence.detail, catalog)};
+    const sim::Input& input = inputs.back().input;
+    // The events of a prepared fault that ends with a crash only lead up to it.
+    if (!effect.text.empty() && !std::holds_alternative<sim::Kill>(input)) {
+        caption.note = effect.text;
+        caption.event = effect.event;
+    }
+    for (const AppliedInput& applied : inputs) {
+        const bool acts_on_process = sim::traits_of(applied.input).acts_on == sim::ActsOn::Process;
+        if (acts_on_process && applied.sentence.node < world.node_count())
+            caption.subjects.insert(applied.sentence.node);
+    }
+    if (!sim::Capabilities(world).accepts_inputs()) return caption;
+
+    if (const auto* request = std::get_if<sim::Request>(&input); request != nullptr && effect.text.empty()) {
+        return {catalog.fill("caption.queues",
+                             {{"client", std::to_string(request->client)}, {"op", command_text(request->command)}}),
+                std::string(catalog.get("caption.queues.note"))};
+    }
+    if (sim::traits_of(input).acts_on == sim::ActsOn::Links) {
+        const std::string text = links_text(inputs, groups_before(history, first_input), world, catalog);
+        if (!text.empty()) caption.text = text;
+    }
+    if (caption.note.empty()) caption.note = note_of_action(input, caption.subjects, world, catalog);
+    return caption;
+}
+
+} // namespace app
