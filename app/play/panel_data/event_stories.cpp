@@ -1,6 +1,7 @@
 #include "app/play/panel_data/event_stories.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "app/play/text/event_story_text.h"
 
@@ -10,6 +11,12 @@ namespace {
 using history::Record;
 using raft::NodeEventKind;
 using StoryKind = EventStory::Kind;
+
+// Returns the number of the last event that the sentence of a row describes.
+std::uint64_t last_event_of(const Sentence& sentence, const history::EventRow& row, const history::History& history) {
+    if (row.count == 0) return history.first_event_at(row.to); // heartbeats
+    return row.count == 1 ? sentence.number : history.highlights().all()[row.first + row.count - 1].number;
+}
 
 // Assigns each sentence of the rows to its story. The rows are the latest of the run, so a story may have begun before
 // them; a sentence whose story is unknown stays on its own.
@@ -25,7 +32,7 @@ class StoryCollector {
         const bool may_belong_to_story = !row.is_heartbeats && !is_load;
         if (is_listed) {
             for (std::size_t i = 0; i < row.sentences.size(); ++i) {
-                step_ = {index, i};
+                step_ = {index, i, last_event_of(row.sentences[i], range, history_)};
                 const bool is_covered_by_story = may_belong_to_story && add_to_story(row.sentences[i]);
                 if (!is_covered_by_story) add_to_other();
             }
@@ -57,7 +64,7 @@ class StoryCollector {
 
     // Adds the current sentence to the story, or to a new one if `story` is null.
     EventStory& add_step(EventStory* story, StoryKind kind) {
-        if (story == nullptr) story = &stories_.emplace_back(EventStory{.kind = kind});
+        if (story == nullptr) story = &stories_.emplace_back(EventStory{.kind = kind, .start = range_.from});
         story->steps.push_back(step_);
         newest_ = static_cast<std::size_t>(story - stories_.data());
         return *story;
@@ -181,6 +188,7 @@ class StoryCollector {
         EventStory& story = add_step(has_winner ? nullptr : election, StoryKind::Election);
         story.term = term;
         story.leader = winner;
+        story.outcome_event = step_.event;
     }
 
     void add_futile_elections() {
@@ -200,20 +208,19 @@ class StoryCollector {
     }
 
     // A new term belongs to the story of its election while that is recent. If the node learns of the term only later,
-    // or was a leader until now, the event belongs to a repair.
+    // the event belongs to a repair. A leader that steps down gets a line of its own.
     void add_new_term(const Record& record) {
         const auto& lane = history_.outline().lane(record.node);
         const auto span = std::ranges::lower_bound(lane, record.at, {}, &history::RoleSpan::from);
         const bool was_leader = span != lane.begin() && (span - 1)->role == raft::Role::Leader;
         EventStory* election = election_in(record.term);
-        if (!was_leader && election != nullptr && is_recent(*election)) {
+        if (was_leader && record.is(NodeEventKind::StepsDown)) {
+            add_step(nullptr, StoryKind::StepDown).leader = record.node;
+        } else if (election != nullptr && is_recent(*election)) {
             add_step(election, StoryKind::Election);
-            return;
+        } else {
+            add_step(recent(StoryKind::Repair), StoryKind::Repair);
         }
-        EventStory* repair = recent(StoryKind::Repair);
-        if (was_leader && repair != nullptr && repair->deposed != raft::kNobody) repair = nullptr;
-        EventStory& story = add_step(repair, StoryKind::Repair);
-        if (was_leader && record.is(NodeEventKind::StepsDown)) story.deposed = record.node;
     }
 
     // --- Requests ---
@@ -222,8 +229,7 @@ class StoryCollector {
     EventStory* find_request(raft::ClientId client, raft::RequestNumber request) {
         for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
             if (story->kind != StoryKind::Request || story->client.client != client) continue;
-            // The kinds from Done on (Done, Failed and Unknown) end a request.
-            const bool is_open = story->client.kind < sim::ClientEvent::Kind::Done;
+            const bool is_open = story->write.end_event == 0;
             const bool matches = request == kOpenRequest ? is_open : story->client.request == request;
             if (matches) return &*story;
         }
@@ -239,13 +245,16 @@ class StoryCollector {
             const history::LeadershipPeriods& periods = history_.highlights().periods();
             const sim::Groups& groups = periods.all()[periods.index_at(record.at)].groups;
             if (sender < raft::kMaxNodes && groups.by_node[sender] != groups.by_node[event.node]) {
+                request.redirect_event = step_.event;
                 request.redirected_by = sender;
                 request.redirected_to = event.node;
             }
         }
-        if (event.kind == sim::ClientEvent::Kind::Asks) request.is_complete = true;
+        if (event.kind == sim::ClientEvent::Kind::Asks) request.write.has_all_appends = true;
+        // The kinds from Done on (Done, Failed and Unknown) end a request.
+        if (event.kind >= sim::ClientEvent::Kind::Done) request.write.end_event = step_.event;
         request.client = event;
-        request.retries = !record.is(Record::kNoRetries);
+        request.write.retries = !record.is(Record::kNoRetries);
     }
 
     // An append has no sentence if the leader does more at the same moment, so it is taken from the history.
@@ -255,7 +264,7 @@ class StoryCollector {
             const raft::Entry entry = page.node_event_of(record).entry;
             EventStory* request = story_of(entry);
             if (request != nullptr && request->kind == StoryKind::Request)
-                request->appends.push_back({record.node, record.last, entry});
+                request->write.appends.push_back({page.number_of(record), record.node, record.last, entry});
         }
     }
 
@@ -272,16 +281,16 @@ class StoryCollector {
         if (event.kind != NodeEventKind::Commits) return add_if_known(story);
         bool commits_other_request = false;
         for (EventStory& request : stories_) {
-            if (&request == story || request.appends.empty()) continue;
+            if (&request == story || request.write.appends.empty()) continue;
             // An earlier entry of the same leader is committed together with this one.
-            const EventStory::Append& append = request.appends.back();
+            const why::WriteHistory::Append& append = request.write.appends.back();
             const bool is_in_range = append.index >= event.first && append.index <= event.index;
             if (append.entry.term != event.entry.term || !is_in_range) continue;
             add_step(&request, StoryKind::Request);
-            request.was_committed = true;
+            request.write.commit_event = step_.event;
             commits_other_request = true;
         }
-        if (story != nullptr) story->was_committed = true;
+        if (story != nullptr) story->write.commit_event = step_.event;
         return add_if_known(story) || commits_other_request;
     }
 
@@ -298,8 +307,7 @@ class StoryCollector {
     void add_removal(const raft::NodeEvent& event, const Record& record) {
         EventStory& repair = add_repair(event.peer);
         repair.overwritten = repair.overwritten.union_with(nodes_of_row(record.node, &history::Highlight::node));
-        const bool is_lowest_index = repair.removed.index == 0 || event.index < repair.removed.index;
-        if (is_lowest_index) repair.removed = {event.index, value_of(event.reason, raft::Fact::FoundTerm).value_or(0)};
+        repair.outcome_event = step_.event;
     }
 
     // Adds the event to the story of its entry, or to a repair if the entry arrives late. Returns false if it belongs
@@ -320,6 +328,7 @@ class StoryCollector {
         repair = &add_repair(event.peer);
         repair->caught_up = repair->caught_up.union_with(nodes);
         repair->behind = repair->behind.without(nodes);
+        if (repair->overwritten.empty()) repair->outcome_event = step_.event;
         return true;
     }
 
@@ -366,21 +375,28 @@ std::uint64_t fold_key_of(const EventListData& data, const EventStory& story) {
     return sentence_of_step(data, story.steps.front()).number << kFoldKeyShift;
 }
 
-// Returns the line that stands for a whole story, which began at the time `start`.
-ListedEvent story_summary_line(const EventListData& data, const EventStory& story, StorySummary summary,
-                               sim::Time start) {
-    if (summary.title.empty()) {
-        const Sentence& newest = sentence_of_step(data, story.steps.back());
-        summary.title = newest.title;
-        summary.tone = newest.tone;
-    }
-    const Sentence& first = sentence_of_step(data, story.steps.front());
+// Returns the line that stands for a whole story.
+ListedEvent story_summary_line(const EventListData& data, const EventStory& story, const StorySummary& summary,
+                               const history::History& history) {
+    const history::Record& record = history.event(summary.event).record;
     const std::uint64_t key = fold_key_of(data, story);
-    ListedEvent line{.id = key, .at = start, .always_shows_details = true, .fold_key = key};
-    line.sentences.push_back(
-        {.number = first.number, .node = first.node, .tone = summary.tone, .title = summary.title});
-    if (!summary.note.empty()) line.details.push_back(summary.note);
+    ListedEvent line{
+        .id = key, .at = record.at, .details = summary.notes, .always_shows_details = true, .fold_key = key};
+    line.sentences.push_back({.number = sentence_of_step(data, story.steps.front()).number,
+                              .node = record.node,
+                              .tone = summary.tone,
+                              .title = summary.title});
     return line;
+}
+
+struct SummarizedStory {
+    const EventStory* story = nullptr;
+    StorySummary summary;
+};
+
+// If one event dates several lines, the line of the event itself comes first, and requests follow in the log's order.
+std::tuple<std::uint64_t, bool, raft::Index> position_in_list(const SummarizedStory& line) {
+    return {line.summary.event, line.story->kind != StoryKind::Other, line.summary.index};
 }
 
 } // namespace
@@ -390,18 +406,19 @@ void add_story_lines(EventListData& data, std::span<const history::EventRow> ran
     StoryCollector collector(history);
     for (std::size_t row = 0; row < ranges.size(); ++row)
         collector.add_row(row, data.rows[row], ranges[row], row + 1 == ranges.size());
-    const std::span<const EventStory> stories = collector.stories();
-    for (std::size_t i = 0; i < stories.size(); ++i) {
-        const EventStory& story = stories[i];
-        const std::uint64_t fold_key = fold_key_of(data, story);
+    std::vector<SummarizedStory> stories;
+    for (const EventStory& story : collector.stories()) {
+        const Sentence& sentence = sentence_of_step(data, story.steps.back());
+        const StorySummary newest{sentence.title, sentence.tone, story.steps.back().event};
+        stories.push_back({&story, summary_of(story, newest, history, world, catalog)});
+    }
+    std::ranges::stable_sort(stories, {}, position_in_list);
+    for (const auto& [story, summary] : stories) {
+        const std::uint64_t fold_key = fold_key_of(data, *story);
         const bool has_summary = fold_key != 0;
-        if (has_summary) {
-            StorySummary summary = summary_of_last(stories.first(i + 1), history, world, catalog);
-            const sim::Time start = ranges[story.steps.front().row].from;
-            data.lines.push_back(story_summary_line(data, story, std::move(summary), start));
-        }
-        if (!has_summary || expanded.contains(fold_key)) add_lines_of_rows(data, story, fold_key);
-        if (i == collector.newest()) data.current_line = data.lines.size() - 1;
+        if (has_summary) data.lines.push_back(story_summary_line(data, *story, summary, history));
+        if (!has_summary || expanded.contains(fold_key)) add_lines_of_rows(data, *story, fold_key);
+        if (story == &collector.stories()[collector.newest()]) data.current_line = data.lines.size() - 1;
     }
 }
 

@@ -7,9 +7,9 @@
 
 namespace app {
 
-// Appends a line to `data.lines` for each story in the past rows of `data`, at the position of its first event, and for
-// each event that belongs to no story. `ranges` has the highlights of each past row. `world` is that of the current
-// time. It determines the state of each story, so that no line reveals later events.
+// Appends a line to `data.lines` for each story in the past rows of `data`, and for each event that belongs to no
+// story. A line is dated and sorted by the event that has made it true. `ranges` has the highlights of each past row.
+// `world` is that of the current time. It determines the state of each story, so that no line reveals later events.
 void add_story_lines(EventListData& data, std::span<const history::EventRow> ranges, const history::History& history,
                      const sim::World& world, const history::ExpandedRows& expanded, const render::Catalog& catalog);
 

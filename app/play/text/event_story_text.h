@@ -4,11 +4,11 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <span>
 #include <string>
 #include <vector>
 
 #include "raft/history/history.h"
+#include "raft/why/story/outcomes.h"
 #include "render/catalog.h"
 
 namespace app {
@@ -20,53 +20,51 @@ struct EventStory {
         Election,
         FutileElections, // elections whose candidates cannot get replies from a majority
         Repair,
-        Other, // the events of one row that belong to no story
+        StepDown, // of a leader
+        Other,    // the events of one row that belong to no story
     };
     // A sentence in a row of the list.
     struct Step {
         std::size_t row = 0;
         std::size_t sentence = 0;
-    };
-    struct Append {
-        raft::NodeId leader = raft::kNobody;
-        raft::Index index = 0;
-        raft::Entry entry;
+        std::uint64_t event = 0; // the last one that the sentence describes
     };
 
     Kind kind = Kind::Other;
     std::vector<Step> steps = {};
+    sim::Time start = 0;
+    std::uint64_t outcome_event = 0; // the win of an election, or the last event that the title of a repair names
 
-    // An election has its term, its candidates and its winner. A repair has the leader that sends the entries.
+    // An election has its term, its candidates and its winner. A repair has the leader that sends the entries,
+    // and a step-down the former leader.
     raft::Term term = 0;
     raft::NodeSet candidates = {};
     raft::NodeId leader = raft::kNobody;
 
     // These fields describe a request.
-    sim::ClientEvent client = {};     // the newest event of its client
-    std::vector<Append> appends = {}; // a request that is sent again may be appended again
-    bool is_complete = false;         // its beginning is among the rows, so all its appends are known
-    bool retries = true;              // the client sends the request again if it gets no answer
-    bool was_committed = false;
+    sim::ClientEvent client = {}; // the newest event of its client
+    why::WriteHistory write = {};
     // The last redirect that led from one side of a partition to another.
+    std::uint64_t redirect_event = 0;
     raft::NodeId redirected_by = raft::kNobody;
     raft::NodeId redirected_to = raft::kNobody;
 
     // These fields describe a repair.
-    raft::NodeId deposed = raft::kNobody; // the former leader that stepped down
-    raft::NodeSet behind = {};            // followers for which the leader has moved nextIndex back
-    raft::NodeSet caught_up = {};         // followers that have received missing entries
-    raft::NodeSet overwritten = {};       // followers that have removed conflicting entries
-    sim::EntryId removed = {};            // the first entry that one of them removed
+    raft::NodeSet behind = {};      // followers for which the leader has moved nextIndex back
+    raft::NodeSet caught_up = {};   // followers that have received missing entries
+    raft::NodeSet overwritten = {}; // followers that have removed conflicting entries
 };
 
 struct StorySummary {
-    std::string title; // empty if the story's newest event should serve as the title
+    std::string title;
     history::Tone tone = history::Tone::Quiet;
-    std::string note = {}; // explains an outcome that would be a surprise; mostly empty
+    std::uint64_t event = 0; // the event that has made the title true; the line has its time and its position
+    raft::Index index = 0;   // of a request's entry, which orders the requests that one event commits
+    std::vector<std::string> notes = {}; // since when the story waits, and why its outcome is a surprise
 };
 
-// Describes the last of the stories. The earlier ones have the requests that a repair may have lost.
-StorySummary summary_of_last(std::span<const EventStory> stories, const history::History& history,
-                             const sim::World& world, const render::Catalog& catalog);
+// `newest` summarizes the story's newest event. It is used if the story has no outcome or state to report.
+StorySummary summary_of(const EventStory& story, const StorySummary& newest, const history::History& history,
+                        const sim::World& world, const render::Catalog& catalog);
 
 } // namespace app

@@ -8,6 +8,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/panel_data/event_list_data.h"
 #include "raft/sim/logs.h"
+#include "raft/sim/situations.h"
 #include "render/mentions.h"
 #include "tests/app/interface.h"
 #include "tests/sim/random_scenario.h"
@@ -242,11 +243,48 @@ std::vector<std::string> visible_lines(Interface& ui) {
 TEST(EventList, tells_a_partition_and_its_repair_in_one_line_for_each_story) {
     Interface ui({.scenario = write_to_both_sides()});
     ui.pause_at(2200 * kMs);
-    EXPECT_THAT(visible_lines(ui),
-                testing::ElementsAre(
-                    testing::_, "B wins term 1", "SET 5 is committed", testing::HasSubstr("A B | C D E"),
-                    "SET 3 is lost: B could not commit it / Client 1 does not retry.", testing::EndsWith("wins term 2"),
-                    "SET 8 is committed", testing::_, "B steps down, and SET 3 is lost"));
+    EXPECT_THAT(
+        visible_lines(ui),
+        testing::ElementsAre(testing::_, "B wins term 1", "SET 5 is committed", testing::HasSubstr("A B | C D E"),
+                             testing::EndsWith("wins term 2"), "SET 8 is committed", testing::_, "B steps down",
+                             "SET 3 is lost: B could not commit it / Client 1 does not retry.",
+                             testing::EndsWith("overwrites entries on A and B")));
+}
+
+TEST(EventList, dates_a_win_and_a_commit_by_when_they_happen) {
+    Interface ui({.scenario = std::get<file::Scenario>(file::read_scenario(R"({"raftarium": 9, "nodes": 3,
+        "replicate": "at_once", "timing": {"election_ms": [500, 600], "latency_ms": [40, 40]}, "inputs": [
+        {"at": 100, "do": "timeout", "node": "A"},
+        {"at": 400, "do": "request", "client": 1, "to": "A", "op": "SET 4"}]})"))});
+    ui.pause_at(800 * kMs);
+    std::vector<std::pair<std::string, sim::Time>> lines;
+    for (const app::ListedEvent& line : ui.program().data().events->lines)
+        lines.emplace_back(line.sentences.front().title, line.at);
+    EXPECT_THAT(lines, testing::Contains(testing::Pair("A wins term 1", 180 * kMs)));
+    EXPECT_THAT(lines, testing::Contains(testing::Pair("SET 4 is committed", 520 * kMs)));
+}
+
+TEST(EventList, lists_concurrent_writes_in_the_order_of_the_log) {
+    file::Scenario scenario = app_tests::quiet_scenario();
+    for (raft::ClientId client = 1; client <= 10; ++client)
+        scenario.inputs.push_back({600 * kMs, sim::Request{client, std::nullopt, {raft::Op::Set, client}}});
+    Interface ui({.scenario = scenario});
+    ui.pause_at(800 * kMs);
+    std::vector<std::string> expected{"C wins term 1"};
+    for (raft::Index index = 1; index <= 10; ++index)
+        expected.push_back(app::command_text(ui.world().servers[0].node.log.at(index).command) + " is committed");
+    EXPECT_EQ(visible_lines(ui), expected);
+}
+
+TEST(EventList, lists_a_crash_before_the_copies_that_the_next_leader_makes) {
+    Interface ui({.scenario = app_tests::quiet_scenario(), .at = 600 * kMs});
+    ui.apply(app::ApplyInputs(sim::inputs_for(sim::Situation::KillAfterFirstCopy, ui.world()).value()));
+    ui.apply(app::ApplyInputs{sim::FireTimer{0}}); // A has the copy
+    ui.pause_at(750 * kMs);
+    std::string lines;
+    for (const std::string& line : visible_lines(ui))
+        lines += line + "; ";
+    EXPECT_THAT(lines, testing::ContainsRegex("C crashes.*A wins term 2.*SET 1 is in 5 of 5 logs"));
 }
 
 TEST(EventList, a_story_says_only_what_is_known_now_and_later_events_are_folded) {
@@ -266,7 +304,8 @@ TEST(EventList, a_story_and_the_later_events_unfold_without_moving_the_time) {
     Interface ui({.scenario = write_to_both_sides(), .settings = {.timeline = false}});
     ui.pause_at(2200 * kMs);
     ui.pause_at(1000 * kMs);
-    EXPECT_THAT(visible_lines(ui), testing::Contains("SET 3 waits at B: 2 of 5 copies"));
+    EXPECT_THAT(visible_lines(ui),
+                testing::Contains("SET 3 waits at B: 2 of 5 copies / The client has been waiting since 0.910 s."));
     ui.click("story");
     EXPECT_THAT(visible_lines(ui), testing::Contains("B becomes leader of term 1"));
     ui.click("later_events");
