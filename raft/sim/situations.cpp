@@ -202,11 +202,11 @@ int count_copies(const DryRun& dry_run, NodeId leader) {
     return count;
 }
 
-void send_client_request(DryRun& dry_run, NodeId leader) {
+void send_client_request(DryRun& dry_run, NodeId leader, bool retries) {
     const raft::ClientId client = free_client(dry_run.world());
     if (client == 0) return;
     const auto number = static_cast<std::int64_t>(dry_run.node(leader).log.last_index() + 1);
-    dry_run.add(Request{client, leader, {raft::Op::Set, number}});
+    dry_run.add(Request{client, leader, {raft::Op::Set, number}, retries});
     dry_run.deliver([&](const raft::Message& message) {
         const auto* request = std::get_if<raft::ClientRequest>(&message.body);
         return request != nullptr && request->client == client && message.to == leader;
@@ -235,7 +235,7 @@ MaybeInputs kill_after_copy_to(DryRun dry_run, NodeId leader, NodeId follower) {
     return dry_run.take_inputs();
 }
 
-MaybeInputs kill_after_first_copy(const World& world) {
+MaybeInputs kill_after_first_copy(const World& world, bool retries) {
     const auto leader = current_leader(world);
     if (!leader) return std::nullopt;
     DryRun dry_run(world);
@@ -243,7 +243,7 @@ MaybeInputs kill_after_first_copy(const World& world) {
     const bool has_unreplicated_entry = node.log.last_index() > node.commit_index &&
                                         node.log.last_term() == node.current_term &&
                                         count_copies(dry_run, *leader) == 0;
-    if (!has_unreplicated_entry) send_client_request(dry_run, *leader);
+    if (!has_unreplicated_entry) send_client_request(dry_run, *leader, retries);
     if (node.log.last_index() == node.commit_index || count_copies(dry_run, *leader) != 0) return std::nullopt;
     for (const NodeId follower : running_nodes(world)) {
         if (follower == *leader) continue;
@@ -331,10 +331,14 @@ MaybeInputs drop_in_flight(const World& world) {
 } // namespace
 
 MaybeInputs inputs_for(Situation situation, const World& world) {
+    return inputs_for(situation, world, /*retries=*/true);
+}
+
+MaybeInputs inputs_for(Situation situation, const World& world, bool retries) {
     if (!Capabilities(world).accepts_inputs()) return std::nullopt;
     switch (situation) {
         case Situation::SplitVote: return split_vote(world);
-        case Situation::KillAfterFirstCopy: return kill_after_first_copy(world);
+        case Situation::KillAfterFirstCopy: return kill_after_first_copy(world, retries);
         case Situation::DropInFlight: return drop_in_flight(world);
         case Situation::TwoChanges: return two_changes(world);
         case Situation::RemoveTwoAtOnce: return remove_two_at_once(world);

@@ -25,5 +25,8 @@ enum class Situation : std::uint8_t {
 // entry.
 std::optional<std::vector<Input>> inputs_for(Situation situation, const World& world);
 
+// Also chooses whether that client retries, which it otherwise does; see Request.
+std::optional<std::vector<Input>> inputs_for(Situation situation, const World& world, bool retries);
+
 RAFTARIUM_ABI_END
 } // namespace sim

@@ -438,7 +438,7 @@ void RunScreen::handle(const SessionAction& action) {
 }
 
 void RunScreen::handle(const CreateSituation& action) {
-    auto inputs = sim::inputs_for(action.situation, document_.session().world());
+    auto inputs = sim::inputs_for(action.situation, document_.session().world(), view_state_.request_form.retries);
     if (inputs) return handle(SessionAction(ApplyInputs{std::move(*inputs)}));
     show_notice(view_state_, {.key = reason_key(action.situation), .values = {}});
 }

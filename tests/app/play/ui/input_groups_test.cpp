@@ -115,4 +115,15 @@ TEST(InputGroups, have_one_mark_on_the_timeline) {
     EXPECT_EQ(count_labels("A crashes"), 0);
 }
 
+TEST(PreparedFaults, client_retries_only_if_the_request_box_says_so) {
+    for (const bool retries : {false, true}) {
+        app_tests::Interface ui;
+        ui.pause_at(sim::kSecond);
+        ui.apply(app::RequestForm{.retries = retries});
+        ui.apply(app::CreateSituation{sim::Situation::KillAfterFirstCopy});
+        ASSERT_EQ(ui.world().clients.size(), 1U);
+        EXPECT_EQ(ui.world().clients[0].retries, retries);
+    }
+}
+
 } // namespace
