@@ -279,8 +279,8 @@ struct RequestForm {
     raft::Op op = raft::Op::Set;
     std::string number = "5"; // as typed
     std::optional<raft::NodeId> to;
-    std::optional<raft::ClientId> client; // nullopt: use idle clients
-    int client_count = 1;                 // the number of idle clients to use
+    std::optional<raft::ClientId> client; // nullopt: clients_of() chooses
+    int client_count = 1;                 // how many it chooses
     int per_second = 0;                   // requests per second; 0 sends a single request
     bool retries = false;                 // see sim::Request; a steady load always retries
 

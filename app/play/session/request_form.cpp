@@ -8,12 +8,71 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/cuts.h"
 #include "raft/sim/world.h"
+#include "raft/why/safety/present_leader.h"
+#include "raft/why/safety/voters.h"
 
 namespace app {
 namespace {
 
 bool all_digits(std::string_view text) {
     return !text.empty() && std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; });
+}
+
+// Returns whether a request to this node gets to a leader that can commit it. While there is no leader at all, it is
+// enough that the node refuses the request, because the client then asks again.
+bool can_serve_requests(const sim::World& world, raft::NodeId node) {
+    if (!why::is_running(world.servers[node])) return false;
+    const raft::NodeId known_leader = world.servers[node].node.leader;
+    const auto leader = why::present_leader(world);
+    if (known_leader != raft::kNobody && known_leader != leader) return false;
+    if (!leader) return true;
+    const raft::NodeSet reachable = why::reachable_from(world, *leader);
+    return reachable.contains(*leader) && reachable.contains(node) &&
+           world.servers[*leader].node.configuration.quorum(reachable).is_reached();
+}
+
+// Returns whether the client's request or the reply to it is on its way, or a leader is working on the request.
+bool is_request_under_way(const sim::World& world, const sim::Client& client) {
+    for (const sim::InFlight* in_flight : world.network.in_flight()) {
+        if (!in_flight->lost && raft::client_of(in_flight->message) == client.id) return true;
+    }
+    for (const sim::DiskWrite& write : world.writes) {
+        for (const sim::DiskWrite::HeldMessage& held : write.held) {
+            if (raft::client_of(held.message) == client.id) return true;
+        }
+    }
+    // A leader without an entry of its own term needs the next write before it can answer (§5.4.2, §8).
+    const raft::Node& node = world.servers[client.target].node;
+    if (node.role != raft::Role::Leader || node.log.last_term() != node.current_term) return false;
+    const auto is_request = [&](const auto& accepted) {
+        return accepted.client == client.id && accepted.request == client.request;
+    };
+    return std::ranges::any_of(node.pending_requests, is_request) ||
+           std::ranges::any_of(node.reads.waiting, is_request);
+}
+
+// Returns whether a waiting client cannot expect its answer soon.
+bool is_stuck(const sim::World& world, const sim::Client& client) {
+    const bool has_timed_out = client.attempts > 1;
+    if (has_timed_out || !can_serve_requests(world, client.target)) return true;
+    return !client.backing_off && !is_request_under_way(world, client);
+}
+
+// Returns the client whose queue the request joins, or nullptr if it is sent at once.
+const sim::Client* client_to_join(const RequestForm& form, const sim::World& world) {
+    // In manual mode the user chooses the order of arrival, and no answer comes by itself.
+    if (form.client_count > 1 || form.per_second > 0 || world.config.time_mode == sim::TimeMode::Manual) return nullptr;
+    const raft::NodeId leader = sim::current_leader(world).value_or(raft::kNobody);
+    // The request must follow all earlier ones, so it joins the client that will finish last.
+    const auto rank = [](const sim::Client& client) { return std::pair(client.queued.size(), client.since); };
+    const sim::Client* last = nullptr;
+    for (const sim::Client& client : world.clients) {
+        if (client.state != sim::Client::State::Waiting || client.load.is_active()) continue;
+        const auto receiver = client.queued.empty() ? client.pinned_node : client.queued.requests().back().to;
+        if (receiver.value_or(leader) != form.to.value_or(leader)) continue;
+        if ((last == nullptr || rank(client) > rank(*last)) && !is_stuck(world, client)) last = &client;
+    }
+    return last;
 }
 
 } // namespace
@@ -54,6 +113,7 @@ void increment_value(RequestForm& form) {
 
 std::vector<raft::ClientId> clients_of(const RequestForm& form, const sim::World& world) {
     if (form.client) return {*form.client};
+    if (const sim::Client* client = client_to_join(form, world)) return {client->id};
     return sim::free_clients(world, static_cast<std::size_t>(form.client_count));
 }
 
@@ -90,6 +150,8 @@ RequestForm addressed_to(raft::NodeId node, RequestForm form, const sim::World& 
         form.client.reset();
         form.client_count = 1;
     }
+    const raft::ClientId free_id = sim::free_client(world);
+    if (!form.client && form.client_count == 1 && free_id != 0) form.client = free_id;
     return form;
 }
 

@@ -31,14 +31,16 @@ ParsedNumber parse_number(std::string_view typed);
 // Returns the catalog key of the form's error, or an empty string if the form is valid.
 std::string_view validation_error(const RequestForm& form, const sim::World& world);
 
-// Returns the clients that would send the request now.
+// Returns the clients that would send the request now. Unless the form names a client, a single request joins the queue
+// of one that is already sending to the same receiver, so that values arrive in order. If that client is stuck, a free
+// one sends the request at once.
 std::vector<raft::ClientId> clients_of(const RequestForm& form, const sim::World& world);
 
 // Returns the inputs that send the request, or none if the form is invalid.
 std::vector<sim::Input> inputs_of(const RequestForm& form, const sim::World& world);
 
-// Returns the form for a value that the user has dragged onto a node. If the form's client is still waiting for a
-// reply, a free client sends the request instead.
+// Returns the form for a value that the user has dragged onto a node. Such a value is never queued: if the form's
+// client is still waiting for a reply, a free client sends the request instead.
 RequestForm addressed_to(raft::NodeId node, RequestForm form, const sim::World& world);
 
 // Returns whether the node's leader is down, or the node knows none on its side of a partition. Clients reach every

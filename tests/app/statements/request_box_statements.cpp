@@ -34,7 +34,7 @@ const Registration kRequestBox([](Registry& registry) {
     registry.statement("request.no_client", [](const Phrase&, const Context& context) {
         return sim::free_clients(context.world, sim::kMaxClientId).size() < sim::kMaxClientId;
     });
-    registry.labels({"request.at_once", "request.clients", "request.label_*", "request.next_free",
+    registry.labels({"request.at_once", "request.clients", "request.label_*", "request.automatic",
                      "request.not_a_number", "request.number_missing", "request.once", "request.rate",
                      "request.retries", "request.send", "request.start", "request.too_large"});
     // The window shows these without a function that returns them.

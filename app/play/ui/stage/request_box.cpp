@@ -76,12 +76,12 @@ std::string rate_text(const Style& style, int per_second, std::string_view key) 
 // status.
 void choose_client(const Style& style, const sim::World& world, RequestForm& form, float width) {
     if (!begin_combo(style, "###client", client_preview(style, world, form).c_str(), width)) return;
-    const raft::ClientId free_id = sim::free_client(world);
     const bool is_automatic = !form.client;
-    const std::string free_name =
-        free_id == 0 ? std::string(style.text("app.nobody")) : client_name(free_id, style.catalog);
-    if (list_item(free_name, "client_free", std::string(style.text("request.next_free")),
-                  is_automatic && form.client_count == 1)) {
+    RequestForm automatic = form;
+    automatic.client.reset();
+    automatic.client_count = 1;
+    if (list_item(client_preview(style, world, automatic), "client_automatic",
+                  std::string(style.text("request.automatic")), is_automatic && form.client_count == 1)) {
         form.client.reset();
         form.client_count = 1;
     }
@@ -287,6 +287,36 @@ std::string_view send_label_key(const RequestForm& form) {
     return form.per_second == 0 ? "request.send" : "request.start";
 }
 
+// Draws the number of queued requests on the corner of the last item. They have no message on the stage yet, so a click
+// that queues one would otherwise seem to do nothing.
+void draw_queued_count(const Style& style, const sim::World& world) {
+    std::size_t count = 0;
+    for (const sim::Client& client : world.clients)
+        count += client.queued.size();
+    if (count == 0) return;
+    const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
+    const std::string text = "+" + std::to_string(count);
+    const float padding = std::round(0.3F * style.em);
+    const float height = ImGui::GetTextLineHeight();
+    const ImVec2 max{ImGui::GetItemRectMax().x + 2 * padding, std::round(ImGui::GetItemRectMin().y + height / 2)};
+    const ImVec2 min{std::round(max.x - text_width(text) - 2 * padding), max.y - height};
+    ImDrawList& draw = *ImGui::GetWindowDrawList();
+    draw.AddRectFilled(min, max, to_u32(style.theme.surface), padding);
+    outlines::rect(draw, min, max, to_u32(style.theme.client), padding);
+    draw.AddText({min.x + padding, min.y}, to_u32(style.theme.client_text), text.c_str());
+}
+
+// Says who would send the request to whom, and which requests are queued.
+std::string send_tooltip(const Style& style, const sim::World& world, const RequestForm& form) {
+    const std::string receiver = form.to ? node_name(*form.to, style.catalog) : leader_text(style, world, form);
+    std::string text = client_preview(style, world, form) + " → " + receiver;
+    for (const sim::Client& client : world.clients) {
+        if (client.queued.empty()) continue;
+        text += "\n" + client_name(client.id, style.catalog) + " · " + queued_requests_text(client, style.catalog);
+    }
+    return text;
+}
+
 void choose_retries(const Style& style, RequestForm& form) {
     const bool is_load = form.per_second > 0;
     bool retries = form.retries || is_load;
@@ -415,11 +445,8 @@ void request_box(const Style& style, const RunContext& context, const RequestBox
     // While the options are open, a click on Send closes them and also sends.
     if (ImGui::IsPopupOpen(kPopup) && ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup))
         pressed = ImGui::IsMouseClicked(ImGuiMouseButton_Left);
-    if (ImGui::IsItemHovered()) {
-        const std::string receiver =
-            request.to ? node_name(*request.to, style.catalog) : leader_text(style, world, request);
-        item_tooltip(style, client_preview(style, world, request) + " → " + receiver);
-    }
+    draw_queued_count(style, world);
+    if (ImGui::IsItemHovered()) item_tooltip(style, send_tooltip(style, world, request));
     ImGui::SameLine(0, std::round(padding));
     options_button(style, world, form, top_left);
     if (!plan.error.empty()) {

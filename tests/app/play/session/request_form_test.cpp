@@ -73,7 +73,84 @@ TEST(RequestForm, uses_free_clients_unless_one_is_named) {
               (std::vector<sim::Input>{sim::Load{2, 20, 1, five}}));
     for (raft::ClientId client = 1; client <= sim::kMaxClientId; ++client)
         sim::apply(world, sim::Request{client, {}, five});
-    EXPECT_EQ(app::validation_error({}, world), "request.no_client");
+    EXPECT_EQ(app::validation_error({.to = 1}, world), "request.no_client");
+}
+
+// A cluster of five to which the user sends values.
+class Sending : public testing::Test {
+  protected:
+    void wait(int milliseconds) { sim::advance(world, world.now + milliseconds * sim::kMillisecond); }
+
+    // Starts over with A as the leader.
+    void start_with_leader() {
+        world = sim::make_world({});
+        sim::apply(world, sim::FireTimer{0});
+        wait(400);
+    }
+
+    // Returns the client that takes the request.
+    raft::ClientId send(const RequestForm& form = {}) {
+        const sim::Input input = app::inputs_of(form, world).at(0);
+        sim::apply(world, input);
+        return std::get<sim::Request>(input).client;
+    }
+
+    sim::World world;
+};
+
+TEST_F(Sending, ten_values_come_from_one_client_and_reach_the_log_in_order) {
+    for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+        SCOPED_TRACE(seed);
+        sim::Config config;
+        config.seed = seed;
+        world = sim::make_world(config);
+        if (seed % 2 == 0) wait(1000); // the others begin before there is a leader
+        for (int value = 1; value <= 10; ++value) {
+            ASSERT_EQ(send({.number = std::to_string(value)}), 1U);
+            wait(static_cast<int>(seed % 5) * 11);
+        }
+        wait(3000);
+        const raft::Log& log = world.servers[0].node.log;
+        ASSERT_EQ(log.last_index(), 10U);
+        for (raft::Index index = 1; index <= 10; ++index)
+            EXPECT_EQ(log.at(index).command, (raft::Command{raft::Op::Set, static_cast<std::int64_t>(index)}));
+    }
+}
+
+TEST_F(Sending, value_goes_at_once_if_it_is_dragged_or_has_another_receiver) {
+    start_with_leader();
+    EXPECT_EQ(send(), 1U);
+    EXPECT_EQ(send({.to = 0}), 1U);
+    EXPECT_EQ(send({.to = 1}), 2U);
+    EXPECT_EQ(send(app::addressed_to(0, {}, world)), 3U);
+    EXPECT_EQ(send(), 1U);
+}
+
+TEST_F(Sending, value_does_not_wait_behind_a_stuck_client) {
+    const std::vector<std::vector<sim::Input>> faults{{sim::Kill{0}},
+                                                      {sim::Pause{0}},
+                                                      {sim::Isolate{0}},
+                                                      {sim::Kill{1}, sim::Kill{2}, sim::Kill{3}},
+                                                      {sim::SetTimeMode{sim::TimeMode::Manual}}};
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        for (const int delay : {0, 50, 400, 2000}) {
+            start_with_leader();
+            send();
+            for (const sim::Input& input : faults[i])
+                sim::apply(world, input);
+            wait(delay);
+            EXPECT_EQ(send(), 2U) << "fault " << i << " after " << delay << " ms";
+        }
+    }
+}
+
+TEST_F(Sending, values_after_a_lost_request_share_a_new_client) {
+    start_with_leader();
+    const sim::MessageId request = world.network.next_id();
+    send();
+    sim::apply(world, sim::Drop{request});
+    EXPECT_EQ(send(), 2U);
+    EXPECT_EQ(send(), 2U);
 }
 
 } // namespace

@@ -57,8 +57,9 @@ TEST(RequestBox, accepts_a_full_command_and_lets_an_invalid_one_be_corrected) {
     ui.run_frames();
     ui.type("GET");
     ui.key(ImGuiKey_Enter);
-    ASSERT_EQ(ui.world().clients.size(), 2U);
-    EXPECT_EQ(ui.world().clients[1].command.op, raft::Op::Get);
+    ASSERT_EQ(ui.world().clients.size(), 1U);
+    ASSERT_EQ(ui.world().clients[0].queued.size(), 1U);
+    EXPECT_EQ(ui.world().clients[0].queued.front().command.op, raft::Op::Get);
 }
 
 TEST(RequestBox, sends_from_several_clients_as_one_undo_step) {
