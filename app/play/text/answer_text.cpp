@@ -8,6 +8,7 @@
 #include "app/play/text/rule_reason_text.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
+#include "raft/why/safety/voters.h"
 
 namespace app {
 namespace {
@@ -29,10 +30,26 @@ std::optional<raft::Mistake> mistake_about_vote(const why::Statement& statement,
     return is_about_vote ? world.config.options.mistakes.with(raft::MistakeInfo::KeepsOldVote).first() : std::nullopt;
 }
 
+// Returns kMaxNodes if the statement lists no node.
+raft::NodeId first_listed(const why::Statement& statement) {
+    raft::NodeId first = 0;
+    while (first < raft::kMaxNodes && !statement.nodes.contains(first))
+        ++first;
+    return first;
+}
+
+// Returns the key suffix that names the direction in which a faulty link fails, or nothing if it fails in both.
+std::string failing_direction(const why::Statement& statement, const sim::World& world) {
+    if (why::link_works(world, statement.node, first_listed(statement))) return ".incoming";
+    return why::link_works(world, first_listed(statement), statement.node) ? ".outgoing" : "";
+}
+
 // Returns the most specific key that the catalog has for the statement. A rule without a sentence of its own gets the
 // general one, which quotes the rule.
-std::string statement_key(std::string_view prefix, const why::Statement& statement, const Catalog& catalog) {
+std::string statement_key(std::string_view prefix, const why::Statement& statement, const sim::World& world,
+                          const Catalog& catalog) {
     const std::string key = std::string(prefix) + std::string(name_of(statement.kind));
+    if (statement.kind == StatementKind::Disconnected) return key + failing_direction(statement, world);
     if (statement.kind == StatementKind::FewCopies && statement.client != 0) return key + ".request";
     if (is_tally(statement) && statement.nodes.empty())
         return catalog.contains(key + ".none") ? key + ".none" : "answer.counts_nobody";
@@ -40,7 +57,8 @@ std::string statement_key(std::string_view prefix, const why::Statement& stateme
     if (names_only_itself && catalog.contains(key + ".alone")) return key + ".alone";
     const std::string variant =
         key + (statement.is_final ? ".final" : "." + std::string(info(statement.judgement.rule).id));
-    return catalog.contains(variant) ? variant : key;
+    const std::string& present = catalog.contains(variant) ? variant : key;
+    return statement.time > world.now && catalog.contains(present + ".later") ? present + ".later" : present;
 }
 
 // Returns the key of a special sentence for imported traces, or an empty string if the usual one serves. A trace needs
@@ -92,7 +110,7 @@ std::string statement_sentence(const why::Statement& statement, const sim::World
     const std::string trace_key = key_in_trace(prefix, statement, world, catalog);
     const std::optional<raft::Mistake> old_vote = mistake_about_vote(statement, world);
     const std::optional<raft::Mistake> mistake = old_vote ? old_vote : statement.mistake;
-    std::string key = old_vote ? std::string(prefix) + "holds_vote" : statement_key(prefix, statement, catalog);
+    std::string key = old_vote ? std::string(prefix) + "holds_vote" : statement_key(prefix, statement, world, catalog);
     if (!trace_key.empty()) key = trace_key;
     const std::string text = catalog.fill(
         key,
@@ -119,15 +137,16 @@ bool can_share_sentence(why::Statement first, const why::Statement& second, cons
                         const Catalog& catalog) {
     if (first.kind != second.kind || is_tally(first)) return false;
     if (key_in_trace("answer.", first, world, catalog) != key_in_trace("answer.", second, world, catalog)) return false;
+    if (first.kind == StatementKind::Disconnected &&
+        failing_direction(first, world) != failing_direction(second, world))
+        return false;
     first.nodes = second.nodes;
     return statement_sentence(first, world, catalog) == statement_sentence(second, world, catalog);
 }
 
 // Returns the link, entry or node on the stage that the statement is about. Of several nodes, it takes the first.
 std::optional<sim::Target> target_of(const why::Statement& statement, const sim::World& world) {
-    raft::NodeId first = 0;
-    while (first < raft::kMaxNodes && !statement.nodes.contains(first))
-        ++first;
+    const raft::NodeId first = first_listed(statement);
     const bool is_about_link = statement.kind == StatementKind::RequestCut ||
                                statement.kind == StatementKind::ReplyCut ||
                                statement.kind == StatementKind::Disconnected;

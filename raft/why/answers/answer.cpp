@@ -5,6 +5,7 @@
 #include "raft/check/durability.h"
 #include "raft/history/replay.h"
 #include "raft/sim/capabilities.h"
+#include "raft/sim/choices.h"
 #include "raft/sim/logs.h"
 #include "raft/why/answers/reasons.h"
 #include "raft/why/answers/trace_facts.h"
@@ -26,6 +27,37 @@ Kind kind_of(const check::Threat& threat) {
     constexpr std::array kKinds{Kind::CanLead, Kind::CanLeadAfterAppend, Kind::CanLeadAfterCrash,
                                 Kind::CanLeadAfterUpdate, Kind::LossUndecided};
     return kKinds[static_cast<std::size_t>(threat.prerequisite)];
+}
+
+bool belongs_to_election_of(NodeId candidate, const raft::Message& message) {
+    const bool is_request = std::holds_alternative<raft::RequestVote>(message.body) ||
+                            std::holds_alternative<raft::RequestPreVote>(message.body);
+    const bool is_reply = std::holds_alternative<raft::RequestVoteReply>(message.body) ||
+                          std::holds_alternative<raft::RequestPreVoteReply>(message.body);
+    return (is_request && message.from == candidate) || (is_reply && message.to == candidate);
+}
+
+// For manual mode: returns the inputs that fire the node's timer and complete its election before any other message
+// arrives. The last one lets time run, so that an election that is not won comes to its end.
+std::vector<sim::Input> undisturbed_election(sim::World world, NodeId candidate) {
+    const sim::MessageId first_message = world.network.next_id();
+    const auto advances_election = [&](const sim::Choice& choice) {
+        if (const auto* deliver = std::get_if<sim::Deliver>(&choice.input)) {
+            return deliver->message >= first_message &&
+                   belongs_to_election_of(candidate, world.network.find(deliver->message)->message);
+        }
+        return std::holds_alternative<sim::EndWrite>(choice.input);
+    };
+    std::vector<sim::Input> inputs{sim::FireTimer{candidate}};
+    while (inputs.size() < kElectionEvents) {
+        sim::apply(world, inputs.back());
+        const std::vector<sim::Choice> choices = sim::choices(world);
+        const auto next = std::ranges::find_if(choices, advances_election);
+        if (next == choices.end() || world.servers[candidate].node.role == raft::Role::Leader) break;
+        inputs.push_back(next->input);
+    }
+    inputs.emplace_back(sim::SetTimeMode{sim::TimeMode::Timed});
+    return inputs;
 }
 
 struct AddReasons {
@@ -57,18 +89,35 @@ struct AddReasons {
     void operator()(const HasSteppedDown& claim) { reasons.still_leader(claim.node); }
     void operator()(const HasVote& claim) { reasons.not_joined(claim.node); }
 
-    // If the node starts no election, a branch fires its timer to show what would happen. Time always runs in that
-    // branch.
+    // If the node starts no election, a branch fires its timer to show what would happen. In manual mode the user
+    // decides every race, so the branch must not let a rival win one by chance.
     void operator()(const Leads& claim) {
         reasons.not_leader(claim.node);
         const bool has_no_election = !statements.empty() && (statements.back().kind == Kind::TimerReset ||
                                                              statements.back().kind == Kind::NotCandidate);
         if (!has_no_election || !sim::has_effect(world, sim::FireTimer{claim.node})) return;
-        Played branch(run, position,
-                      {.max_events = kElectionEvents,
-                       .inputs = {sim::SetTimeMode{sim::TimeMode::Timed}, sim::FireTimer{claim.node}}});
+        const bool is_manual = world.config.time_mode == sim::TimeMode::Manual;
+        Played::Options options{.max_events = kElectionEvents, .inputs = {sim::FireTimer{claim.node}}};
+        if (is_manual) options.inputs = undisturbed_election(world, claim.node);
+        Played branch(run, position, options);
+        const raft::Node& candidate = branch.now().servers[claim.node].node;
+        if (is_manual && candidate.role == raft::Role::Leader) return add_open_race(claim.node, candidate.current_term);
         branch.advance(kElectionEvents);
         Reasons(branch, statements).lost_election(claim.node);
+    }
+
+    // Says that the node can win the term, and which requests of its rivals it must overtake.
+    void add_open_race(NodeId node, raft::Term term) {
+        statements.push_back({.kind = Kind::CanStillWin, .node = node, .term = term});
+        for (const sim::InFlight* in_flight : world.network.in_flight()) {
+            const raft::Message& message = in_flight->message;
+            if (in_flight->lost || message.term != term || !std::holds_alternative<raft::RequestVote>(message.body))
+                continue;
+            statements.push_back({.kind = Kind::RequestInFlight,
+                                  .node = message.from,
+                                  .nodes = {message.to},
+                                  .message = name_of(message.body)});
+        }
     }
 
     // The plainest threat is quoted.
@@ -125,7 +174,10 @@ struct AddReasons {
                 if (found.nodes.size() > worst.nodes.size()) worst = found;
             });
             if (worst.nodes.empty()) return;
-            statements.push_back(worst);
+            // Each link gets its own statement, because they may fail in different directions.
+            for_each_node(worst.nodes, [&](NodeId other) {
+                statements.push_back({.kind = worst.kind, .node = worst.node, .nodes = {other}});
+            });
             running.remove(worst.node);
         }
     }

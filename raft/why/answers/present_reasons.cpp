@@ -214,10 +214,14 @@ struct AddPresentReasons {
         const bool is_stuck =
             world.config.options.is_correct_raft() && known.trusts_nodes() && failures_survived(world) < 0;
         if (is_stuck && add_if_too_few({.kind = Kind::FewRunning, .nodes = running}, deciding_members(world))) return;
-        // The most promising node is a running candidate with the highest term and, within that term, the most votes.
+        // The answer keeps to one candidate, so the one whose votes it goes on to count comes first. Of the others, the
+        // most promising has the highest term and, within that term, the most votes.
+        constexpr std::array kTallies{Kind::Votes, Kind::PreVotes};
+        const auto tally = std::ranges::find_first_of(answer.statements, kTallies, {}, &Statement::kind);
+        const NodeId quoted = tally == answer.statements.end() ? raft::kNobody : tally->node;
         const auto rank = [&](const sim::Server& server) {
-            return std::tuple(is_running(server) && campaigns(server.node.id), server.node.current_term,
-                              server.node.votes_granted.size());
+            return std::tuple(is_running(server) && campaigns(server.node.id), server.node.id == quoted,
+                              server.node.current_term, server.node.votes_granted.size());
         };
         const NodeId best = std::ranges::max_element(world.servers, {}, rank)->node.id;
         if (running.contains(best) && campaigns(best)) {
@@ -261,7 +265,7 @@ struct AddPresentReasons {
                         .message = "RequestVote",
                         .judgement = {.rule = heard.refused_by.value_or(Rule::DisregardCandidates)}});
         }
-        add_fact(are_linked(world, claim.candidate, voter.id) ? Kind::NotAsked : Kind::Disconnected);
+        add_fact(link_works(world, claim.candidate, voter.id) ? Kind::NotAsked : Kind::Disconnected);
     }
 
     void operator()(const HasSteppedDown& claim) {

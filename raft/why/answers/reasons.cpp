@@ -33,6 +33,17 @@ Kind reply_loss(sim::LostBy by) {
     return Kind::ReplyLost;
 }
 
+// Returns whether the node has yet to reach the term, or cast the vote, that is its reason to refuse.
+bool rests_on_later_state(const raft::Judgement& refusal, const raft::Node& node) {
+    const auto term = value_of(refusal, raft::Fact::CurrentTerm);
+    if (!term) return false;
+    if (const auto vote = value_of(refusal, raft::Fact::VotedFor))
+        return node.current_term != *term || node.voted_for != *vote;
+    const bool is_about_term =
+        refusal.rule == raft::Rule::VoteOnlyInCurrentTerm || refusal.rule == raft::Rule::AppendOnlyFromCurrentTerm;
+    return is_about_term && node.current_term != *term;
+}
+
 } // namespace
 
 // --- Facts ---
@@ -92,6 +103,8 @@ void Reasons::add_failure(const Exchange& exchange) {
         if (value_of(refused.judgement, raft::Fact::VotedFor) == exchange.to) refused.kind = Kind::VotedForItself;
         refused.mistake = request.mistake;
         if (refused.mistake) refused.kind = Kind::RefusedByMistake;
+        if (is_future(request.ended) && rests_on_later_state(refused.judgement, server(exchange.to).node))
+            refused.time = request.ended;
         add(refused);
     }
     const bool requester_was_stopped = reply.lost_by == sim::LostBy::Stopped && reply.sent != sim::kNever;

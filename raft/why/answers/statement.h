@@ -28,7 +28,7 @@ struct Statement {
         // Facts at the time of the question.
         Stopped,       // `nodes`
         Paused,        // `nodes`
-        Disconnected,  // a link between `node` and each of `nodes` is cut or loses everything
+        Disconnected,  // a link between `node` and each of `nodes` loses everything, in one direction or both
         TooSlow,       // no vote of `nodes` can reach `node` within its election timeout
         NotMember,     // `nodes`, according to the log of `node`
         NoTimer,       // `nodes` are not members according to their own logs
@@ -61,8 +61,8 @@ struct Statement {
         RequestLost,
         RequestDropped,
         ReceiverStopped,
-        Refused,        // by `judgement`
-        VotedForItself, // a refusal in `term`
+        Refused,        // by `judgement`; `time` is set if it rests on a term or vote that `nodes` do not have yet
+        VotedForItself, // such a refusal in `term`
         ReplyHeld,
         ReplyInFlight,
         ReplyCut,
@@ -146,6 +146,8 @@ struct Statement {
         RefusalCounted,  // the candidate `node` has counted refusals of `nodes`
         NoKnownCandidate,
         MayLeadUnseen, // `nodes`
+
+        CanStillWin, // manual mode: `node` wins `term` if its timer fires now and its messages are delivered first
     };
 
     Kind kind = Kind::NotReached;
@@ -191,10 +193,10 @@ inline constexpr auto kStatementNames = std::to_array<std::string_view>({
     "won_term", "timed_out_first", "few_running", "few_copies", "old_term", "commit_not_heard", "lacks_committed",
     "not_applied", "not_asked", "nothing_in_flight", "term_not_adopted", "makes_mistake", "refused_by_mistake",
     "rejects_leader", "leader_lacks_committed", "no_answer_counted", "refusal_counted", "no_known_candidate",
-    "may_lead_unseen",
+    "may_lead_unseen", "can_still_win",
     // clang-format on
 });
-static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::MayLeadUnseen) + 1);
+static_assert(kStatementNames.size() == static_cast<std::size_t>(Statement::Kind::CanStillWin) + 1);
 
 constexpr std::string_view name_of(Statement::Kind kind) {
     return kStatementNames[static_cast<std::size_t>(kind)];

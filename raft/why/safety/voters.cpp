@@ -20,9 +20,14 @@ raft::Index newest_committed_change(const sim::World& world) {
 
 } // namespace
 
+bool link_works(const sim::World& world, raft::NodeId from, raft::NodeId to) {
+    if (from == to) return true;
+    const sim::Link& link = world.network.link(from, to);
+    return !link.cut && link.loss_percent < 100;
+}
+
 bool are_linked(const sim::World& world, raft::NodeId a, raft::NodeId b) {
-    const auto works = [](const sim::Link& link) { return !link.cut && link.loss_percent < 100; };
-    return a == b || (works(world.network.link(a, b)) && works(world.network.link(b, a)));
+    return link_works(world, a, b) && link_works(world, b, a);
 }
 
 raft::NodeSet reachable_from(const sim::World& world, raft::NodeId node) {

@@ -20,7 +20,10 @@ inline raft::NodeSet all_members(const raft::Configuration& configuration) {
     return configuration.members.union_with(configuration.old_members);
 }
 
-// Returns false if the link is cut, or loses all messages, in either direction.
+// Returns false if the link is cut, or loses all messages, in this direction.
+bool link_works(const sim::World& world, raft::NodeId from, raft::NodeId to);
+
+// Returns whether the link works in both directions.
 bool are_linked(const sim::World& world, raft::NodeId a, raft::NodeId b);
 
 // Returns the running nodes that are linked with this one, itself included if it runs.

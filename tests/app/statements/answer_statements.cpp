@@ -9,6 +9,7 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/text/why_not_text.h"
+#include "raft/sim/choices.h"
 #include "raft/sim/logs.h"
 #include "raft/why/answers/present_reasons.h"
 #include "tests/why/answers/all_claims.h"
@@ -208,8 +209,7 @@ void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
             if (said.key.starts_with("answer.")) check_once(reason.text); // a timing warning has a source of its own
             if (said.key != "answer.if_timer_fired") continue;
             // The reasons after this one describe the future in which that timer fires.
-            const std::vector<sim::Input> fire{sim::SetTimeMode{sim::TimeMode::Timed},
-                                               sim::FireTimer{said.node("node")}};
+            const std::vector<sim::Input> fire = inputs_of_election(world, said.node("node"));
             if (branch.events.empty()) branch = record_future(world, why::kTrialDuration, fire);
             asked.branch = &branch;
         }
@@ -245,6 +245,14 @@ void check_answers(Moment& moment) {
         // Each seed searches for helpful changes for only one type of claim.
         const bool with_findings = (moment.seed() + kind.first) % std::variant_size_v<why::Claim> == 0;
         check_answer(moment, claim, with_findings);
+    }
+    // A random choice seldom asks about a vote across a link that fails in only one direction.
+    for (const why::Claim& claim : claims) {
+        const auto* vote = std::get_if<why::VotesFor>(&claim);
+        if (vote == nullptr || moment.world().servers[vote->candidate].node.role == Role::Follower) continue;
+        const sim::Network& network = moment.world().network;
+        if (network.link(vote->candidate, vote->node).cut != network.link(vote->node, vote->candidate).cut)
+            check_answer(moment, claim, /*with_findings=*/false);
     }
     for (const sim::Server& server : moment.world().servers) {
         if (server.node.role != Role::Candidate) continue;
@@ -420,6 +428,28 @@ bool elects_after_failures(const sim::World& world, int failures) {
         if (failed.size() == failures && std::ranges::none_of(world.servers, can_win)) return false;
     }
     return true;
+}
+
+std::vector<sim::Input> inputs_of_election(sim::World world, NodeId node) {
+    std::vector<sim::Input> inputs{sim::FireTimer{node}};
+    if (world.config.time_mode == sim::TimeMode::Timed) return inputs;
+    const sim::MessageId first = world.network.next_id();
+    const auto is_part_of_election = [&](const sim::Choice& choice) {
+        const auto* deliver = std::get_if<sim::Deliver>(&choice.input);
+        if (deliver == nullptr) return sim::is_in_progress(choice);
+        const raft::Message& message = world.network.find(deliver->message)->message;
+        return deliver->message >= first && ((message.from == node && name_of(message.body).ends_with("Vote")) ||
+                                             (message.to == node && name_of(message.body).ends_with("VoteReply")));
+    };
+    while (true) {
+        sim::apply(world, inputs.back());
+        const std::vector<sim::Choice> choices = sim::choices(world);
+        const auto next = std::ranges::find_if(choices, is_part_of_election);
+        if (next == choices.end()) break;
+        inputs.push_back(next->input);
+    }
+    inputs.emplace_back(sim::SetTimeMode{sim::TimeMode::Timed});
+    return inputs;
 }
 
 } // namespace app_tests::statements

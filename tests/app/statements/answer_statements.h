@@ -25,4 +25,8 @@ bool has_committed_entry(const raft::Log& log, const sim::World& world);
 // Returns whether links and logs allow an election after any `failures` nodes stop. Ignores latencies.
 bool elects_after_failures(const sim::World& world, int failures);
 
+// Returns the inputs that fire the node's timer. In manual mode, they then complete its election ahead of all other
+// messages, and let time run.
+std::vector<sim::Input> inputs_of_election(sim::World world, raft::NodeId node);
+
 } // namespace app_tests::statements

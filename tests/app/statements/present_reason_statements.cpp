@@ -81,6 +81,7 @@ void add_shared(Registry& kinds) {
     for (const std::string name : {"stopped",
                                    "paused",
                                    "disconnected",
+                                   "disconnected.outgoing",
                                    "not_member",
                                    "no_timer",
                                    "later_term",

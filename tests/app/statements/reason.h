@@ -38,6 +38,9 @@ struct Reason {
         if (said.has("nodes")) return said.nodes("nodes");
         return said.key.ends_with(".alone") ? NodeSet{node()} : NodeSet();
     }
+    bool link_fails(NodeId from, NodeId to) const {
+        return world().network.link(from, to).cut || world().network.link(from, to).loss_percent == 100;
+    }
     bool is_at_time(sim::Time time) const { return said.text("time") == app::seconds_text(time); }
 
     // in_future() and ever() search events; future_step() and any_step() search steps. The second of each pair also
@@ -133,6 +136,13 @@ struct Reason {
             });
             return !grants && has_cause(step, *step.message);
         });
+    }
+    // A refusal needs the future tense exactly if neither it nor its reason has come about yet. In manual mode, nothing
+    // is certain to come about.
+    bool has_right_tense(const Step& refusal, bool reason_holds_now) const {
+        const bool is_forecast = refusal.world.now > world().now && !reason_holds_now;
+        if (!said.key.ends_with(".later")) return !is_forecast;
+        return is_forecast && world().config.time_mode == sim::TimeMode::Timed;
     }
     // Returns whether {node} has a future event of this kind that `matches` accepts.
     bool acts(NodeEventKind kind, auto matches) const {

@@ -44,10 +44,12 @@ void add_facts(Registry& registry) {
     add(registry, "time_stopped", [](const Reason& r) { return r.world().config.time_mode == sim::TimeMode::Manual; });
     add(registry, "stopped", [](const Reason& r) { return !r.server(r.one).up; });
     add(registry, "paused", [](const Reason& r) { return r.server(r.one).paused; });
-    add(registry, "disconnected", [](const Reason& r) {
-        const auto fails = [](const sim::Link& link) { return link.cut || link.loss_percent == 100; };
-        return fails(r.world().network.link(r.node(), r.one)) || fails(r.world().network.link(r.one, r.node()));
-    });
+    add(registry, "disconnected",
+        [](const Reason& r) { return r.link_fails(r.node(), r.one) && r.link_fails(r.one, r.node()); });
+    add(registry, "disconnected.outgoing",
+        [](const Reason& r) { return r.link_fails(r.node(), r.one) && !r.link_fails(r.one, r.node()); });
+    add(registry, "disconnected.incoming",
+        [](const Reason& r) { return !r.link_fails(r.node(), r.one) && r.link_fails(r.one, r.node()); });
     add(registry, "too_slow", [](const Reason& r) {
         const sim::Timing& timing = r.world().config.timing;
         const auto latency = [&](NodeId from, NodeId to) {
@@ -216,19 +218,27 @@ void add_message_outcomes(Registry& registry) {
 void add_refusals(Registry& registry) {
     static constexpr Check kIsAhead = [](const Reason& r) {
         return r.refuses([&](const Step& step, const raft::Message& request) {
-            return step.before.current_term == r.term() && r.term() > request.term;
+            return step.before.current_term == r.term() && r.term() > request.term && request.from == r.node() &&
+                   r.has_right_tense(step, r.state(r.one).current_term == r.term());
         });
     };
     add(registry, "refused",
         [](const Reason& r) { return r.refuses([](const Step&, const raft::Message&) { return true; }); });
-    add(registry, "refused.vote_only_in_current_term", kIsAhead);
-    add(registry, "refused.append_only_from_current_term", kIsAhead);
-    add(registry, "refused.vote_once_per_term", [](const Reason& r) {
-        return r.refuses([&](const Step& step, const raft::Message& request) {
-            return step.before.voted_for == r.peer() && r.peer() != request.from &&
-                   step.before.current_term == r.term();
+    static constexpr Check kVotesForOther = [](const Reason& r) {
+        const NodeId vote = r.said.has("peer") ? r.peer() : r.one;
+        const auto has_voted = [&](const raft::Node& voter) {
+            return voter.voted_for == vote && voter.current_term == r.term();
+        };
+        return vote != r.node() && r.refuses([&](const Step& step, const raft::Message&) {
+            return has_voted(step.before) && r.has_right_tense(step, has_voted(r.state(r.one)));
         });
-    });
+    };
+    for (const std::string tense : {"", ".later"}) {
+        add(registry, "refused.vote_only_in_current_term" + tense, kIsAhead);
+        add(registry, "refused.append_only_from_current_term" + tense, kIsAhead);
+        add(registry, "refused.vote_once_per_term" + tense, kVotesForOther);
+        add(registry, "voted_for_itself" + tense, kVotesForOther);
+    }
     add(registry, "holds_vote", [](const Reason& r) {
         const auto holds_it = [&](const raft::Node& node) { return node.id == r.one && node.voted_for == r.peer(); };
         const auto held_it = [&](const auto& step) { return holds_it(step->before); };
@@ -240,11 +250,6 @@ void add_refusals(Registry& registry) {
     add(registry, "refused_by_mistake", [](const Reason& r) {
         return r.refuses([&](const Step& step, const raft::Message&) { return is_changed_by(step, r.mistake()); }) ||
                r.is_refused_by_mistake();
-    });
-    add(registry, "voted_for_itself", [](const Reason& r) {
-        return r.refuses([&](const Step& step, const raft::Message&) {
-            return step.before.voted_for == r.one && step.before.current_term == r.term();
-        });
     });
     add(registry, "refused.vote_only_if_up_to_date", [](const Reason& r) {
         return r.refuses([](const Step& step, const raft::Message& request) {
@@ -319,6 +324,13 @@ void add_elections(Registry& registry) {
             return node.current_term == r.term() && node.role == Role::Leader;
         });
         return !is_won && candidates.size() > 1;
+    });
+    add(registry, "can_still_win", [](const Reason& r) {
+        const Recording election = record_future(r.world(), 0, inputs_of_election(r.world(), r.node()));
+        return std::ranges::any_of(election.steps, [&](const auto& step) {
+            return step->node == r.node() && step->after().role == Role::Leader &&
+                   step->after().current_term == r.term();
+        });
     });
     add(registry, "only_one_heard", [](const Reason& r) { return heard_by_majority(r).without({r.node()}).empty(); });
     add(registry, "nobody_heard", [](const Reason& r) { return heard_by_majority(r).empty(); });
