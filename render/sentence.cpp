@@ -1,6 +1,7 @@
 #include "render/sentence.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 #include "raft/core/join.h"
@@ -58,6 +59,26 @@ std::optional<EntrySymbol> only_entry_with(const sim::World& world, std::string_
         }
     }
     return found;
+}
+
+// Returns whether the command in this piece is a client's request, as in "Client 1 sends SET 5". A request has no term,
+// even if an entry has the same command.
+bool is_request(const Paragraph& sentence, const Paragraph::Piece& command) {
+    // Spaces are left out, because those at the ends of lines belong to no piece.
+    std::string before;
+    std::string after;
+    for (const Paragraph::Piece& piece : sentence.pieces) {
+        if (&piece < &command) before += piece.text;
+        if (&piece > &command) after += piece.text;
+    }
+    std::erase(before, ' ');
+    std::erase(after, ' ');
+    for (const char* end_of_clause : {".", ",", ";", "。", "，", "；"}) {
+        if (const std::size_t at = before.rfind(end_of_clause); at != std::string::npos) before.erase(0, at);
+    }
+    constexpr std::array kWords{"Client", "client", "request", "客户端", "请求"};
+    const auto is_in_clause = [&](const char* word) { return before.find(word) != std::string::npos; };
+    return std::ranges::any_of(kWords, is_in_clause) || before.ends_with("write") || after.starts_with("fromclient");
 }
 
 // Draws the command as its entry if the world identifies one, and otherwise in a neutral box.
@@ -122,7 +143,7 @@ void draw_symbols(Scene& scene, const Paragraph& sentence, Point corner, const T
         if (mention.kind == Mention::Kind::Term) {
             draw_term(scene, theme, mention.number(), mention.text, box.center(), kTermText * sentence.size);
         } else if (mention.kind == Mention::Kind::Entry) {
-            draw_command(scene, theme, mention.text, box, sentence.size, world);
+            draw_command(scene, theme, mention.text, box, sentence.size, is_request(sentence, piece) ? nullptr : world);
         } else {
             const auto node = static_cast<raft::NodeId>(mention.number());
             const bool is_known = world != nullptr && node < world->node_count();

@@ -49,5 +49,22 @@ TEST(Sentence, fits_any_width_and_draws_an_entry_with_its_term) {
     }
 }
 
+TEST(Sentence, request_of_a_client_has_no_term) {
+    history::Run run = render_tests::partitioned();
+    const auto shows_term = [&](const char* text) {
+        Scene scene;
+        draw_symbols(scene, layout_sentence({{text}}, 5, 20, 120), {}, light_theme(), &run.at(render_tests::ms(310)));
+        return std::ranges::any_of(scene.shapes, [](const Shape& shape) {
+            const auto* box = std::get_if<Box>(&shape);
+            return box != nullptr && box->fill == term_fill(light_theme(), 1);
+        });
+    };
+    EXPECT_FALSE(shows_term("Client 1 sends SET 5 to C."));
+    EXPECT_FALSE(shows_term("SET 5 from client 1 fails."));
+    EXPECT_FALSE(shows_term("客户端 1 向 C 发送 SET 5"));
+    EXPECT_TRUE(shows_term("C commits SET 5 and answers the client."));
+    EXPECT_TRUE(shows_term("The client waits, and C appends SET 5."));
+}
+
 } // namespace
 } // namespace render
