@@ -198,7 +198,23 @@ void write_request(const StageCanvas& canvas, const sim::Client& client, Point c
     }
 }
 
-void draw_client(const StageCanvas& canvas, const sim::Client& client, Point center) {
+// Returns how far a client that has nothing more to do has faded, 0 to 1. Like a lost entry, it fades with simulated
+// time alone, so its answer stays for as long as playback rests on it.
+float fade_progress(const StageCanvas& canvas, const sim::Client& client) {
+    constexpr sim::Time kFullColorTime = 100 * sim::kMillisecond;
+    constexpr sim::Time kFadingTime = 30 * sim::kMillisecond;
+    const View& view = canvas.view;
+    const ClientTarget target{client.id};
+    const bool is_focused = canvas.is_highlighted(target) || canvas.is_selected(target) || canvas.is_hovered(target);
+    // Lessons and comparisons decide themselves what steps back, and any answer may be evidence of a violation.
+    const bool has_own_emphasis =
+        view.step || view.dim_rest || view.compared_with != nullptr || !view.violation.facts.empty();
+    if (!can_be_hidden(client) || is_focused || has_own_emphasis || has_wrong_answer(canvas, client)) return 0;
+    const sim::Time elapsed = std::clamp<sim::Time>(canvas.world.now - client.ended - kFullColorTime, 0, kFadingTime);
+    return static_cast<float>(elapsed) / kFadingTime;
+}
+
+void draw_client(const StageCanvas& canvas, const sim::Client& client, Point center, float outline_opacity) {
     const Theme& theme = canvas.theme;
     const float radius = client_radius(canvas.layout);
     const ClientTarget target{client.id};
@@ -212,6 +228,7 @@ void draw_client(const StageCanvas& canvas, const sim::Client& client, Point cen
                    .stroke = {faded(theme.text, selected ? 1 : 0.55F), canvas.em(selected ? 0.14F : 0.1F)}});
     }
     Stroke outline{has_wrong_answer(canvas, client) ? theme.trouble : theme.client, canvas.em(0.18F)};
+    outline.color = faded(outline.color, outline_opacity);
     if (client.state == sim::Client::State::Unknown) outline.dash = outline.gap = canvas.em(0.3F);
     canvas.scene.shapes.emplace_back(Circle{center, radius, theme.surface, outline});
     const float size = crisp_size(canvas.em(kNormalText));
@@ -279,9 +296,17 @@ Point client_point(const std::vector<ClientPosition>& positions, const StageLayo
 }
 
 void draw_clients(const StageCanvas& canvas, const std::vector<ClientPosition>& positions) {
+    constexpr float kFadedStrength = 0.35F;
+    std::optional<Theme> faded_theme; // its text is still readable
     for (const ClientPosition& position : positions) {
-        if (const sim::Client* client = sim::find_client(canvas.world, position.client)) {
-            draw_client(canvas.for_target(ClientTarget{position.client}), *client, position.center);
+        const sim::Client* client = sim::find_client(canvas.world, position.client);
+        if (client == nullptr) continue;
+        if (const float progress = fade_progress(canvas, *client); progress < 1) {
+            draw_client(canvas.for_target(ClientTarget{position.client}), *client, position.center,
+                        std::lerp(1.0F, kFadedStrength, progress));
+        } else {
+            if (!faded_theme) faded_theme = dimmed_theme(canvas.theme, kFadedStrength);
+            draw_client(canvas.with_theme(*faded_theme), *client, position.center, /*outline_opacity=*/1);
         }
     }
     const std::size_t overflow_count = visible_clients(canvas.world, canvas.view).size() - positions.size();

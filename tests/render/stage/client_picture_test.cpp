@@ -122,5 +122,23 @@ TEST(ClientPicture, all_text_is_readable_on_a_phone) {
     }
 }
 
+TEST(Client, fades_some_time_after_it_has_finished) {
+    history::Run run = render_tests::with_leader_c({{ms(200), sim::Request{1, 2, {raft::Op::Set, 1}}}});
+    const sim::Time ended = sim::find_client(run.at(ms(600)), 1)->ended;
+    View view = render_tests::view();
+    const auto has_full_color = [&](sim::Time at) {
+        const Scene scene = stage_scene(run.at(at), view, kArea);
+        return std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
+            const auto* circle = std::get_if<Circle>(&shape);
+            return circle != nullptr && circle->stroke.color == view.theme->client;
+        });
+    };
+    EXPECT_TRUE(has_full_color(ms(201)));
+    EXPECT_TRUE(has_full_color(ended));
+    EXPECT_FALSE(has_full_color(ms(600)));
+    view.selected = ClientTarget{1};
+    EXPECT_TRUE(has_full_color(ms(600)));
+}
+
 } // namespace
 } // namespace render
