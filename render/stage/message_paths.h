@@ -20,7 +20,7 @@ struct LinkPath {
     Point heading(float fraction) const;
 };
 
-// Returns a path slightly to the right of the link, so that messages in opposite directions do not cover each other.
+// Returns a path slightly to the right of the link, which is the side on which messages pass oncoming ones.
 LinkPath link_path(raft::NodeId from, raft::NodeId to, const StageLayout& layout);
 
 // Returns the path of a message that is lost after `fraction` of the full path. The cross of a cut link is on the link

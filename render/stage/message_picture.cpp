@@ -12,6 +12,7 @@
 #include "render/draw.h"
 #include "render/stage/annotations.h"
 #include "render/stage/canvas.h"
+#include "render/stage/message_outline.h"
 #include "render/stage/message_text.h"
 #include "render/stage/role_style.h"
 #include "render/symbols.h"
@@ -319,44 +320,88 @@ void draw_loss(const StageCanvas& canvas, const MessagePosition& position) {
                {faded(canvas.theme.trouble, 0.4F + 0.6F * growth), canvas.em(0.15F)});
 }
 
-// Draws the entries that a message carries, and returns their bounds; empty if it carries none. They shrink to the term
-// of the last one where they would cover another message or something in `space`.
-Rect draw_carried_entries(const StageCanvas& canvas, const MessagePosition& position,
-                          const std::vector<MessagePosition>& messages, FreeSpace& space) {
-    constexpr std::size_t kMaxEntries = 3;
+// Draws the arrowhead that shows the direction of a message even in a still picture.
+void draw_heading(const StageCanvas& canvas, const MessageOutline& outline, const MessageStyle& style) {
+    const MessagePosition& position = outline.position;
+    if (loss_progress(position) >= kCrossStart) return;
+    const float length = std::min(canvas.em(0.72F), 1.5F * style.radius);
+    float gap = outline.is_disc ? 0.05F : 0.15F; // em
+    if (canvas.is_highlighted(MessageTarget{position.message->id})) gap = kMessageHalo;
+    const Point base = outline.front() + position.heading * canvas.em(gap);
+    const Point tip = base + position.heading * length;
+    const Point half_base = Point{-position.heading.y, position.heading.x} * (0.45F * length);
+    canvas.scene.shapes.emplace_back(
+        Polygon{{tip, base + half_base, base - half_base}, faded(style.colors.line, opacity_of(position)), {}});
+    canvas.space.occupy(rect_around(between(base, tip, 0.4F), 0.8F * length, 0.8F * length));
+}
+
+// The first entries of a message, side by side, and the number of those that do not fit.
+struct CarriedEntries {
+    std::vector<EntrySymbol> entries;
+    std::string rest; // "+3"; empty if all entries are shown
+    float cell_width = 0;
+    float rest_width = 0;
+    float height = 0;
+
+    float width() const { return cell_width * static_cast<float>(entries.size()) + rest_width; }
+};
+
+// Returns the terms of the entries in at most this many cells. The number of the others takes one of the cells.
+CarriedEntries carried_terms(const raft::AppendEntries& request, std::size_t max_cells, float text_size) {
+    const raft::EntryRange entries = request.entries.entries();
+    const std::size_t count = entries.size() <= max_cells ? entries.size() : max_cells - 1;
+    CarriedEntries carried;
+    carried.height = 1.6F * text_size;
+    for (std::size_t i = 0; i < count; ++i) {
+        const bool is_committed = request.prev_log_index + 1 + i <= request.leader_commit;
+        carried.entries.push_back(symbol_of(entries[i], is_committed ? EntryBorder::Solid : EntryBorder::Dashed));
+        carried.cell_width = std::max(
+            {carried.cell_width, 0.8F * carried.height, entry_width({entries[i].term}, carried.height, text_size)});
+    }
+    if (count < entries.size()) {
+        carried.rest = "+" + std::to_string(entries.size() - count);
+        carried.rest_width = text_width(carried.rest, crisp_size(text_size), Weight::Regular) + 0.4F * text_size;
+    }
+    return carried;
+}
+
+// Returns the entries to draw for a message; none if it is drawn as a dot. They shrink where they would cover another
+// message or something in `space`.
+CarriedEntries carried_entries(const StageCanvas& canvas, const MessagePosition& position,
+                               const std::vector<MessagePosition>& messages, FreeSpace& space) {
+    constexpr std::size_t kMaxCells = 3;
+    constexpr std::size_t kCrowdedCells = 2;
     const auto* request = std::get_if<raft::AppendEntries>(&position.message->message.body);
     if (request == nullptr || request->entries.empty() || loss_progress(position) >= kCrossStart) return {};
-    const raft::EntryRange entries = request->entries.entries();
-    const auto symbol_at = [&](std::size_t i) {
-        const bool is_committed = request->prev_log_index + 1 + i <= request->leader_commit;
-        return symbol_of(entries[i], is_committed ? EntryBorder::Solid : EntryBorder::Dashed);
-    };
     const float size = small_text_size(canvas);
-    const float height = 1.6F * size;
-    const EntrySymbol last = symbol_at(entries.size() - 1);
-    const float term_only_width = std::max(0.9F * height, entry_width({last.term}, height, size));
-    std::size_t count = std::min(entries.size(), kMaxEntries);
+    CarriedEntries carried = carried_terms(*request, kMaxCells, size);
     // Only a single entry shows its command.
-    const float wanted_width =
-        count == 1 ? entry_width(last, height, size) : term_only_width * static_cast<float>(count);
-    Rect bounds = rect_around(position.at, wanted_width, height);
+    if (request->entries.size() == 1) carried.cell_width = entry_width(carried.entries.front(), carried.height, size);
+    const Rect wanted = rect_around(position.at, carried.width(), carried.height);
     const auto is_covered = [&](const MessagePosition& other) {
-        return &other != &position && grown(bounds, term_only_width / 2).contains(other.at);
+        return &other != &position && grown(wanted, 0.45F * wanted.height).contains(other.at);
     };
-    if (!space.is_free(bounds) || std::ranges::any_of(messages, is_covered)) {
-        count = 1;
-        bounds = rect_around(position.at, term_only_width, height);
-    }
-    space.occupy(bounds);
-    const MessageTarget target{position.message->id};
-    if (canvas.is_highlighted(target))
+    if (!space.is_free(wanted) || std::ranges::any_of(messages, is_covered))
+        carried = carried_terms(*request, kCrowdedCells, size);
+    space.occupy(rect_around(position.at, carried.width(), carried.height));
+    return carried;
+}
+
+void draw_carried_entries(const StageCanvas& canvas, const MessageOutline& outline, const CarriedEntries& carried) {
+    const Rect bounds = outline.bounds();
+    const float size = small_text_size(canvas);
+    if (canvas.is_highlighted(MessageTarget{outline.position.message->id}))
         draw_halo(canvas.scene, canvas.theme, grown(bounds, canvas.em(0.25F)), canvas.em());
-    const float width = bounds.width / static_cast<float>(count);
-    for (std::size_t i = 0; i < count; ++i) {
-        draw_entry(canvas.scene, canvas.theme, symbol_at(entries.size() - count + i),
-                   {bounds.x + width * static_cast<float>(i), bounds.y, width, height}, size);
+    if (!carried.rest.empty()) {
+        canvas.scene.shapes.emplace_back(Box{bounds, 0.25F * size, canvas.theme.surface, {canvas.theme.link, 1}});
+        write_centered(canvas.scene, {bounds.right() - carried.rest_width / 2, bounds.center().y}, carried.rest,
+                       {size, Weight::Regular, Align::Center, canvas.theme.muted_text});
     }
-    return bounds;
+    Rect cell{bounds.x, bounds.y, carried.cell_width, bounds.height};
+    for (const EntrySymbol& entry : carried.entries) {
+        draw_entry(canvas.scene, canvas.theme, entry, cell, size);
+        cell.x += cell.width;
+    }
 }
 
 void draw_message_dot(const StageCanvas& canvas, const MessagePosition& position, const MessageStyle& style) {
@@ -408,29 +453,66 @@ void add_message_target(const StageCanvas& canvas, const MessagePosition& positi
                                  .aim_radius = std::max(canvas.em(kAimRadius), bounds.width / 2)});
 }
 
+// What moves draws the eye anyway, and is hard to follow if it is pale. So only a comparison dims messages.
+StageCanvas canvas_for_message(const StageCanvas& canvas, const MessagePosition& position) {
+    return canvas.view.compared_with != nullptr ? canvas.for_target(MessageTarget{position.message->id}) : canvas;
+}
+
+struct MessageAppearance {
+    MessageTexts texts;
+    MessageStyle style;
+    CarriedEntries carried;
+};
+
+MessageOutline message_outline(const StageCanvas& canvas, const MessagePosition& position,
+                               const MessageAppearance& appearance) {
+    if (const CarriedEntries& carried = appearance.carried; !carried.entries.empty())
+        return {.position = position, .half_size = {carried.width() / 2, carried.height / 2}, .is_disc = false};
+    // The cross of a lost message is larger than a small dot.
+    const float cross_radius = loss_progress(position) > 0 ? canvas.em(0.5F) : 0;
+    const float radius = std::max(appearance.style.radius, cross_radius);
+    return {.position = position, .half_size = {radius, radius}};
+}
+
 } // namespace
 
 void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>& messages) {
     constexpr float kLabelStart = 0.08F; // fraction of the path; before it, the label would cover the sender
-    std::vector<LabeledMessage> labeled;
-    labeled.reserve(messages.size());
+    std::vector<MessageAppearance> appearances;
+    std::vector<MessageOutline> outlines;
     FreeSpace space_for_entries = canvas.space;
     for (const MessagePosition& position : messages) {
-        const raft::Message& message = position.message->message;
-        if (!is_message_visible(canvas.view.visible, message)) continue;
-        const MessageTarget target{position.message->id};
-        // What moves draws the eye anyway, and is hard to follow if it is pale. So only a comparison dims messages.
-        const StageCanvas themed = canvas.view.compared_with != nullptr ? canvas.for_target(target) : canvas;
+        if (!is_message_visible(canvas.view.visible, position.message->message)) continue;
         MessageTexts texts = message_texts(canvas.world, *position.message, canvas.catalog);
+        const MessageStyle style = message_style(canvas_for_message(canvas, position), *position.message,
+                                                 texts.priority == MessagePriority::Routine);
+        appearances.push_back(
+            {std::move(texts), style, carried_entries(canvas, position, messages, space_for_entries)});
+        outlines.push_back(message_outline(canvas, position, appearances.back()));
+    }
+    pass_oncoming(outlines, canvas.em());
+
+    // Trails and arrowheads lie below all messages.
+    for (std::size_t i = 0; i < outlines.size(); ++i) {
+        const MessageStyle& style = appearances[i].style;
+        draw_trail(canvas, outlines[i].position,
+                   {std::min(style.radius, canvas.em(0.56F)), style.colors, style.hollow});
+        draw_heading(canvas, outlines[i], style);
+    }
+
+    std::vector<LabeledMessage> labeled;
+    labeled.reserve(outlines.size());
+    for (std::size_t i = 0; i < outlines.size(); ++i) {
+        auto& [texts, style, carried] = appearances[i];
+        const MessagePosition& position = outlines[i].position;
+        const MessageTarget target{position.message->id};
+        const StageCanvas themed = canvas_for_message(canvas, position);
+        const Rect bounds = outlines[i].bounds();
         const bool is_routine = texts.priority == MessagePriority::Routine;
-        const MessageStyle style = message_style(themed, *position.message, is_routine);
-        draw_trail(themed, position, {std::min(style.radius, canvas.em(0.56F)), style.colors, style.hollow});
-        Rect bounds = draw_carried_entries(themed, position, messages, space_for_entries);
-        if (bounds.width <= 0) {
+        if (carried.entries.empty()) {
             draw_message_dot(themed, position, style);
-            // The cross of a lost message is larger than a small dot.
-            const float cross_radius = loss_progress(position) > 0 ? canvas.em(0.5F) : 0;
-            bounds = grown(rect_around(position.at, 0, 0), std::max(style.radius, cross_radius));
+        } else {
+            draw_carried_entries(themed, outlines[i], carried);
         }
         canvas.space.occupy(bounds);
         if (position.just_lost) continue;

@@ -76,7 +76,7 @@ std::size_t message_endpoint(raft::NodeId node) {
 
 // Spreads out the messages on one path, as far as its length allows.
 void space_out(std::span<WaitingMessage*> on_path, float em) {
-    constexpr float kPitch = 1.55F;
+    constexpr float kPitch = 2.2F; // em; a reply with its arrowhead
     std::ranges::stable_sort(on_path, {}, [](const WaitingMessage* message) { return message->offset; });
     const float length = on_path.front()->length;
     float count = 0;

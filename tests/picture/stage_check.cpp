@@ -8,6 +8,7 @@
 #include <string>
 
 #include "raft/sim/logs.h"
+#include "render/draw.h"
 #include "render/stage/emphasis.h"
 #include "render/stage/node_layout.h"
 #include "render/stage/role_style.h"
@@ -129,6 +130,20 @@ void expect_logs(const Scene& scene, const HitAreas& hits, const sim::World& wor
     }
 }
 
+// Returns how far a message may leave its path to pass oncoming ones: by half of its width, and only while one is near.
+float space_to_pass(const Scene& scene, const HitAreas& hits, const sim::World& world, const sim::InFlight& message) {
+    const auto half_width = [&](sim::MessageId id) {
+        return std::ranges::find(scene.hits, Target(MessageTarget{id}), &HitArea::target)->aim_radius;
+    };
+    for (const auto& [id, at] : hits.messages) {
+        const raft::Message& other = world.network.find(id)->message;
+        if (other.from != message.message.to || other.to != message.message.from) continue;
+        if (distance(at, hits.messages.at(message.id)) < 2 * (half_width(id) + half_width(message.id)))
+            return half_width(message.id);
+    }
+    return 0;
+}
+
 void expect_messages(const Scene& scene, const HitAreas& hits, const sim::World& world, const View& view) {
     for (const sim::InFlight* in_flight : world.network.in_flight()) {
         const raft::Message& message = in_flight->message;
@@ -152,7 +167,8 @@ void expect_messages(const Scene& scene, const HitAreas& hits, const sim::World&
                    distance_to_line(ends[0], ends[1], hit_area.a) < hit_area.radius + view.font_size;
         });
         if (!bends) {
-            EXPECT_LT(distance_to_line(ends[0], ends[1], at), 0.5F * view.font_size + 1)
+            EXPECT_LT(distance_to_line(ends[0], ends[1], at),
+                      0.5F * view.font_size + 1 + space_to_pass(scene, hits, world, *in_flight))
                 << "message " << in_flight->id << " is not on its path";
         }
         for (const auto& [node, hit_area] : hits.nodes) {

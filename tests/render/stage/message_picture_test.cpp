@@ -180,15 +180,43 @@ TEST(Message, lost_message_ends_in_a_cross) {
     EXPECT_EQ(count_cross_strokes(ms(20)), 2);
 }
 
+const HitArea& area_of_message(const Scene& scene, sim::MessageId id) {
+    return *std::ranges::find(scene.hits, Target(MessageTarget{id}), &HitArea::target);
+}
+
 TEST(Message, messages_in_opposite_directions_do_not_overlap) {
     sim::World world = two_nodes();
     world.network.send(vote_request(), ms(10), ms(20), /*lost=*/false, /*duplicate=*/false);
-    world.network.send({.from = 1, .to = 0, .term = 1, .body = raft::RequestVote{}}, ms(10), ms(20), /*lost=*/false,
-                       /*duplicate=*/false);
-    world.now = ms(15);
-    const StageLayout layout = layout_nodes(2, kArea, 16);
-    const std::vector<MessagePosition> placed = place_messages(world, layout, {}, {kArea, {}, {}});
-    EXPECT_GT(distance(placed[0].at, placed[1].at), 0.3F * layout.em);
+    world.network.send({.from = 1, .to = 0, .term = 1, .body = raft::RequestVoteReply{}}, ms(10), ms(20),
+                       /*lost=*/false, /*duplicate=*/false);
+    const float padding = 0.2F * layout_nodes(2, kArea, 16).em; // of a hit area
+    for (world.now = ms(10); world.now < ms(20); world.now += 100) {
+        const Scene scene = stage_scene(world, render_tests::view(), kArea);
+        const HitArea& request = area_of_message(scene, 1);
+        const HitArea& reply = area_of_message(scene, 2);
+        EXPECT_GT(distance(request.a, reply.a), request.radius + reply.radius - 2 * padding) << world.now;
+    }
+}
+
+TEST(Message, has_an_arrowhead_towards_its_receiver) {
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
+    const StageLayout layout = layout_nodes(5, kArea, 16);
+    for (sim::Time at = ms(100); at < ms(220); at += ms(4)) {
+        const sim::World& world = run.at(at);
+        const Scene scene = stage_scene(world, render_tests::view(), kArea);
+        for (const sim::InFlight* in_flight : world.network.in_flight()) {
+            const raft::Message& message = in_flight->message;
+            if (is_client_message(message)) continue;
+            const Point center = area_of_message(scene, in_flight->id).a;
+            const Point ahead = direction(layout.nodes[message.from].center, layout.nodes[message.to].center);
+            const auto is_its_arrowhead = [&](const Shape& shape) {
+                const auto* polygon = std::get_if<Polygon>(&shape);
+                return polygon != nullptr && distance(center, polygon->points[0]) < 4 * layout.em &&
+                       dot(direction(center, polygon->points[0]), ahead) > 0.99F;
+            };
+            EXPECT_TRUE(std::ranges::any_of(scene.shapes, is_its_arrowhead)) << at;
+        }
+    }
 }
 
 TEST(Message, in_manual_mode_waits_near_its_sender) {
@@ -241,6 +269,20 @@ std::ptrdiff_t count_texts_with(const Scene& scene, std::string_view words) {
         const auto* text = std::get_if<Text>(&shape);
         return text != nullptr && text->text.find(words) != std::string::npos;
     });
+}
+
+TEST(Message, counts_the_entries_that_it_does_not_show) {
+    history::Run run = render_tests::with_logs({{1, 1, 1, 1, 1, 1}, {}});
+    sim::World world = run.at(0);
+    sim::apply(world, sim::FireTimer{0});
+    const auto carries_all = [](const sim::InFlight* in_flight) {
+        const auto* request = std::get_if<raft::AppendEntries>(&in_flight->message.body);
+        return request != nullptr && request->entries.size() == 6;
+    };
+    while (world.now < ms(900) && std::ranges::none_of(world.network.in_flight(), carries_all))
+        sim::advance(world, world.now + ms(1));
+    sim::advance(world, world.now + ms(4));
+    EXPECT_EQ(count_texts_with(stage_scene(world, render_tests::view(), kArea), "+4"), 1);
 }
 
 TEST(Message, broadcast_has_one_label_and_a_heartbeat_none) {

@@ -142,7 +142,9 @@ TEST(Tally, fills_up_to_a_majority_and_then_disappears) {
 
 // Counts the stars that mark a leader, which are filled polygons in the leader's colour.
 std::ptrdiff_t stars(const Scene& scene) {
-    return std::ranges::count(shapes_of<Polygon>(scene), light_theme().leader, &Polygon::fill);
+    return std::ranges::count_if(shapes_of<Polygon>(scene), [](const Polygon& polygon) {
+        return polygon.fill == light_theme().leader && polygon.points.size() == 10;
+    });
 }
 
 TEST(ElectionEffect, deciding_votes_stay_for_a_moment) {
