@@ -50,18 +50,30 @@ bool is_follower_of(const raft::Node* leader, raft::NodeId node) {
     return leader != nullptr && leader->id != node && replicates_to(*leader, node);
 }
 
+// Long logs that a lesson begins with are there for their terms, so their commands would only distract.
+bool table_has_commands(const StageCanvas& canvas) {
+    const bool starts_with_empty_logs = canvas.world.config.disks.empty();
+    return !canvas.view.step || starts_with_empty_logs || newest_index(canvas.world) <= kMaxShortLog;
+}
+
 // Sets the text after the row's entries: why some are gone, that the log is empty, or the number of copies.
 void add_remark(const StageCanvas& canvas, LogRow& row) {
     const raft::NodeId node = row.node.node;
     const bool is_removal_in_background = row.removed.is_dimmed && canvas.view.dim_rest;
     if (row.removed.last > 0 && !is_removal_in_background) {
-        row.remark = {std::string(canvas.catalog.get(row.removed.is_overwritten ? "logs.overwritten" : "logs.lost")),
-                      canvas.theme.trouble_text};
+        // The remark follows the new entry, so it says which one it means.
+        const std::string command = row.removed.entry_at(row.removed.first).command;
+        const bool is_single = row.removed.first == row.removed.last;
+        if (row.removed.is_overwritten && is_single && !command.empty() && table_has_commands(canvas))
+            row.remarks.push_back(
+                {canvas.catalog.fill("logs.overwritten_entry", {{"op", command}}), canvas.theme.trouble_text});
+        const char* const key = row.removed.is_overwritten ? "logs.overwritten" : "logs.lost";
+        row.remarks.push_back({std::string(canvas.catalog.get(key)), canvas.theme.trouble_text});
     } else if (row.last == 0 && canvas.is_highlighted(node, NodePart::Log)) {
-        row.remark = {std::string(canvas.catalog.get("stage.empty_log")), canvas.theme.text};
+        row.remarks.push_back({std::string(canvas.catalog.get("stage.empty_log")), canvas.theme.text});
     } else {
-        row.remark = {replica_count_text(canvas, node, /*is_brief=*/false), canvas.theme.leader_text};
-        row.brief_remark = replica_count_text(canvas, node, /*is_brief=*/true);
+        for (std::string& text : replica_count_texts(canvas, node))
+            row.remarks.push_back({std::move(text), canvas.theme.leader_text});
     }
 }
 
@@ -201,14 +213,11 @@ void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
     if (!has_legend) leader = nullptr;
     const float legend_height = has_legend ? kLegendHeight * em : 0;
     std::vector<LogRow> rows = cluster_log_rows(canvas, leader);
-    // Long logs that a lesson begins with are there for their terms, so their commands would only distract.
-    const bool starts_with_empty_logs = world.config.disks.empty();
-    const bool has_commands = !view.step || starts_with_empty_logs || newest_index(world) <= kMaxShortLog;
     const LogTableOptions options{.area = {area.x, table_area.y, area.width, table_area.height - legend_height},
                                   .from = view.logs_from,
                                   .large = table_area.height > cluster_logs_height(nodes, kRowPitch, em) + 1,
                                   .has_markers = has_legend,
-                                  .commands = has_commands ? Commands::AllOrPreferred : Commands::None,
+                                  .commands = table_has_commands(canvas) ? Commands::AllOrPreferred : Commands::None,
                                   .headers = add_fields(canvas, leader, rows),
                                   .committed = world.committed.index,
                                   .fills_area = true};

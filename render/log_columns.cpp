@@ -16,6 +16,7 @@ constexpr float kCountGap = 0.35F;      // between the entries and the number of
 constexpr float kEllipsisWidth = 1.05F; // also for the icon of a hidden snapshot
 constexpr float kMinGap = 0.1F;         // between two columns
 constexpr float kMinCellWidth = 1.04F;
+constexpr float kRoomyCellWidth = 2.9F;
 constexpr float kIndexGap = 0.6F; // between two indexes of several digits
 
 constexpr raft::Index kMaxFullyNumbered = 20; // a table of up to this many columns has space for all their indexes
@@ -99,6 +100,11 @@ class ColumnLayout {
             if (index == row.snapshot.last) {
                 slot.width = std::max({slot.width, number_width(canvas_, covered_text(index)),
                                        number_width(canvas_, row.snapshot.text) + 1.2F * canvas_.text_size});
+            }
+            if (row.removed.contains(index)) {
+                const float height = std::min(canvas_.height, canvas_.max_removed_height());
+                slot.full_width =
+                    std::max(slot.full_width, entry_width(row.removed.entry_at(index), height, canvas_.text_size));
             }
             if (index <= row.snapshot.last || index > row.last) continue;
             LogCell cell = row.cell_at(index);
@@ -197,7 +203,10 @@ class ColumnLayout {
         const float widened_gap = gap_ + kShareOfGaps * spare_width() / count;
         gap_ = std::max(gap_, std::min(canvas_.gap(), widened_gap));
         const float share = std::max(0.0F, spare_width() / count);
-        const float roomy_width = (commands_ == Commands::Newest ? 0.9F : 1.3F) * canvas_.height;
+        // Even in a table with low rows, the entries get the space before any empty column does.
+        const float roomy_width = commands_ == Commands::Newest
+                                      ? 0.9F * canvas_.height
+                                      : std::max(1.3F * canvas_.height, kRoomyCellWidth * canvas_.text_size);
         LogColumns result{.columns = {}, .width = leading_width()};
         result.columns.reserve(slots_.size());
         for (const Slot& slot : slots_) {
@@ -350,16 +359,18 @@ void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
     const Theme& theme = canvas.theme(removed.is_dimmed);
     // Between the rows of a tight table there is no space for text, so only the colour tells the term.
     const bool fits_text = strip.height >= 1.1F * canvas.text_size;
+    // An entry that reaches far into the cells around it stays small.
+    const bool covers_cells = strip.top < corner.y + 0.85F * canvas.height;
     const std::size_t first_shape = canvas.scene.shapes.size();
     for (const LogColumn& column : columns.columns) {
         if (!removed.contains(column.index)) continue;
-        const EntrySymbol entry = removed.entry_at(column.index);
+        EntrySymbol entry = removed.entry_at(column.index);
+        if (!column.shows_command || covers_cells) entry.command.clear();
         const Rect cell = box_of(canvas, column, corner);
-        const float max_width = cell.width + (column.index == removed.last ? strip.overhang : 0);
-        const float wanted_width = fits_text ? entry_width(entry, strip.height, canvas.text_size) : 2 * strip.height;
-        const float width = std::min(max_width, wanted_width);
-        const float left =
-            strip.is_aside ? cell.right() - 0.2F * canvas.text_size : std::max(cell.x, cell.right() - width);
+        const float wanted_width =
+            std::max(1.6F * strip.height, fits_text ? entry_width(entry, strip.height, canvas.text_size) : 0);
+        const float width = std::min(cell.width, wanted_width);
+        const float left = cell.right() - width;
         const float fall = removed.fall;
         const Rect box{std::lerp(cell.x, left, fall), std::lerp(cell.y, strip.top, fall),
                        std::lerp(cell.width, width, fall), std::lerp(cell.height, strip.height, fall)};

@@ -19,6 +19,7 @@ struct LogCanvas {
     float text_size = 0; // of commands, indexes and the numbers of hidden entries
 
     float gap() const { return 0.12F * height; }
+    float max_removed_height() const { return 1.55F * text_size; } // of a lost entry at rest
     const Theme& theme(bool is_dimmed) const { return is_dimmed ? themes.dimmed : themes.normal; }
 };
 
@@ -60,11 +61,9 @@ void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, 
 struct RemovedStrip {
     float top = 0;
     float height = 0;
-    float overhang = 0;    // by how much the last of them may be wider than its cell
-    bool is_aside = false; // a single entry hangs at the right edge of its cell, and not below it
 };
 
-// Draws the row's lost entries, struck through, each at its own cell. `corner` is the same as for draw_log_row().
+// Draws the row's lost entries, struck through, each within its own column. `corner` is the same as for draw_log_row().
 void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner,
                   const RemovedStrip& strip);
 

@@ -60,12 +60,11 @@ struct LogRow {
 
     // Only a table uses the following members.
     bool node_has_halo = false;
-    std::string label = {};           // replaces the symbol of the node
-    LogNote remark = {};              // after the entries
-    std::string brief_remark = {};    // replaces the text of the remark if that does not fit
-    std::vector<LogNote> fields = {}; // one for each of LogTableOptions::headers
-    raft::Index match_index = 0;      // 0: no marker
-    raft::Index next_index = 0;       // 0: no marker
+    std::string label = {};            // replaces the symbol of the node
+    std::vector<LogNote> remarks = {}; // the first that fits stands after the entries
+    std::vector<LogNote> fields = {};  // one for each of LogTableOptions::headers
+    raft::Index match_index = 0;       // 0: no marker
+    raft::Index next_index = 0;        // 0: no marker
 };
 
 // The row refers to the world and the view, which must outlive it.

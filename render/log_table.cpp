@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "render/stage/annotations.h"
 #include "render/text_layout.h"
@@ -14,10 +15,12 @@ constexpr float kHeaderHeight = 1.3F;  // the row of indexes
 constexpr float kBarLineHeight = 1.6F; // below the rows, for the bar of the committed entries
 constexpr float kStarWidth = 1.1F;     // for the leader's star, before the symbol of a node
 constexpr float kMinWidthForStars = 24;
-constexpr float kRemarkWidth = 3.4F; // for "2 of 5"
+constexpr float kRemarkWidth = 5.3F; // for "2 of 5" above "confirmed"
 constexpr float kTextGap = 0.7F;
-constexpr float kNextIndexWidth = 0.9F;   // after the last entry, for a next_index past the end of the log
-constexpr float kMaxRemovedHeight = 1.7F; // of an entry that a log has lost
+constexpr float kNextIndexWidth = 0.9F; // after the last entry, for a next_index past the end of the log
+constexpr float kMaxReservedWidth = 28; // for the entries; longer logs are folded anyway
+constexpr float kBarLabelGap = 0.4F;
+constexpr float kTwoLineHeight = 1.9F; // of a remark
 
 // The thickness of the bars below entries, in em of a marker.
 constexpr float kUnderlineThickness = 0.36F;
@@ -70,7 +73,7 @@ class TablePainter {
             draw_row(rows_[i], top_of(i));
         if (options_.committed) draw_committed_bar(top_of(rows_.size()) + 0.6F * kBarLineHeight * em_);
         for (std::size_t i = 0; i < rows_.size(); ++i)
-            draw_removed(canvas_, rows_[i], columns_, {entries_x_, top_of(i)}, removed_strip(rows_[i], top_of(i + 1)));
+            draw_removed(canvas_, rows_[i], columns_, {entries_x_, top_of(i)}, removed_strip(top_of(i + 1)));
         return std::move(table_);
     }
 
@@ -102,26 +105,12 @@ class TablePainter {
         return table_.bounds.y + kHeaderHeight * em_ + pitch_ * static_cast<float>(row);
     }
 
-    // Returns the width that the row's lost entry takes after the columns, or 0 if it cannot hang there: the row has
-    // lost several entries or one in the middle, or there is no space.
-    float removed_width_aside(const LogRow& row) const {
-        const LogRow::Removed& removed = row.removed;
-        const bool is_single_entry = removed.last != 0 && removed.first == removed.last;
-        if (!is_single_entry || columns_.columns.back().index != removed.last) return 0;
-        const float width = entry_width(removed.entry_at(removed.last), height_aside(), canvas_.text_size);
-        return entries_x_ + columns_.width + width <= fields_x_ ? width : 0;
-    }
-
-    float height_aside() const { return std::min(kMaxRemovedHeight * em_, canvas_.height); }
-
-    // Returns where the row's lost entries are drawn. `bottom` is where the next row begins.
-    RemovedStrip removed_strip(const LogRow& row, float bottom) const {
-        if (const float width = removed_width_aside(row); width > 0)
-            return {.top = bottom - height_aside() - 1, .height = height_aside(), .overhang = width, .is_aside = true};
+    // Returns where a row's lost entries are drawn. `bottom` is where the next row begins.
+    RemovedStrip removed_strip(float bottom) const {
         // In the gap below the row, lost entries cover the edges of the cells around them, but not their text.
         const float gap = pitch_ - canvas_.height;
-        const float height = std::min(kMaxRemovedHeight * em_, gap + 0.36F * canvas_.height);
-        return {.top = bottom - (gap + height) / 2, .height = height, .overhang = end_margin()};
+        const float height = std::min(canvas_.max_removed_height(), gap + 0.36F * canvas_.height);
+        return {.top = bottom - (gap + height) / 2, .height = height};
     }
 
     float note_width(const std::string& text) const {
@@ -142,6 +131,22 @@ class TablePainter {
         return star_width_ + std::max(2.5F * radius_, label_width);
     }
 
+    std::string bar_label() const { return std::string(canvas_.view.catalog->get("logs.committed")); }
+
+    // Includes the gap before the bar.
+    float bar_label_width() const {
+        return text_width(bar_label(), crisp_size(canvas_.text_size), Weight::SemiBold) + kBarLabelGap * em_;
+    }
+
+    // Returns how far the rows move to the right, so that the label of the bar fits before the first column.
+    // `spare_width` is what the entries do not need.
+    float indent_for_bar_label(float spare_width) const {
+        constexpr float kWideTable = 31; // em; it keeps the indent, so that growing logs do not move its rows
+        if (!options_.committed) return 0;
+        const float indent = std::max(0.0F, bar_label_width() - node_column_width());
+        return indent <= spare_width || options_.area.width >= kWideTable * canvas_.view.font_size ? indent : 0;
+    }
+
     float field_width(std::size_t field) const {
         const float value_width = widest([&](const LogRow& row) { return note_width(row.fields[field].text); });
         return std::max(note_width(options_.headers[field]), value_width);
@@ -158,15 +163,21 @@ class TablePainter {
 
     // Returns the width that fields and remarks must leave to the entries.
     float width_reserved_for(const LogColumns& entries, float available_width) const {
-        constexpr float kMaxReservedWidth = 28; // em; longer logs are folded anyway
         constexpr float kLargeCellWidth = 2.8F; // em; wider cells give way to the fields
+        constexpr float kSmallCellWidth = 1.8F; // the same in a table with low rows
+        const float max_term_width = std::max(kSmallCellWidth * em_, 1.3F * canvas_.height);
+        float needed = entries.width + 1;
+        for (const LogColumn& column : entries.columns) {
+            if (!column.shows_command) needed -= std::max(0.0F, column.width - max_term_width);
+        }
         float limit = available_width;
         if (options_.large && !options_.headers.empty())
             limit = kLargeCellWidth * em_ * static_cast<float>(window().newest);
-        return std::min({entries.width + 1, kMaxReservedWidth * em_, limit});
+        return std::min({needed, kMaxReservedWidth * em_, limit});
     }
 
-    // Divides the width of the table. The entries are served first, then the fields, and then the remarks.
+    // Divides the width of the table. The entries are served first, then the fields, the label of the bar and the
+    // remarks.
     void share_width() {
         const bool has_stars = options_.fills_area && options_.area.width >= kMinWidthForStars * em_;
         star_width_ = has_stars ? kStarWidth * em_ : 0;
@@ -185,16 +196,27 @@ class TablePainter {
             width -= wanted;
         }
 
-        // No width is reserved for remarks if all entries fit without them but not with them.
+        indent_ = indent_for_bar_label(width - reserved);
+        width -= indent_;
+
+        // No width is reserved for remarks if all entries fit without them but not with them. Beside fields, only a
+        // lesson's step about the count of replicas gets it.
         const float width_beside_remarks = width - kRemarkWidth * em_;
-        const bool is_remark_too_wide =
-            entries_alone.columns.size() == window().newest && entries_alone.width > width_beside_remarks;
+        const bool is_remark_too_wide = reserved >= kMaxReservedWidth * em_ &&
+                                        entries_alone.columns.size() == window().newest &&
+                                        entries_alone.width > width_beside_remarks;
+        const bool wants_remarks = fields_width == 0 || (canvas_.view.step && canvas_.view.step->marks.replica_count);
         const bool has_remarks =
-            options_.fills_area && fields_width == 0 && !is_remark_too_wide && width_beside_remarks >= reserved;
+            options_.fills_area && wants_remarks && !is_remark_too_wide && width_beside_remarks >= reserved;
         const float remark_width = has_remarks ? kRemarkWidth * em_ : 0;
         width -= remark_width;
 
         columns_ = log_columns(canvas_, rows_, width, options_.commands, options_.from);
+        if (entries_alone.columns.size() == window().newest && columns_.columns.size() < window().newest) {
+            // The indent is not worth hiding an entry.
+            width += std::exchange(indent_, 0.0F);
+            columns_ = log_columns(canvas_, rows_, width, options_.commands, options_.from);
+        }
         while (options_.shows_all && columns_.columns.size() < window().newest) {
             width += 2 * em_;
             columns_ = log_columns(canvas_, rows_, width, options_.commands);
@@ -204,8 +226,8 @@ class TablePainter {
         const float step = fields_width > 0 && !options_.shows_all ? 12 * em_ : 1;
         const float entries_width =
             options_.fills_area ? width : std::min(width, step * std::ceil((columns_.width + 1) / step));
-        set_bounds(node_width + entries_width + end_margin() + remark_width + fields_width);
-        entries_x_ = table_.bounds.x + node_width;
+        set_bounds(indent_ + node_width + entries_width + end_margin() + remark_width + fields_width);
+        entries_x_ = table_.bounds.x + indent_ + node_width;
         fields_x_ = table_.bounds.right() - fields_width;
     }
 
@@ -256,8 +278,8 @@ class TablePainter {
             write_centered(table_.scene, {field_x(i), y}, options_.headers[i], format);
         if (star_width_ > 0) {
             format.align = Align::Left;
-            write_centered(table_.scene, {table_.bounds.x, y}, std::string(canvas_.view.catalog->get("logs.index")),
-                           format);
+            write_centered(table_.scene, {table_.bounds.x + indent_, y},
+                           std::string(canvas_.view.catalog->get("logs.index")), format);
         }
     }
 
@@ -269,7 +291,7 @@ class TablePainter {
                            {em_, Weight::SemiBold, Align::Right, theme.text});
             return;
         }
-        const Point center{table_.bounds.x + star_width_ + radius_, y};
+        const Point center{table_.bounds.x + indent_ + star_width_ + radius_, y};
         const Target target = NodeTarget{row.node.node};
         if (row.node_has_halo || (row.has_halo && columns_.columns.empty()))
             draw_halo(scene, theme, center, radius_, 0.25F * radius_);
@@ -279,34 +301,22 @@ class TablePainter {
         scene.hits.push_back(
             {.target = target, .a = center, .b = center, .rect = rect_around(center, 2 * radius_, 2 * radius_)});
         if (star_width_ > 0 && row.node.role == DisplayedRole::Leader)
-            draw_star(scene, {table_.bounds.x + 0.36F * star_width_, y}, 0.42F * em_, theme.leader);
+            draw_star(scene, {table_.bounds.x + indent_ + 0.36F * star_width_, y}, 0.42F * em_, theme.leader);
     }
 
-    // The bar shows what is committed, even if no node knows it yet. Its label follows it or, if there is no space for
-    // that, interrupts it, so that both ends stay visible. Only a very short bar has the label before it.
+    // The bar shows what is committed, even if no node knows it yet. Its label stands before it. In a table without
+    // space for that, the label takes the place of the bar's beginning, but never reaches an uncommitted column.
     void draw_committed_bar(float y) {
         if (columns_.columns.empty() || *options_.committed < window().first) return;
         const LogColumn& last = *columns_.find(std::min(*options_.committed, window().last));
-        const std::string label(canvas_.view.catalog->get("logs.committed"));
         const float right = entries_x_ + last.x + last.width;
+        const float after_label = std::max(entries_x_, table_.bounds.x + bar_label_width());
+        const bool has_label = after_label + kBarLabelGap * em_ <= right;
         const Color color = canvas_.themes.normal.text;
-        const auto draw_piece = [&](float from, float to) {
-            draw_table_bar(table_.scene, from, to, y, kCommittedThickness * em_, color);
-        };
-        const float gap = kTextGap * em_;
-        const float label_width = note_width(label); // includes one gap
-        float label_x = right + gap;
-        if (right + label_width <= table_.scene.area.right()) {
-            draw_piece(entries_x_, right);
-        } else if (right - entries_x_ >= label_width + 3 * gap) {
-            label_x = (entries_x_ + right - label_width + gap) / 2;
-            draw_piece(entries_x_, label_x - gap);
-            draw_piece(label_x + label_width, right);
-        } else {
-            label_x = table_.bounds.x;
-            draw_piece(std::max(entries_x_, label_x + label_width), right);
-        }
-        write_centered(table_.scene, {label_x, y}, label, {canvas_.text_size, Weight::SemiBold, Align::Left, color});
+        draw_table_bar(table_.scene, has_label ? after_label : entries_x_, right, y, kCommittedThickness * em_, color);
+        if (!has_label) return;
+        write_centered(table_.scene, {after_label - kBarLabelGap * em_, y}, bar_label(),
+                       {canvas_.text_size, Weight::SemiBold, Align::Right, color});
     }
 
     void draw_markers(const LogRow& row, float top) {
@@ -332,18 +342,35 @@ class TablePainter {
         }
     }
 
-    // Writes the remark after the columns if it fits. Returns the x coordinate up to which empty cells may be drawn.
-    float draw_remark(const LogRow& row, float y) {
-        const float end = entries_x_ + columns_.width;
-        const float x = end + removed_width_aside(row);
-        for (const std::string& text : {row.remark.text, row.brief_remark}) {
-            if (text.empty() || x + note_width(text) > fields_x_) continue;
-            write_centered(table_.scene, {x + kTextGap * em_, y}, text,
-                           {em_, Weight::SemiBold, Align::Left, row.remark.color});
-            return end;
+    // Writes the text after the columns: in one line, or else with its last word in a second one. Returns whether it
+    // fits.
+    bool write_remark(const std::string& text, Color color, float y) {
+        const float x = entries_x_ + columns_.width + kTextGap * em_;
+        const auto fits = [&](const std::string& line, float size) {
+            return x + text_width(line, crisp_size(size), Weight::SemiBold) <= fields_x_;
+        };
+        for (const float size : {em_, canvas_.text_size}) {
+            if (!fits(text, size)) continue;
+            write_centered(table_.scene, {x, y}, text, {size, Weight::SemiBold, Align::Left, color});
+            return true;
         }
-        const bool has_removed_entry_aside = x > end;
-        return has_removed_entry_aside ? end : fields_x_;
+        const std::size_t last_space = text.rfind(' ');
+        if (last_space == std::string::npos || pitch_ < kTwoLineHeight * em_) return false;
+        const std::string upper = text.substr(0, last_space);
+        const std::string lower = text.substr(last_space + 1);
+        const TextFormat format{canvas_.text_size, Weight::SemiBold, Align::Left, color};
+        if (!fits(upper, format.size) || !fits(lower, format.size)) return false;
+        write_centered(table_.scene, {x, y - 0.53F * format.size}, upper, format);
+        write_centered(table_.scene, {x, y + 0.53F * format.size}, lower, format);
+        return true;
+    }
+
+    // Writes the first of the row's remarks that fits. Returns the x coordinate up to which empty cells may be drawn.
+    float draw_remark(const LogRow& row, float y) {
+        for (const LogNote& remark : row.remarks) {
+            if (write_remark(remark.text, remark.color, y)) return entries_x_ + columns_.width;
+        }
+        return fields_x_;
     }
 
     void draw_row(const LogRow& row, float top) {
@@ -375,6 +402,7 @@ class TablePainter {
     float em_ = 0;
     float pitch_ = 0;  // the distance between two rows
     float radius_ = 0; // of a node
+    float indent_ = 0; // before the star
     float star_width_ = 0;
     float entries_x_ = 0;
     float fields_x_ = 0;

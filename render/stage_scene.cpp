@@ -111,11 +111,24 @@ void draw_panel(Scene& scene, const Theme& theme, Rect panel) {
     scene.shapes.emplace_back(Box{{panel.x, panel.bottom() - 1, panel.width, 1}, 0, theme.border, {}});
 }
 
-void draw_table(const StageCanvas& canvas, const StageAreas& areas) {
+// Returns the table's place in the layout of the ring. The column of the clients may continue beside a table below the
+// ring. While neither a client nor the button that heals stands there, the table takes that space.
+Rect table_in_layout(const StageCanvas& canvas, const std::vector<ClientPosition>& clients) {
+    const StageLayout& layout = canvas.layout;
+    Rect table = layout.log_table;
+    const bool is_beside_column = table.height > 0 && table.right() <= layout.client_column.x;
+    const auto is_beside_table = [&](const ClientPosition& client) {
+        return client_box(layout, client.center).bottom() > table.y;
+    };
+    if (is_beside_column && std::ranges::none_of(clients, is_beside_table) && groups_of(canvas.world).count == 1)
+        table.width += layout.client_column.width;
+    return table;
+}
+
+void draw_table(const StageCanvas& canvas, const StageAreas& areas, Rect place_in_layout) {
     const View& view = canvas.view;
     if (view.log_panel.width > 0) draw_panel(canvas.scene, *view.theme, panels_of(view));
-    const Rect area =
-        areas.table.width > 0 ? grown(areas.table, -kLogPanelMargin * view.font_size) : canvas.layout.log_table;
+    const Rect area = areas.table.width > 0 ? grown(areas.table, -kLogPanelMargin * view.font_size) : place_in_layout;
     // A table that only replaces the logs beside the nodes on a small stage is hidden while all logs are empty.
     const bool has_content = view.visible.log_table || highlights_logs(view) || newest_index(canvas.world) > 0;
     if (!view.visible.logs || area.height <= 0 || !has_content) return;
@@ -173,9 +186,10 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
         space.occupy(node_layout.label);
         space.occupy_disc(node_layout.center, layout.outer_radius());
     }
-    space.occupy(layout.log_table);
 
     const std::vector<ClientPosition> clients = place_clients(world, layout, view);
+    const Rect table = table_in_layout(canvas, clients);
+    space.occupy(table);
     std::vector<PartitionCuts> cuts = cut_positions(canvas, groups, partition_lines);
     Rect caption;
     if (view.visible.links) {
@@ -198,7 +212,7 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
     // The camera zooms only what has been drawn so far.
     apply_camera(canvas, areas.table.width > 0 ? bounding_rect(area, areas.table) : area);
     scene.area = view.log_panel.width > 0 ? bounding_rect(whole_area, panels_of(view)) : whole_area;
-    draw_table(canvas, areas);
+    draw_table(canvas, areas, table);
     draw_number_badges(scene, view);
     draw_violation(scene, view, areas.violation);
     return scene;

@@ -24,7 +24,8 @@ struct LayoutCandidate {
     LabelDetail detail;
     float label_width; // the minimum
     float min_radius;
-    float min_link; // the shortest distance between two nodes, in radii
+    float min_link;         // the shortest distance between two nodes, in radii
+    float table_row = 1.5F; // the minimum height of a row, if the logs form a table
 };
 
 constexpr auto kInLabels = LogPlacement::Labels;
@@ -73,6 +74,16 @@ constexpr LayoutCandidate kCandidatesBesideTable[]{
     {1,     kTableBeside, LabelDetail::Role,      5.6F,  2.7F, 0.9F},
     {1,     kTableBeside, LabelDetail::Role,      5.6F,  2,    0.7F},
 };
+
+// These are tried first if the view asks for a table on an upright stage. The logs are then the subject, so their rows
+// get space before the nodes grow.
+constexpr LayoutCandidate kCandidatesAboveTable[]{
+    // text  logs         detail                  label  radius link  row
+    {1,     kTableBelow,  LabelDetail::RoleBelow, 6,     3.1F, 1.1F, 2.3F},
+    {1,     kTableBelow,  LabelDetail::None,      0,     2.7F, 1.1F, 2.3F},
+    {1,     kTableBelow,  LabelDetail::None,      0,     2.3F, 1.3F, 2},
+    {1,     kTableBelow,  LabelDetail::None,      0,     2,    1.3F, 1.75F},
+};
 // clang-format on
 
 constexpr float kStageMargin = 0.7F;
@@ -87,7 +98,7 @@ constexpr float kPairHalfWidth = 11;       // of two nodes
 constexpr float kPreferredLabelWidth = 19; // for four commands, or the terms of Figure 7
 constexpr float kMaxLabelWidth = 28;
 constexpr float kRoleLabelWidth = 10.5F;
-constexpr float kTableRowHeight = 1.5F;
+constexpr float kMaxTableRow = 2.3F;
 constexpr float kMinTableWidth = 12;
 constexpr float kMinClientWidth = 4.9F; // for a request in one line
 constexpr float kMaxClientWidth = 9.2F;
@@ -161,11 +172,12 @@ StageLayout divide_area(const LayoutCandidate& candidate, int nodes, Rect area, 
     layout.em = em;
     layout.detail = candidate.detail;
     Rect rest = grown(area, -kStageMargin * em);
-    const float table_height = kTableRowHeight * static_cast<float>(nodes + 2) * em; // with the indexes and the bar
+    const auto table_rows = static_cast<float>(nodes + 2); // with the indexes and the bar
+    const float table_height = candidate.table_row * table_rows * em;
     if (!visible.log_space) {
         if (layout.has_logs_in_labels()) layout.detail = LabelDetail::Role;
     } else if (candidate.logs == kTableBelow) {
-        const float height = std::clamp(rest.height - rest.width, table_height, 1.5F * table_height);
+        const float height = std::clamp(rest.height - rest.width, table_height, kMaxTableRow * table_rows * em);
         rest.height -= height;
         layout.log_table = {rest.x, rest.bottom() + kRowGap * em, rest.width, height};
     } else if (candidate.logs == kTableBeside) {
@@ -351,6 +363,8 @@ std::vector<LayoutCandidate> candidates_for(Rect area, const VisibleParts& visib
     if (visible.log_table && !visible.log_space)
         candidates.assign(std::begin(kCandidatesBesideTable), std::end(kCandidatesBesideTable));
     const bool is_upright = area.width < 1.4F * area.height;
+    if (visible.log_table && visible.log_space && is_upright)
+        candidates.assign(std::begin(kCandidatesAboveTable), std::end(kCandidatesAboveTable));
     for (const LayoutCandidate& candidate : kCandidates) {
         // If the view asks for a table, skip the layouts without one, and those that put it beside a narrow ring.
         const bool is_squeezed = candidate.logs == kTableBeside && visible.log_space && is_upright;

@@ -49,6 +49,12 @@ const Tally& furthest_from_majority(const std::vector<Tally>& tallies) {
         tallies, {}, [](const Tally& tally) { return tally.agreeing - raft::majority_of(tally.members); });
 }
 
+// The picture may show more copies than the leader has heard of, so a count of replicas says what it counts. The brief
+// form has the ✓ of the replies in place of the word.
+std::string confirmed_text(const StageCanvas& canvas, const std::string& count, bool is_brief) {
+    return is_brief ? count + " ✓" : canvas.catalog.fill("stage.confirmed", {{"copies", count}});
+}
+
 // Returns the number of dots in the longest row.
 float longest_row(const std::vector<Tally>& tallies) {
     return static_cast<float>(std::max({1, tallies.front().members, tallies.back().members}));
@@ -225,13 +231,15 @@ raft::Index tallied_index(const StageCanvas& canvas, raft::NodeId node) {
     return fits_step(canvas, server.node, index) ? index : 0;
 }
 
-std::string replica_count_text(const StageCanvas& canvas, raft::NodeId node, bool is_brief) {
+std::vector<std::string> replica_count_texts(const StageCanvas& canvas, raft::NodeId node) {
     const raft::Index index = tallied_index(canvas, node);
     if (index == 0) return {};
     const std::vector<Tally> tallies =
         tallies_of(canvas, node, raft::nodes_storing(canvas.world.servers[node].node, index));
-    if (is_brief) return furthest_from_majority(tallies).text;
-    return raft::join(tallies, " · ", &Tally::text);
+    const std::string both = raft::join(tallies, " · ", &Tally::text);
+    const std::string& furthest = furthest_from_majority(tallies).text;
+    return {confirmed_text(canvas, both, /*is_brief=*/false), confirmed_text(canvas, furthest, /*is_brief=*/false),
+            confirmed_text(canvas, furthest, /*is_brief=*/true)};
 }
 
 bool has_tally(const StageCanvas& canvas, raft::NodeId node) {
@@ -254,6 +262,15 @@ bool draw_tally(const StageCanvas& canvas, raft::NodeId node, std::optional<floa
     const TextFormat format{crisp_size(small_text_size(canvas)), Weight::SemiBold, Align::Left, colors.text};
     const Rect label = canvas.layout_of(node).label;
     const float gap = canvas.em(0.4F);
+    if (!shows_votes) {
+        const float max_width = label.width - gap - canvas.em(kMinDotPitch) * longest_row(tallies);
+        const bool is_brief = std::ranges::any_of(tallies, [&](const Tally& tally) {
+            return text_width(confirmed_text(canvas, tally.text, /*is_brief=*/false), format.size, format.weight) >
+                   max_width;
+        });
+        for (Tally& tally : tallies)
+            tally.text = confirmed_text(canvas, tally.text, is_brief);
+    }
     const float text_space = gap + std::max(text_width(tallies.front().text, format.size, format.weight),
                                             text_width(tallies.back().text, format.size, format.weight));
     const float pitch = std::min(canvas.em(kDotPitch), (label.width - text_space) / longest_row(tallies));

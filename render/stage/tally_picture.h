@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "render/stage/canvas.h"
 
@@ -13,9 +14,10 @@ namespace render {
 // or has only just committed: the first highlighted one, or else the newest.
 raft::Index tallied_index(const StageCanvas& canvas, raft::NodeId node);
 
-// Returns how many nodes store that entry, as "2 of 5"; empty if there is none. In joint consensus there are two
-// counts, and the brief text has only the one that is further from a majority.
-std::string replica_count_text(const StageCanvas& canvas, raft::NodeId node, bool is_brief);
+// Returns how many nodes the leader knows to store that entry, as "2 of 5 confirmed" and in ever shorter forms; none if
+// there is no such entry. In joint consensus there are two counts, and the shorter forms have only the one that is
+// further from a majority.
+std::vector<std::string> replica_count_texts(const StageCanvas& canvas, raft::NodeId node);
 
 // Returns whether the last line of the node's label is needed for draw_tally().
 bool has_tally(const StageCanvas& canvas, raft::NodeId node);

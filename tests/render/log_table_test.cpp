@@ -162,6 +162,31 @@ TEST(LogTable, bar_shows_a_commit_that_no_running_node_knows_of) {
     expect_cells(scene, run.at(ms(301)), view);
 }
 
+TEST(LogTable, word_committed_stands_before_its_bar_and_under_no_other_column) {
+    history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}},
+                                                    {ms(300), sim::Isolate{2}},
+                                                    {ms(300), sim::Request{1, 2, {raft::Op::Set, 3}}}});
+    for (const float width : {220.0F, 300.0F, 440.0F, 900.0F}) {
+        const Scene scene = with_table(run.at(ms(330)), render_tests::view(), width);
+        const Rect committed = hit_area_of(scene, EntryTarget{2, 1})->rect.value();
+        EXPECT_TRUE(has_text(scene, "committed")) << width;
+        for (const Shape& shape : scene.shapes) {
+            const auto* text = std::get_if<Text>(&shape);
+            if (text == nullptr || text->text != "committed") continue;
+            EXPECT_LT(picture_tests::glyph_bounds(*text).right(), width < 300 ? committed.right() : committed.x)
+                << width;
+        }
+    }
+}
+
+TEST(LogTable, count_of_copies_says_that_it_counts_the_confirmed_ones) {
+    history::Run run =
+        render_tests::with_leader_c({{ms(150), sim::Isolate{2}}, {ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
+    const sim::World& world = run.at(ms(180));
+    EXPECT_TRUE(has_text(with_table(world, render_tests::view()), "1 of 5 confirmed"));
+    EXPECT_TRUE(has_text(stage_scene(world, render_tests::view(), {0, 0, 1130, 690}), "1 of 5 confirmed"));
+}
+
 TEST(LogTable, says_which_of_two_leaders_the_indexes_belong_to) {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Isolate{2}},
                                                     {ms(150), sim::Request{1, 2, {raft::Op::Set, 3}, false}},

@@ -68,7 +68,7 @@ history::Run run_with_overwritten_entry() {
                                         {ms(400), sim::Heal{}}});
 }
 
-TEST(OverwrittenEntry, is_struck_through_and_hangs_at_its_own_cell) {
+TEST(OverwrittenEntry, is_struck_through_and_stays_within_its_column) {
     history::Run run = run_with_overwritten_entry();
     const sim::Time overwritten_at = run.at(ms(600)).servers[2].recent.removal.at;
     View view = render_tests::view();
@@ -80,7 +80,8 @@ TEST(OverwrittenEntry, is_struck_through_and_hangs_at_its_own_cell) {
             const Scene scene = stage_scene(run.at(overwritten_at), view, area);
             ASSERT_EQ(scene.struck.size(), 1U);
             const Rect cell = *std::ranges::find(scene.hits, Target(EntryTarget{2, 1}), &HitArea::target)->rect;
-            EXPECT_TRUE(cell.contains({scene.struck[0].x + 1, cell.y}));
+            EXPECT_GE(scene.struck[0].x, cell.x - 0.01F);
+            EXPECT_LE(scene.struck[0].right(), cell.right() + 0.01F);
             EXPECT_TRUE(overlap(grown(cell, 2), scene.struck[0]));
             EXPECT_GT(scene.struck[0].bottom(), cell.bottom());
             if (area == kDesktop) {

@@ -222,8 +222,8 @@ TEST(Tally, shows_old_and_new_members_in_separate_rows) {
         View view = render_tests::view();
         view.presenting = presenting;
         const Scene scene = stage_scene(run.at(ms(400)), view, kArea);
-        EXPECT_TRUE(has_text(scene, "1 of 5 old"));
-        EXPECT_TRUE(has_text(scene, "1 of 3 new"));
+        EXPECT_TRUE(has_text(scene, presenting ? "1 of 5 old ✓" : "1 of 5 old confirmed"));
+        EXPECT_TRUE(has_text(scene, presenting ? "1 of 3 new ✓" : "1 of 3 new confirmed"));
         EXPECT_EQ(tally_dots(scene).size(), 5U + 3U);
         picture_tests::expect_readable(scene, *view.theme);
         const Scene later = stage_scene(run.at(ms(411)), view, kArea);

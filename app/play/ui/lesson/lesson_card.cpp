@@ -12,6 +12,7 @@
 #include "app/framework/ui/cards.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/lesson/lesson_focus.h"
 #include "render/sentence.h"
 #include "render/text_layout.h"
 #include "third_party/imgui/outlines.h"
@@ -42,6 +43,7 @@ struct TextSize {
 };
 constexpr float kMaxCardHeightFraction = 0.36F;
 constexpr float kMaxHeightFractionForLargeText = 0.5F; // in a small window with large text
+constexpr float kMaxHeightFractionBelowTable = 0.24F;  // for text above normal size, if the logs form a table
 constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F},
                                 TextSize{1.4F, 0.27F},
                                 TextSize{kLargeText, 0.31F},
@@ -414,6 +416,7 @@ void LessonCard::measure(const Style& style, const RunContext& context, const Ca
     // The size of the cluster may differ between the steps.
     const SymbolScope symbols(style, context.lesson->lesson().lesson.has_symbols ? raft::kMaxNodes : 0);
     const auto bodies = all_bodies(context.lesson->lesson(), style.catalog, languages);
+    const bool has_log_table = focus_of(*context.lesson, context.world).layers.log_table;
     for (const TextSize& size : kTextSizes) {
         if (size.em < min_text_size(style)) break;
         measurement_.text_size = size.em;
@@ -422,7 +425,9 @@ void LessonCard::measure(const Style& style, const RunContext& context, const Ca
             measurement_.body_height =
                 std::max(measurement_.body_height, body_height(style, body, size.em, empty.text.width));
         }
-        if (measurement_.body_height <= max_body_height(size.max_height_fraction)) return;
+        const bool yields_to_logs = has_log_table && size.em > kNormalText;
+        const float fraction = yields_to_logs ? kMaxHeightFractionBelowTable : size.max_height_fraction;
+        if (measurement_.body_height <= max_body_height(fraction)) return;
     }
     measurement_.body_height =
         std::round(std::min(measurement_.body_height, max_body_height(kMaxHeightFractionForLargeText)));

@@ -9,6 +9,7 @@
 #include "app/play/text/node_text.h"
 #include "app/play/text/spoken_text.h"
 #include "app/play/text/violation_labels.h"
+#include "render/format.h"
 #include "render/role_diagram.h"
 #include "render/stage_scene.h"
 #include "tests/app/statements/panels/seen.h"
@@ -320,6 +321,8 @@ void add_node_predicates(Registry& registry) {
                  });
              }},
             {"stage.copies stage.copies_new", [](const Seen& s) { return counts(s, &raft::Configuration::members); }},
+            {"stage.confirmed",
+             [](const Seen& s) { return s.any_node([](const Server& server) { return leads(server); }); }},
             {"stage.copies_old", [](const Seen& s) { return counts(s, &raft::Configuration::old_members); }},
             {"stage.partition", [](const Seen& s) { return !describes_groups("ABCDEFGHI", s.world); }},
             {"stage.term_brief", [](const Seen& s) { return s.says("term", s.node().current_term); }},
@@ -406,6 +409,12 @@ void add_entry_predicates(Registry& registry) {
              [](const Seen& s) { return !is_known_committed(s, s.place.index, entry_of(s)); }},
             {"node.log_empty stage.empty_log", [](const Seen& s) { return sim::log_of(s.server()).last_index() == 0; }},
             {"logs.overwritten", [](const Seen& s) { return has_lost_entry(s, true); }},
+            {"logs.overwritten_entry",
+             [](const Seen& s) {
+                 const raft::EntryRange removed = s.server().recent.removal.entries.entries();
+                 return has_lost_entry(s, true) && removed.size() == 1 &&
+                        s.said.text("op") == render::short_command(removed[0].command);
+             }},
             {"logs.lost", [](const Seen& s) { return has_lost_entry(s, false) || has_lost_entry(s, true); }},
             {"logs.match_of logs.next_of",
              [](const Seen& s) {
