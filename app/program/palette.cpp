@@ -38,6 +38,8 @@ void add_commands(const Style& style, const MenuContext& context, std::vector<Pa
                            .remark = std::string(style.touch_size > 0 ? "" : command.keys.front()),
                            .outcome = outcome_of(command.command, state),
                            .keywords = std::string(command.help.empty() ? "" : style.text(command.help))});
+        if (command.command == Command::Start || command.command == Command::NewCluster)
+            entries.back().keywords.append(" ").append(style.text("palette.start_over"));
     }
 }
 
@@ -48,6 +50,7 @@ void add_run_menu_rows(const Style& style, const MenuContext& context, std::vect
     if (read_only_reason(context.commands.world)) groups.clear();
     groups.insert(groups.end(),
                   {{"", tab_rows(style, TabSet::all())}, {"", lesson_option_rows(style, context.window.settings)}});
+    groups.push_back({"", {{style.imgui_label("menu.real_time", "real_time"), SetSpeed{1}}}});
     for (const RowGroup& group : groups) {
         const std::string prefix = group.label.empty() ? "" : group.label.substr(0, group.label.find("###")) + " ";
         for (const MenuRow& row : group.rows) {

@@ -136,6 +136,11 @@ void playback_items(const Style& style, const RunContext& context, Actions& acti
         ImGui::AlignTextToFramePadding();
         text_colored(speed_name(context.session.speed()), style.theme.text);
     }
+    // A second click returns to the usual speed.
+    const bool is_real_time = context.session.speed() == 1;
+    if (ImGui::MenuItem(style.imgui_label("menu.real_time", "real_time").c_str(), nullptr, is_real_time))
+        actions.emplace_back(SetSpeed{is_real_time ? kDefaultSpeed : 1});
+    mark_item_on(is_real_time);
     command_item(style, context, Command::SlowMotion, actions, {.checked = context.window.settings.slow_motion});
     command_item(style, context, Command::ManualMode, actions,
                  {.id = "by_hand", .checked = context.world.config.time_mode == sim::TimeMode::Manual});

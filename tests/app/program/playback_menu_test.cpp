@@ -1,0 +1,30 @@
+// The commands of playback are found under the names that a lecturer tries.
+#include <gtest/gtest.h>
+
+#include "tests/app/interface.h"
+
+namespace app_tests {
+namespace {
+
+TEST(PlaybackMenu, switches_to_real_time_and_back) {
+    Interface ui;
+    ui.choose({"time_menu", "real_time"});
+    EXPECT_EQ(ui.session().speed(), 1);
+    ui.choose({"time_menu", "real_time"});
+    EXPECT_EQ(ui.session().speed(), app::kDefaultSpeed);
+}
+
+TEST(PlaybackMenu, palette_knows_real_time_and_start_over) {
+    Interface ui;
+    ui.pause_at(500'000);
+    for (const char* query : {"real time", "start over"}) {
+        ui.press("Ctrl K");
+        ui.type(query);
+        ui.press("Enter");
+    }
+    EXPECT_EQ(ui.session().speed(), 1);
+    EXPECT_EQ(ui.session().now(), 0);
+}
+
+} // namespace
+} // namespace app_tests
