@@ -79,7 +79,8 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
     const float width = layout.notice_area ? layout.notice_area->width : size.x;
     if (const auto notice = plan_notice(style, frame.notices, width)) {
         const float top = layout.notice_area ? layout.notice_area->y : size.y - notice->card_height - style.em;
-        notice_card(style, frame.notices, *notice, {width / 2, top}, actions);
+        const float left = layout.notice_area ? layout.notice_area->x : 0;
+        notice_card(style, frame.notices, *notice, {left + width / 2, top}, actions);
     }
     if (window.settings.pointer_halo) pointer_halo(style);
 }

@@ -12,6 +12,7 @@
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/text/trace_text.h"
 #include "app/play/text/unusual_settings_text.h"
+#include "app/play/ui/notice_placement.h"
 #include "app/play/ui/notices.h"
 #include "app/play/ui/responsive_layout.h"
 #include "app/play/ui/shared/scene_view.h"
@@ -86,7 +87,7 @@ class RunLayout {
     float draw_unusual_settings(float width);
     void draw_side_panel(const render::Rect& rect);
 
-    ImVec2 draw_middle(float top, float height);
+    void draw_middle(float top, float height);
 
     const Style& style_;
     const RunContext& context_;
@@ -104,6 +105,7 @@ class RunLayout {
     std::optional<ComparisonPlan> comparison_;
     bool timeline_closed_ = false; // by the user
     std::optional<Region> focus_request_;
+    render::Rect notice_area_;
 };
 
 // Lays out the bars above the stage, from top to bottom.
@@ -377,15 +379,18 @@ void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size, floa
     begin_region("###stage", {rect.x, rect.y, rect.width + log_panel_size.x, rect.height}, style_.theme.background,
                  Region::Stage);
     memory_.stage_corner = {rect.x, rect.y};
+    NoticePlacement notice(style_, context_, rect);
     if (comparison_) {
-        memory_.stage_corner.y += comparison_->header_height;
-        memory_.stage = comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height},
+        ImGui::SetCursorPos({0, notice.margin()});
+        memory_.stage_corner.y += notice.margin() + comparison_->header_height;
+        memory_.stage = comparison(style_, context_, focus_, *comparison_, {rect.width, rect.height - notice.margin()},
                                    {memory_.node_positions, memory_.gesture, memory_.stage_painter},
                                    memory_.compared_node_positions, actions_);
+        notice_area_ = notice.place(memory_.stage, memory_.stage_corner);
         ImGui::EndChild();
         return;
     }
-    const float top_margin = draw_unusual_settings(rect.width);
+    const float top_margin = std::max(draw_unusual_settings(rect.width), notice.margin());
     const ImVec2 size{rect.width, rect.height};
     StageControlsPlan controls = plan_stage_controls(style_, context_, size, focus_.request_box);
     const RunCaptionPlan caption =
@@ -395,6 +400,7 @@ void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size, floa
     memory_.stage =
         stage(style_, context_, focus_, {{rect.width, available_height}, top_margin, log_panel_size, violation_height},
               {memory_.node_positions, memory_.gesture, memory_.stage_painter}, actions_);
+    notice_area_ = notice.place(memory_.stage, memory_.stage_corner);
     memory_.offers_next_item = corner_buttons(style_, context_, memory_.stage, memory_.node_positions.last(), actions_);
     if (controls.height > 0) {
         ImGui::SetCursorPos({0, available_height});
@@ -437,8 +443,8 @@ void RunLayout::draw_side_panel(const render::Rect& rect) {
     end_region(Edge::Left, !focus_.pointed_tabs().empty());
 }
 
-// Draws the stage and the side panel between the strips. Returns the size of the stage.
-ImVec2 RunLayout::draw_middle(float top, float height) {
+// Draws the stage and the side panel between the strips.
+void RunLayout::draw_middle(float top, float height) {
     const bool is_side_below = side_ && side_->width >= size_.x; // as on a phone
     const bool is_side_beside = side_ && !is_side_below;
     float stage_height = height;
@@ -459,7 +465,6 @@ ImVec2 RunLayout::draw_middle(float top, float height) {
     draw_stage({0, top, stage_width, stage_height}, {logs_width, logs_height}, violation_height);
     if (is_side_below) draw_side_panel({0, top + stage_height, size_.x, height - stage_height});
     if (is_side_beside) draw_side_panel({stage_width, top + above_side, side_width, height - above_side});
-    return {stage_width, stage_height};
 }
 
 ScreenLayout RunLayout::draw() {
@@ -469,7 +474,7 @@ ScreenLayout RunLayout::draw() {
     for (const Strip& strip : above_)
         y = draw_strip(strip, y).bottom();
     const float middle_height = std::max(1.0F, size_.y - height_of(below_) - y);
-    const ImVec2 stage_size = draw_middle(y, middle_height);
+    draw_middle(y, middle_height);
     memory_.card_rect = {0, size_.y, size_.x, 0};
     if (card_beside_stage_) memory_.card_rect = draw_strip(*card_beside_stage_, y);
     y = size_.y - height_of(below_);
@@ -482,9 +487,7 @@ ScreenLayout RunLayout::draw() {
     if (context_.view_state.dialog == Dialog::ShowOfHands && !is_asking)
         actions_.emplace_back(ShowDialog{Dialog::None});
     claim_tab_key(context_.view_state);
-    // A notice overlays the stage, so that nothing moves. On a phone it covers the top bar instead.
-    const float notice_top = notice_covers_bar(style_) ? 0 : memory_.stage_corner.y;
-    return {render::Rect{0, notice_top, stage_size.x, stage_size.y}, focus_request_ == Region::TopBar};
+    return {notice_area_, focus_request_ == Region::TopBar};
 }
 
 } // namespace
