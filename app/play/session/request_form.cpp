@@ -32,7 +32,7 @@ bool can_serve_requests(const sim::World& world, raft::NodeId node) {
 }
 
 // Returns whether the client's request or the reply to it is on its way, or a leader is working on the request.
-bool is_request_under_way(const sim::World& world, const sim::Client& client) {
+bool is_request_in_progress(const sim::World& world, const sim::Client& client) {
     for (const sim::InFlight* in_flight : world.network.in_flight()) {
         if (!in_flight->lost && raft::client_of(in_flight->message) == client.id) return true;
     }
@@ -55,7 +55,7 @@ bool is_request_under_way(const sim::World& world, const sim::Client& client) {
 bool is_stuck(const sim::World& world, const sim::Client& client) {
     const bool has_timed_out = client.attempts > 1;
     if (has_timed_out || !can_serve_requests(world, client.target)) return true;
-    return !client.backing_off && !is_request_under_way(world, client);
+    return !client.backing_off && !is_request_in_progress(world, client);
 }
 
 // Returns the client whose queue the request joins, or nullptr if it is sent at once.
