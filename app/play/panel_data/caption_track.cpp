@@ -12,6 +12,19 @@ constexpr double kUsualCaptionSeconds = 3;
 static_assert(kMinCaptionSeconds < kSecondsPerStop);
 static_assert(kUsualCaptionSeconds + kSecondsPerStop <= kForecastSeconds);
 
+// Returns whether a commit or an election that is no stop has happened since the stop, as under a steady load or in a
+// minority. The terms and values in the stop's caption may then be outdated.
+bool is_overtaken(const history::History& history, sim::Time stop, sim::Time now) {
+    const history::Highlights& highlights = history.highlights();
+    const std::size_t end = highlights.first_after(now);
+    for (std::size_t i = highlights.first_after(stop); i < end; ++i) {
+        const history::Highlight& later = highlights.all()[i];
+        if ((later.starts_election || later.is(history::EventKind::Commit)) && !history.stops().has_event_at(later.at))
+            return true;
+    }
+    return false;
+}
+
 } // namespace
 
 CaptionTrack::Subject CaptionTrack::subject_while_playing(const Frame& frame) {
@@ -25,6 +38,7 @@ CaptionTrack::Subject CaptionTrack::subject_while_playing(const Frame& frame) {
     if (duration < kMinCaptionSeconds && !is_action) return {};
     const bool has_time_for_status = duration >= kUsualCaptionSeconds + kSecondsPerStop;
     if (has_time_for_status && seconds_until(frame.world.now) >= kUsualCaptionSeconds) return {};
+    if (is_overtaken(frame.run.history(frame.branch), interval.from, frame.world.now)) return {};
     return {Subject::Kind::Stop, interval.from};
 }
 

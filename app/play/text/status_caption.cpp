@@ -4,7 +4,6 @@
 #include <functional>
 
 #include "app/framework/text/short_text.h"
-#include "app/play/text/event_list_text.h"
 #include "raft/core/join.h"
 #include "raft/core/replication.h"
 #include "raft/sim/capabilities.h"
@@ -145,9 +144,10 @@ Caption caption_of_status(const why::Status& status, const sim::World& world, co
 
 Caption caption_of_cluster(const history::History& history, const sim::World& world, const Catalog& catalog) {
     if (sim::Capabilities(world).knows_all_events()) return caption_of_status(why::status_of(world), world, catalog);
-    const history::Highlights& highlights = history.highlights();
-    const std::size_t period = highlights.periods().index_at(world.now);
-    return {full_sentence(leadership_text(highlights, period, world.now, world.node_count(), catalog), catalog)};
+    const std::optional<raft::NodeId> leader = sim::current_leader(world);
+    if (!leader && history.highlights().sees_all_nodes()) return {std::string(catalog.get("caption.no_leader"))};
+    if (!leader) return {full_sentence(catalog.get("trace.no_known_leader"), catalog)};
+    return {full_sentence(catalog.fill("chapter.leads", {{"node", node_name(*leader, catalog)}}), catalog)};
 }
 
 } // namespace app

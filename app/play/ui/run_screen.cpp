@@ -171,8 +171,10 @@ std::string RunScreen::spoken_lesson_text() const {
 
 std::string RunScreen::spoken_text() const {
     if (document_.lesson_in_control()) return spoken_lesson_text();
-    if (data_.events == nullptr) return {};                           // before the first frame
-    if (data_.caption != nullptr && !document_.session().playing()) { // a stop need not have a row
+    if (data_.events == nullptr) return {}; // before the first frame
+    const Session& session = document_.session();
+    const bool rests_at_stop = !session.playing() && session.history().stops().has_event_at(session.now());
+    if (data_.caption != nullptr && rests_at_stop) { // a stop need not have a row
         std::string text = data_.caption->text;
         if (!data_.caption->note.empty()) append_sentence(text, data_.caption->note, catalog());
         return text;
