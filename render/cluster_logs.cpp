@@ -64,9 +64,10 @@ void add_remark(const StageCanvas& canvas, LogRow& row) {
         // The remark follows the new entry, so it says which one it means.
         const std::string command = row.removed.entry_at(row.removed.first).command;
         const bool is_single = row.removed.first == row.removed.last;
-        if (row.removed.is_overwritten && is_single && !command.empty() && table_has_commands(canvas))
+        if (row.removed.is_overwritten && is_single && !command.empty() && table_has_commands(canvas)) {
             row.remarks.push_back(
                 {canvas.catalog.fill("logs.overwritten_entry", {{"op", command}}), canvas.theme.trouble_text});
+        }
         const char* const key = row.removed.is_overwritten ? "logs.overwritten" : "logs.lost";
         row.remarks.push_back({std::string(canvas.catalog.get(key)), canvas.theme.trouble_text});
     } else if (row.last == 0 && canvas.is_highlighted(node, NodePart::Log)) {

@@ -193,9 +193,10 @@ void expect_terms(const Scene& scene, const sim::World& world, const View& view)
         for (const Shape& shape : scene.shapes) {
             if (const auto* text = std::get_if<Text>(&shape); text != nullptr && area.rect->contains(text->at))
                 has_digits = has_digits || text->text == std::to_string(term);
-            if (const auto* box = std::get_if<Box>(&shape); box != nullptr && box->rect == area.rect)
+            if (const auto* box = std::get_if<Box>(&shape); box != nullptr && box->rect == area.rect) {
                 has_fill = box->fill == term_fill(*view.theme, term) ||
                            (may_be_dimmed && box->fill == term_fill(dimmed, term));
+            }
         }
         EXPECT_TRUE(has_digits && has_fill) << "entry " << entry->index << " does not show its term";
     }

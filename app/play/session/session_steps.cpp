@@ -78,9 +78,10 @@ struct LastOccurrence {
 
 std::optional<Session::Progress> Session::progress() const {
     if (seek_target_) return Progress{.from = seek_start_, .to = *seek_target_, .now = now_, .is_search = false};
-    if (stop_search_)
+    if (stop_search_) {
         return Progress{
             .from = now_, .to = stop_search_->latest, .now = stop_search_->searched_until, .is_search = true};
+    }
     if (!search_) return std::nullopt;
     return Progress{.from = search_->from(), .to = search_->latest(), .now = search_->at(), .is_search = true};
 }

@@ -72,9 +72,10 @@ std::string links_text(std::span<const AppliedInput> inputs, const sim::Groups& 
     if (inputs.size() > 1) return {};
     if (const auto* cut = std::get_if<sim::Cut>(&input))
         return fill_caption(cut->both ? "caption.cut" : "caption.cut_one_way", {cut->from, cut->to}, catalog);
-    if (const auto* link = std::get_if<sim::RestoreLink>(&input))
+    if (const auto* link = std::get_if<sim::RestoreLink>(&input)) {
         return fill_caption(link->both ? "caption.restored" : "caption.restored_one_way", {link->from, link->to},
                             catalog);
+    }
     return {};
 }
 

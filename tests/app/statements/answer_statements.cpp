@@ -270,9 +270,10 @@ void check_idle_inputs(Moment& moment) {
         cursor.play(inputs.first(i), inputs[i].at);
         const bool is_last_of_its_time = inputs.count_until(inputs[i].at) == i + 1;
         if (inputs[i].same_action || !is_last_of_its_time) continue;
-        if (const auto idle = why::newest_input_if_idle(moment.session().run(), {0, inputs[i].at}))
+        if (const auto idle = why::newest_input_if_idle(moment.session().run(), {0, inputs[i].at})) {
             moment.check(app::idle_input_text(*idle, Moment::catalog()),
                          {.world = &cursor.world(), .detail = inputs[i].input});
+        }
     }
 }
 

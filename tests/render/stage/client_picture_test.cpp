@@ -40,9 +40,10 @@ TEST(ClientPositions, client_does_not_move_when_a_later_client_appears) {
     const StageLayout layout = layout_nodes(5, kArea, 16);
     for (raft::NodeId target = 0; target < 5; ++target) {
         const float alone = client_y(world_with_requests({target}), layout).at(1);
-        for (raft::NodeId other = 0; other < 5; ++other)
+        for (raft::NodeId other = 0; other < 5; ++other) {
             EXPECT_FLOAT_EQ(client_y(world_with_requests({target, other}), layout).at(1), alone)
                 << int{target} << ' ' << int{other};
+        }
     }
 }
 

@@ -101,9 +101,10 @@ bool caption_card(const Style& style, const Caption& caption, const CaptionCardP
         ImGui::SetCursorPosY(std::max(0.0F, layout.padding + std::floor(layout.spare_height / 2)));
     prose(style, caption.warning, theme.trouble_text, layout.note_size, layout.text_width);
     prose(style, caption.text, is_trouble ? theme.trouble_text : plain_color, layout.text_size, layout.text_width);
-    if (layout.has_note && caption.warning.empty())
+    if (layout.has_note && caption.warning.empty()) {
         prose(style, caption.note, is_trouble ? theme.trouble_text : theme.muted_text, layout.note_size,
               layout.text_width);
+    }
     if (draw_buttons) draw_buttons();
     const bool asks_why = (caption.question || caption.event != 0) && why_button(style);
     ImGui::PopStyleVar();

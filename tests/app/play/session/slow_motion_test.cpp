@@ -48,9 +48,10 @@ TEST(SlowMotion, leaves_other_speeds_as_they_are) {
 double seconds_until(Session& session, const std::function<bool()>& condition,
                      SlowMotion slow_motion = SlowMotion::Everything) {
     int frames = 0;
-    for (; !condition(); ++frames)
+    for (; !condition(); ++frames) {
         session.tick(1.0 / 60, speed_in(session, slow_motion),
                      frame_limit(kUserSpeed, slow_motion, session.stop_interval()));
+    }
     return frames / 60.0;
 }
 

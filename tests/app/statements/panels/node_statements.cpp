@@ -461,9 +461,10 @@ void check_node(Moment& moment, const Server& server) {
         check(moment, catalog.get(app::entry_state_key(world, commitments, id, index)), {.node = id, .index = index});
     }
     const auto peer = static_cast<raft::NodeId>((id + 1 + moment.seed() % 2) % world.servers.size());
-    if (peer != id)
+    if (peer != id) {
         check(moment, app::facts_of(render::LinkTarget{id, peer}, world, catalog).front().value,
               {.node = id, .peer = peer});
+    }
 }
 
 // A text of a picture belongs to the node that is nearest to it, and to the nearest client above it.
