@@ -23,9 +23,26 @@ constexpr float kKeptPadding = 0.35F; // inside the frame of a kept picture, and
 // A log with more entries than this counts as long.
 constexpr raft::Index kMaxShortLog = 4;
 
-// Returns whether logs conflict and no partition keeps the leader from repairing them.
+// Returns whether there is a leader, and it sends its entries to this node.
+bool is_follower_of(const raft::Node* leader, raft::NodeId node) {
+    return leader != nullptr && leader->id != node && replicates_to(*leader, node);
+}
+
+// Returns whether the leader has moved the nextIndex of a running follower back to an entry of an earlier term.
+bool has_backed_up(const sim::World& world) {
+    const std::optional<raft::NodeId> id = sim::current_leader(world);
+    if (!id || !sim::Capabilities(world).knows_all_events()) return false;
+    const raft::Node& leader = world.servers[*id].node;
+    return std::ranges::any_of(world.servers, [&](const sim::Server& follower) {
+        const raft::Index next = leader.next_index[follower.node.id];
+        return follower.up && is_follower_of(&leader, follower.node.id) && next <= leader.log.last_index() &&
+               leader.log.term_at(next) < leader.current_term;
+    });
+}
+
+// Returns whether logs need a repair, and no partition keeps the leader from it.
 bool is_repairing(const sim::World& world) {
-    return sim::first_conflict(world) > 0 && sim::groups_of(world).count == 1;
+    return (sim::first_conflict(world) > 0 || has_backed_up(world)) && sim::groups_of(world).count == 1;
 }
 
 // Returns the leader whose matchIndex and nextIndex the table shows, or null. A lesson says when it wants them. Outside
@@ -43,11 +60,6 @@ const raft::Node* leader_with_progress(const sim::World& world, const View& view
         if (is_chosen && displayed_role_of(server) == DisplayedRole::Leader) leader = server.node.id;
     }
     return sim::Capabilities(world).knows(sim::Detail::Match, *leader) ? &world.servers[*leader].node : nullptr;
-}
-
-// Returns whether there is a leader, and it sends its entries to this node.
-bool is_follower_of(const raft::Node* leader, raft::NodeId node) {
-    return leader != nullptr && leader->id != node && replicates_to(*leader, node);
 }
 
 // Long logs that a lesson begins with are there for their terms, so their commands would only distract.

@@ -107,10 +107,11 @@ class TablePainter {
 
     // Returns where a row's lost entries are drawn. `bottom` is where the next row begins.
     RemovedStrip removed_strip(float bottom) const {
-        // In the gap below the row, lost entries cover the edges of the cells around them, but not their text.
-        const float gap = pitch_ - canvas_.height;
-        const float height = std::min(canvas_.max_removed_height(), gap + 0.36F * canvas_.height);
-        return {.top = bottom - (gap + height) / 2, .height = height};
+        // Lost entries cover the lower edge of their own row, but not its text. They never touch the next row, to which
+        // they would seem to belong.
+        const float text_bottom = bottom - pitch_ + 0.72F * canvas_.height;
+        const float height = std::min(canvas_.max_removed_height(), bottom - 1 - text_bottom);
+        return {.top = bottom - 1 - height, .height = height};
     }
 
     float note_width(const std::string& text) const {

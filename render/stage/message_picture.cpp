@@ -335,6 +335,15 @@ void draw_heading(const StageCanvas& canvas, const MessageOutline& outline, cons
     canvas.space.occupy(rect_around(between(base, tip, 0.4F), 0.8F * length, 0.8F * length));
 }
 
+// Returns whether the message is still so close to its sender that its label would cover it.
+bool is_at_sender(const StageCanvas& canvas, const MessagePosition& position) {
+    constexpr float kLabelStart = 0.08F; // fraction of the path
+    const raft::Message& message = position.message->message;
+    if (message.to != raft::kClientSide) return position.progress < kLabelStart;
+    // A paused answer rests at a much smaller fraction of its long path.
+    return distance(position.at, canvas.layout_of(message.from).center) < canvas.layout.outer_radius() + canvas.em();
+}
+
 // The first entries of a message, side by side, and the number of those that do not fit.
 struct CarriedEntries {
     std::vector<EntrySymbol> entries;
@@ -477,7 +486,6 @@ MessageOutline message_outline(const StageCanvas& canvas, const MessagePosition&
 } // namespace
 
 void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>& messages) {
-    constexpr float kLabelStart = 0.08F; // fraction of the path; before it, the label would cover the sender
     std::vector<MessageAppearance> appearances;
     std::vector<MessageOutline> outlines;
     FreeSpace space_for_entries = canvas.space;
@@ -509,17 +517,13 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         const StageCanvas themed = canvas_for_message(canvas, position);
         const Rect bounds = outlines[i].bounds();
         const bool is_routine = texts.priority == MessagePriority::Routine;
-        if (carried.entries.empty()) {
-            draw_message_dot(themed, position, style);
-        } else {
-            draw_carried_entries(themed, outlines[i], carried);
-        }
+        if (carried.entries.empty()) draw_message_dot(themed, position, style);
         canvas.space.occupy(bounds);
         if (position.just_lost) continue;
         add_message_target(themed, position, bounds);
         // Stepping pauses at the moment when a rare message is sent, so such a message needs its label at once.
         const bool is_early =
-            position.progress < kLabelStart && !position.is_waiting && texts.priority != MessagePriority::Rare;
+            is_at_sender(canvas, position) && !position.is_waiting && texts.priority != MessagePriority::Rare;
         const bool is_in_background = canvas.view.dim_rest && !is_emphasized(canvas.view, canvas.world, target);
         labeled.push_back(
             {.position = &position,
@@ -528,6 +532,12 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
              .texts = std::move(texts),
              .focused = canvas.is_highlighted(target) || canvas.is_selected(target) || canvas.is_hovered(target),
              .is_minor = is_routine || is_early || is_in_background});
+    }
+    // A heartbeat that leaves at the same time must not hide an entry.
+    for (std::size_t i = 0; i < outlines.size(); ++i) {
+        const CarriedEntries& carried = appearances[i].carried;
+        if (!carried.entries.empty())
+            draw_carried_entries(canvas_for_message(canvas, outlines[i].position), outlines[i], carried);
     }
     draw_message_labels(canvas, labeled);
 }

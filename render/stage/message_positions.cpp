@@ -239,13 +239,22 @@ class MessagePlacer {
         return distance(path.from, path.to);
     }
 
+    // Returns how much of a full glide the message makes. The long path of an answer to a client passes other nodes,
+    // and the answer would seem to come from the one beside which it rests.
+    float glide_share(const raft::Message& content) {
+        constexpr float kAnswerGlide = 1.8F; // em
+        if (content.to != raft::kClientSide) return 1;
+        return std::min(1.0F, kAnswerGlide * layout_.em / (kGlideDistance * std::max(path_length(content), 1.0F)));
+    }
+
     // Returns where the message would wait if it were alone on its path.
     WaitingMessage as_waiting(const sim::InFlight& message) {
         const raft::Message& content = message.message;
         const bool is_reversed = content.from > content.to;
         const float glide = glide_progress(message, world_.now, context_);
         const bool starts_at_sender = is_sent_in_manual_mode(message);
-        const float progress = glided_progress(message, world_.now, starts_at_sender ? 1 : glide);
+        const float progress =
+            glided_progress(message, world_.now, (starts_at_sender ? 1 : glide) * glide_share(content));
         const float departure = starts_at_sender ? glide : 1;
         const float length = path_length(content);
         return {.endpoints = std::minmax({message_endpoint(content.from), message_endpoint(content.to)}),
@@ -255,9 +264,9 @@ class MessagePlacer {
                 .presence = departure * (1 - approach_progress(message, world_.now, context_))};
     }
 
-    // Fills in everything that does not depend on the path.
-    MessagePosition without_coordinates(const sim::InFlight& message) const {
-        const float glide = glide_progress(message, world_.now, context_);
+    // Fills in everything that set_position() does not.
+    MessagePosition without_coordinates(const sim::InFlight& message) {
+        const float glide = glide_progress(message, world_.now, context_) * glide_share(message.message);
         const float approach = approach_progress(message, world_.now, context_);
         return {.message = &message,
                 .at = {},

@@ -199,6 +199,17 @@ TEST(LogTable, says_which_of_two_leaders_the_indexes_belong_to) {
     EXPECT_TRUE(has_text(with_table(run.at(ms(350)), view), "C’s nextIndex"));
 }
 
+TEST(LogTable, shows_next_index_while_the_leader_goes_back_in_a_log_without_conflicts) {
+    history::Run run = render_tests::with_logs({{1, 1}, {1}, {1}, {1}, {1}});
+    sim::World world = run.at(0);
+    sim::apply(world, sim::FireTimer{0});
+    while (world.now < ms(900) && world.servers[0].node.next_index[1] != 2)
+        sim::advance(world, world.now + ms(1));
+    EXPECT_TRUE(has_text(with_table(world, render_tests::view()), "A’s nextIndex"));
+    sim::advance(world, ms(900));
+    EXPECT_FALSE(has_text(with_table(world, render_tests::view()), "A’s nextIndex"));
+}
+
 TEST(LogTable, configuration_has_round_ends_and_a_write_does_not) {
     history::Run run = render_tests::with_leader_c(
         {{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(300), sim::ChangeMembers{raft::NodeSet{0, 1, 2, 3}}}});

@@ -84,8 +84,12 @@ TEST(OverwrittenEntry, is_struck_through_and_stays_within_its_column) {
             EXPECT_LE(scene.struck[0].right(), cell.right() + 0.01F);
             EXPECT_TRUE(overlap(grown(cell, 2), scene.struck[0]));
             EXPECT_GT(scene.struck[0].bottom(), cell.bottom());
+            const Rect next_row = *std::ranges::find(scene.hits, Target(EntryTarget{3, 1}), &HitArea::target)->rect;
+            EXPECT_FALSE(overlap(next_row, scene.struck[0]));
             if (area == kDesktop) {
-                EXPECT_EQ(text_in(scene, scene.struck[0]), "1 SET 3");
+                // A table names the command beside the row, so that the new entry stays visible.
+                EXPECT_EQ(text_in(scene, scene.struck[0]), has_table ? "1" : "1 SET 3");
+                EXPECT_TRUE(!has_table || text_in(scene, area).find("SET 3 overwritten") != std::string::npos);
             }
             picture_tests::expect_readable(scene, *view.theme);
         }

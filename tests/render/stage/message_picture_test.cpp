@@ -219,6 +219,20 @@ TEST(Message, has_an_arrowhead_towards_its_receiver) {
     }
 }
 
+TEST(Message, paused_answer_to_a_client_rests_beside_the_node_that_gave_it) {
+    const StageLayout layout = layout_nodes(5, kArea, 16);
+    for (raft::NodeId node = 0; node < 5; ++node) {
+        sim::World world = sim::make_world(render_tests::config(5));
+        sim::apply(world, sim::Request{1, node, {raft::Op::Set, 5}});
+        sim::advance(world, sim::next_due(world));
+        View view = render_tests::view();
+        view.motion = Motion{.pause = Pause::settled_at(world.now)};
+        const Scene scene = stage_scene(world, view, kArea);
+        EXPECT_LT(distance(area_of_message(scene, 2).a, layout.nodes[node].center),
+                  layout.outer_radius() + 3 * layout.em);
+    }
+}
+
 TEST(Message, in_manual_mode_waits_near_its_sender) {
     sim::World world = two_nodes();
     for (int i = 0; i < 4; ++i)
