@@ -38,8 +38,8 @@ struct RowsAround {
 RowsAround rows_around(const Highlights& highlights, sim::Time now, std::size_t before, std::size_t after,
                        const ExpandedRows& expanded);
 
-// The row that ends next after a time (as far as is known), or that ended
-// last before it. From within an open row or heartbeat rounds, row_before returns the previous row.
+// The row that ends next after a time (as far as is known), or that ended last before it. From within an open row or
+// heartbeat rounds, row_before returns the previous row.
 std::optional<EventRow> row_after(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded);
 std::optional<EventRow> row_before(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded);
 

@@ -161,7 +161,8 @@ EventListData build_list(const history::History& history, const EventListPlan& p
     }
     data.past_line_count = data.lines.size();
     add_later_lines(data, plan.expanded, catalog);
-    if (plan.detailed_at < 0 || data.past_line_count == 0) return data;
+    // Under any line but the newest, the events of this moment would be out of order.
+    if (plan.detailed_at < 0 || data.current_line + 1 != data.past_line_count) return data;
     for (const Sentence& sentence :
          text_of_moment(history, plan.detailed_at, /*include_minor=*/true, catalog).sentences)
         data.lines[data.current_line].details.push_back(seconds_text(sentence.at) + "  " + sentence.title);

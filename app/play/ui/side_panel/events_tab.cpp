@@ -312,9 +312,10 @@ float EventList::scroll_for_current_row(const RunContext& context, float scroll,
     const float min_scroll = past_end - available_height * (shows_later_events_ ? 1 - kMarginBelow : 1);
     const float max_scroll = row_layouts_[events.current_line].heading_y - available_height * kMarginAbove;
 
-    // During playback, do not scroll up to an old story, because the list would soon jump back to the newest row.
+    // Scrolling up to an old story would hide the newest rows. It is worth that only if the user steps through it.
     const bool is_newest = events.current_line + 1 >= events.past_line_count;
-    if (context.session.playing() && !is_newest) return min_scroll;
+    const bool steps_through_story = !context.session.playing() && events.lines[events.current_line].is_in_story;
+    if (!is_newest && !steps_through_story) return min_scroll;
     return std::min(std::max(scroll, min_scroll), max_scroll);
 }
 
