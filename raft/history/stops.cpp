@@ -78,9 +78,9 @@ bool has_role(const sim::World& world, raft::NodeId node, raft::Role role) {
     return node < world.node_count() && world.servers[node].up && world.servers[node].node.role == role;
 }
 
-bool term_has_leader(const sim::World& world, raft::Term term) {
-    return std::ranges::any_of(world.servers, [&](const sim::Server& server) {
-        return server.node.current_term == term && has_role(world, server.node.id, raft::Role::Leader);
+std::ptrdiff_t count_in_term(const sim::World& world, raft::Term term, raft::Role role) {
+    return std::ranges::count_if(world.servers, [&](const sim::Server& server) {
+        return server.node.current_term == term && has_role(world, server.node.id, role);
     });
 }
 
@@ -99,33 +99,51 @@ bool is_client_of_load(const sim::World& world, raft::ClientId id) {
     return client != nullptr && client->recent.from_load;
 }
 
-// Returns whether the node event is part of the normal handling of a request of a steady load.
+// Returns the last of these entries that does not come from a steady load, or 0. Of a long range, only the end counts.
+raft::Index last_entry_besides_load(const sim::World& world, const raft::Log& log, raft::Index first,
+                                    raft::Index last) {
+    constexpr raft::Index kMaxEntries = 32; // a leader sends a follower that is far behind the same range many times
+    for (raft::Index index = last; index > 0 && index >= first && last - index < kMaxEntries; --index) {
+        if (!is_client_of_load(world, log.at(index).client)) return index;
+    }
+    return 0;
+}
+
+// Returns whether a follower stores an entry that the same message says is committed.
+bool catches_up(const sim::World& world, const Record& record) {
+    return record.is(NodeEventKind::AppendsEntries) && record.first <= world.servers[record.node].node.commit_index;
+}
+
+// Returns whether the node event concerns only requests of a steady load.
 bool handles_load(const sim::World& world, const Page& page, const Record& record) {
+    const auto is_load_from = [&](raft::Index first) {
+        const raft::Log& log = world.servers[record.node].node.log;
+        return record.last != 0 && record.last <= log.last_index() &&
+               last_entry_besides_load(world, log, first, record.last) == 0;
+    };
     switch (static_cast<NodeEventKind>(record.subkind)) {
-        case NodeEventKind::AppendsRequest:
         case NodeEventKind::AppendsEntries:
-        case NodeEventKind::KeepsUncommitted:
         case NodeEventKind::Commits:
-        case NodeEventKind::LearnsCommit:
-        case NodeEventKind::TakesSnapshot: {
-            const raft::Log& log = world.servers[record.node].node.log;
-            return record.last != 0 && record.last <= log.last_index() &&
-                   is_client_of_load(world, log.at(record.last).client);
-        }
+        case NodeEventKind::LearnsCommit: return is_load_from(record.first);
+        case NodeEventKind::AppendsRequest:
+        case NodeEventKind::KeepsUncommitted:
+        case NodeEventKind::TakesSnapshot: return is_load_from(record.last);
         case NodeEventKind::QueuesRead:
         case NodeEventKind::AnswersRead: return is_client_of_load(world, page.node_event_of(record).entry.client);
         default: return false;
     }
 }
 
-// Returns whether AppendEntries will reach a node that lacks its last entry and is not in a later term.
+// Returns whether AppendEntries will reach a node that is not in a later term, and lacks an entry that is no load.
 bool brings_new_entries(const sim::World& world, const Record& sent) {
     const raft::Log& log = world.servers[sent.node].node.log;
     const sim::Server& receiver = world.servers[sent.peer];
     // While a message waits for the disk, its sender may be deposed and lose the entry.
-    if (sent.last > log.last_index() || is_client_of_load(world, log.at(sent.last).client)) return false;
-    return !sent.is(Record::kLost) && receiver.up && !receiver.paused && receiver.node.current_term <= sent.term &&
-           !sim::has_same_entry(receiver.node.log, log, sent.last);
+    if (sent.last > log.last_index()) return false;
+    if (sent.is(Record::kLost) || !receiver.up || receiver.paused || receiver.node.current_term > sent.term)
+        return false;
+    const raft::Index index = last_entry_besides_load(world, log, sent.first, sent.last);
+    return index != 0 && !sim::has_same_entry(receiver.node.log, log, index);
 }
 
 // Returns whether the log of each follower that is up ends with the leader's last entry.
@@ -149,12 +167,14 @@ bool is_late_probe(const sim::World& world, StopKind kind, const Record& record)
 std::optional<StopKind> classify_election_event(const sim::World& world, const Record& record) {
     if (record.is(NodeEventKind::StartsElection)) return StopKind::Campaigns;
     if (record.is(NodeEventKind::AdoptsTerm)) return StopKind::AdoptsTerm;
+    const bool is_decided = count_in_term(world, record.term, raft::Role::Leader) > 0;
     if (record.is(NodeEventKind::GrantsVote)) {
         if ((record.state & Record::kRepeated) == 0) return StopKind::Votes;
     } else if (record.is(NodeEventKind::RefusesVote)) {
-        // That a vote is taken was clear when it was given to the rival.
-        if (record.rule != raft::Rule::VoteOncePerTerm) return StopKind::RefusesVote;
-    } else if (!term_has_leader(world, record.term)) {
+        // That a vote is taken is clear as long as the rival that got it is there.
+        const bool is_only_candidate = !is_decided && count_in_term(world, record.term, raft::Role::Candidate) == 1;
+        if (record.rule != raft::Rule::VoteOncePerTerm || is_only_candidate) return StopKind::RefusesVote;
+    } else if (!is_decided) {
         return StopKind::CountsVotes;
     }
     return std::nullopt;
@@ -250,7 +270,10 @@ std::optional<StopKind> Stops::classify_node_event(const sim::World& world, cons
                                 event == NodeEventKind::InstallsSnapshot;
     const bool is_first_contact =
         accepts_leader && std::exchange(followed_terms_[record.node], record.term) != record.term;
-    if (handles_load(world, page, record)) return std::nullopt;
+    if (handles_load(world, page, record)) {
+        // A slow follower catches up with a load all the time, so only the first time after an action is a stop.
+        if (!catches_up(world, record) || repeats_topic(record, {.kind = StopKind::StoresEntries})) return std::nullopt;
+    }
 
     std::optional<StopKind> kind;
     switch (event) {
@@ -311,8 +334,7 @@ std::optional<StopKind> Stops::classify_log_event(const sim::World& world, const
         case NodeEventKind::Commits: return StopKind::Commits;
         case NodeEventKind::LearnsCommit: return StopKind::LearnsCommit;
         case NodeEventKind::AppendsEntries:
-            // The node catches up if the message already says that the entry is committed.
-            if (record.first <= world.servers[record.node].node.commit_index) is_repairing_ = true;
+            if (catches_up(world, record)) is_repairing_ = true;
             return StopKind::StoresEntries;
         case NodeEventKind::RemovesConflict: is_repairing_ = true; return StopKind::ReplacesEntries;
         case NodeEventKind::BacksUp: is_repairing_ = true; return StopKind::BacksUp;

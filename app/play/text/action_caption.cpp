@@ -37,6 +37,16 @@ bool is_shown_by_its_effect(const AppliedInput& applied) {
            traits.acts_on == sim::ActsOn::Leadership || std::holds_alternative<sim::Request>(applied.input);
 }
 
+// Counts the clients that send a request because of the action, which is the last one before `world`.
+int count_asking_clients(const history::History& history, std::uint64_t first_input, const sim::World& world) {
+    int count = 0;
+    for (const auto& [page, record] : history::EventRange(history, first_input, world.events + 1)) {
+        if (record.kind != history::Record::Kind::Client || record.is(history::Record::kFromLoad)) continue;
+        if (page.client_event_of(record).kind == sim::ClientEvent::Kind::Asks) ++count;
+    }
+    return count;
+}
+
 sim::Groups groups_before(const history::History& history, std::uint64_t input) {
     const auto& marks = history.outline().marks();
     auto mark = std::ranges::lower_bound(marks, input, {}, &history::Mark::number);
@@ -128,7 +138,12 @@ std::string note_of_action(const sim::Input& input, raft::NodeSet nodes, const s
 Caption caption_of_action(const history::History& history, std::uint64_t first_input, const Caption& effect,
                           const sim::World& world, const Catalog& catalog) {
     const std::vector<AppliedInput> inputs = inputs_of_action(history, first_input, world, catalog);
-    if (!effect.text.empty() && std::ranges::all_of(inputs, is_shown_by_its_effect)) return effect;
+    if (!effect.text.empty() && std::ranges::all_of(inputs, is_shown_by_its_effect)) {
+        const int clients = count_asking_clients(history, first_input, world);
+        if (clients < 2) return effect;
+        return {catalog.fill("caption.several_clients", {{"clients", std::to_string(clients)}}),
+                std::string(catalog.get("caption.several_clients.note"))};
+    }
 
     const Sentence sentence = input_group_sentences(inputs, world.node_count(), catalog).back();
     Caption caption{full_sentence(sentence.title, catalog), note_of_reason(sentence.detail, catalog)};

@@ -43,10 +43,10 @@ Caption caption_of_leader(const why::Status& status, const sim::World& world, co
         case StatusKind::LacksCopies:
             return {.text = text("caption.cannot_commit"), .note = copies, .question = is_committed};
         case StatusKind::HasOldEntries:
+            if (is_committed_in_truth(status, world))
+                return {text("caption.unaware_of_commit"), text("caption.old_entry.note")};
             return {
-                .text = text(is_committed_in_truth(status, world) ? "caption.unaware_of_commit" : "caption.old_entry"),
-                .note = text("caption.old_entry.note"),
-                .question = is_committed};
+                .text = text("caption.old_entry"), .note = text("caption.old_entry.note"), .question = is_committed};
         case StatusKind::Replicates:
             return {.text = text("caption.replicates"), .note = copies, .question = is_committed};
         case StatusKind::UnderLoad: return {text("caption.under_load"), text("caption.under_load.note")};
@@ -71,8 +71,11 @@ Caption caption_of_several_leaders(const why::Status& status, const sim::World& 
     Caption caption{.text = text(status.nodes.size() == 2 ? "caption.two_leaders" : "caption.several_leaders"),
                     .question = why::HasSteppedDown{oldest.id}};
     const StatusKind kind = why::status_of_leader(world, oldest.id).kind;
+    const auto lacks_majority = [&](raft::NodeId node) { return !why::reachable_quorum(world, node).is_reached(); };
     if (kind == StatusKind::Paused) {
         caption.note = text("caption.leader_paused");
+    } else if (status.nodes.size() == 2 && lacks_majority(oldest.id) && lacks_majority(newest.id)) {
+        caption.note = text("caption.both_in_minorities");
     } else if (kind == StatusKind::LacksCopies) {
         caption.note = text("caption.old_leader_is_stuck");
     } else if (kind == StatusKind::ReachesNoMajority && world.config.options.is_correct_raft()) {

@@ -10,6 +10,7 @@
 #include "raft/core/join.h"
 #include "raft/history/replay.h"
 #include "raft/sim/capabilities.h"
+#include "raft/why/safety/voters.h"
 
 namespace app {
 namespace {
@@ -148,6 +149,11 @@ class StopWriter {
         caption_.subjects = status.nodes;
     }
 
+    // Sets the second line if facts_.quorum is a majority.
+    void explain_majority(std::string_view key) {
+        if (facts_.quorum.is_reached()) caption_.note = text(facts_.quorum.members == 1 ? "caption.one_member" : key);
+    }
+
     // --- Elections ---
 
     void describe_campaigns() {
@@ -186,8 +192,10 @@ class StopWriter {
     }
 
     void describe_refusals() {
-        const bool is_for_log = record().rule == raft::Rule::VoteOnlyIfUpToDate;
-        say("caption.refuses", is_for_log ? "caption.refuses.log" : "caption.outdated_term");
+        std::string_view reason = "caption.outdated_term";
+        if (record().rule == raft::Rule::VoteOnlyIfUpToDate) reason = "caption.refuses.log";
+        if (record().rule == raft::Rule::VoteOncePerTerm) reason = "caption.refuses.voted";
+        say("caption.refuses", reason);
     }
 
     void describe_tally() {
@@ -216,11 +224,16 @@ class StopWriter {
         caption_.text = text(appends_no_op ? "caption.wins_with_no_op" : "caption.wins");
         if (!is_still(raft::Role::Leader) || node().configuration.is_joint()) return;
         facts_.quorum = node().configuration.quorum(world_.servers[node().id].recent.election.granted);
-        if (facts_.quorum.is_reached() && facts_.quorum.members > 1) caption_.note = text("caption.wins.note");
+        explain_majority("caption.wins.note");
     }
 
     void describe_first_heartbeats() {
-        say(names_all_followers_of(record().peer) ? "caption.all_follow" : "caption.follow", "caption.heartbeats.note");
+        if (names_all_followers_of(record().peer)) {
+            say("caption.all_follow", "caption.heartbeats.note");
+        } else {
+            // A follower that rejects the heartbeat resets its timer too.
+            say("caption.follow", is_correct_raft() ? "caption.follow.note" : "caption.heartbeats.note");
+        }
         if (!world_.servers[record().peer].up) caption_.note = text("caption.sender_crashed");
     }
 
@@ -252,7 +265,8 @@ class StopWriter {
         const sim::Client& client = *sim::find_client(world_, entry.client);
         const sim::Time sent_at = history_.event(history_.event(last_.cause()).cause()).record.at;
         if (client.request == entry.request && client.since < sent_at) {
-            caption_.note = catalog_.fill("caption.appends.again", {{"client", std::to_string(client.id)}});
+            caption_.note = catalog_.fill(client.redirects > 0 ? "caption.appends.redirected" : "caption.appends.again",
+                                          {{"client", std::to_string(client.id)}});
         } else if (entry.command.op == raft::Op::Get) {
             caption_.note = text("caption.appends.read");
         } else if (is_still(raft::Role::Leader) && node().commit_index < facts_.index) {
@@ -263,11 +277,14 @@ class StopWriter {
     // Followers may need different entries. The caption names those that all reachable receivers get.
     void describe_messages() {
         const std::vector<Record> messages = sent_in_step<raft::AppendEntries>();
-        raft::NodeSet unreachable;
+        raft::NodeSet down;
+        raft::NodeSet cut_off;
         for (const Record& message : messages) {
             if (message.last == 0) continue;
-            if (world_.network.link(message.node, message.peer).cut || !world_.servers[message.peer].up) {
-                unreachable.insert(message.peer);
+            if (!world_.servers[message.peer].up) {
+                down.insert(message.peer);
+            } else if (!why::link_works(world_, message.node, message.peer)) {
+                cut_off.insert(message.peer);
             } else if (message.last == facts_.index) {
                 facts_.first = std::max(facts_.first, message.first);
             }
@@ -276,8 +293,9 @@ class StopWriter {
             if (message.first <= facts_.first && message.last >= facts_.index) facts_.nodes.insert(message.peer);
         }
         say(names_all_followers_of(record().node) ? "caption.sends_to_all" : "caption.sends", "caption.sends.note");
-        facts_.nodes = unreachable.intersection_with(facts_.nodes);
-        if (!facts_.nodes.empty()) caption_.note = text("caption.sends.unreachable");
+        facts_.nodes = down.union_with(cut_off).intersection_with(facts_.nodes);
+        if (!facts_.nodes.empty())
+            caption_.note = text(cut_off.empty() ? "caption.sends.down" : "caption.sends.unreachable");
     }
 
     void describe_copies() {
@@ -297,8 +315,7 @@ class StopWriter {
         const raft::Configuration& configuration = before_.servers[record().node].node.configuration;
         if (configuration.is_joint() || configuration != node().configuration) return;
         facts_.quorum = configuration.quorum(last_.page.holders_of(record()));
-        if (!facts_.quorum.is_reached() || facts_.quorum.members == 1) return;
-        caption_.note = text(facts_.first < facts_.index ? "caption.commits.several" : "caption.commits.note");
+        explain_majority(facts_.first < facts_.index ? "caption.commits.several" : "caption.commits.note");
     }
 
     void describe_missing_commit() {
@@ -306,6 +323,7 @@ class StopWriter {
         const why::Status status = why::status_of_leader(world_, record().node);
         if (status.kind == why::Status::Kind::LacksCopies || status.kind == why::Status::Kind::HasOldEntries)
             describe_status(status);
+        caption_.event = last_.number();
     }
 
     void describe_learning() {
@@ -356,6 +374,7 @@ class StopWriter {
         if (facts_.nodes.size() == 1) return;
         say(facts_.nodes.size() == world_.node_count() ? "caption.all_logs_agree" : "caption.logs_agree",
             "caption.logs_agree.note");
+        caption_.event = 0; // its reason is that for a new matchIndex
     }
 
     // --- Second lines for events of any kind ---

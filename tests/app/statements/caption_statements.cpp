@@ -50,6 +50,10 @@ void check_captions(Moment& moment) {
     }
 }
 
+bool works(const sim::Link& link) {
+    return !link.cut && link.loss_percent < 100;
+}
+
 // One line of a caption, with the means to check it.
 struct Line {
     const Phrase& said;
@@ -112,7 +116,6 @@ struct Line {
         raft::NodeSet reached;
         for (const sim::Server& server : world.servers) {
             const raft::NodeId other = server.node.id;
-            const auto works = [](const sim::Link& link) { return !link.cut && link.loss_percent < 100; };
             const bool is_linked = works(world.network.link(one.id, other)) && works(world.network.link(other, one.id));
             if (server.up && !server.paused && (other == one.id || is_linked)) reached.insert(other);
         }
@@ -204,6 +207,11 @@ void add_elections(Registry& registry) {
     add(registry, {"caption.refuses"}, [](const Line& line) { return line.each_acts(RefusesVote); });
     add(registry, {"caption.refuses.log"},
         [](const Line& line) { return line.each_acts(RefusesVote, std::not_fn(candidates_log_suffices)); });
+    add(registry, {"caption.refuses.voted"}, [](const Line& line) {
+        return line.each_acts(RefusesVote, [](const Step& step) {
+            return step.before.current_term == step.message->term && step.before.voted_for != raft::kNobody;
+        });
+    });
     add(registry, {"caption.outdated_term"}, [](const Line& line) {
         const auto is_outdated = [](const Step& step) { return step.message->term < step.before.current_term; };
         return line.each_acts(RefusesVote, is_outdated) || line.each_acts(RejectsEntries, is_outdated);
@@ -285,6 +293,11 @@ void add_leaders(Registry& registry) {
     add(registry, {"caption.two_leaders"}, [](const Line& line) {
         return line.leads() && line.leads("peer", "other_term") && line.node().id != line.node("peer").id;
     });
+    add(registry, {"caption.both_in_minorities"}, [](const Line& line) {
+        return !line.reach_of(line.node()).is_reached() && !line.reach_of(line.node("peer")).is_reached();
+    });
+    add(registry, {"caption.one_member"},
+        [](const Line& line) { return line.node().configuration.members.size() == 1; });
     add(registry, {"caption.several_leaders"}, [](const Line& line) {
         return line.nodes().size() > 1 &&
                line.each(line.nodes(), [](const raft::Node& node) { return node.role == Role::Leader; });
@@ -331,13 +344,14 @@ void add_writes(Registry& registry) {
         return line.node().commit_index < line.number("index") &&
                line.said.text("value") == std::to_string(line.node().machine.value);
     });
-    add(registry, {"caption.appends.again"}, [](const Line& line) {
+    add(registry, {"caption.appends.again", "caption.appends.redirected"}, [](const Line& line) {
+        using Kind = sim::ClientEvent::Kind;
         const sim::Client& client = *sim::find_client(line.world, static_cast<raft::ClientId>(line.number("client")));
         return std::ranges::any_of(
             line.context.moment.past().between(client.since, line.world.now), [&](const Event& event) {
                 const auto* sent = event.as<sim::ClientEvent>();
                 return sent != nullptr && sent->client == client.id && sent->request == client.request &&
-                       sent->kind != sim::ClientEvent::Kind::Asks;
+                       (line.said.key.ends_with("again") ? sent->kind != Kind::Asks : sent->kind == Kind::Redirected);
             });
     });
     add(registry, {"caption.sends", "caption.sends_to_all"}, [](const Line& line) {
@@ -345,9 +359,10 @@ void add_writes(Registry& registry) {
             return sends_entries(line, to.id, line.first_entry(), line.last_entry());
         });
     });
-    add(registry, {"caption.sends.unreachable"}, [](const Line& line) {
+    add(registry, {"caption.sends.down", "caption.sends.unreachable"}, [](const Line& line) {
         return line.each(line.nodes(), [&](const raft::Node& to) {
-            return !line.world.servers[to.id].up || line.world.network.link(line.node().id, to.id).cut;
+            const bool is_cut_off = !works(line.world.network.link(line.node().id, to.id));
+            return !line.world.servers[to.id].up || (is_cut_off && line.said.key.ends_with("unreachable"));
         });
     });
     add(registry, {"caption.stores"}, [](const Line& line) {
@@ -494,6 +509,10 @@ void add_faults(Registry& registry) {
             sim::find_client(line.world, static_cast<raft::ClientId>(line.number("client")))->queued;
         return !queued.empty() && line.said.text("op") == app::command_text(queued.requests().back().command);
     });
+    add(registry, {"caption.several_clients"}, [](const Line& line) {
+        const auto asks_now = [&](const sim::Client& client) { return client.since == line.world.now; };
+        return std::cmp_less_equal(line.number("clients"), std::ranges::count_if(line.world.clients, asks_now));
+    });
     add(registry, {"caption.waits_for_disk"}, [](const Line& line) {
         return std::ranges::any_of(line.events(), [](const Event& event) {
             return event.as<Acted>() != nullptr && event.as<Acted>()->step->waits_for_disk;
@@ -519,10 +538,11 @@ const Registration kCaptions([](Registry& registry) {
         {"caption.and", "caption.comma", "caption.to", "caption.entry", "caption.two_entries", "caption.entries"});
     registry.general_texts({"caption.about.*", "caption.adopts_term.note", "caption.appends.configuration",
                             "caption.appends.read", "caption.appends_several.note", "caption.backs_up.note",
-                            "caption.campaigns_again.note", "caption.heartbeats.note", "caption.joint",
-                            "caption.leader_crashed", "caption.logs_agree.note", "caption.one_vote",
+                            "caption.campaigns_again.note", "caption.follow.note", "caption.heartbeats.note",
+                            "caption.joint", "caption.leader_crashed", "caption.logs_agree.note", "caption.one_vote",
                             "caption.pause.note", "caption.queues.note", "caption.restart.note", "caption.rings",
-                            "caption.sends.note", "caption.tally.note", "caption.under_load.note"});
+                            "caption.sends.note"});
+    registry.general_texts({"caption.several_clients.note", "caption.tally.note", "caption.under_load.note"});
 });
 
 } // namespace

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <regex>
 
+#include "app/play/text/status_caption.h"
 #include "raft/sim/situations.h"
 #include "tests/app/interface.h"
 #include "tests/app/play/text/lecture.h"
@@ -92,12 +93,12 @@ TEST(Stories, have_the_stored_transcripts) {
 }
 
 TEST(Stories, have_about_the_same_stops_for_any_seed) {
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(30) && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(30); ++seed) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         const FiveStories stories = tell_five_stories(lecture_with_seed(seed));
         // The further stops of an election are those of a rival, which times out and later gives up.
         expect_story(stories.election,
-                     {"for votes", "votes? for", "has 2 of the 3 votes", "becomes the leader", "reset"}, 3);
+                     {"for votes", "votes? for", "has 2 of the 3 votes", "becomes the leader", "heartbeat"}, 3);
         expect_story(stories.write,
                      {"sends SET 5 to", "appends SET 5 as entry 1", "sends entry 1 to its followers",
                       "^., ., . and . store entry 1", "commits entry 1 and answers the client",
@@ -105,15 +106,15 @@ TEST(Stories, have_about_the_same_stops_for_any_seed) {
                      0);
         expect_story(stories.two_leaders,
                      {"are cut off from", "for votes", "vote for", "has 2 of the 3 votes", "becomes the leader",
-                      "reset", "both act as leaders", "sends SET 3", "appends SET 3", "sends entry 2", "stores entry 2",
-                      "cannot commit SET 3"},
+                      "heartbeat", "both act as leaders", "sends SET 3", "appends SET 3", "sends entry 2",
+                      "stores entry 2", "cannot commit SET 3"},
                      0);
         // Either leader may send first, and the two nodes may replace their entries together or one by one.
         expect_story(stories.heal, {"The partition is healed", "steps down", "All logs agree again"}, 4);
         expect_story(stories.heal, {"sends entry 2 to . and .", "replaces? SET 3 with SET 8"}, 5);
         expect_story(stories.split_vote,
                      {"crashes", "each ask for votes", "votes for ., and . votes for", "The vote is split, 2 to 2",
-                      "for votes in term", "votes? for", "has 2 of the 3 votes", "becomes the leader", "reset"},
+                      "for votes in term", "votes? for", "has 2 of the 3 votes", "becomes the leader", "heartbeat"},
                      3);
     }
 }
@@ -187,7 +188,60 @@ TEST_F(QuietLecture, with_two_leaders_it_says_why_the_old_one_cannot_commit) {
     lecture.step_until_quiet();
     const app::Caption caption = lecture.step();
     EXPECT_THAT(caption.text, testing::HasSubstr("both act as leaders"));
-    EXPECT_EQ(caption.note, raft::name_of(leader) + std::string(" reaches no majority, so it cannot commit SET 3."));
+    EXPECT_EQ(caption.note,
+              raft::name_of(leader) + std::string(" cannot communicate with a majority, so it cannot commit SET 3."));
+}
+
+TEST_F(QuietLecture, says_so_if_neither_of_two_leaders_has_a_majority) {
+    lecture.act({sim::Isolate{leader}});
+    lecture.step_until_quiet();
+    lecture.act({sim::Isolate{lecture.leader()}});
+    EXPECT_EQ(
+        app::caption_of_cluster(lecture.session().history(), lecture.world(), app_tests::languages().get("en").catalog)
+            .note,
+        "Neither can communicate with a majority.");
+}
+
+TEST_F(QuietLecture, a_redirect_is_not_called_a_retry) {
+    lecture.write(node_after(leader), 5);
+    EXPECT_THAT(lecture.step().text, testing::HasSubstr("redirects"));
+    EXPECT_THAT(lecture.step().note, testing::HasSubstr("followed a redirect"));
+}
+
+TEST_F(QuietLecture, one_action_of_several_clients_counts_them) {
+    const raft::Command command{raft::Op::Add, 1};
+    EXPECT_EQ(lecture.act({sim::Request{1, leader, command}, sim::Request{2, leader, command}}).text,
+              "2 clients send requests at the same time.");
+}
+
+TEST_F(QuietLecture, a_write_keeps_its_stops_when_it_travels_with_entries_of_a_load) {
+    lecture.write(leader, 5);
+    lecture.step();
+    lecture.act({sim::Load{2, 20, leader, {raft::Op::Add, 1}}});
+    lecture.take_transcript();
+    lecture.step_until_quiet();
+    expect_story(lecture.take_transcript(),
+                 {"sends entries 1 and 2", "store entries 1 and 2", "commits entries 1 and 2", "learn"}, 0);
+}
+
+TEST_F(QuietLecture, a_follower_that_catches_up_with_a_load_has_a_stop) {
+    lecture.act({sim::Kill{node_after(leader)}, sim::Load{2, 20, leader, {raft::Op::Add, 1}}});
+    while (lecture.world().committed.index < 3)
+        lecture.step();
+    lecture.take_transcript();
+    lecture.act({sim::Restart{node_after(leader)}});
+    lecture.step_until_quiet();
+    expect_story(lecture.take_transcript(), {"restarts", "stores entries 1 to"}, 1);
+}
+
+TEST(Stories, a_candidate_that_comes_too_late_is_told_why_it_is_refused) {
+    Lecture lecture = lecture_with_seed(1);
+    lecture.act({sim::Kill{4}, sim::FireTimer{0}});
+    lecture.step_until_quiet();
+    lecture.act({sim::Kill{0}, sim::Restart{4}, sim::FireTimer{4}});
+    const app::Caption refusal = lecture.step();
+    EXPECT_EQ(refusal.text, "B, C and D refuse to vote for E.");
+    EXPECT_EQ(refusal.note, "They have already voted in term 1.");
 }
 
 } // namespace
