@@ -38,8 +38,9 @@ void add_commands(const Style& style, const MenuContext& context, std::vector<Pa
                            .remark = std::string(style.touch_size > 0 ? "" : command.keys.front()),
                            .outcome = outcome_of(command.command, state),
                            .keywords = std::string(command.help.empty() ? "" : style.text(command.help))});
-        if (command.command == Command::Start || command.command == Command::NewCluster)
-            entries.back().keywords.append(" ").append(style.text("palette.start_over"));
+        std::string& keywords = entries.back().keywords;
+        if (command.command == Command::NewCluster) keywords.append(" ").append(style.text("palette.start_over"));
+        if (command.command == Command::Start) keywords.append(" ").append(style.text("palette.replay"));
     }
 }
 

@@ -25,21 +25,36 @@ bool is_overtaken(const history::History& history, sim::Time stop, sim::Time now
     return false;
 }
 
+// Returns the stop of a win or a commit if `stop` is that one, or if the nodes have only heard of it since.
+std::optional<sim::Time> standing_decision(const history::Stops& stops, sim::Time stop) {
+    using enum history::StopKind;
+    for (std::optional<sim::Time> at = stop; at; at = stops.before(*at)) {
+        const history::Stops::Contents contents = stops.contents_at(*at);
+        if (contents.action != 0) break;
+        if (contents.kind == Elected || contents.kind == Commits) return at;
+        if (contents.kind != Follows && contents.kind != Concedes && contents.kind != LearnsCommit) break;
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 CaptionTrack::Subject CaptionTrack::subject_while_playing(const Frame& frame) {
-    const history::StopInterval& interval = frame.interval;
-    if (interval.from < 0) return {};
-    const auto seconds_until = [&](sim::Time time) {
-        return static_cast<double>(time - interval.from) / sim::kSecond / frame.speed;
-    };
-    const double duration = seconds_until(interval.to);
-    const bool is_action = frame.run.history(frame.branch).stops().contents_at(interval.from).action != 0;
-    if (duration < kMinCaptionSeconds && !is_action) return {};
+    if (frame.interval.from < 0) return {};
+    const history::History& history = frame.run.history(frame.branch);
+    const auto seconds = [&](sim::Time span) { return static_cast<double>(span) / sim::kSecond / frame.speed; };
+    sim::Time stop = frame.interval.from;
+    const std::optional<sim::Time> decision = standing_decision(history.stops(), stop);
+    // Without slow motion, the news of a decision would replace it before anybody could read it.
+    if (decision && !frame.has_time_for_each_stop && seconds(stop - *decision) < kSecondsPerStop) stop = *decision;
+
+    const double duration = seconds(frame.interval.to - stop);
+    const bool must_be_shown = stop == decision || history.stops().contents_at(stop).action != 0;
+    if (duration < kMinCaptionSeconds && !must_be_shown) return {};
     const bool has_time_for_status = duration >= kUsualCaptionSeconds + kSecondsPerStop;
-    if (has_time_for_status && seconds_until(frame.world.now) >= kUsualCaptionSeconds) return {};
-    if (is_overtaken(frame.run.history(frame.branch), interval.from, frame.world.now)) return {};
-    return {Subject::Kind::Stop, interval.from};
+    if (has_time_for_status && seconds(frame.world.now - stop) >= kUsualCaptionSeconds) return {};
+    if (is_overtaken(history, stop, frame.world.now)) return {};
+    return {Subject::Kind::Stop, stop};
 }
 
 CaptionTrack::Subject CaptionTrack::subject_while_paused(const Frame& frame) const {
@@ -87,9 +102,12 @@ const Caption& CaptionTrack::update(const Frame& frame, const render::Catalog& c
 const Caption& CaptionTrack::update(const history::Run& run, const sim::World& world, double speed,
                                     SlowMotion slow_motion, const render::Catalog& catalog) {
     const history::StopInterval interval = run.history(0).stops().interval_at(world.now);
-    return update(
-        {.run = run, .world = world, .interval = interval, .speed = slowed_speed(speed, slow_motion, world, interval)},
-        catalog);
+    return update({.run = run,
+                   .world = world,
+                   .interval = interval,
+                   .speed = slowed_speed(speed, slow_motion, world, interval),
+                   .has_time_for_each_stop = slows_for_stops(speed, slow_motion)},
+                  catalog);
 }
 
 } // namespace app

@@ -14,8 +14,8 @@
 namespace app {
 
 // A run that rests at a stop shows the caption of that stop. While the run plays, it shows that of the latest stop for
-// a few seconds, unless the next one follows too soon for reading. At all other times the caption says how things
-// stand. So it is never ahead of the picture, and never behind it.
+// a few seconds, unless the next one follows too soon for reading; actions, wins and commits are never left out. At all
+// other times the caption says how things stand.
 class CaptionTrack {
   public:
     enum class Playback : std::uint8_t { Paused, Stepping, Playing };
@@ -27,6 +27,7 @@ class CaptionTrack {
         Playback playback = Playback::Playing;
         history::StopInterval interval = {}; // Playing: the one that contains the frame's time
         double speed = 1;                    // Playing: including slow motion
+        bool has_time_for_each_stop = false; // Playing: see slows_for_stops()
         std::string_view language = {};
         bool every_message = false; // minor events have captions too
     };

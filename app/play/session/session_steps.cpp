@@ -171,7 +171,7 @@ Session::Result Session::handle(const StepToStop& step) {
     } else if (!sim::Capabilities(world_).can_simulate()) {
         search.latest = search.fallback = end();
     } else {
-        // In manual mode there are no rounds of heartbeats, and each event that the user has triggered is a step.
+        // In manual mode there are no rounds of heartbeats, so without a later stop the step goes to the next event.
         const bool is_manual = world_.config.time_mode == sim::TimeMode::Manual;
         search.fallback =
             is_manual ? std::min(run_.next_event(position()), end()) : history::end_of_next_round(run_, position());

@@ -45,9 +45,13 @@ double slowed_speed(double speed, SlowMotion slow_motion, const sim::World& worl
     return std::min(speed, static_cast<double>(interval.to - interval.from) / sim::kSecond / kSecondsPerStop);
 }
 
+bool slows_for_stops(double speed, SlowMotion slow_motion, double speed_factor) {
+    return slow_motion == SlowMotion::Everything && has_slow_motion(speed / speed_factor);
+}
+
 sim::Time frame_limit(double speed, SlowMotion slow_motion, const history::StopInterval& interval,
                       double speed_factor) {
-    return slow_motion == SlowMotion::Everything && has_slow_motion(speed / speed_factor) ? interval.to : sim::kNever;
+    return slows_for_stops(speed, slow_motion, speed_factor) ? interval.to : sim::kNever;
 }
 
 } // namespace app

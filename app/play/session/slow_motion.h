@@ -29,6 +29,9 @@ bool has_slow_motion(double speed);
 double slowed_speed(double speed, SlowMotion slow_motion, const sim::World& world,
                     const history::StopInterval& interval, double speed_factor = 1);
 
+// Returns whether slowed_speed() gives each stop of a simulated run kSecondsPerStop.
+bool slows_for_stops(double speed, SlowMotion slow_motion, double speed_factor = 1);
+
 // Returns the latest time that the next frame may show. Two stops may be less than a frame apart, and slow motion must
 // not jump over the first.
 sim::Time frame_limit(double speed, SlowMotion slow_motion, const history::StopInterval& interval,

@@ -262,12 +262,14 @@ const Caption& RunScreen::update_caption(const Style& style) {
     const Session& session = document_.session();
     Playback playback = session.playing() ? Playback::Playing : Playback::Paused;
     if (session.step() != nullptr) playback = Playback::Stepping;
+    const bool is_slowed = slows_for_stops(session.speed(), slow_motion(), document_.speed_factor());
     return memory_.panel_data.captions.update({.run = session.run(),
                                                .branch = session.position().branch,
                                                .world = session.world(),
                                                .playback = playback,
                                                .interval = stop_interval(),
                                                .speed = speed(),
+                                               .has_time_for_each_stop = is_slowed,
                                                .language = settings().language,
                                                .every_message = view_state_.minor_events},
                                               style.catalog);
@@ -282,6 +284,7 @@ RunContext RunScreen::context(const WindowContext& window) const {
             .scenario_hint = scenario_hint(),
             .earlier_runs = play_state(workspace()).autosave.earlier(),
             .speed = clamp_speed(speed()), // between two close stops, the true number would not fit its button
+            .usual_speed = kDefaultSpeed * document_.speed_factor(),
             .is_finished = is_finished(),
             .lesson = lesson(),
             .card_languages = lesson_languages(),

@@ -14,16 +14,25 @@ TEST(PlaybackMenu, switches_to_real_time_and_back) {
     EXPECT_EQ(ui.session().speed(), app::kDefaultSpeed);
 }
 
+TEST(PlaybackMenu, returns_to_the_higher_speed_of_a_cluster_with_long_timeouts) {
+    Interface ui;
+    app::CreateCluster cluster;
+    cluster.config.timing.election = {600 * sim::kMillisecond, 1200 * sim::kMillisecond};
+    ui.apply(cluster);
+    ui.choose({"time_menu", "real_time"});
+    ui.choose({"time_menu", "real_time"});
+    EXPECT_DOUBLE_EQ(ui.session().speed(), 4 * app::kDefaultSpeed);
+}
+
 TEST(PlaybackMenu, palette_knows_real_time_and_start_over) {
     Interface ui;
-    ui.pause_at(500'000);
     for (const char* query : {"real time", "start over"}) {
         ui.press("Ctrl K");
         ui.type(query);
         ui.press("Enter");
     }
     EXPECT_EQ(ui.session().speed(), 1);
-    EXPECT_EQ(ui.session().now(), 0);
+    EXPECT_EQ(ui.view_state().dialog, app::Dialog::NewCluster);
 }
 
 } // namespace

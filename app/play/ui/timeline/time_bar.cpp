@@ -139,7 +139,7 @@ void playback_items(const Style& style, const RunContext& context, Actions& acti
     // A second click returns to the usual speed.
     const bool is_real_time = context.session.speed() == 1;
     if (ImGui::MenuItem(style.imgui_label("menu.real_time", "real_time").c_str(), nullptr, is_real_time))
-        actions.emplace_back(SetSpeed{is_real_time ? kDefaultSpeed : 1});
+        actions.emplace_back(SetSpeed{is_real_time ? context.usual_speed : 1});
     mark_item_on(is_real_time);
     command_item(style, context, Command::SlowMotion, actions, {.checked = context.window.settings.slow_motion});
     command_item(style, context, Command::ManualMode, actions,

@@ -107,6 +107,30 @@ TEST(RunCaption, while_playing_it_never_describes_a_phase_that_the_picture_has_l
     }
 }
 
+TEST(RunCaption, without_slow_motion_a_win_and_a_commit_can_still_be_read) {
+    app_tests::Setup setup{
+        .scenario = app_tests::quiet_scenario(), .settings = {.panels_hidden = true}, .size = {1280, 720}};
+    setup.scenario.inputs = {{320 * sim::kMillisecond, sim::Request{1, std::nullopt, {raft::Op::Set, 5}}}};
+    setup.settings.slow_motion = false;
+    Interface ui(setup);
+    std::string readable;
+    for (const TimedCaption& caption : captions_while_playing(ui, 520 * sim::kMillisecond)) {
+        if (caption.frames >= 60) readable += caption.text;
+    }
+    EXPECT_THAT(readable, HasSubstr("becomes the leader"));
+    EXPECT_THAT(readable, HasSubstr("commits entry 1"));
+}
+
+TEST(RunCaption, in_real_time_it_does_not_outlive_the_term_that_it_names) {
+    file::Scenario scenario = app_tests::quiet_scenario();
+    scenario.inputs = {{0, sim::FireTimer{0}}, {300 * sim::kMillisecond, sim::Isolate{4}}};
+    Interface ui({.scenario = scenario, .settings = {.panels_hidden = true}, .size = {1280, 720}});
+    ui.apply(app::SetSpeed{1});
+    while (ui.world().servers[4].node.current_term < 3)
+        ui.run_frames(1);
+    EXPECT_EQ(caption_in(ui).text, "E cannot win an election.");
+}
+
 TEST(RunCaption, stays_during_a_pause_and_offers_the_full_reason) {
     Interface ui({.scenario = app_tests::quiet_scenario(), .at = 0});
     ui.press("→");
