@@ -136,7 +136,7 @@ class StoryCollector {
             case AppendsRequest:
             case SendsWhileWriting:
             case KeepsUncommitted:
-            case Commits: return add_leader_event(event);
+            case Commits: return add_leader_event(event, record.node);
             case AppendsEntries:
             case LearnsCommit: return add_follower_event(event, record);
             case RejectsEntries: add_step(recent(StoryKind::Repair), StoryKind::Repair); return true;
@@ -276,7 +276,7 @@ class StoryCollector {
 
     // Adds the event to the story of its entry, and a commit to every request that it covers. Returns false if there is
     // no such story.
-    bool add_leader_event(const raft::NodeEvent& event) {
+    bool add_leader_event(const raft::NodeEvent& event, raft::NodeId leader) {
         EventStory* story = story_of(event.entry);
         if (event.kind != NodeEventKind::Commits) return add_if_known(story);
         bool commits_other_request = false;
@@ -285,7 +285,7 @@ class StoryCollector {
             // An earlier entry of the same leader is committed together with this one.
             const why::WriteHistory::Append& append = request.write.appends.back();
             const bool is_in_range = append.index >= event.first && append.index <= event.index;
-            if (append.entry.term != event.entry.term || !is_in_range) continue;
+            if (append.leader != leader || append.entry.term != event.entry.term || !is_in_range) continue;
             add_step(&request, StoryKind::Request);
             request.write.commit_event = step_.event;
             commits_other_request = true;

@@ -1,6 +1,7 @@
 #include "app/play/text/action_caption.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "app/framework/text/short_text.h"
@@ -38,13 +39,14 @@ bool is_shown_by_its_effect(const AppliedInput& applied) {
 }
 
 // Counts the clients that send a request because of the action, which is the last one before `world`.
-int count_asking_clients(const history::History& history, std::uint64_t first_input, const sim::World& world) {
-    int count = 0;
+std::size_t count_asking_clients(const history::History& history, std::uint64_t first_input, const sim::World& world) {
+    std::set<raft::ClientId> clients;
     for (const auto& [page, record] : history::EventRange(history, first_input, world.events + 1)) {
         if (record.kind != history::Record::Kind::Client || record.is(history::Record::kFromLoad)) continue;
-        if (page.client_event_of(record).kind == sim::ClientEvent::Kind::Asks) ++count;
+        const sim::ClientEvent event = page.client_event_of(record);
+        if (event.kind == sim::ClientEvent::Kind::Asks) clients.insert(event.client);
     }
-    return count;
+    return clients.size();
 }
 
 sim::Groups groups_before(const history::History& history, std::uint64_t input) {
@@ -139,8 +141,8 @@ Caption caption_of_action(const history::History& history, std::uint64_t first_i
                           const sim::World& world, const Catalog& catalog) {
     const std::vector<AppliedInput> inputs = inputs_of_action(history, first_input, world, catalog);
     if (!effect.text.empty() && std::ranges::all_of(inputs, is_shown_by_its_effect)) {
-        const int clients = count_asking_clients(history, first_input, world);
-        if (clients < 2) return effect;
+        const std::size_t clients = count_asking_clients(history, first_input, world);
+        if (clients < 2 || !std::holds_alternative<sim::Request>(inputs.back().input)) return effect;
         return {catalog.fill("caption.several_clients", {{"clients", std::to_string(clients)}}),
                 std::string(catalog.get("caption.several_clients.note"))};
     }

@@ -82,7 +82,8 @@ struct Line {
     raft::NodeSet nodes(std::string_view leader = "peer") const {
         if (with("nodes").has("nodes")) return with("nodes").nodes("nodes");
         const raft::Configuration& members = node(leader).configuration;
-        return members.members.union_with(members.old_members).without({node(leader).id});
+        const raft::NodeSet joining = node(leader).target_members;
+        return members.members.union_with(members.old_members).union_with(joining).without({node(leader).id});
     }
     bool each(raft::NodeSet set, const std::function<bool(const raft::Node&)>& holds) const {
         if (said.has("count") && said.has("nodes") && std::cmp_not_equal(said.number("count"), set.size()))

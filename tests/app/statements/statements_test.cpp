@@ -34,6 +34,14 @@ std::uint64_t first_seed() {
     return value != nullptr ? std::strtoull(value, nullptr, 10) : 1;
 }
 
+void expect_none_false(const FindingsByKey& findings) {
+    for (const auto& [key, found] : findings) {
+        if (found.false_count == 0) continue;
+        ADD_FAILURE() << key << " fails " << found.false_count << " of " << found.count << " times, first with "
+                      << found.first_false;
+    }
+}
+
 void expect_both_plural_forms(const std::string& key, const Findings& found) {
     if (!has_plural_forms(key) || registry().is_rare_in_one_form(key)) return;
     EXPECT_GT(found.singular_count, 0U) << "no run produced the singular of " << key;
@@ -54,11 +62,7 @@ TEST(Statements, are_true_in_random_runs) {
         if (seed % kRunsPerCounterexample == 0)
             Moment(seed, counterexample_run(seed / kRunsPerCounterexample - 1), findings).check_all();
     }
-    for (const auto& [key, found] : findings) {
-        if (found.false_count == 0) continue;
-        ADD_FAILURE() << key << " fails " << found.false_count << " of " << found.count << " times, first with "
-                      << found.first_false;
-    }
+    expect_none_false(findings);
     if (runs < kUsualRuns || first_seed() != 1) return; // only the first runs have all counterexamples and lessons
     for (const auto& [key, text] : marker_catalog().all()) {
         const Registry::Entry* entry = registry().find(key);
@@ -71,6 +75,14 @@ TEST(Statements, are_true_in_random_runs) {
             std::cout << "no run produced the rare " << key << "\n";
         }
     }
+}
+
+TEST(Statements, are_true_in_rare_situations) {
+    FindingsByKey findings;
+    Moment(426, findings).check_all(); // all of a leader's followers are still joining
+    Moment(679, findings).check_all(); // two leaders of one term have different entries at an index
+    Moment(892, findings).check_all(); // one client sends two requests at the same moment
+    expect_none_false(findings);
 }
 
 TEST(Statements, a_false_one_is_found_inside_another_text) {
