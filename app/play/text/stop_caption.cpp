@@ -253,6 +253,16 @@ class StopWriter {
 
     // --- Writes ---
 
+    // Returns why the client sent the request that the node has just received. Its event precedes that of the message.
+    sim::ClientEvent::Kind kind_of_attempt() const {
+        const std::uint64_t sent = history_.event(last_.cause()).cause();
+        if (history_.event(sent).record.is(sim::MessageEvent::Kind::Sent)) {
+            const auto [page, previous] = history_.event(sent - 1);
+            if (previous.kind == Record::Kind::Client) return page.client_event_of(previous).kind;
+        }
+        return sim::ClientEvent::Kind::Asks; // the network has copied the message
+    }
+
     void describe_append() {
         facts_.first = history_.event(stop_.events.front()).record.last;
         if (facts_.first < facts_.index) return say("caption.appends_several", "caption.appends_several.note");
@@ -262,11 +272,10 @@ class StopWriter {
         const std::vector<Record> sent = sent_in_step<raft::AppendEntries>();
         const bool sends_it = std::ranges::any_of(sent, [&](const Record& each) { return each.last == facts_.index; });
         if (sends_it) caption_.text = text("caption.appends_and_sends");
-        const sim::Client& client = *sim::find_client(world_, entry.client);
-        const sim::Time sent_at = history_.event(history_.event(last_.cause()).cause()).record.at;
-        if (client.request == entry.request && client.since < sent_at) {
-            caption_.note = catalog_.fill(client.redirects > 0 ? "caption.appends.redirected" : "caption.appends.again",
-                                          {{"client", std::to_string(client.id)}});
+        if (const sim::ClientEvent::Kind attempt = kind_of_attempt(); attempt != sim::ClientEvent::Kind::Asks) {
+            const bool is_redirected = attempt == sim::ClientEvent::Kind::Redirected;
+            caption_.note = catalog_.fill(is_redirected ? "caption.appends.redirected" : "caption.appends.again",
+                                          {{"client", std::to_string(entry.client)}});
         } else if (entry.command.op == raft::Op::Get) {
             caption_.note = text("caption.appends.read");
         } else if (is_still(raft::Role::Leader) && node().commit_index < facts_.index) {

@@ -9,13 +9,25 @@ namespace why {
 RAFTARIUM_ABI_BEGIN
 namespace {
 
-// Returns the nodes from which this one may still hear. A message may outlive its sender.
+// Returns the nodes from which this one may still get a reply. A message may outlive its sender or its link.
 raft::NodeSet possible_senders(const sim::World& world, raft::NodeId node) {
     raft::NodeSet senders = reachable_from(world, node);
+    const auto add_if_able_to_reply = [&](raft::NodeId other) {
+        if (world.servers[other].up && link_works(world, other, node)) senders.insert(other);
+    };
     for (const sim::InFlight* in_flight : world.network.in_flight()) {
         const raft::Message& message = in_flight->message;
-        if (in_flight->lost || message.from == raft::kClientSide || !raft::is_reply(message.body)) continue;
-        if (message.to == node) senders.insert(message.from);
+        if (in_flight->lost || message.from == raft::kClientSide || message.to == raft::kClientSide) continue;
+        if (raft::is_reply(message.body)) {
+            if (message.to == node) senders.insert(message.from);
+        } else if (message.from == node && !world.servers[message.to].paused) {
+            add_if_able_to_reply(message.to);
+        }
+    }
+    for (const sim::DiskWrite& write : world.writes) {
+        for (const sim::DiskWrite::HeldMessage& held : write.held) {
+            if (held.message.to == node && raft::is_reply(held.message.body)) add_if_able_to_reply(held.message.from);
+        }
     }
     return senders;
 }

@@ -54,6 +54,12 @@ bool works(const sim::Link& link) {
     return !link.cut && link.loss_percent < 100;
 }
 
+// Includes the servers that are still joining.
+raft::NodeSet followers_of(const raft::Node& leader) {
+    const raft::Configuration& members = leader.configuration;
+    return members.members.union_with(members.old_members).union_with(leader.target_members).without({leader.id});
+}
+
 // One line of a caption, with the means to check it.
 struct Line {
     const Phrase& said;
@@ -80,10 +86,7 @@ struct Line {
 
     // Returns {nodes}, or else the followers of the leader that the fact names.
     raft::NodeSet nodes(std::string_view leader = "peer") const {
-        if (with("nodes").has("nodes")) return with("nodes").nodes("nodes");
-        const raft::Configuration& members = node(leader).configuration;
-        const raft::NodeSet joining = node(leader).target_members;
-        return members.members.union_with(members.old_members).union_with(joining).without({node(leader).id});
+        return with("nodes").has("nodes") ? with("nodes").nodes("nodes") : followers_of(node(leader));
     }
     bool each(raft::NodeSet set, const std::function<bool(const raft::Node&)>& holds) const {
         if (said.has("count") && said.has("nodes") && std::cmp_not_equal(said.number("count"), set.size()))
@@ -347,13 +350,15 @@ void add_writes(Registry& registry) {
     });
     add(registry, {"caption.appends.again", "caption.appends.redirected"}, [](const Line& line) {
         using Kind = sim::ClientEvent::Kind;
-        const sim::Client& client = *sim::find_client(line.world, static_cast<raft::ClientId>(line.number("client")));
-        return std::ranges::any_of(
-            line.context.moment.past().between(client.since, line.world.now), [&](const Event& event) {
+        const Kind kind = line.said.key.ends_with("again") ? Kind::Retries : Kind::Redirected;
+        return line.acts(AppendsRequest, [&](const Step& step) {
+            const raft::Entry entry = step.after().log.at(step.before.log.last_index() + 1);
+            return std::ranges::any_of(line.context.moment.past().between(0, line.world.now), [&](const Event& event) {
                 const auto* sent = event.as<sim::ClientEvent>();
-                return sent != nullptr && sent->client == client.id && sent->request == client.request &&
-                       (line.said.key.ends_with("again") ? sent->kind != Kind::Asks : sent->kind == Kind::Redirected);
+                return sent != nullptr && sent->client == line.number("client") && sent->client == entry.client &&
+                       sent->request == entry.request && sent->kind == kind && sent->node == step.node;
             });
+        });
     });
     add(registry, {"caption.sends", "caption.sends_to_all"}, [](const Line& line) {
         return line.each(line.nodes("node"), [&](const raft::Node& to) {
@@ -398,7 +403,7 @@ void add_writes(Registry& registry) {
             };
             if (line.said.has("nodes")) return line.each(line.nodes(), learns);
             return std::ranges::any_of(line.world.servers, [&](const sim::Server& leader) {
-                return line.each(leader.node.configuration.members.without({leader.node.id}), learns);
+                return line.each(followers_of(leader.node), learns);
             });
         });
     add(registry, {"caption.learn.note"}, [](const Line& line) { return line.each_acts(LearnsCommit); });

@@ -79,9 +79,11 @@ TEST(Statements, are_true_in_random_runs) {
 
 TEST(Statements, are_true_in_rare_situations) {
     FindingsByKey findings;
-    Moment(426, findings).check_all(); // all of a leader's followers are still joining
-    Moment(679, findings).check_all(); // two leaders of one term have different entries at an index
-    Moment(892, findings).check_all(); // one client sends two requests at the same moment
+    Moment(426, findings).check_all();  // all of a leader's followers are still joining
+    Moment(679, findings).check_all();  // two leaders of one term have different entries at an index
+    Moment(892, findings).check_all();  // one client sends two requests at the same moment
+    Moment(2175, findings).check_all(); // a client is refused without being redirected
+    Moment(2277, findings).check_all(); // the deciding vote waits for a disk while its link fails
     expect_none_false(findings);
 }
 
