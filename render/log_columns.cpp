@@ -359,7 +359,7 @@ void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
     const Theme& theme = canvas.theme(removed.is_dimmed);
     // Between the rows of a tight table there is no space for text, so only the colour tells the term.
     const bool fits_text = strip.height >= 1.1F * canvas.text_size;
-    // An entry that reaches far into the cell above it stays small.
+    // A lost entry that overlaps its replacement shows only its term, so that it hides less.
     const bool covers_cells = strip.top < corner.y + 0.85F * canvas.height;
     const std::size_t first_shape = canvas.scene.shapes.size();
     for (const LogColumn& column : columns.columns) {

@@ -102,7 +102,7 @@ bool is_client_of_load(const sim::World& world, raft::ClientId id) {
 // Returns the last of these entries that does not come from a steady load, or 0. Of a long range, only the end counts.
 raft::Index last_entry_besides_load(const sim::World& world, const raft::Log& log, raft::Index first,
                                     raft::Index last) {
-    constexpr raft::Index kMaxEntries = 32; // a leader sends a follower that is far behind the same range many times
+    constexpr raft::Index kMaxEntries = 32; // bounds the work for a follower that is far behind
     for (raft::Index index = last; index > 0 && index >= first && last - index < kMaxEntries; --index) {
         if (!is_client_of_load(world, log.at(index).client)) return index;
     }
@@ -134,7 +134,7 @@ bool handles_load(const sim::World& world, const Page& page, const Record& recor
     }
 }
 
-// Returns whether AppendEntries will reach a node that is not in a later term, and lacks an entry that is no load.
+// Returns whether AppendEntries will bring its receiver an entry that it lacks. Entries of a steady load do not count.
 bool brings_new_entries(const sim::World& world, const Record& sent) {
     const raft::Log& log = world.servers[sent.node].node.log;
     const sim::Server& receiver = world.servers[sent.peer];
@@ -171,7 +171,7 @@ std::optional<StopKind> classify_election_event(const sim::World& world, const R
     if (record.is(NodeEventKind::GrantsVote)) {
         if ((record.state & Record::kRepeated) == 0) return StopKind::Votes;
     } else if (record.is(NodeEventKind::RefusesVote)) {
-        // That a vote is taken is clear as long as the rival that got it is there.
+        // The refusal "already voted" needs a stop only if the term has no other candidate or leader to explain it.
         const bool is_only_candidate = !is_decided && count_in_term(world, record.term, raft::Role::Candidate) == 1;
         if (record.rule != raft::Rule::VoteOncePerTerm || is_only_candidate) return StopKind::RefusesVote;
     } else if (!is_decided) {

@@ -340,7 +340,7 @@ bool is_at_sender(const StageCanvas& canvas, const MessagePosition& position) {
     constexpr float kLabelStart = 0.08F; // fraction of the path
     const raft::Message& message = position.message->message;
     if (message.to != raft::kClientSide) return position.progress < kLabelStart;
-    // A paused answer rests at a much smaller fraction of its long path.
+    // The path to a client is so long that a paused answer rests before kLabelStart, but it needs its label.
     return distance(position.at, canvas.layout_of(message.from).center) < canvas.layout.outer_radius() + canvas.em();
 }
 

@@ -25,7 +25,7 @@ bool is_overtaken(const history::History& history, sim::Time stop, sim::Time now
     return false;
 }
 
-// Returns the stop of a win or a commit if `stop` is that one, or if the nodes have only heard of it since.
+// Returns the latest win or commit up to `stop`, provided that in all stops since, other nodes only learn of it.
 std::optional<sim::Time> standing_decision(const history::Stops& stops, sim::Time stop) {
     using enum history::StopKind;
     for (std::optional<sim::Time> at = stop; at; at = stops.before(*at)) {
@@ -45,7 +45,7 @@ CaptionTrack::Subject CaptionTrack::subject_while_playing(const Frame& frame) {
     const auto seconds = [&](sim::Time span) { return static_cast<double>(span) / sim::kSecond / frame.speed; };
     sim::Time stop = frame.interval.from;
     const std::optional<sim::Time> decision = standing_decision(history.stops(), stop);
-    // Without slow motion, the news of a decision would replace it before anybody could read it.
+    // Without slow motion, the followers react before the caption of a win or commit can be read, so it stays.
     if (decision && !frame.has_time_for_each_stop && seconds(stop - *decision) < kSecondsPerStop) stop = *decision;
 
     const double duration = seconds(frame.interval.to - stop);

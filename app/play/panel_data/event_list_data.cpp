@@ -161,7 +161,7 @@ EventListData build_list(const history::History& history, const EventListPlan& p
     }
     data.past_line_count = data.lines.size();
     add_later_lines(data, plan.expanded, catalog);
-    // Under any line but the newest, the events of this moment would be out of order.
+    // Minor events are listed under the current line. If newer lines follow it, they would be out of order.
     if (plan.detailed_at < 0 || data.current_line + 1 != data.past_line_count) return data;
     for (const Sentence& sentence :
          text_of_moment(history, plan.detailed_at, /*include_minor=*/true, catalog).sentences)

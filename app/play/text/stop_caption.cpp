@@ -231,7 +231,7 @@ class StopWriter {
         if (names_all_followers_of(record().peer)) {
             say("caption.all_follow", "caption.heartbeats.note");
         } else {
-            // A follower that rejects the heartbeat resets its timer too.
+            // This must not suggest that only these timers are reset: a follower that rejects resets its own too.
             say("caption.follow", is_correct_raft() ? "caption.follow.note" : "caption.heartbeats.note");
         }
         if (!world_.servers[record().peer].up) caption_.note = text("caption.sender_crashed");
@@ -383,7 +383,7 @@ class StopWriter {
         if (facts_.nodes.size() == 1) return;
         say(facts_.nodes.size() == world_.node_count() ? "caption.all_logs_agree" : "caption.logs_agree",
             "caption.logs_agree.note");
-        caption_.event = 0; // its reason is that for a new matchIndex
+        caption_.event = 0; // hides "Why?", which would only explain the new matchIndex
     }
 
     // --- Second lines for events of any kind ---
