@@ -28,6 +28,12 @@ class Player {
 
     // Must be called for each condition before it is used.
     void listen_for(const Condition& condition) { event_counter_.listen_for(condition); }
+    void listen_for(const MessagePattern& pattern) { newest_messages_.push_back({pattern}); }
+
+    // Returns the newest message that matched the pattern when it was sent, or 0. Requires listen_for(pattern).
+    sim::MessageId newest_message(const MessagePattern& pattern) const {
+        return std::ranges::find(newest_messages_, pattern, &NewestMessage::pattern)->id;
+    }
 
     // Begins a step at the current time: resets the event counts and adds the step's inputs. They take effect 1 µs from
     // now at the earliest.
@@ -47,7 +53,13 @@ class Player {
     bool play_until(const Condition& condition, sim::Time latest);
 
   private:
+    struct NewestMessage {
+        MessagePattern pattern;
+        sim::MessageId id = 0;
+    };
+
     sim::Cursor cursor_;
+    std::vector<NewestMessage> newest_messages_;
     std::vector<sim::TimedInput> inputs_;
     EventCounter event_counter_; // since the step began
     std::vector<sim::TimedInput> ineffective_inputs_;
@@ -70,7 +82,15 @@ std::optional<sim::Time> Player::last_pending_input_time() const {
 }
 
 void Player::play(sim::Time until) {
-    const sim::Listener listener(event_counter_, raft::TraceLevel::Events);
+    const auto on_event = [this](const sim::World& world, const sim::TraceEvent& event) {
+        event_counter_(world, event);
+        const auto* sent = std::get_if<sim::MessageEvent>(&event.payload);
+        if (sent == nullptr || sent->kind != sim::MessageEvent::Kind::Sent) return;
+        for (NewestMessage& newest : newest_messages_) {
+            if (matches(newest.pattern, sent->in_flight.message, world)) newest.id = sent->in_flight.id;
+        }
+    };
+    const sim::Listener listener(on_event, raft::TraceLevel::Events);
     const sim::InputSequence sequence(inputs_);
     // Stop just before each input, to test whether it will have an effect.
     for (std::size_t next = cursor_.inputs_applied(); next < inputs_.size() && inputs_[next].at <= until; ++next) {
@@ -226,6 +246,7 @@ class ChapterCompiler {
 
     static void listen_for(Player& player, const Step& step) {
         listen_for(player, step.until);
+        if (step.open) player.listen_for(*step.open);
         for (const Condition& claim : step.expect)
             player.listen_for(claim);
         if (!step.question) return;
@@ -267,9 +288,12 @@ class ChapterCompiler {
         set_subject(compiled, step, before, player.world());
         compiled.marks = step.marks.value_or(default_marks(before, player.world()));
         if (!step.keep_as.empty()) compiled.kept_logs = newest_terms(player.world());
+        if (step.open) compiled.open_message = player.newest_message(*step.open);
         out_.steps.push_back(compiled);
         if (stuck_) return;
 
+        if (step.open && compiled.open_message == 0)
+            report(step_index, "open", "matches no message, expected one that is sent by the step's end");
         if (step.camera && compiled.camera.empty()) {
             report(step_index, "camera", "shows no node at the step's end, expected a node that exists");
         }

@@ -61,6 +61,7 @@ struct CompiledStep {
     // For a step with Step::keep_as: the terms in each node's log at the step's end. Long logs keep only the last
     // kMaxKeptEntries indexes, which are the same for all nodes.
     std::vector<std::vector<raft::Term>> kept_logs = {};
+    sim::MessageId open_message = 0; // the message that Step::open selects; 0: none
 };
 
 struct CompiledLesson {

@@ -124,6 +124,8 @@ struct Step {
     std::optional<Marks> marks = {};
     // If not empty, a small picture of the logs at the end of this step stays visible under this label, such as "(a)".
     std::string keep_as = {};
+    // The step shows the card of the newest such message that has been sent by its end.
+    std::optional<MessagePattern> open = {};
 
     friend bool operator==(const Step&, const Step&) = default;
 };

@@ -184,10 +184,10 @@ std::string read_kept_label(const Field& field) {
 }
 
 Step read_step(const Field& field, const StepContext& context, bool dims_by_default) {
-    const IndependentFields fields(field,
-                                   {"id",     "world",  "text",  "point",     "dim_rest", "log_view", "camera",
-                                    "speed",  "inputs", "until", "waits_for", "goes_on",  "show",     "hide",
-                                    "expect", "ask",    "task",  "points",    "subject",  "marks",    "keep_as"});
+    const IndependentFields fields(
+        field, {"id",     "world",  "text",      "point",   "dim_rest", "log_view", "camera", "speed",
+                "inputs", "until",  "waits_for", "goes_on", "show",     "hide",     "expect", "ask",
+                "task",   "points", "subject",   "marks",   "keep_as",  "open"});
     Step step;
     if (fields["id"].present()) step.id = read_id(fields["id"]);
     if (fields["task"].present()) step.task = read_task(fields["task"], context.nodes, context.languages);
@@ -201,6 +201,7 @@ Step read_step(const Field& field, const StepContext& context, bool dims_by_defa
     if (fields["subject"].present()) step.subject = read_subject(fields["subject"], context.nodes);
     if (fields["marks"].present()) step.marks = read_marks(fields["marks"]);
     if (fields["keep_as"].present()) step.keep_as = read_kept_label(fields["keep_as"]);
+    if (fields["open"].present()) step.open = read_message_pattern(fields["open"], context.nodes);
     if (fields["camera"].present()) step.camera = read_group(fields["camera"], context.nodes);
     if (fields["speed"].present()) step.speed = fields["speed"].integer(1, 4000);
     step.inputs = file::read_relative_inputs(fields["inputs"], context.nodes, context.current_timing);

@@ -43,10 +43,11 @@ TEST(ReadLesson, rejects_unknown_keys_at_every_level) {
         "homework, dim_rest, symbols, log_view, id, fingerprint, original_tasks, sign_in, for_students, chapters");
     EXPECT_EQ(read_error(lesson_with_steps(step("b"), "\"colour\": 1, ")),
               "chapters[0].colour: unknown key, expected one of id, title, world, hide, beats");
-    EXPECT_EQ(error_with("\"speeed\": 5"),
-              std::string(kStepPath) +
-                  "speeed: unknown key, expected one of id, world, text, point, dim_rest, log_view, camera, speed, "
-                  "inputs, until, waits_for, goes_on, show, hide, expect, ask, task, points, subject, marks, keep_as");
+    EXPECT_EQ(
+        error_with("\"speeed\": 5"),
+        std::string(kStepPath) +
+            "speeed: unknown key, expected one of id, world, text, point, dim_rest, log_view, camera, speed, "
+            "inputs, until, waits_for, goes_on, show, hide, expect, ask, task, points, subject, marks, keep_as, open");
     EXPECT_EQ(error_with(R"("until": { "when": { "leader": "exists" }, "after": 5 })"),
               std::string(kStepPath) + "until.after: unknown key, expected one of when, then, within");
 }
