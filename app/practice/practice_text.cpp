@@ -276,6 +276,13 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
     append_sentence(text, fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up"), catalog);
     const bool leader_skips_indexes = logs[follower].terms.size() + 1 < logs[leader].terms.size();
     if (leader_skips_indexes) append_sentence(text, fill("exam.skips"), catalog);
+    if (!rejected.empty()) {
+        append_sentence(
+            text,
+            catalog.fill("exam.paper_rejections", {{"next", to_string(logs[leader].terms.size() + 1)},
+                                                   {"count", to_string(logs[leader].terms.size() - repair.kept)}}),
+            catalog);
+    }
     const bool removes_entries = repair.kept < logs[follower].terms.size();
     append_sentence(text, fill(removes_entries ? "exam.removes_from" : "exam.removes_nothing"), catalog);
     return text;

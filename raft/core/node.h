@@ -21,9 +21,12 @@ RAFTARIUM_ABI_BEGIN
 // When a leader sends new entries. Both are valid Raft; most systems send them at once.
 enum class Replicate : std::uint8_t { Heartbeat, AtOnce };
 
-// How a leader decreases next_index after a log mismatch: by one entry, or by the entire conflicting term (end of
-// §5.3).
-enum class BackUp : std::uint8_t { ByOne, ByTerm };
+// How a leader decreases next_index after a log mismatch.
+enum class BackUp : std::uint8_t {
+    ByOne,     // by one entry, or to the end of the follower's log if that is further back
+    ByTerm,    // as ByOne, and past the entire conflicting term (end of §5.3)
+    Decrement, // by exactly one entry, as in Figure 2
+};
 
 // Settings that are the same for every node of a cluster.
 struct Options {

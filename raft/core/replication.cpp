@@ -54,6 +54,7 @@ AppendEntriesReply mismatch_reply(const Node& node, const AppendEntries& request
 // Returns the next_index to try after a rejection. If the leader has no entry of the conflicting term, none of the
 // follower's entries of that term can match (end of §5.3). The leader's entries of later terms cannot match either.
 Index next_to_try(const Node& node, const AppendEntriesReply& rejection) {
+    if (node.options.back_up == BackUp::Decrement) return rejection.prev_log_index;
     Index next = std::min(rejection.prev_log_index, rejection.last_log_index + 1);
     if (rejection.conflict_term == 0 || next <= node.snapshot.last_index()) return next;
     next = std::min(next, first_index_after_term(node, rejection.conflict_term, std::min(next, node.log.last_index())));

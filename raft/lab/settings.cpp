@@ -38,7 +38,7 @@ constexpr auto kSettingTable = [] {
         {SendWhileWriting, "send-while-writing", Switch, "A leader sends entries while it writes them to its disk"},
         {Reads, "reads", Choice, "How a leader answers a read", "log,read-index,lease"},
         {Replicate, "replicate", Choice, "When a leader sends a new entry", "heartbeat,at-once"},
-        {BackUp, "back-up", Choice, "How far nextIndex moves back", "one,term"},
+        {BackUp, "back-up", Choice, "How far nextIndex moves back", "one,term,decrement"}, // as in raft::BackUp
         {Start, "start", Choice, "With an elected leader, or with followers whose timers are fresh",
          "leader,followers"},
         {Logs, "logs", Choice, "Whether each log is one entry shorter than the one before", "equal,different"},
@@ -168,6 +168,7 @@ std::vector<Value> parse_values(Setting setting, std::string_view text) {
 std::vector<Value> offered_values(Setting setting) {
     std::vector<Value> values = parse_values(setting, info(setting).values);
     if (setting == Setting::Preset) std::erase(values, *parse_value(setting, "hashicorp"));
+    if (setting == Setting::BackUp) std::erase(values, *parse_value(setting, "decrement"));
     return values;
 }
 
@@ -211,7 +212,7 @@ void Settings::read(const sim::Config& config) {
     choose(Setting::Reads, extensions.contains(raft::Rule::ReadIndex) ? "read-index" : "log");
     if (extensions.contains(raft::Rule::ReadByLease)) choose(Setting::Reads, "lease");
     choose(Setting::Replicate, config.options.replicate == raft::Replicate::AtOnce ? "at-once" : "heartbeat");
-    choose(Setting::BackUp, config.timing.back_up == raft::BackUp::ByTerm ? "term" : "one");
+    set(Setting::BackUp, static_cast<int>(config.timing.back_up));
 }
 
 void Settings::apply_to(sim::Config& config) const {
@@ -220,7 +221,7 @@ void Settings::apply_to(sim::Config& config) const {
     config.timing.heartbeat = (*this)[Setting::Heartbeat];
     config.timing.latency = get(Setting::Latency);
     config.timing.disk = (*this)[Setting::Disk];
-    config.timing.back_up = is(Setting::BackUp, "term") ? raft::BackUp::ByTerm : raft::BackUp::ByOne;
+    config.timing.back_up = static_cast<raft::BackUp>((*this)[Setting::BackUp]);
     config.options.replicate = is(Setting::Replicate, "at-once") ? raft::Replicate::AtOnce : raft::Replicate::Heartbeat;
     raft::RuleSet extensions;
     if (is(Setting::Reads, "lease")) extensions = {raft::Rule::ReadByLease, raft::Rule::DisregardCandidates};

@@ -89,7 +89,8 @@ std::optional<Value> parse_value(Setting setting, std::string_view text);
 // Reads values between commas, and drops repetitions. The result is empty if one of them is not understood.
 std::vector<Value> parse_values(Setting setting, std::string_view text);
 // The values that a menu or a sweep offers. They leave out the preset "hashicorp", which parse_value() accepts, because
-// the engine does not model how that library detects a failed leader.
+// the engine does not model how that library detects a failed leader. They also leave out the back-up "decrement",
+// which would add a point to every stored sweep of that setting.
 std::vector<Value> offered_values(Setting setting);
 std::string write_value(Setting setting, Value value);
 // Describes what parse_value() accepts, for error messages.

@@ -82,6 +82,14 @@ TEST(BackUp, by_one_needs_a_rejection_per_entry) {
     EXPECT_EQ(count_rejections(kConflictingTerms, BackUp::ByOne), 7);
 }
 
+TEST(BackUp, decrement_tries_every_index_even_beyond_the_end_of_a_short_log) {
+    EXPECT_EQ(count_rejections(kOneMissing, BackUp::Decrement), 1);
+    EXPECT_EQ(count_rejections(kManyMissing, BackUp::Decrement), 6);
+    EXPECT_EQ(count_rejections(kOneExtra, BackUp::Decrement), 0);
+    EXPECT_EQ(count_rejections(kConflictingTail, BackUp::Decrement), 5);
+    EXPECT_EQ(count_rejections(kConflictingTerms, BackUp::Decrement), 7);
+}
+
 TEST(BackUp, by_term_bypasses_the_conflicting_terms_at_once) {
     EXPECT_EQ(count_rejections(kOneMissing, BackUp::ByTerm), 1);
     EXPECT_EQ(count_rejections(kManyMissing, BackUp::ByTerm), 1);

@@ -206,8 +206,9 @@ std::string timing_text(const sim::Timing* before, const sim::Timing& timing, co
                          {{"count", std::to_string(timing.max_entries)}}));
     }
     if (before == nullptr || before->back_up != timing.back_up) {
-        const bool by_term = timing.back_up == raft::BackUp::ByTerm;
-        changes.emplace_back(catalog.get(by_term ? "input.timing_back_by_term" : "input.timing_back_by_one"));
+        // In the order of raft::BackUp.
+        constexpr std::array kKeys{"input.timing_back_by_one", "input.timing_back_by_term", "input.timing_decrement"};
+        changes.emplace_back(catalog.get(kKeys[static_cast<std::size_t>(timing.back_up)]));
     }
     return catalog.fill("input.timing", {{"changes", raft::join(changes, catalog.get("undone.and"))}});
 }

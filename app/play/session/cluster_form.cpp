@@ -216,7 +216,8 @@ void apply_preset(ClusterForm& form, const sim::ClusterPreset& preset) {
         form.text(field) = preset_form.text(field);
     }
     form.replicate = preset.replicate;
-    form.back_up = preset.back_up;
+    // The table keeps ByOne for the paper, because stored experiments of the laboratory name that preset.
+    form.back_up = preset.id == "paper" ? raft::BackUp::Decrement : preset.back_up;
     form.extensions = preset.extensions;
 }
 

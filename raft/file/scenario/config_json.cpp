@@ -1,5 +1,7 @@
 #include "raft/file/scenario/config_json.h"
 
+#include <algorithm>
+#include <array>
 #include <bit>
 #include <charconv>
 
@@ -19,16 +21,17 @@ RAFTARIUM_ABI_BEGIN
 namespace {
 
 constexpr std::int64_t kMaxEntriesLimit = 1'000'000;
-constexpr std::string_view kExpectedBackUp = "\"one\" or \"term\"";
+constexpr std::array<std::string_view, 3> kBackUpNames{"one", "term", "decrement"}; // in the order of raft::BackUp
+constexpr std::string_view kExpectedBackUp = R"("decrement", "one" or "term")";
 
 void add_timing(Json& object, const sim::Timing& timing, bool include_defaults) {
     object.emplace("election_ms", range_json(timing.election));
     object.emplace("heartbeat_ms", time_json(timing.heartbeat));
     object.emplace("latency_ms", range_json(timing.latency));
-    const bool by_term = timing.back_up == raft::BackUp::ByTerm;
     if (include_defaults || timing.disk != 0) object.emplace("disk_ms", time_json(timing.disk));
     if (include_defaults || timing.max_entries != 0) object.emplace("max_entries", timing.max_entries);
-    if (include_defaults || by_term) object.emplace("back_up", by_term ? "term" : "one");
+    if (include_defaults || timing.back_up != raft::BackUp::ByOne)
+        object.emplace("back_up", std::string(kBackUpNames[static_cast<std::size_t>(timing.back_up)]));
 }
 
 } // namespace
@@ -48,9 +51,12 @@ TimingChange read_timing(const Fields& fields) {
     if (max_entries.present())
         change.max_entries = static_cast<std::uint32_t>(max_entries.integer(0, kMaxEntriesLimit));
     if (back_up.present()) {
-        const std::string name = back_up.name(kExpectedBackUp);
-        if (name != "one" && name != "term") back_up.reject(kExpectedBackUp);
-        change.back_up = name == "term" ? raft::BackUp::ByTerm : raft::BackUp::ByOne;
+        const auto name = std::ranges::find(kBackUpNames, back_up.name(kExpectedBackUp));
+        if (name == kBackUpNames.end()) {
+            back_up.reject(kExpectedBackUp);
+        } else {
+            change.back_up = static_cast<raft::BackUp>(name - kBackUpNames.begin());
+        }
     }
     return change;
 }

@@ -223,6 +223,10 @@ void add_client_and_time_inputs(Registry& registry) {
                               [](const Phrase&, const auto&, const sim::World& world) {
                                   return world.config.timing.back_up == raft::BackUp::ByOne;
                               });
+    add_input<sim::SetTiming>(registry, {"input.timing_decrement"},
+                              [](const Phrase&, const auto&, const sim::World& world) {
+                                  return world.config.timing.back_up == raft::BackUp::Decrement;
+                              });
     add_input<sim::SetTiming>(registry, {"input.timing_back_by_term"},
                               [](const Phrase&, const auto&, const sim::World& world) {
                                   return world.config.timing.back_up == raft::BackUp::ByTerm;

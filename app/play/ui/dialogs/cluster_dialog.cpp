@@ -171,6 +171,17 @@ void two_choice_row(const Style& style, std::string_view field, Choice& selected
     }
 }
 
+void back_up_row(const Style& style, ClusterForm& form) {
+    using enum raft::BackUp;
+    SegmentGroup segments(style, "setup.back_up");
+    for (const auto& [id, choice] : {std::pair("back_up_decrement", Decrement), std::pair("back_up_by_one", ByOne),
+                                     std::pair("back_up_by_term", ByTerm)}) {
+        const std::string key = "setup." + std::string(id);
+        if (segments.add(style.imgui_label(key, id), form.back_up == choice)) form.back_up = choice;
+        item_tooltip(style, style.text(key + ".means"));
+    }
+}
+
 // Leases require that nodes do not vote while they hear from a leader. Enabling leases enables that rule, and disabling
 // the rule disables leases. Leases also enable the no-op entry, because a leader reads through the log until an entry
 // of its own term is committed.
@@ -311,8 +322,7 @@ bool ClusterDialog::draw_fields(const Style& style) {
     group_heading(style, "setup.group_algorithm");
     two_choice_row(style, "setup.replicate", form_.replicate, "with_heartbeat", raft::Replicate::Heartbeat, "at_once",
                    raft::Replicate::AtOnce);
-    two_choice_row(style, "setup.back_up", form_.back_up, "back_up_by_one", raft::BackUp::ByOne, "back_up_by_term",
-                   raft::BackUp::ByTerm);
+    back_up_row(style, form_);
     extensions_row(style, form_);
     return entered;
 }
