@@ -6,6 +6,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
 #include "render/format.h"
+#include "render/message_card.h"
 #include "render/stage/tally_picture.h"
 #include "render/text_layout.h"
 
@@ -45,12 +46,19 @@ bool is_repairing(const sim::World& world) {
     return (sim::first_conflict(world) > 0 || has_backed_up(world)) && sim::groups_of(world).count == 1;
 }
 
+bool has_card_about_replication(const View& view) {
+    if (view.message_card == nullptr) return false;
+    const raft::Body& body = view.message_card->message.body;
+    return raft::entries_sent_by(body) || raft::is_replication_reply(body);
+}
+
 // Returns the leader whose matchIndex and nextIndex the table shows, or null. A lesson says when it wants them. Outside
-// lessons they appear during a repair and while a node is selected. Of several leaders, the one that is selected or
-// pointed at counts, and otherwise the one with the highest term.
+// lessons they appear during a repair, while a node is selected, and beside a message that uses them. Of several
+// leaders, the one that is selected or pointed at counts, and otherwise the one with the highest term.
 const raft::Node* leader_with_progress(const sim::World& world, const View& view) {
     const bool has_selected_node = view.selected && std::holds_alternative<NodeTarget>(*view.selected);
-    const bool is_wanted = view.step ? view.step->marks.match_index : has_selected_node || is_repairing(world);
+    const bool is_wanted = view.step ? view.step->marks.match_index
+                                     : has_selected_node || is_repairing(world) || has_card_about_replication(view);
     std::optional<raft::NodeId> leader = sim::leader_even_if_paused(world);
     if (!is_wanted || !leader || world.node_count() == 1) return nullptr;
     for (const sim::Server& server : world.servers) {
@@ -103,13 +111,54 @@ std::vector<LogRow> cluster_log_rows(const StageCanvas& canvas, const raft::Node
     return rows;
 }
 
-// Adds the numbers that a step of a lesson asks for, and returns their headers.
-std::vector<std::string> add_fields(const StageCanvas& canvas, const raft::Node* leader, std::vector<LogRow>& rows) {
-    std::vector<std::string> headers;
-    if (!canvas.view.step) return headers;
-    const bool has_commit_index = canvas.view.step->marks.commit_index;
-    if (leader != nullptr)
-        headers = {std::string(canvas.catalog.get("logs.next")), std::string(canvas.catalog.get("logs.match"))};
+// Adds each node's currentTerm, votedFor and commitIndex, and its value if that is wanted. The headers have the names
+// of Figure 2 if these leave space for the entries.
+void add_variables(const sim::World& world, const View& view, bool with_value, std::vector<LogRow>& rows,
+                   LogTableOptions& options) {
+    // In em.
+    constexpr float kWidthWithFullNames = 23;
+    constexpr float kWidthPerEntry = 1.5F;
+    constexpr raft::Index kMinEntries = 7;
+    const float entries_width = kWidthPerEntry * static_cast<float>(std::max(kMinEntries, newest_index(world)));
+    if (!with_value && options.area.width >= (kWidthWithFullNames + entries_width) * view.font_size) {
+        options.headers = {"currentTerm", "votedFor", "commitIndex"};
+    } else {
+        for (const char* key : {"logs.term", "logs.vote", "logs.commit"})
+            options.headers.emplace_back(view.catalog->get(key));
+    }
+    if (with_value) options.headers.emplace_back(view.catalog->get("logs.value"));
+
+    const sim::Capabilities known(world);
+    const std::vector<NodeVariables> variables = variables_of(world);
+    for (LogRow& row : rows) {
+        const raft::NodeId node = row.node.node;
+        const NodeVariables& now = variables[node];
+        const NodeVariables& before = node < view.variables_before_step.size() ? view.variables_before_step[node] : now;
+        const auto add_field = [&](bool is_known, const std::string& text, bool has_changed) {
+            row.fields.push_back(
+                {is_known ? text : "", row.is_dimmed ? view.theme->muted_text : view.theme->text, has_changed});
+        };
+        const bool has_voted = now.voted_for != raft::kNobody;
+        const bool has_new_term = now.current_term != before.current_term;
+        const bool is_up = world.servers[node].up; // a crash loses the volatile variables
+        add_field(known.knows_term(node), std::to_string(now.current_term), has_new_term);
+        add_field(known.knows_term(node) && known.knows(sim::Detail::VotedFor, node),
+                  has_voted ? node_name(now.voted_for) : "–",
+                  now.voted_for != before.voted_for || (has_voted && has_new_term));
+        add_field(is_up && known.knows(sim::Detail::Commit, node), std::to_string(now.commit_index),
+                  now.commit_index != before.commit_index);
+        if (with_value) add_field(is_up, std::to_string(now.value), now.value != before.value);
+    }
+}
+
+// Adds the numbers that a step of a lesson asks for.
+void add_marks_of_step(const StageCanvas& canvas, const raft::Node* leader, std::vector<LogRow>& rows,
+                       std::vector<std::string>& headers) {
+    const bool has_commit_index = canvas.view.step->marks.commit_index && !canvas.view.shows_variables;
+    if (leader != nullptr) {
+        headers.emplace_back(canvas.catalog.get("logs.next"));
+        headers.emplace_back(canvas.catalog.get("logs.match"));
+    }
     if (has_commit_index) headers.emplace_back(canvas.catalog.get("logs.commit"));
     for (LogRow& row : rows) {
         const sim::Server& server = canvas.world.servers[row.node.node];
@@ -124,7 +173,19 @@ std::vector<std::string> add_fields(const StageCanvas& canvas, const raft::Node*
         }
         if (has_commit_index) add_field(server.up, server.node.commit_index);
     }
-    return headers;
+}
+
+// Adds the row that the card draws, outlines the receiver's cell, and keeps the compared entries in view.
+void add_message_row(const StageCanvas& canvas, const MessageCard& card, std::vector<LogRow>& rows) {
+    LogRow message = message_row_of(card, canvas.themes.normal);
+    const raft::Index compared = card.comparison->receiver_index;
+    // The card says which entries were removed. In the low rows above it, they would cover the new ones.
+    LogRow::Removed& removed = rows[card.message.to].removed;
+    if (!canvas.view.step) removed.opacity *= 1 - removed.fall;
+    rows[card.message.to].outline = {compared, message.outline.color};
+    const raft::Index named = std::max<raft::Index>(1, card.comparison->named.index);
+    rows.front().focus = compared == 0 ? named : std::min(named, compared);
+    rows.push_back(std::move(message));
 }
 
 // The legend explains only the markers that the table shows at the moment.
@@ -187,14 +248,16 @@ void draw_kept_logs(const StageCanvas& canvas, Rect area) {
 }
 
 // Draws the table onto the stage. Its nodes get no hit areas, because the nodes on the ring have those.
-void add_table(const StageCanvas& canvas, std::span<const LogRow> rows, const LogTableOptions& options) {
+LogGrid add_table(const StageCanvas& canvas, std::span<const LogRow> rows, const LogTableOptions& options) {
     Scene& stage = canvas.scene;
     const Rect stage_area = stage.area;
     const auto earlier_hits = std::ssize(stage.hits);
-    stage = log_table(rows, canvas.view, canvas.themes, options, std::move(stage)).scene;
+    LogTable table = log_table(rows, canvas.view, canvas.themes, options, std::move(stage));
+    stage = std::move(table.scene);
     stage.area = stage_area;
     const auto is_node = [](const HitArea& hit) { return std::holds_alternative<NodeTarget>(hit.target); };
     stage.hits.erase(std::remove_if(stage.hits.begin() + earlier_hits, stage.hits.end(), is_node), stage.hits.end());
+    return std::move(table.grid);
 }
 
 } // namespace
@@ -203,7 +266,7 @@ float cluster_logs_height(int nodes, float pitch, float em) {
     return log_table_height(nodes, pitch, em) + kLegendHeight * em;
 }
 
-void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
+LogGrid draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
     const sim::World& world = canvas.world;
     const View& view = canvas.view;
     const int nodes = world.node_count();
@@ -217,30 +280,41 @@ void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom) {
     Rect table_area{area.x, area.center().y - (height + kept_height) / 2, area.width, height};
     const Rect kept_area{area.x, table_area.bottom(), area.width, kept_height};
     table_area.height = std::min(height, bottom - table_area.y);
-    if (table_area.height < 2 * em || table_area.width < 4 * em) return;
+    if (table_area.height < 2 * em || table_area.width < 4 * em) return {};
 
     const raft::Node* leader = leader_with_progress(world, view);
     // The markers of matchIndex and nextIndex need the legend, which names their leader. A tight table has both only if
     // a lesson asks for them.
-    const bool has_legend = table_area.height >= min_height || (view.step && leader != nullptr);
+    const bool has_legend =
+        table_area.height >= min_height || (view.step && leader != nullptr && view.message_card == nullptr);
     if (!has_legend) leader = nullptr;
     const float legend_height = has_legend ? kLegendHeight * em : 0;
     std::vector<LogRow> rows = cluster_log_rows(canvas, leader);
-    const LogTableOptions options{.area = {area.x, table_area.y, area.width, table_area.height - legend_height},
-                                  .from = view.logs_from,
-                                  .large = table_area.height > cluster_logs_height(nodes, kRowPitch, em) + 1,
-                                  .has_markers = has_legend,
-                                  .commands = table_has_commands(canvas) ? Commands::AllOrPreferred : Commands::None,
-                                  .headers = add_fields(canvas, leader, rows),
-                                  .committed = world.committed.index,
-                                  .fills_area = true};
-    add_table(canvas, rows, options);
+    LogTableOptions options{.area = {area.x, table_area.y, area.width, table_area.height - legend_height},
+                            .from = view.logs_from,
+                            .large = table_area.height > cluster_logs_height(nodes, kRowPitch, em) + 1,
+                            .has_markers = has_legend,
+                            .commands = table_has_commands(canvas) ? Commands::AllOrPreferred : Commands::None,
+                            .committed = world.committed.index,
+                            .fills_area = true};
+    // Above a lesson's card, the rows need the space that is otherwise kept for a bar.
+    if (view.step && view.message_card != nullptr && !has_legend && world.committed.index == 0)
+        options.committed.reset();
+    if (view.shows_variables) add_variables(world, view, /*with_value=*/false, rows, options);
+    options.required_fields = options.headers.size();
+    if (view.step) add_marks_of_step(canvas, leader, rows, options.headers);
+    if (view.message_card != nullptr && view.message_card->comparison) {
+        add_message_row(canvas, *view.message_card, rows);
+        options.detached_rows = 1;
+    }
+    LogGrid grid = add_table(canvas, rows, options);
     canvas.scene.logs.area = table_area;
     if (has_legend) {
         draw_log_legend(canvas.scene, view, legend_of(canvas, leader),
                         {area.x, options.area.bottom(), area.width, legend_height});
     }
     if (has_kept && kept_area.bottom() <= bottom + 1) draw_kept_logs(canvas, kept_area);
+    return grid;
 }
 
 Scene challenge_log_table(const sim::World& world, const View& view, Rect area) {
@@ -248,24 +322,15 @@ Scene challenge_log_table(const sim::World& world, const View& view, Rect area) 
     const bool has_commands = world.config.disks.empty();
     std::vector<LogRow> rows;
     rows.reserve(world.servers.size());
-    for (const sim::Server& server : world.servers) {
-        const raft::Node& node = server.node;
-        const Color color = view.theme->text;
-        LogRow& row = rows.emplace_back(log_row_of(world, view, node.id));
-        row.fields = {{std::to_string(node.current_term), color},
-                      {node.voted_for == raft::kNobody ? "–" : node_name(node.voted_for), color},
-                      {std::to_string(node.commit_index), color}};
-        if (has_commands) row.fields.push_back({std::to_string(node.machine.value), color});
-    }
+    for (const sim::Server& server : world.servers)
+        rows.push_back(log_row_of(world, view, server.node.id));
     LogTableOptions options{.area = area,
                             .large = true,
                             .centered = true,
                             .has_markers = false,
                             .commands = has_commands ? Commands::AllOrPreferred : Commands::None,
                             .committed = world.committed.index};
-    for (const char* key : {"logs.term", "logs.vote", "logs.commit"})
-        options.headers.emplace_back(view.catalog->get(key));
-    if (has_commands) options.headers.emplace_back(view.catalog->get("logs.value"));
+    add_variables(world, view, has_commands, rows, options);
     return log_table(rows, view, stage_themes(view, world), options).scene;
 }
 

@@ -9,9 +9,10 @@ namespace render {
 float cluster_logs_height(int nodes, float pitch, float em);
 
 // Draws into the middle of `area`, and sets Scene::logs. Nothing is drawn below `bottom`, where a caption may begin.
-void draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom);
+// The returned columns have space for the entries of View::message_card.
+LogGrid draw_cluster_logs(const StageCanvas& canvas, Rect area, float bottom);
 
-// Returns the table for a challenge. It shows each node's log, term, vote, commit index and value.
+// Returns the table for a challenge. It shows each node's log and variables, including its value.
 Scene challenge_log_table(const sim::World& world, const View& view, Rect area);
 
 } // namespace render

@@ -106,7 +106,7 @@ class ColumnLayout {
                 slot.full_width =
                     std::max(slot.full_width, entry_width(row.removed.entry_at(index), height, canvas_.text_size));
             }
-            if (index <= row.snapshot.last || index > row.last) continue;
+            if (!row.has_cell(index)) continue;
             LogCell cell = row.cell_at(index);
             slot.need = std::min(std::max(slot.need, cell.need), max_need_);
             if (measured && measured->term == cell.entry.term && measured->command == cell.entry.command) continue;
@@ -294,6 +294,46 @@ void draw_cell(const LogCanvas& canvas, LogCell cell, const LogColumn& column, R
                    {1.2F * canvas.text_size, Weight::SemiBold, Align::Center, theme.muted_text});
 }
 
+void draw_outline(const LogCanvas& canvas, const LogRow::Outline& outline, const LogColumns& columns, Point corner) {
+    const LogColumn* column = columns.find(outline.index);
+    if (column == nullptr) return;
+    const float size = canvas.text_size;
+    canvas.scene.shapes.emplace_back(
+        Box{grown(box_of(canvas, *column, corner), 0.13F * size), 0.4F * size, kNone, {outline.color, 0.22F * size}});
+}
+
+// Writes the labels of a message's visible cells. A label that is wider than its cells grows away from the other one.
+void write_message_labels(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner,
+                          float right) {
+    constexpr float kLabelGap = 0.6F; // relative to the text size
+    const float y = corner.y - 0.6F * canvas.message_label_height();
+    const raft::Index first_carried = std::max(row.message->index + 1, columns.columns.front().index);
+    if (const LogColumn* column = columns.find(first_carried); column != nullptr && first_carried <= row.last) {
+        const std::string label(canvas.view.catalog->get("opened.entries"));
+        const float left = std::min(corner.x + column->x + canvas.gap(), right - number_width(canvas, label));
+        write_number(canvas, {left, y}, label, Align::Left, /*is_dimmed=*/false);
+        right = left - kLabelGap * canvas.text_size;
+    }
+    if (const LogColumn* column = columns.find(row.message->index)) {
+        const std::string label(canvas.view.catalog->get(row.message->label_key));
+        const float end = box_of(canvas, *column, corner).center().x + number_width(canvas, label) / 2;
+        write_number(canvas, {std::min(end, right), y}, label, Align::Right, /*is_dimmed=*/false);
+    }
+}
+
+// Draws a message's named entry if its index is not visible. It stands where the logs count their hidden entries, and
+// has its index as a label.
+void draw_hidden_named_entry(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner) {
+    const raft::Index index = row.message->index;
+    const float width = 1.6F * canvas.text_size;
+    const LogColumn column{index, index < columns.columns.front().index ? 0 : columns.width - width, width};
+    const Rect box = box_of(canvas, column, corner);
+    draw_cell(canvas, row.cell_at(index), column, box);
+    draw_outline(canvas, row.outline, {{column}}, corner);
+    write_number(canvas, {box.center().x, corner.y - 0.6F * canvas.message_label_height()}, std::to_string(index),
+                 Align::Center, /*is_dimmed=*/false);
+}
+
 } // namespace
 
 const LogColumn* LogColumns::find(raft::Index index) const {
@@ -330,12 +370,29 @@ void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
         write_earlier_count(canvas, row, first, corner);
     }
     for (const LogColumn& column : columns.columns) {
-        if (column.index <= row.snapshot.last || column.index > row.last) continue;
+        if (!row.has_cell(column.index)) continue;
         draw_cell(canvas, row.cell_at(column.index), column, box_of(canvas, column, corner));
         add_entry_target(canvas, EntryTarget{row.node.node, column.index}, box_of(canvas, column, corner));
     }
     if (row.last > last.index)
         write_later_count(canvas, box_of(canvas, last, corner), row.last - last.index, row.is_dimmed);
+    draw_outline(canvas, row.outline, columns, corner);
+}
+
+void draw_message_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner,
+                      float right) {
+    if (columns.columns.empty()) return;
+    for (const LogColumn& column : columns.columns) {
+        if (row.has_cell(column.index))
+            draw_cell(canvas, row.cell_at(column.index), column, box_of(canvas, column, corner));
+    }
+    const LogColumn& last = columns.columns.back();
+    const raft::Index named = row.message->index;
+    if (named > 0 && columns.find(named) == nullptr) draw_hidden_named_entry(canvas, row, columns, corner);
+    if (named <= last.index && row.last > last.index)
+        write_later_count(canvas, box_of(canvas, last, corner), row.last - last.index, row.is_dimmed);
+    draw_outline(canvas, row.outline, columns, corner);
+    write_message_labels(canvas, row, columns, corner, right);
 }
 
 void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, bool is_snapshot, bool is_dimmed) {

@@ -20,6 +20,7 @@ struct LogCanvas {
 
     float gap() const { return 0.12F * height; }
     float max_removed_height() const { return 1.55F * text_size; } // of a lost entry at rest
+    float message_label_height() const { return 1.4F * text_size; }
     const Theme& theme(bool is_dimmed) const { return is_dimmed ? themes.dimmed : themes.normal; }
 };
 
@@ -52,6 +53,10 @@ LogColumns log_columns(const LogCanvas& canvas, std::span<const LogRow> rows, fl
 
 // Draws the snapshot, the entries and the numbers of the hidden ones, with their hit areas.
 void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner);
+
+// Draws a row that has LogRow::message. Its labels take LogCanvas::message_label_height() above `corner`, and end
+// before the x coordinate `right`.
+void draw_message_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner, float right);
 
 // Writes as many indexes as fit, at equal intervals. `at` is the left end of their middle line. If the first column
 // holds only snapshots, `is_snapshot` makes its index a range.

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/sim/logs.h"
@@ -26,6 +28,13 @@ struct LogCell {
 struct LogNote {
     std::string text;
     Color color;
+    bool stands_out = false; // only for a field
+};
+
+// The entry of its sender's log that a request names by index and term.
+struct NamedEntry {
+    raft::Index index = 0;      // 0: the request refers to the start of the log
+    std::string_view label_key; // in the catalog
 };
 
 struct LogRow {
@@ -65,6 +74,17 @@ struct LogRow {
     std::vector<LogNote> fields = {};  // one for each of LogTableOptions::headers
     raft::Index match_index = 0;       // 0: no marker
     raft::Index next_index = 0;        // 0: no marker
+    // If this is set, the row is a message. It has no cells before the named entry, and carries those after it.
+    std::optional<NamedEntry> message = {};
+    // Marks a cell that is being compared. It may lie after the end of the log.
+    struct Outline {
+        raft::Index index = 0; // 0: none
+        Color color = kNone;
+    } outline = {};
+
+    bool has_cell(raft::Index index) const {
+        return snapshot.last < index && index <= last && (!message || index >= message->index);
+    }
 };
 
 // The row refers to the world and the view, which must outlive it.

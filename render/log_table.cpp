@@ -32,18 +32,24 @@ void draw_table_bar(Scene& scene, float left, float right, float y, float thickn
         Box{.rect = {left, y - thickness / 2, std::max(0.0F, right - left), thickness}, .fill = color, .stroke = {}});
 }
 
-// Returns the height of the lines above and below the rows, in em.
-float frame_height(const LogTableOptions& options) {
-    return kHeaderHeight + (options.committed ? kBarLineHeight : 0);
+float message_labels_height(std::span<const LogRow> rows) {
+    const auto messages = std::ranges::count_if(rows, [](const LogRow& row) { return row.message.has_value(); });
+    return kMessageLabelHeight * static_cast<float>(messages);
+}
+
+// Returns the height of the lines above, between and below the rows, in em.
+float frame_height(std::span<const LogRow> rows, const LogTableOptions& options) {
+    return kHeaderHeight + message_labels_height(rows) + (options.committed ? kBarLineHeight : 0);
 }
 
 // Returns the table's font size. A large table grows with its area, and any table shrinks until its rows fit.
-float table_em(float rows, float font_size, const LogTableOptions& options) {
+float table_em(std::span<const LogRow> rows, float font_size, const LogTableOptions& options) {
     constexpr float kMaxScale = 1.5F;
     constexpr float kRoomyWidth = 52; // em; for Figure 7 with all fields
     const Rect area = options.area;
-    const float roomy_height = frame_height(options) + 0.8F * kLargeRowPitch * rows; // em
-    const float tight_height = frame_height(options) + kTightRowPitch * rows;        // em
+    const auto row_count = static_cast<float>(rows.size());
+    const float roomy_height = frame_height(rows, options) + 0.8F * kLargeRowPitch * row_count; // em
+    const float tight_height = frame_height(rows, options) + kTightRowPitch * row_count;        // em
     const float roomy_em = std::min(area.height / roomy_height, area.width / kRoomyWidth);
     const float wanted_em = options.large ? std::clamp(roomy_em, font_size, kMaxScale * font_size) : font_size;
     return std::max(1.0F, std::min(wanted_em, area.height / tight_height));
@@ -54,7 +60,8 @@ class TablePainter {
   public:
     TablePainter(std::span<const LogRow> rows, const View& view, const StageThemes& themes,
                  const LogTableOptions& options, Scene below)
-        : rows_(rows),
+        : rows_(rows.first(rows.size() - options.detached_rows)),
+          with_detached_rows_(rows),
           options_(options),
           table_{std::move(below)},
           space_(options.area),
@@ -74,6 +81,7 @@ class TablePainter {
         if (options_.committed) draw_committed_bar(top_of(rows_.size()) + 0.6F * kBarLineHeight * em_);
         for (std::size_t i = 0; i < rows_.size(); ++i)
             draw_removed(canvas_, rows_[i], columns_, {entries_x_, top_of(i)}, removed_strip(top_of(i + 1)));
+        table_.grid = {std::move(columns_), entries_x_, canvas_.height, canvas_.text_size};
         return std::move(table_);
     }
 
@@ -84,14 +92,14 @@ class TablePainter {
     // Chooses the font size, the distance between the rows, and the sizes of entries and nodes.
     void choose_row_sizes() {
         const auto row_count = static_cast<float>(rows_.size());
-        em_ = table_em(row_count, canvas_.view.font_size, options_);
+        em_ = table_em(rows_, canvas_.view.font_size, options_);
         float max_pitch = (options_.large ? kLargeRowPitch : kRowPitch) * em_;
         if (!options_.fills_area) {
             // The cells of long logs are narrow, and should not be much higher than wide.
             const float pitch_for_width = 1.3F * options_.area.width / static_cast<float>(window().newest + 3);
             max_pitch = std::clamp(pitch_for_width, kRowPitch * em_, max_pitch);
         }
-        const float rows_height = options_.area.height - frame_height(options_) * em_;
+        const float rows_height = options_.area.height - frame_height(rows_, options_) * em_;
         pitch_ = std::clamp(rows_height / row_count, 1.0F, max_pitch);
         canvas_.height = (options_.has_markers ? 0.76F : 0.87F) * pitch_;
         canvas_.text_size = (canvas_.view.presenting ? kNormalText : kSmallText) * em_;
@@ -102,7 +110,8 @@ class TablePainter {
     float end_margin() const { return options_.fills_area && options_.has_markers ? kNextIndexWidth * em_ : 0; }
 
     float top_of(std::size_t row) const {
-        return table_.bounds.y + kHeaderHeight * em_ + pitch_ * static_cast<float>(row);
+        const float labels = message_labels_height(rows_.first(std::min(row + 1, rows_.size())));
+        return table_.bounds.y + (kHeaderHeight + labels) * em_ + pitch_ * static_cast<float>(row);
     }
 
     // Returns where a row's lost entries are drawn. `bottom` is where the next row begins.
@@ -150,7 +159,9 @@ class TablePainter {
 
     float field_width(std::size_t field) const {
         const float value_width = widest([&](const LogRow& row) { return note_width(row.fields[field].text); });
-        return std::max(note_width(options_.headers[field]), value_width);
+        const std::string& header = options_.headers[field];
+        const float header_width = text_width(header, crisp_size(canvas_.text_size), Weight::Regular) + kTextGap * em_;
+        return std::max(header.empty() ? 0 : header_width, value_width);
     }
 
     // Returns the columns that the entries would get if there were no fields and no remarks.
@@ -159,7 +170,7 @@ class TablePainter {
         const bool is_too_long = static_cast<float>(window().newest) * canvas_.text_size > width + canvas_.text_size;
         if (is_too_long) return {.columns = {}, .width = width};
         const Commands commands = options_.large ? Commands::None : options_.commands;
-        return log_columns(canvas_, rows_, width, commands, options_.from);
+        return log_columns(canvas_, with_detached_rows_, width, commands, options_.from);
     }
 
     // Returns the width that fields and remarks must leave to the entries.
@@ -191,7 +202,7 @@ class TablePainter {
         for (std::size_t i = 0; i < options_.headers.size(); ++i) {
             const float wanted = field_width(i);
             const bool fits = wanted == 0 || width - wanted >= reserved;
-            if (!fits && !options_.shows_all) break;
+            if (!fits && !options_.shows_all && i >= options_.required_fields) break;
             field_widths_.push_back(wanted);
             fields_width += wanted;
             width -= wanted;
@@ -212,15 +223,15 @@ class TablePainter {
         const float remark_width = has_remarks ? kRemarkWidth * em_ : 0;
         width -= remark_width;
 
-        columns_ = log_columns(canvas_, rows_, width, options_.commands, options_.from);
+        columns_ = log_columns(canvas_, with_detached_rows_, width, options_.commands, options_.from);
         if (entries_alone.columns.size() == window().newest && columns_.columns.size() < window().newest) {
             // The indent is not worth hiding an entry.
             width += std::exchange(indent_, 0.0F);
-            columns_ = log_columns(canvas_, rows_, width, options_.commands, options_.from);
+            columns_ = log_columns(canvas_, with_detached_rows_, width, options_.commands, options_.from);
         }
         while (options_.shows_all && columns_.columns.size() < window().newest) {
             width += 2 * em_;
-            columns_ = log_columns(canvas_, rows_, width, options_.commands);
+            columns_ = log_columns(canvas_, with_detached_rows_, width, options_.commands);
         }
 
         // Beside fields, the table widens in large steps, so that they rarely move.
@@ -236,7 +247,8 @@ class TablePainter {
     void set_bounds(float width) {
         const Rect area = options_.area;
         Rect& bounds = table_.bounds;
-        bounds = {area.x, area.y, width, frame_height(options_) * em_ + pitch_ * static_cast<float>(rows_.size())};
+        bounds = {area.x, area.y, width,
+                  frame_height(rows_, options_) * em_ + pitch_ * static_cast<float>(rows_.size())};
         if (options_.centered) {
             // A table that is wider than its area sticks out on the left.
             bounds.x += std::min((area.width - width) / 2, area.width - width);
@@ -328,15 +340,14 @@ class TablePainter {
         for (const LogColumn& column : columns_.columns) {
             const float left = entries_x_ + column.x;
             const Point middle{left + column.width / 2, y};
-            const bool has_entry = row.snapshot.last < column.index && column.index <= row.last;
-            const LogCell cell = has_entry ? row.cell_at(column.index) : LogCell{};
+            const LogCell cell = row.has_cell(column.index) ? row.cell_at(column.index) : LogCell{};
             if (cell.underline != kNone && !(cell.is_dimmed && canvas_.view.dim_rest))
                 draw_table_bar(scene, left, left + column.width, y, kUnderlineThickness * size, cell.underline);
             if (column.index == std::min(row.match_index, window().last))
                 draw_table_bar(scene, entries_x_, middle.x, y, kMatchThickness * size, theme.leader);
             if (column.index == row.match_index) draw_log_marker(scene, theme, LogMarker::Match, middle, size);
             if (column.index == row.next_index) draw_log_marker(scene, theme, LogMarker::Next, middle, size);
-            if (column.index == window().newest && row.next_index > column.index) {
+            if (column.index == window().newest && row.next_index > window().last) {
                 draw_log_marker(scene, theme, LogMarker::Next, {left + column.width + kNextIndexWidth * em_ / 2, y},
                                 size);
             }
@@ -383,17 +394,30 @@ class TablePainter {
             if (!options_.fills_area || column.index <= row.last || cell.x >= empty_cells_end) continue;
             table_.scene.shapes.emplace_back(Box{cell, canvas_.gap(), faded(canvas_.themes.normal.sunken, 0.6F), {}});
         }
-        draw_log_row(canvas_, row, columns_, {entries_x_, top});
-        if (options_.has_markers) draw_markers(row, top);
-        for (std::size_t i = 0; i < field_widths_.size(); ++i) {
-            const LogNote& field = row.fields[i];
-            if (field.text.empty()) continue;
-            write_centered(table_.scene, {field_x(i), y}, field.text,
-                           {em_, Weight::SemiBold, Align::Center, field.color});
+        if (row.message) {
+            draw_message_row(canvas_, row, columns_, {entries_x_, top}, table_.bounds.right());
+        } else {
+            draw_log_row(canvas_, row, columns_, {entries_x_, top});
         }
+        if (options_.has_markers) draw_markers(row, top);
+        for (std::size_t i = 0; i < field_widths_.size(); ++i)
+            draw_field(row.fields[i], {field_x(i), y});
+    }
+
+    void draw_field(const LogNote& field, Point center) {
+        if (field.text.empty()) return;
+        const Theme& theme = canvas_.themes.normal;
+        if (field.stands_out) {
+            const float height = std::min(canvas_.height, 1.6F * em_);
+            const Rect plate = rect_around(center, std::max(1.2F * height, note_width(field.text)), height);
+            table_.scene.shapes.emplace_back(Box{plate, 0.3F * em_, theme.text, {}});
+        }
+        write_centered(table_.scene, center, field.text,
+                       {em_, Weight::SemiBold, Align::Center, field.stands_out ? theme.surface : field.color});
     }
 
     std::span<const LogRow> rows_;
+    std::span<const LogRow> with_detached_rows_;
     const LogTableOptions& options_;
     LogTable table_;
     FreeSpace space_;

@@ -26,16 +26,30 @@ struct LogTableOptions {
     // The table is for logs that grow while it is shown. It fills its area from the start, with pale cells for the
     // entries to come, and it keeps space for remarks. Thus a new entry moves hardly anything.
     bool fills_area = false;
+    std::size_t required_fields = 0; // so many of the first fields are shown even if entries must be hidden for them
+    std::size_t detached_rows = 0;   // the columns make space for so many last rows, but the caller draws them
+};
+
+// What is needed to draw a further row in the columns of a table. All sizes are in pixels.
+struct LogGrid {
+    LogColumns columns = {};
+    float x = 0; // the left edge of the logs
+    float cell_height = 0;
+    float text_size = 0;
 };
 
 struct LogTable {
     Scene scene;      // Scene::logs says which indexes are visible
     Rect bounds = {}; // the part of the area that is in use
+    LogGrid grid = {};
 };
 
 // Returns the height in pixels of a table whose rows are `pitch` em apart, with the bar of the committed entries. `em`
 // is the font size in pixels.
 float log_table_height(int nodes, float pitch, float em);
+
+// What a row with LogRow::message adds to the height of a table, in em.
+inline constexpr float kMessageLabelHeight = 1.4F;
 
 // Distances between two rows of a table, in em.
 inline constexpr float kTightRowPitch = 1.5F; // with less, the text shrinks

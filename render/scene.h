@@ -145,6 +145,16 @@ struct LogWindow {
     friend bool operator==(const LogWindow&, const LogWindow&) = default;
 };
 
+// Where the card of a message is, and where it leaves space for the window's buttons. All are empty without a card.
+struct CardAreas {
+    Rect area = {};
+    Rect close_button = {};
+    Rect buttons = {};
+    bool replaces_ring = false; // the stage is too small for both
+
+    friend bool operator==(const CardAreas&, const CardAreas&) = default;
+};
+
 // A picture as plain data: shapes in painting order, and areas that react to the mouse. The layouts create scenes;
 // svg.h and paint/ output them.
 struct Scene {
@@ -155,6 +165,7 @@ struct Scene {
     std::vector<Rect> struck = {}; // the entries and votes that are struck through
     Rect heal_button = {};         // empty unless there is a partition and View::interactive is set
     LogWindow logs = {};
+    CardAreas card = {};
 
     friend bool operator==(const Scene&, const Scene&) = default;
 };

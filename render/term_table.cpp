@@ -30,8 +30,6 @@ LogCell term_cell(const TermTable::Row& row, RowSafety safety, const Theme& them
     } else if (safety.rest_conflicts) {
         cell.underline = theme.trouble;
         cell.entry.border = EntryBorder::Dashed;
-    } else if (row.sent_from != 0 && index >= row.sent_from) {
-        cell.underline = theme.text;
     }
     return cell;
 }
@@ -66,6 +64,8 @@ LogRow to_log_row(const TermTable& table, const TermTable::Row& row, const View&
     const bool has_placeholder = row.terms.size() < table.growable_to;
     LogRow log_row{.node = {row.node}, .last = row.terms.size() + (has_placeholder ? 1 : 0)};
     if (!table.labels.empty()) log_row.label = table.labels[row.node];
+    log_row.message = row.message;
+    if (std::ranges::count(row.highlighted, row.compared) == 0) log_row.outline = {row.compared, theme.accent};
     if (row.is_leader) log_row.node.role = DisplayedRole::Leader;
     log_row.cell_at = [&row, &theme, safety = safety_of(table, row)](raft::Index index) {
         return term_cell(row, safety, theme, index);
@@ -94,12 +94,12 @@ Scene term_table_scene(const TermTable& table, const View& view, Point space) {
     constexpr float kMinTermRowHeight = 1.61F;
     const float em = view.font_size;
     const float footer = table.safe || table.growable_to > 0 ? kFooterHeight * em : 0;
-    const float min_height = (1 + kMinTermRowHeight * static_cast<float>(table.rows.size())) * em;
-    const bool has_notes =
-        std::ranges::any_of(table.rows, [](const TermTable::Row& row) { return !row.note_key.empty(); });
+    float min_height = em;
+    for (const TermTable::Row& row : table.rows)
+        min_height += (kMinTermRowHeight + (row.message ? kMessageLabelHeight : 0)) * em;
     const LogTableOptions options{.area = {1, 0, space.x - 2, std::max(space.y - footer, min_height)},
                                   .large = true,
-                                  .has_markers = table.safe.has_value() || has_notes,
+                                  .has_markers = table.safe.has_value(),
                                   .shows_all = true,
                                   .headers = field_headers(table, *view.catalog)};
     std::vector<LogRow> rows;

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "render/view.h"
+#include "render/log_row.h"
 
 namespace render {
 
@@ -21,7 +21,8 @@ struct TermTable {
         bool is_leader = false;
         std::optional<raft::Index> commit_index = {};
         raft::Index configuration_index = 0;
-        raft::Index sent_from = 0; // a message carries the entries from here on; 0: none
+        std::optional<NamedEntry> message = {}; // see LogRow
+        raft::Index compared = 0;               // this cell is outlined; 0: none
         std::vector<raft::Index> highlighted = {};
     };
 

@@ -6,6 +6,16 @@
 
 namespace render {
 
+std::vector<NodeVariables> variables_of(const sim::World& world) {
+    std::vector<NodeVariables> variables;
+    variables.reserve(world.servers.size());
+    for (const sim::Server& server : world.servers) {
+        const raft::Node& node = server.node;
+        variables.push_back({node.current_term, node.voted_for, node.commit_index, node.machine.value});
+    }
+    return variables;
+}
+
 bool can_be_hidden(const sim::Client& client) {
     return client.state != sim::Client::State::Waiting && client.queued.empty() && !client.load.is_active();
 }

@@ -83,6 +83,17 @@ struct KeptLogs {
     bool is_current = false;
 };
 
+// The variables of a node that the table can show beside its log.
+struct NodeVariables {
+    raft::Term current_term = 0;
+    raft::NodeId voted_for = raft::kNobody;
+    raft::Index commit_index = 0;
+    std::int64_t value = 0;
+};
+std::vector<NodeVariables> variables_of(const sim::World& world);
+
+struct MessageCard;
+
 struct View {
     const Theme* theme = nullptr;     // never null in use
     const Catalog* catalog = nullptr; // never null in use
@@ -111,7 +122,14 @@ struct View {
     // If not empty, the table of logs fills this panel outside the stage's area, and the scene includes the panel.
     Rect log_panel = {};
     Rect violation_panel = {}; // below the log panel, for the caption of a violation; if empty, the nodes make way
-    std::vector<KeptLogs> kept_logs = {}; // below the table
+    std::vector<KeptLogs> kept_logs = {};                  // below the table
+    bool shows_variables = false;                          // in the table of logs
+    std::vector<NodeVariables> variables_before_step = {}; // by node; a value that has changed since stands out
+
+    const MessageCard* message_card = nullptr; // below the table
+    // The height in pixels of the card's buttons. Without buttons nobody can close the card, so a stage that is too
+    // small leaves it out.
+    float card_button_height = 0;
 
     bool interactive = false; // a click on the stage can heal a partition
     std::optional<LessonStep> step = {};

@@ -132,6 +132,7 @@ std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::
                                .has_symbols = subject.focus.has_symbols};
     render::View focused = view_with_focus(view, subject.focus);
     focused.violation = subject.violation.get(subject.run.history(0), world, *view.catalog);
+    focused.message_card = subject.message.update(subject.run, 0, world, subject.focus.message, *view.catalog);
     if (caption != nullptr) add_to_picture(*caption, texts, focused);
     return render::picture(subject.run.history(0), world, texts, focused,
                            {0, 0, static_cast<float>(style.size.width), static_cast<float>(style.size.height)});

@@ -10,6 +10,7 @@
 
 #include "app/cli/subcommand.h"
 #include "app/play/lesson/lesson_focus.h"
+#include "app/play/panel_data/message_data.h"
 #include "app/play/panel_data/violation_cache.h"
 #include "app/play/session/playback_speed.h"
 #include "app/play/text/caption_text.h"
@@ -51,6 +52,7 @@ struct PictureSubject {
     std::string narration;        // the text of a lesson's step
     double speed = kDefaultSpeed; // the playback speed in the window, which influences the view
     mutable ViolationCache violation = {};
+    mutable MessageData message = {};
 };
 
 // Loads the scenario as the subject at time `at`. A built-in scenario gets the title that it has in the menu.

@@ -87,6 +87,10 @@ struct StepToPreviousEvent {};
 struct StepToStop { // Steps to the next or previous stop (raft/history/stops.h).
     bool forward = true;
     std::set<std::uint64_t> expanded; // copied from ViewState; each step of an expanded row is a stop too
+    sim::Time latest = sim::kNever;   // a step forward ends here at the latest
+};
+struct StepTo { // Pauses at this time. The way to a later one is played like any step.
+    sim::Time at = 0;
 };
 // Seeks to the next occurrence of the target, simulating further if necessary. If `immediate` is false, plays there at
 // the current speed.
@@ -145,7 +149,7 @@ struct Undo {};       // Undoes the last action that changed the run.
 struct Redo {};
 
 using SessionAction =
-    std::variant<PlayOrPause, StepToNextEvent, StepToPreviousEvent, StepToStop, SeekForward, SeekBackward, GoTo,
+    std::variant<PlayOrPause, StepToNextEvent, StepToPreviousEvent, StepToStop, StepTo, SeekForward, SeekBackward, GoTo,
                  GoToStart, GoToEnd, SetSpeed, Faster, Slower, ApplyInputs, AddServer, RestoreBranch, ShowBranch,
                  ShowVariation, RenameBranch, DeleteBranch, SetBookmark, CancelSeek, Undo, Redo>;
 
@@ -179,6 +183,10 @@ struct Select {
     bool opens_card = false;          // opens the target's action card next to it on the stage
 };
 struct CloseActionCard {};
+struct OpenMessage { // Opens the card of a message of the current branch. The id 0 closes it.
+    sim::MessageId message = 0;
+    bool continues_exchange = false; // going back to before this message was sent returns to the previous card
+};
 struct ToggleSelected { // adds the node to the selection, or removes it
     raft::NodeId node = 0;
 };
@@ -233,6 +241,7 @@ struct ShowLogsFrom {      // Sets the first column of the log table. 0 shows th
 struct ShowLogTable { // Shows the logs as a table, or beside the nodes.
     bool visible = true;
 };
+struct ToggleVariables {}; // Shows or hides currentTerm, votedFor and commitIndex in the table of logs.
 // The tool that the next line drawn on the stage uses when no modifier key is held. It is chosen in the stage's menu.
 enum class LineTool { None, Cut, Heal, Select };
 struct SetLineTool {
@@ -296,7 +305,7 @@ using ViewAction =
                  ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
                  ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind, DismissNotice,
                  ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients,
-                 SetLineTool, RequestForm, HoldRequest, ShowLogTable>;
+                 SetLineTool, RequestForm, HoldRequest, ShowLogTable, ToggleVariables, OpenMessage>;
 
 // --- Lesson actions, handled by the LessonPlayer of Document ---
 // Pages take ContinueLesson, LessonBack and ChooseAnswer too, as the keys for "next", "back" and the digits.

@@ -19,17 +19,19 @@ TermTable::Row node_row(const raft::Node& node, std::string_view note_key) {
 }
 
 // A request names one entry of its sender's log. The entries before it are unknown, and get the term 0.
-TermTable::Row request_row(raft::NodeId sender, raft::Index index, raft::Term term) {
-    TermTable::Row row{
-        .node = sender, .terms = practice::Terms(static_cast<std::size_t>(index)), .note_key = "quiz.row_message"};
+TermTable::Row request_row(raft::NodeId sender, raft::Index index, raft::Term term, std::string_view label_key) {
+    TermTable::Row row{.node = sender,
+                       .terms = practice::Terms(static_cast<std::size_t>(index)),
+                       .note_key = "quiz.row_message",
+                       .message = render::NamedEntry{index, label_key},
+                       .compared = index};
     if (index > 0) row.terms.back() = term;
     return row;
 }
 
 TermTable::Row request_row(raft::NodeId sender, const raft::AppendEntries& request) {
-    TermTable::Row row = request_row(sender, request.prev_log_index, request.prev_log_term);
+    TermTable::Row row = request_row(sender, request.prev_log_index, request.prev_log_term, "opened.prev");
     row.is_leader = true;
-    row.sent_from = request.prev_log_index + 1;
     for (const raft::Entry& entry : request.entries.entries())
         row.terms.push_back(entry.term);
     return row;
@@ -114,9 +116,11 @@ TermTable table_of(const Quiz& quiz) {
     if (!quiz.is_about_message()) return table_of(quiz.logs);
     TermTable table{{node_row(quiz.node, "quiz.row_log")}};
     if (const auto* vote = std::get_if<raft::RequestVote>(&quiz.message.body)) {
-        table.rows.push_back(request_row(quiz.message.from, vote->last_log_index, vote->last_log_term));
+        table.rows.push_back(request_row(quiz.message.from, vote->last_log_index, vote->last_log_term, "opened.last"));
+        table.rows.front().compared = quiz.node.log.last_index();
     } else if (const auto* request = std::get_if<raft::AppendEntries>(&quiz.message.body)) {
         table.rows.push_back(request_row(quiz.message.from, *request));
+        table.rows.front().compared = request->prev_log_index;
     } else if (!quiz.is_about_rejection()) {
         table = leader_table(quiz, quiz.node);
     }
@@ -147,8 +151,7 @@ std::string question_as_text(const practice::Quiz& quiz, const render::Catalog& 
     std::string text;
     for (const render::TermTable::Row& row : table_of(quiz).rows) {
         // The row of the message is left out, because the facts below describe it.
-        if (row.note_key != "quiz.row_message")
-            text += raft::name_of(row.node) + (": " + practice::write_terms(row.terms)) + ". ";
+        if (!row.message) text += raft::name_of(row.node) + (": " + practice::write_terms(row.terms)) + ". ";
     }
     for (const std::string& fact : quiz_facts(quiz, catalog))
         text += fact + ' ';

@@ -47,6 +47,7 @@ PictureExport export_of(Style style, const ViewState& view_state, const PictureM
     const LessonFocus focus = lesson == nullptr ? LessonFocus{} : focus_of(*lesson, moment.world);
     render::View view = view_of(style, view_state, moment.speed, focus);
     view.motion = moment.motion;
+    view.message_card = moment.message_card;
     view.selected.reset();
     view.hovered.reset();
     view.hovered_mention.reset();

@@ -35,7 +35,8 @@ struct PictureMoment {
     double speed = 0;                    // of playback; short effects depend on it
     ViolationCache* violation = nullptr; // set only for a frame of a film
     render::Motion motion = {};
-    const Caption* caption = nullptr; // set only for a frame of a film with captions
+    const Caption* caption = nullptr;                  // set only for a frame of a film with captions
+    const render::MessageCard* message_card = nullptr; // set only for a still picture
 };
 struct PictureContents {
     std::string title;

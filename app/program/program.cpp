@@ -188,6 +188,7 @@ CommandState Program::command_state() const {
     if (!is_on_page()) {
         state.lesson = lesson();
         state.why = data().why;
+        state.message = data().message;
         state.offers_next_item = memory().offers_next_item;
     }
     return state;

@@ -111,7 +111,8 @@ void Program::export_picture(const ExportPicture& picture) {
     const PictureMoment moment{.history = session.history(),
                                .world = session.world(),
                                .speed = session.speed(),
-                               .motion = render::Motion{render::Pause::settled_at(session.now())}};
+                               .motion = render::Motion{render::Pause::settled_at(session.now())},
+                               .message_card = data().message_card};
     const PictureExport picture_export =
         screen().picture_name().empty()
             ? export_of(style(), view_state_, moment, contents)

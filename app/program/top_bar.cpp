@@ -28,7 +28,8 @@ void view_items(const Style& style, const MenuContext& context, Actions& actions
     item(Command::Present, settings.presenting);
     item(Command::TogglePanels, settings.panels_hidden);
     item(Command::ShowTimeline, settings.timeline);
-    item(Command::LogTable, context.commands.view_state.shows_log_table);
+    if (const Submenu menu(style, style.imgui_label("logs.show_logs", "view_logs")); menu)
+        log_view_items(style, context.commands, actions);
     menu_separator();
     command_item(style, context.commands, Command::Theme, actions);
     item(Command::PointerHalo, settings.pointer_halo);

@@ -189,6 +189,13 @@ picture_manual_mode() {
     save
 }
 
+picture_message() {
+    open_window '' "$RAFTARIUM_ASSETS/scenarios/foreign-entries.json" --at 128
+    close_introduction
+    press 3 g shift+v Right
+    save
+}
+
 picture_slides() {
     "$program" shot "$story" --at 2315 --present --size "${width}x$height" --out "$work/shot.png"
     compress "$work/shot.png"

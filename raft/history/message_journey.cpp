@@ -46,6 +46,14 @@ bool is_request_after(const raft::Message& request, const raft::Message& earlier
     return request.from == earlier.from && request.to == earlier.to;
 }
 
+// Returns whether the request tries an earlier index than the one that the reply rejects.
+bool is_probe_after(const raft::Message& request, const raft::Message& reply) {
+    const auto* probe = std::get_if<raft::AppendEntries>(&request.body);
+    const auto* rejection = std::get_if<raft::AppendEntriesReply>(&reply.body);
+    return probe != nullptr && rejection != nullptr && !rejection->success &&
+           probe->prev_log_index < rejection->prev_log_index;
+}
+
 class JourneyTracker final : public sim::StepObserver {
   public:
     JourneyTracker(const Run& run, BranchId branch, sim::MessageId id)
@@ -79,8 +87,9 @@ class JourneyTracker final : public sim::StepObserver {
                 on_other_sent(transmission->in_flight, event.cause);
             }
         } else if (std::holds_alternative<sim::ClientEvent>(event.payload)) {
-            if (delivery_ != 0 && event.cause == delivery_ && journey_.main_event == 0)
-                journey_.main_event = event.number;
+            // A later retry has the same cause.
+            const bool is_reaction = delivery_ != 0 && event.cause == delivery_ && event.at == journey_.landed_at;
+            if (is_reaction && journey_.main_event == 0) journey_.main_event = event.number;
         }
     }
 
@@ -135,6 +144,13 @@ class JourneyTracker final : public sim::StepObserver {
     void finish(End end, const sim::World& world) {
         journey_.end = end;
         journey_.ended_at = world.now;
+        // A heartbeat repeats the latest probe of a repair, and its rejection may arrive first. The leader has then
+        // sent the next probe already.
+        for (auto request = earlier_requests_.rbegin(); request != earlier_requests_.rend(); ++request) {
+            if (!is_request_after(request->message, message())) continue;
+            if (!is_probe_after(request->message, message())) break;
+            journey_.next = MessageJourney::Next{request->id, request->sent, /*is_reply=*/false};
+        }
     }
 
     void on_own_event(const sim::World& world, const sim::MessageEvent& event, std::uint64_t number) {
@@ -155,7 +171,11 @@ class JourneyTracker final : public sim::StepObserver {
     }
 
     void on_other_sent(const sim::InFlight& other, std::uint64_t cause) {
-        if (journey_.end == End::Pending || journey_.next || other.duplicate) return;
+        if (journey_.next || other.duplicate) return;
+        if (journey_.end == End::Pending) {
+            if (std::holds_alternative<raft::AppendEntries>(other.message.body)) earlier_requests_.push_back(other);
+            return;
+        }
         // A node answers a client in a later step, when the entry is committed.
         const bool is_caused = cause == delivery_ || message().from == raft::kClientSide;
         const bool is_reply = journey_.end == End::Received && is_caused && is_reply_to(other.message, message());
@@ -169,8 +189,9 @@ class JourneyTracker final : public sim::StepObserver {
     sim::MessageId id_;
     sim::Cursor cursor_;
     MessageJourney journey_;
-    std::uint64_t delivery_ = 0; // the number of that event
-    raft::Node receiver_;        // before it handles the message
+    std::vector<sim::InFlight> earlier_requests_; // the replayed AppendEntries up to the journey's end
+    std::uint64_t delivery_ = 0;                  // the number of that event
+    raft::Node receiver_;                         // before it handles the message
 };
 
 } // namespace

@@ -254,6 +254,17 @@ TEST(StepSubject, follows_from_what_happens_unless_the_step_names_it) {
     EXPECT_FALSE(named.kept_logs.empty());
 }
 
+TEST(Compile, a_step_opens_the_newest_matching_message_even_after_its_landing) {
+    const std::string open = R"("open": { "type": "ClientRequest" })";
+    const std::string asks = R"(, "inputs": [{ "after": 0, "do": "request", "client": 1, "to": "A", "op": "SET 5" }])";
+    const lesson::CompiledLesson lesson =
+        compiled(step("a", open + asks) + "," + step("b", open + R"(, "until": 300)") + "," + step("c", open + asks));
+    EXPECT_EQ(lesson.steps[1].open_message, lesson.steps[0].open_message);
+    EXPECT_GT(lesson.steps[2].open_message, lesson.steps[1].open_message);
+    EXPECT_EQ(defects_of(lesson_with_steps(step("a", open))),
+              "step 1 'a': open: matches no message, expected one that is sent by the step's end\n");
+}
+
 TEST(LessonDefects, include_a_table_of_hidden_logs) {
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("log_view": true, "point": [{ "ring": "B" }])"))), "");
     EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("log_view": true, "hide": ["logs"])"))),

@@ -4,6 +4,7 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/commands/cluster_commands.h"
+#include "app/play/commands/message_commands.h"
 #include "app/play/commands/step_commands.h"
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/session/branch_tree.h"
@@ -28,10 +29,14 @@ Outcome open_or_close(const CommandState& state) {
     return {{ShowDialog{state.view_state.dialog == kDialog ? Dialog::None : kDialog}}};
 }
 
-// Presses the highlighted button. In a run without a lesson, that is Next if the next item of the course is offered,
-// and otherwise Play or Pause.
+// Presses the highlighted button. In a run without a lesson, that is the one on the card of a message, or Next if the
+// next item of the course is offered, and otherwise Play or Pause.
 Outcome press_highlighted(const CommandState& state) {
     if (state.lesson != nullptr || state.is_on_page) return {{ContinueLesson{.is_enter = true}}};
+    if (state.message != nullptr && !state.session.playing()) {
+        Actions actions = main_card_button(state).actions;
+        return actions.empty() ? unavailable("opened.cannot_follow") : Outcome{std::move(actions)};
+    }
     return state.offers_next_item ? Outcome{{OpenNextItem{}}} : play_or_pause(state);
 }
 
@@ -298,6 +303,7 @@ Outcome escape(const CommandState& state) {
         return {{ShowDialog{Dialog::None}}};
     if (state.is_on_page) return {{GoBack{}}};
     if (view_state.keyboard_focus) return {{LeaveKeyboardFocus{}}};
+    if (view_state.open_message() != 0 && !view_state.card_open && !view_state.menu_open) return {{OpenMessage{}}};
     if (view_state.compared_branch) return {{Compare{}}};
     if (view_state.zoomed_node) return {{ZoomToNode{}}};
     if (view_state.panel_collapsed && view_state.panel_revealed) return {{ClosePanel{}}};
@@ -349,6 +355,8 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::SeparateOrReunite, {"S"}, "keys.separate", "", link_command<separate_or_reunite>, ChangesCluster},
     {Command::ZoomToNode, {"N"}, "keys.look_closer", "menu.look_at_all", toggle_zoom},
     {Command::LogTable, {"V"}, "keys.log_table", "menu.log_table", toggle_log_table},
+    {Command::Variables, {"Shift V"}, "keys.variables", "menu.variables", always<ToggleVariables>},
+    {Command::OpenMessage, {"G"}, "keys.open_message", "menu.open_message", open_next_message},
     {Command::OpenMenu, {"Menu", "Shift F10"}, "keys.menu", "", open_menu},
     {Command::Request, {"C"}, "keys.request", "menu.ask", always<FocusRequestBox>, ChangesCluster},
     {Command::Heal, {"H"}, "keys.heal", "faults.heal", heal, ChangesCluster},

@@ -17,6 +17,7 @@
 #include "app/play/lesson/lesson_player.h"
 #include "app/play/panel_data/why_data.h"
 #include "app/play/session/view_state.h"
+#include "raft/history/message_journey.h"
 
 namespace app {
 
@@ -54,6 +55,8 @@ enum class Command : std::uint8_t {
     SeparateOrReunite,
     ZoomToNode,
     LogTable,
+    Variables,
+    OpenMessage,
     OpenMenu,
     Request,
     Heal,
@@ -118,6 +121,7 @@ struct CommandState {
     bool offers_next_item = false;           // the run is at its end, and a button leads to the next item of the course
     bool is_repeat = false;                  // the key is being held down
     std::vector<Command> page_commands = {}; // see Screen::own_commands
+    const history::MessageJourney* message = nullptr; // of the card that the user has opened
 
     // Returns whether the lesson, rather than the user, decides what comes next.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }

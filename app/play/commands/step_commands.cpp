@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/play/commands/message_commands.h"
 #include "raft/core/reflection.h"
 
 namespace app {
@@ -71,10 +72,20 @@ Outcome trigger_if_any(const ManualMode& manual, std::size_t index, const ViewSt
 }
 
 // When the list shows every message, each event is a stop.
-Action step_action(const ViewState& view_state, bool forward) {
-    if (!view_state.minor_events) return StepToStop{forward, view_state.expanded};
+Action step_action(const CommandState& state, bool forward) {
+    if (!state.view_state.minor_events)
+        return StepToStop{forward, state.view_state.expanded, next_change_of_message(state)};
     if (forward) return StepToNextEvent{};
     return StepToPreviousEvent{};
+}
+
+// One step answers what the receiver of the open message does, unless the message is so late that the step could skip a
+// whole election.
+bool steps_to_landing(const CommandState& state) {
+    if (state.message == nullptr || state.world.network.find(state.message->in_flight.id) == nullptr) return false;
+    if (state.world.config.time_mode == sim::TimeMode::Manual) return state.session.waits_for_user();
+    const sim::Timing& timing = state.world.config.timing;
+    return state.message->landed_at - state.session.now() <= std::max(timing.election.min, timing.latency.max);
 }
 
 template <class Target>
@@ -91,17 +102,18 @@ Outcome play_or_pause(const CommandState& state) {
 }
 
 Outcome next_event(const CommandState& state) {
+    if (steps_to_landing(state)) return {main_card_button(state).actions};
     const Session& session = state.session;
     const auto manual = manual_mode(state);
     if (manual && session.waits_for_user()) return trigger_if_any(*manual, 0, state.view_state);
     const bool has_more = session.has_input_after(session.now()) || sim::next_due(state.world) != sim::kNever;
     if (!has_more) return unavailable("keys.why_quiet");
-    return {{step_action(state.view_state, /*forward=*/true)}};
+    return {{step_action(state, /*forward=*/true)}};
 }
 
 Outcome previous_event(const CommandState& state) {
     if (state.session.now() == 0) return unavailable("keys.why_start");
-    return {{step_action(state.view_state, /*forward=*/false)}};
+    return {{step_action(state, /*forward=*/false)}};
 }
 
 Outcome step_to(StepKind kind, const CommandState& state, bool forward) {

@@ -21,7 +21,7 @@ bool ever_shows(const lesson::CompiledLesson& lesson, std::optional<std::size_t>
 bool has_log_table(const lesson::CompiledLesson& lesson) {
     if (lesson.lesson.log_view) return true;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-        if (lesson.step(i).log_view || !lesson.step(i).keep_as.empty()) return true;
+        if (lesson.step(i).log_view || lesson.step(i).open || !lesson.step(i).keep_as.empty()) return true;
         for (const lesson::Pointer& pointer : lesson.step(i).pointers) {
             const auto* part = std::get_if<lesson::PartPointer>(&pointer);
             if (part != nullptr && part->name == name_of(Panel::LogTable)) return true;
@@ -53,6 +53,7 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     const auto chapter = focus.layers.log_table ? std::nullopt : std::optional(compiled.chapter);
     focus.layers.client_column = ever_shows(lesson, chapter, "clients");
     focus.layers.log_space = ever_shows(lesson, chapter, "logs");
+    focus.message = compiled.open_message;
     focus.has_symbols = lesson.lesson.has_symbols;
     focus.timeline = is_visible(Panel::Timeline);
     focus.tabs = {};
@@ -148,6 +149,8 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
 
 LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world) {
     LessonFocus focus = visible_parts(lesson, lesson.steps[step]);
+    // The question may be what will be sent.
+    if (focus.message >= world.network.next_id()) focus.message = 0;
     add_choice_targets(focus, *lesson.step(step).question);
     add_logs(focus, lesson.step(step), world);
     focus.step = subject_of(lesson, step);

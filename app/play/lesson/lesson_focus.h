@@ -22,8 +22,9 @@ struct LessonFocus {
     bool dim_rest = false;
     std::optional<render::LessonStep> step;
     std::vector<render::KeptLogs> kept_logs;
-    bool has_symbols = false; // in the text
-    render::Camera camera;    // the target that the camera moves to
+    sim::MessageId message = 0; // whose card is open; 0: none
+    bool has_symbols = false;   // in the text
+    render::Camera camera;      // the target that the camera moves to
 
     // The parts of the window around the stage.
     bool timeline = true;

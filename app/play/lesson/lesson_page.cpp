@@ -8,6 +8,7 @@
 #include "app/framework/text/text_analysis.h"
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/lesson/lesson_player.h"
+#include "app/play/panel_data/message_data.h"
 #include "app/play/text/violation_labels.h"
 #include "render/stage_scene.h"
 #include "render/svg.h"
@@ -44,7 +45,7 @@ std::string replace_first(std::string text, std::string_view placeholder, const 
     return at == std::string::npos ? text : text.replace(at, placeholder.size(), value);
 }
 
-std::string picture_of(const history::History& history, const sim::World& world, const LessonFocus& focus,
+std::string picture_of(const history::Run& run, const sim::World& world, const LessonFocus& focus,
                        const lesson::Step& step, const render::Catalog& catalog) {
     render::View view;
     view.theme = &render::light_theme();
@@ -52,7 +53,9 @@ std::string picture_of(const history::History& history, const sim::World& world,
     view.font_size = kHandoutFontSize;
     view.speed = speed_of(step);
     view.motion = render::Motion{render::Pause::settled_at(world.now)};
-    view.violation = violation_marks(history, world, catalog);
+    view.violation = violation_marks(run.history(0), world, catalog);
+    MessageData message;
+    view.message_card = message.update(run, 0, world, focus.message, catalog);
     const std::array scenes{render::stage_scene(world, view_with_focus(view, focus), kPictureRect)};
     return render::to_svg(scenes, kPictureRect, view.theme->background);
 }
@@ -140,14 +143,13 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
             // The question has a figure of its own, which shows the moment before the step plays.
             const sim::World& before = episode->at(lesson.steps[i].start);
             previous_picture =
-                picture_of(episode->history(0), before, question_focus_of(lesson, i, before), step, language.catalog);
+                picture_of(*episode, before, question_focus_of(lesson, i, before), step, language.catalog);
             html += previous_picture + "<figcaption>" + step_question_html(lesson, i, language, before) +
                     "</figcaption>\n</figure>\n<figure>\n";
         }
         const sim::World& after = episode->at(lesson.steps[i].end);
         // Several steps may share a picture.
-        std::string picture =
-            picture_of(episode->history(0), after, focus_of(lesson, i, after), step, language.catalog);
+        std::string picture = picture_of(*episode, after, focus_of(lesson, i, after), step, language.catalog);
         if (picture != previous_picture) html += picture;
         previous_picture = std::move(picture);
         html += "<figcaption>" + step_caption_html(lesson, i, language, after, lesson_url);

@@ -10,8 +10,10 @@
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/panel_data/caption_track.h"
 #include "app/play/panel_data/event_list_data.h"
+#include "app/play/panel_data/message_data.h"
 #include "app/play/panel_data/rules_data.h"
 #include "app/play/panel_data/timeline_card_data.h"
+#include "app/play/panel_data/variables_cache.h"
 #include "app/play/panel_data/why_data.h"
 #include "app/play/session/view_state.h"
 #include "render/timeline.h"
@@ -35,6 +37,9 @@ struct PanelData {
     std::optional<RolesData> roles;
     const Comparison* comparison = nullptr; // with another branch, while the user is comparing
     render::Timeline comparison_timeline;
+    const render::MessageCard* message_card = nullptr;        // opened by the user, or else by the lesson
+    const history::MessageJourney* message = nullptr;         // of that card, if the user has opened it
+    std::vector<render::NodeVariables> variables_before_step; // empty unless the table shows the variables
 };
 
 // The caches that persist from frame to frame.
@@ -46,6 +51,8 @@ struct PanelDataCache {
     SafetyCache safety;
     WhyCache why;
     ComparisonCache comparison;
+    MessageData message;
+    VariablesCache variables;
 };
 
 struct PanelView {

@@ -6,7 +6,6 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/text/event_list_text.h"
 #include "raft/history/replay.h"
-#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
@@ -76,14 +75,9 @@ std::uint64_t describe_message(TimelineCard& card, const Session& session, const
     const auto add_line = [&](std::string_view name, std::string value) {
         card.lines.push_back({std::string(catalog.get(name)), std::move(value)});
     };
-    // The contents are stored only in the message itself, while it is in flight.
-    const sim::World world_then = history::replay(session.run(), {hovered.branch, item.at}).world();
-    if (const sim::InFlight* message = world_then.network.find(id)) {
-        card.title = title_of(item.target, world_then, catalog);
-        card.lines = message_facts(*message, sim::Capabilities(world_then).knows_all_fields(id), catalog);
-    } else {
-        add_line("facts.sent", seconds_text(item.at));
-    }
+    const sim::Cursor then = history::replay(session.run(), {hovered.branch, item.at});
+    if (const sim::InFlight* message = then.world().network.find(id)) card.title = title_of(message->message, catalog);
+    add_line("facts.sent", seconds_text(item.at));
     if (item.ended == sim::kNever) {
         if (due != sim::kNever) add_line("facts.due", seconds_text(due));
         return sent;

@@ -27,9 +27,9 @@ static_assert(kManualStep >= render::kDepartureTime + render::kApproachTime);
 // A step backward returns to the origin of the last step forward. Returns whether these origins stay valid after the
 // action.
 bool keeps_step_origins(const SessionAction& action, sim::TimeMode time_mode) {
-    return std::holds_alternative<StepToStop>(action) || std::holds_alternative<StepToNextEvent>(action) ||
-           std::holds_alternative<StepToPreviousEvent>(action) || is_annotation(action) ||
-           (std::holds_alternative<ApplyInputs>(action) && time_mode == sim::TimeMode::Manual);
+    return std::holds_alternative<StepToStop>(action) || std::holds_alternative<StepTo>(action) ||
+           std::holds_alternative<StepToNextEvent>(action) || std::holds_alternative<StepToPreviousEvent>(action) ||
+           is_annotation(action) || (std::holds_alternative<ApplyInputs>(action) && time_mode == sim::TimeMode::Manual);
 }
 
 history::Run run_of_scenario(const file::Scenario& scenario) {

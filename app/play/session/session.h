@@ -84,6 +84,8 @@ class Session {
     void set_compared_branch(std::optional<history::BranchId> branch) { compared_branch_ = branch; }
     // Steps forward to this time.
     void step_to(sim::Time at);
+    // Returns when the latest step began. Without a step by the user, that is the stop before the latest one.
+    sim::Time start_of_last_step() const;
     // The step that is being played, or nullptr.
     const StepPlayback* step() const { return step_ ? &*step_ : nullptr; }
     // Goes to the end of that step at once. Every action does that first.
@@ -153,6 +155,7 @@ class Session {
     Result handle(StepToNextEvent);
     Result handle(StepToPreviousEvent);
     Result handle(const StepToStop& step);
+    Result handle(const StepTo& step);
     Result handle(const SeekForward& action);
     Result handle(const SeekBackward& action);
     Result handle(const GoTo& to);

@@ -178,9 +178,28 @@ Session::Result Session::handle(const StepToStop& step) {
         const sim::Time last_input = has_input_after(now_) ? run_.inputs(branch_).back().at : now_;
         search.latest = std::max({search.fallback, last_input, now_ + quiet_duration(world_.config.timing)});
     }
+    if (step.latest < search.latest) search.latest = search.fallback = step.latest;
     stop_search_ = search;
     continue_stop_search();
     return take_notice();
+}
+
+Session::Result Session::handle(const StepTo& step) {
+    playing_ = false;
+    std::erase_if(step_origins_, [&](sim::Time origin) { return origin >= std::min(now_, step.at); });
+    if (step.at > now_) step_origins_.push_back(now_);
+    step_to(step.at);
+    return {};
+}
+
+sim::Time Session::start_of_last_step() const {
+    if (step_) return step_->span().min;
+    const auto origin =
+        std::find_if(step_origins_.rbegin(), step_origins_.rend(), [&](sim::Time at) { return at < now_; });
+    if (origin != step_origins_.rend()) return *origin;
+    const history::Stops& stops = history().stops();
+    const sim::Time latest_stop = stops.has_event_at(now_) ? now_ : stops.before(now_).value_or(0);
+    return stops.before(latest_stop).value_or(0);
 }
 
 void Session::continue_stop_search() {

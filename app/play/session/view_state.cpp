@@ -36,6 +36,7 @@ void follow_playhead(ViewState& view_state, sim::Time now) {
 
 // If the panel and the request box do not both fit, the one opened last is shown.
 void reveal_panel(ViewState& view_state) {
+    if (view_state.card_hides_panel) view_state.exchange.clear();
     view_state.panel_revealed = view_state.panel_collapsed;
     if (!view_state.panel_and_request_box_fit) view_state.request_revealed = false;
 }
@@ -43,6 +44,7 @@ void reveal_panel(ViewState& view_state) {
 // A collapsed panel opens at its first tab and closes after its last.
 void show_next_tab(ViewState& view_state) {
     if (view_state.tabs.empty()) return;
+    if (view_state.card_hides_panel) view_state.exchange.clear();
     const Tab first = view_state.tabs.or_first(Tab{});
     const auto next = view_state.tabs.after(view_state.tabs.or_first(view_state.tab));
     if (!view_state.panel_collapsed) {
@@ -69,6 +71,24 @@ void drop_missing_nodes(ViewState& view_state, const sim::World& world) {
 
 bool is_message(const std::optional<render::Target>& target) {
     return target && std::holds_alternative<render::MessageTarget>(*target);
+}
+
+void set_open_message(ViewState& view_state, const OpenMessage& open) {
+    if (!open.continues_exchange) view_state.exchange.clear();
+    if (open.message != 0) {
+        view_state.exchange.push_back(open.message);
+        view_state.logs_from = 0; // the table scrolls to the message's entries
+    } else if (is_message(view_state.selected)) {
+        view_state.selected.reset();
+    }
+}
+
+// Returns to the newest message of the exchange that has been sent, or to its first.
+void rewind_exchange(ViewState& view_state, const sim::World& world) {
+    while (view_state.exchange.size() > 1 && view_state.exchange.back() >= world.network.next_id()) {
+        view_state.exchange.pop_back();
+        if (is_message(view_state.selected)) view_state.selected = render::MessageTarget{view_state.exchange.back()};
+    }
 }
 
 std::optional<raft::NodeId> node_of_target(const std::optional<render::Target>& target) {
@@ -150,6 +170,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                 if (entry && !select.opens_card) view_state.logs_from = 0;
             },
             [&](CloseActionCard) { view_state.card_open = false; },
+            [&](const OpenMessage& open) { set_open_message(view_state, open); },
             [&](const ToggleSelected& toggle) {
                 const raft::NodeSet nodes = toggled(view_state.selected_nodes(), toggle.node);
                 const bool added = nodes.contains(toggle.node);
@@ -193,6 +214,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                 view_state.seconds_since_key_press = 0;
             },
             [&](FocusRequestBox) {
+                if (view_state.card_fills_stage) view_state.exchange.clear();
                 view_state.focus_request_box = true;
                 view_state.request_revealed = true;
                 if (!view_state.panel_and_request_box_fit) view_state.panel_revealed = false;
@@ -209,7 +231,14 @@ void apply(ViewState& view_state, const ViewAction& action) {
             },
             [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
             [&](ShowAllMessages) { view_state.message_filter = {}; },
-            [&](const ShowLogTable& show) { view_state.log_table = show.visible; },
+            [&](const ShowLogTable& show) {
+                view_state.log_table = show.visible;
+                if (!show.visible) set_open_message(view_state, {}); // the card needs the table
+            },
+            [&](ToggleVariables) {
+                view_state.shows_variables = !view_state.shows_variables || !view_state.shows_log_table;
+                if (!view_state.shows_log_table) view_state.log_table = true;
+            },
             [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
             [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
             [&](const ToggleEventExpanded& toggle) {
@@ -229,6 +258,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
             [&](const Compare& compare) {
                 view_state.compared_branch = compare.branch;
                 if (compare.branch) view_state.notice.reset(); // the notice may offer to show the same branch
+                if (compare.branch) view_state.exchange.clear();
                 // A selected message belonged only to the other branch.
                 if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))
                     view_state.selected.reset();
@@ -358,7 +388,10 @@ void sync_with_session(ViewState& view_state, const Session& session) {
     const bool compared_branch_exists = view_state.compared_branch && session.run().has(*view_state.compared_branch);
     if (!compared_branch_exists || *view_state.compared_branch == session.position().branch)
         view_state.compared_branch.reset();
-    if (session.now() < view_state.now) view_state.held_requests.clear();
+    if (session.now() < view_state.now) {
+        view_state.held_requests.clear();
+        rewind_exchange(view_state, session.world());
+    }
     if (view_state.now != session.now()) follow_playhead(view_state, session.now());
     const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||
                          view_state.now != session.now();

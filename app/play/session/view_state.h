@@ -37,6 +37,8 @@ struct RunView {
     raft::Index logs_from = 0; // the first column of the log table; 0: follow the selection or the newest entries
     // Whether the user wants the logs as a table or beside the nodes; nullopt: as the lesson says, or else as a table.
     std::optional<bool> log_table;
+    // The messages of the exchange that the user has followed. The card of the last one is open.
+    std::vector<sim::MessageId> exchange;
 
     std::set<std::uint64_t> expanded;                 // the numbers of the expanded events in the list
     std::optional<history::BranchId> compared_branch; // the branch shown next to the current one
@@ -72,6 +74,11 @@ struct ViewState : RunView {
     bool request_revealed = false;         // the user has opened the request box, so it is shown even in a small window
     bool panel_and_request_box_fit = true; // side by side, as of the last frame
     bool shows_log_table = false;          // as of the last frame
+    bool card_hides_panel = false;         // the card of a message takes the side panel's place, as of the last frame
+    bool card_fills_stage = false;         // it takes that of the request box too
+    bool shows_variables = false;          // see ToggleVariables
+
+    sim::MessageId open_message() const { return exchange.empty() ? 0 : exchange.back(); }
 
     // The user's question opens the Why tab even in a step of a lesson that hides it.
     bool is_why_revealed() const { return panel_revealed && tab == Tab::Why; }

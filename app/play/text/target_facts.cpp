@@ -36,11 +36,6 @@ std::string yes_or_no(bool yes, const Catalog& catalog) {
     return std::string(catalog.get(yes ? "app.yes" : "app.no"));
 }
 
-std::string node_or_client_name(raft::NodeId node, raft::ClientId client, const Catalog& catalog) {
-    if (node != raft::kClientSide) return node_name(node, catalog);
-    return client_name(client, catalog);
-}
-
 // The paper's spelling: "prev_log_index" → "prevLogIndex".
 std::string paper_name(std::string_view name) {
     std::string text;
@@ -48,18 +43,6 @@ std::string paper_name(std::string_view name) {
     for (const char character : name) {
         if (character != '_') text += capitalize_next ? static_cast<char>(character - 'a' + 'A') : character;
         capitalize_next = character == '_';
-    }
-    return text;
-}
-
-std::string entries_fact(const raft::LogSlice& entries, const Catalog& catalog) {
-    constexpr std::size_t kMaxLength = 60;
-    if (entries.empty()) return std::string(catalog.get("facts.none"));
-    std::string text;
-    for (const raft::Entry& entry : entries.entries()) {
-        if (text.size() > kMaxLength) return text + " …";
-        if (!text.empty()) text += ", ";
-        text += command_text(entry.command);
     }
     return text;
 }
@@ -232,7 +215,8 @@ std::string arrival_fact(const sim::InFlight& in_flight, const sim::World& world
 Lines message_lines(sim::MessageId id, const sim::World& world, const Catalog& catalog) {
     const sim::InFlight* found = world.network.find(id);
     if (found == nullptr) return {};
-    Lines lines = message_facts(*found, sim::Capabilities(world).knows_all_fields(id), catalog);
+    Lines lines = message_fields(found->message, sim::Capabilities(world).knows_all_fields(id), catalog);
+    add_fact(lines, catalog.get("facts.sent"), seconds_text(found->sent));
     if (found->due != sim::kNever) {
         const raft::NodeId to = found->message.to;
         const bool arrives = !found->lost && (to == raft::kClientSide || world.servers[to].up);
@@ -331,6 +315,30 @@ Lines entry_lines(const render::EntryTarget& target, const sim::World& world, co
 
 } // namespace
 
+std::string node_or_client_name(raft::NodeId node, raft::ClientId client, const Catalog& catalog) {
+    if (node != raft::kClientSide) return node_name(node, catalog);
+    return client_name(client, catalog);
+}
+
+std::string entries_fact(const raft::LogSlice& entries, const Catalog& catalog) {
+    constexpr std::size_t kMaxLength = 60;
+    if (entries.empty()) return std::string(catalog.get("facts.none"));
+    std::string text;
+    for (const raft::Entry& entry : entries.entries()) {
+        if (text.size() > kMaxLength) return text + " …";
+        if (!text.empty()) text += ", ";
+        text += command_text(entry.command);
+        if (entry.term != 0) text += " (term " + std::to_string(entry.term) + ')'; // as in Figure 2, in every language
+    }
+    return text;
+}
+
+std::string title_of(const raft::Message& message, const Catalog& catalog) {
+    const raft::ClientId client = raft::client_of(message);
+    return std::string(raft::name_of(message.body)) + "  " + node_or_client_name(message.from, client, catalog) +
+           " → " + node_or_client_name(message.to, client, catalog);
+}
+
 std::string title_of(const render::Target& target, const sim::World& world, const Catalog& catalog) {
     return std::visit(
         raft::Overloaded{
@@ -344,11 +352,7 @@ std::string title_of(const render::Target& target, const sim::World& world, cons
             [&](const render::MessageTarget& message_target) {
                 const sim::InFlight* found = world.network.find(message_target.message);
                 if (found == nullptr) return std::string(catalog.get("facts.message_gone"));
-                const raft::Message& message = found->message;
-                const raft::ClientId client = raft::client_of(message);
-                return std::string(raft::name_of(message.body)) + "  " +
-                       node_or_client_name(message.from, client, catalog) + " → " +
-                       node_or_client_name(message.to, client, catalog);
+                return title_of(found->message, catalog);
             },
             [&](const render::ClientTarget& client_target) { return client_name(client_target.client, catalog); },
             [&](const render::EntryTarget& entry_target) {
@@ -380,15 +384,13 @@ std::vector<FactLine> facts_of(const render::Target& target, const sim::World& w
         target);
 }
 
-std::vector<FactLine> message_facts(const sim::InFlight& message, bool is_complete, const Catalog& catalog) {
+std::vector<FactLine> message_fields(const raft::Message& message, bool is_complete, const Catalog& catalog) {
     Lines lines;
-    if (message.message.term != 0)
-        add_fact(lines, "term", std::to_string(message.message.term), catalog.get("means.term"));
-    if (message.message.round != 0) {
-        add_fact(lines, "round", std::to_string(message.message.round), catalog.get("means.round"));
+    if (message.term != 0) add_fact(lines, "term", std::to_string(message.term), catalog.get("means.term"));
+    if (message.round != 0) {
+        add_fact(lines, "round", std::to_string(message.round), catalog.get("means.round"));
     }
-    if (is_complete) std::visit([&](const auto& body) { add_body(lines, body, catalog); }, message.message.body);
-    add_fact(lines, catalog.get("facts.sent"), seconds_text(message.sent));
+    if (is_complete) std::visit([&](const auto& body) { add_body(lines, body, catalog); }, message.body);
     return lines;
 }
 

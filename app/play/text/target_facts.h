@@ -19,15 +19,21 @@ struct FactLine {
     std::string meaning = {}; // explains the name; may be empty
 };
 
+// Names one end of a message. `client` matters only if `node` is kClientSide.
+std::string node_or_client_name(raft::NodeId node, raft::ClientId client, const render::Catalog& catalog);
+
+// "SET 5 (term 1), ADD 2 (term 3)". A long list is cut short.
+std::string entries_fact(const raft::LogSlice& entries, const render::Catalog& catalog);
+
 // Returns the title of a target: "Node C", "Link A – C", "AppendEntries C → D".
 std::string title_of(const render::Target& target, const sim::World& world, const render::Catalog& catalog);
+std::string title_of(const raft::Message& message, const render::Catalog& catalog);
 
 // Returns no lines if the target no longer exists, for example a message that has arrived.
 std::vector<FactLine> facts_of(const render::Target& target, const sim::World& world, const render::Catalog& catalog);
 
-// Returns the fields of a message and its send time, but not whether it arrives. `is_complete` is true if all fields
-// are known, which may not be so in an imported trace.
-std::vector<FactLine> message_facts(const sim::InFlight& message, bool is_complete, const render::Catalog& catalog);
+// `is_complete` is true if all fields are known, which may not be so in an imported trace.
+std::vector<FactLine> message_fields(const raft::Message& message, bool is_complete, const render::Catalog& catalog);
 
 // Describes a client's request and its result. `has_ended` is true if the request has ended by the displayed time.
 std::vector<FactLine> operation_facts(const history::Operation& operation, bool has_ended,

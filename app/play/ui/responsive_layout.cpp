@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/play/ui/shared/scene_view.h"
 #include "app/play/ui/side_panel/side_panel.h"
+#include "app/play/ui/stage/message_card_buttons.h"
 #include "app/play/ui/stage/request_box.h"
 #include "app/play/ui/timeline/timeline_panel.h"
+#include "render/stage_scene.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {
@@ -64,6 +67,17 @@ bool add_requested_why_tab(LessonFocus& focus, const RunContext& context) {
     return true;
 }
 
+// Returns whether the card of a message and the table above it are readable in a stage of this size. Without a column
+// beside the ring, they need all the height that they can get.
+bool has_space_for_message_card(const Style& style, const RunContext& context, render::Point size) {
+    constexpr float kHeightOfBars = 3; // em; above the stage
+    render::View view = view_of(style, context.view_state, context.session.speed());
+    add_message_card(view, context);
+    const float width = render::table_width_beside_ring(size, style.em);
+    return width > 0 &&
+           render::fits_card_column(view, context.world.node_count(), {width, size.y - kHeightOfBars * style.em});
+}
+
 } // namespace
 
 ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const RunContext& context, ImVec2 window,
@@ -76,6 +90,12 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     const bool lesson_in_control = context.lesson_in_control();
     const bool timeline_highlighted = visible.points_at(Panel::Timeline);
 
+    const int nodes = context.world.node_count();
+    if (context.data.message != nullptr && visible.timeline) {
+        const float height = window.y - used_height - plan_timeline(style, nodes, window.y).height;
+        visible.timeline = has_space_for_message_card(style, context, {window.x, height});
+    }
+
     const bool small = window.x < kMinWidth * em || window.y < kMinHeight * em;
     const bool collapsed = context.window.settings.panels_hidden; // by the user's setting
     const bool shows_everything = !style.presenting && style.text_scale <= 1 && !small && !collapsed;
@@ -83,7 +103,6 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     if (visible.side_panel() && (collapsed || style.presenting || window.x < kMinWidthForSidePanel * em))
         result.panel_collapsible = true;
     if (result.panel_collapsible && !context.view_state.panel_revealed) visible.tabs = visible.pointed_tabs();
-    const int nodes = context.world.node_count();
     const float timeline_height = plan_timeline(style, nodes, 0).height;
     float height_left = window.y - used_height - min_stage_height(nodes) * em;
     // On a phone the lesson's text refers to the stage, which is larger without the timeline.

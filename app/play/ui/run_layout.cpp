@@ -21,6 +21,7 @@
 #include "app/play/ui/stage/banners.h"
 #include "app/play/ui/stage/comparison_view.h"
 #include "app/play/ui/stage/corner_buttons.h"
+#include "app/play/ui/stage/message_card_buttons.h"
 #include "app/play/ui/stage/run_caption.h"
 #include "app/play/ui/stage/stage.h"
 #include "app/play/ui/stage/stage_controls.h"
@@ -74,6 +75,7 @@ class RunLayout {
     void lay_out_above();
     void lay_out_below();
     void lay_out_side_panel();
+    void lay_out_message_card();
     std::optional<TimelinePlan> timeline_plan(float available_height) const;
     std::optional<Region> next_focused_region();
     bool has_region(Region region) const;
@@ -103,6 +105,7 @@ class RunLayout {
     std::optional<Strip> card_beside_stage_; // the lesson card, if it is beside the stage
     std::optional<SidePanelPlan> side_;
     std::optional<ComparisonPlan> comparison_;
+    ImVec2 card_column_; // the size of the table of logs with the card of a message; 0 if the stage arranges them
     bool timeline_closed_ = false; // by the user
     std::optional<Region> focus_request_;
     render::Rect notice_area_;
@@ -236,9 +239,40 @@ void RunLayout::lay_out_side_panel() {
                             context_.lesson_in_control() && !context_.view_state.panel_revealed);
 }
 
+// The table and the card share the right column, and the side panel gets what they leave. In a window that is too small
+// for such a column, they take the space of everything but the bars.
+void RunLayout::lay_out_message_card() {
+    // In em.
+    constexpr float kMinSidePanelHeight = 10;
+    constexpr float kPitchAboveSidePanel = 2.4F;
+    render::View view = view_of(style_, context_.view_state, context_.session.speed());
+    add_message_card(view, context_);
+    const int nodes = context_.world.node_count();
+    const render::Point middle{size_.x - (card_beside_stage_ ? card_beside_stage_->width : 0),
+                               size_.y - top_ - height_of(above_) - height_of(below_)};
+    // A lesson's own card must not hide a panel that the lesson or the user wants to see.
+    const bool is_opened_by_user = context_.data.message != nullptr;
+    if (!is_opened_by_user && !side_) return;
+    const bool is_side_beside = side_ && side_->width < size_.x;
+    const float width = is_side_beside ? side_->width : render::table_width_beside_ring(middle, style_.em);
+    const bool has_column = width > 0 && render::fits_card_column(view, nodes, {width, middle.y});
+    const float height = std::ceil(render::card_column_height(view, nodes, width, kPitchAboveSidePanel));
+    const bool has_space_for_panel = has_column && middle.y - height >= kMinSidePanelHeight * style_.em;
+    if (has_space_for_panel && is_side_beside) {
+        card_column_ = {width, height};
+        return;
+    }
+    if (!is_opened_by_user) return;
+    if (has_column) card_column_ = {width, middle.y};
+    memory_.card_hides_panel = !has_space_for_panel || side_.has_value();
+    memory_.card_fills_stage = !has_column;
+    side_.reset();
+}
+
 void RunLayout::lay_out() {
     focus_ = context_.lesson == nullptr ? LessonFocus{} : focus_of(*context_.lesson, context_.world);
-    focus_.layers.log_table = context_.view_state.log_table.value_or(focus_.layers.log_table);
+    focus_.layers.log_table =
+        context_.view_state.log_table.value_or(focus_.layers.log_table) || context_.data.message_card != nullptr;
     memory_.shows_log_table = focus_.layers.log_table;
     if (context_.view_state.zoomed_node) focus_.camera = camera_at_node(*context_.view_state.zoomed_node);
     if (!style_.reduced_motion)
@@ -276,6 +310,7 @@ void RunLayout::lay_out() {
     } else if (focus_.side_panel()) {
         lay_out_side_panel();
     }
+    if (context_.data.message_card != nullptr && !comparison_) lay_out_message_card();
     // A card directly below the stage needs no separator.
     const bool card_alone =
         context_.lesson != nullptr && !card_beside_stage_ && !side_ && !has_region(Region::Timeline);
@@ -392,9 +427,12 @@ void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size, floa
     }
     const float top_margin = std::max(draw_unusual_settings(rect.width), notice.margin());
     const ImVec2 size{rect.width, rect.height};
-    StageControlsPlan controls = plan_stage_controls(style_, context_, size, focus_.request_box);
-    const RunCaptionPlan caption =
-        context_.data.caption == nullptr ? RunCaptionPlan{} : plan_run_caption(style_, size, controls);
+    StageControlsPlan controls;
+    RunCaptionPlan caption;
+    if (!memory_.card_fills_stage) {
+        controls = plan_stage_controls(style_, context_, size, focus_.request_box);
+        if (context_.data.caption != nullptr) caption = plan_run_caption(style_, size, controls);
+    }
     const float available_height = std::max(1.0F, rect.height - controls.height - caption.height);
     ImGui::SetCursorPos({0, 0});
     memory_.stage =
@@ -452,12 +490,13 @@ void RunLayout::draw_middle(float top, float height) {
         const float stage_fraction = side_->current_tab == Tab::Why ? 0.42F : 0.5F;
         stage_height = std::round(stage_fraction * height);
     }
-    const float side_width = is_side_beside ? side_->width : 0;
+    const float side_width = is_side_beside ? side_->width : card_column_.x;
     const float lesson_card_width = card_beside_stage_ ? card_beside_stage_->width : 0;
     const float stage_width = std::max(1.0F, size_.x - side_width - lesson_card_width);
 
     // The right column holds the table of logs, the caption of a violation and the side panel.
-    const float logs_height = side_width > 0 && has_log_table() ? log_panel_height(height) : 0;
+    float logs_height = card_column_.y;
+    if (logs_height <= 0 && side_width > 0 && has_log_table()) logs_height = log_panel_height(height);
     const float logs_width = logs_height > 0 ? side_width : 0;
     const float violation_height = logs_height > 0 ? violation_panel_height({side_width, height - logs_height}) : 0;
     const float above_side = logs_height + violation_height;
@@ -500,6 +539,8 @@ ScreenLayout draw_run(const Style& style, const RunContext& context, FrameMemory
     }
     memory.value.rect = {};
     memory.offers_next_item = false;
+    memory.card_hides_panel = false;
+    memory.card_fills_stage = false;
 
     const ScreenLayout layout = RunLayout(style, context, memory, actions).draw();
 

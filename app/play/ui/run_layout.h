@@ -46,6 +46,8 @@ struct FrameMemory {
     bool panel_collapsible = false;        // see ResponsiveLayout
     bool panel_and_request_box_fit = true; // see ResponsiveLayout
     bool shows_log_table = false;          // the logs are in a table instead of beside the nodes
+    bool card_hides_panel = false;         // see ViewState
+    bool card_fills_stage = false;         // see ViewState
     bool offers_next_item = false;         // a button on the stage leads to the next item of the course
     render::Rect card_rect;                // the screen rectangle of the lesson card's strip; empty without a lesson
 };

@@ -11,6 +11,7 @@
 #include "app/play/lesson/run_as_lesson.h"
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/session/slow_motion.h"
+#include "app/play/text/message_card_text.h"
 #include "app/play/text/spoken_text.h"
 #include "app/play/ui/dialogs/save_lesson_dialog.h"
 #include "app/play/ui/shared/shortcuts.h"
@@ -191,6 +192,10 @@ std::string RunScreen::spoken_focus() const {
     const bool has_answer = view_state_.tab == Tab::Why && data_.why != nullptr && data_.why->answer;
     if (has_answer && view_state_.question) return app::spoken_text(*data_.why->answer);
     const auto& target = view_state_.keyboard_focus && view_state_.hovered ? view_state_.hovered : view_state_.selected;
+    if (const render::MessageCard* card = data_.message_card; data_.message != nullptr) {
+        const bool is_about_card = !target || *target == render::Target(render::MessageTarget{card->id});
+        if (is_about_card) return app::spoken_text(*card, catalog());
+    }
     return target ? app::spoken_text(*target, document_.session().world(), catalog()) : std::string();
 }
 
@@ -255,6 +260,31 @@ void RunScreen::update_panel_data(const Style& style) {
     if (document_.lesson_in_control() && lesson()->run_beside() != nullptr && !view_state_.is_why_revealed()) {
         data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
     }
+    if (view_state_.shows_variables) {
+        const sim::Time start =
+            document_.lesson_in_control() ? lesson()->compiled_step().start : session.start_of_last_step();
+        data_.variables_before_step = memory_.panel_data.variables.at(session, std::min(start, session.now()));
+    }
+    update_message_card(style);
+}
+
+// The user's message takes precedence over the lesson's. Its card closes if the current branch does not have it.
+void RunScreen::update_message_card(const Style& style) {
+    const Session& session = document_.session();
+    MessageData& message = memory_.panel_data.message;
+    const auto card_of = [&](sim::MessageId id) {
+        return message.update(session.run(), session.position().branch, session.world(), id, style.catalog);
+    };
+    if (view_state_.open_message() != 0) {
+        data_.message_card = card_of(view_state_.open_message());
+        if (data_.message_card != nullptr && !message.is_replaced()) {
+            data_.message = message.journey();
+            data_.comparison = nullptr; // two stages leave no space for the card
+            return;
+        }
+        app::apply(view_state_, OpenMessage{});
+    }
+    data_.message_card = card_of(lesson() == nullptr ? 0 : focus_of(*lesson(), session.world()).message);
 }
 
 const Caption& RunScreen::update_caption(const Style& style) {
@@ -301,6 +331,8 @@ ScreenLayout RunScreen::draw(const Style& style, const WindowContext& window, Ac
     if (!view_state_.panel_collapsed) view_state_.panel_revealed = false;
     view_state_.panel_and_request_box_fit = memory_.panel_and_request_box_fit;
     view_state_.shows_log_table = memory_.shows_log_table;
+    view_state_.card_hides_panel = memory_.card_hides_panel;
+    view_state_.card_fills_stage = memory_.card_fills_stage;
     view_state_.drawing = memory_.gesture.active() || memory_.value.is_dragged;
     view_state_.focus_request_box = false;
     view_state_.focus = ViewState::Focus::Unchanged;
@@ -330,6 +362,7 @@ void RunScreen::advance_lesson(double seconds) {
     document_.tick_lesson(frozen() ? 0 : seconds, lesson_options());
     if (lesson()->step() != step) {
         app::apply(view_state_, Select{});
+        app::apply(view_state_, OpenMessage{});
         if (view_state_.is_why_revealed()) app::apply(view_state_, ClosePanel{});
         save_progress();
     }
@@ -396,7 +429,8 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
 
 // Removes from the view what the action will make outdated.
 void RunScreen::clear_view_before(const SessionAction& action) {
-    if (std::holds_alternative<StepToStop>(action)) view_state_.card_open = false; // it would cover the step
+    if (std::holds_alternative<StepToStop>(action) || std::holds_alternative<StepTo>(action))
+        view_state_.card_open = false; // it would cover the step
     // The hovered item may have changed, so hide its card until the mouse moves.
     if (std::holds_alternative<ApplyInputs>(action)) {
         view_state_.hovered.reset();
@@ -453,6 +487,7 @@ void RunScreen::handle(const LessonAction& action) {
     // The next step has another subject, so clear the selection, unless the user is taking over.
     if (!std::holds_alternative<TakeOver>(action)) {
         app::apply(view_state_, Select{});
+        app::apply(view_state_, OpenMessage{});
         if (view_state_.is_why_revealed()) app::apply(view_state_, ClosePanel{});
     }
     if (view_state_.notice && view_state_.notice->key == kLessonResumedKey)

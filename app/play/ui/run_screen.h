@@ -65,6 +65,7 @@ class RunScreen final : public Screen {
     void clear_view_before(const SessionAction& action);
     void dismiss_outdated_refusal();
     void update_panel_data(const Style& style);
+    void update_message_card(const Style& style);
     void advance_lesson(double seconds);
     const Caption& update_caption(const Style& style);
     void send_held_requests();

@@ -130,6 +130,8 @@ render::Scene ChallengeView::cluster_scene(const Parts& parts, render::Rect area
     if (ring_width > 0) scene = render::stage_scene(world, view, {0, 0, ring_width, area.height}, node_positions_);
     if (has_table) {
         view.visible = {};
+        if (playback_.turn() > 0 && !playback_.is_between_turns())
+            view.variables_before_step = render::variables_of(player_.turns()[playback_.turn() - 1].attempt.world());
         const render::Scene table = render::challenge_log_table(
             world, view, {ring_width + style_.em / 2, 0, area.width - ring_width - style_.em, area.height});
         scene.shapes.insert(scene.shapes.end(), table.shapes.begin(), table.shapes.end());

@@ -234,8 +234,7 @@ class MoveList {
     }
 
     void message_menu(const PlayerMove& delivery, const sim::InFlight& in_flight) {
-        std::vector<FactLine> fields = message_facts(in_flight, true, style_.catalog);
-        fields.pop_back(); // the time of sending means nothing in a challenge
+        const std::vector<FactLine> fields = message_fields(in_flight.message, true, style_.catalog);
         text_colored(title_of(render::MessageTarget{in_flight.id}, attempt_.world(), style_.catalog), theme_.text);
         {
             const CompactRows compact;

@@ -10,6 +10,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
+#include "render/log_table.h"
 
 namespace app {
 namespace {
@@ -24,10 +25,17 @@ float quiz_row_pitch(const Style& style, bool is_crowded) {
     return is_crowded ? 3.2F : 4.0F;
 }
 
+// Returns the height in em of the indexes and, if one of the rows is a request, of its labels.
+float height_above_rows(const Quiz& quiz, std::size_t rows) {
+    const bool has_request =
+        rows > 1 && quiz.is_about_message() && (!quiz.is_about_reply() || quiz.is_about_rejection());
+    return 1.3F + (has_request ? render::kMessageLabelHeight : 0);
+}
+
 float table_height(const Style& style, std::size_t rows, const Quiz& quiz) {
     const bool is_crowded = quiz.is_about_message() && rows > 3;
     const float pitch = quiz_row_pitch(style, is_crowded);
-    return style.em * (1.3F + pitch * static_cast<float>(rows));
+    return style.em * (height_above_rows(quiz, rows) + pitch * static_cast<float>(rows));
 }
 
 // Returns the height of the table with the rows that the answer will add, so that nothing else moves then.
@@ -137,7 +145,8 @@ std::optional<std::string> quiz_choices(const Style& style, const Quiz& quiz, co
 
 void draw_asked_quiz(const Style& style, const Quiz& quiz) {
     const render::TermTable table = table_of(quiz);
-    const float height = style.em * (1.3F + 2.5F * static_cast<float>(table.rows.size()));
+    const float height =
+        style.em * (height_above_rows(quiz, table.rows.size()) + 2.5F * static_cast<float>(table.rows.size()));
     scene_item(style, render::term_table_scene(table, plain_view(style), {ImGui::GetContentRegionAvail().x, height}));
     for (const std::string& fact : quiz_facts(quiz, style.catalog))
         prose(style, fact, style.theme.text);

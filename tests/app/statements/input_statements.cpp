@@ -227,6 +227,14 @@ void add_client_and_time_inputs(Registry& registry) {
                               [](const Phrase&, const auto&, const sim::World& world) {
                                   return world.config.timing.back_up == raft::BackUp::Decrement;
                               });
+    registry.source("a change to the decrement, which random runs do not make", [](Moment& moment) {
+        sim::Timing timing = moment.world().config.timing;
+        timing.back_up = raft::BackUp::Decrement;
+        const sim::Input input = sim::SetTiming{timing};
+        const Recording changed = record_future(moment.world(), 0, std::span(&input, 1));
+        moment.check(app::timing_text(&moment.world().config.timing, timing, Moment::catalog()),
+                     {.event = &changed.events.at(0)});
+    });
     add_input<sim::SetTiming>(registry, {"input.timing_back_by_term"},
                               [](const Phrase&, const auto&, const sim::World& world) {
                                   return world.config.timing.back_up == raft::BackUp::ByTerm;

@@ -335,6 +335,18 @@ std::vector<Index> probes_of(const AboutLogs& about) {
     return probes;
 }
 
+std::uint64_t rejections_with_decrement(raft::Node leader, raft::Node follower, raft::Message request) {
+    leader.options.back_up = raft::BackUp::Decrement;
+    raft::Effects effects;
+    for (std::uint64_t rejections = 0;; ++rejections) {
+        raft::step(follower, raft::Received{request}, effects);
+        const raft::Message reply = effects.messages.at(0);
+        if (raft::acknowledged_by(reply.body)) return rejections;
+        raft::step(leader, raft::Received{reply}, effects);
+        request = effects.messages.at(0);
+    }
+}
+
 void add_repairs(Registry& registry) {
     add_about_logs(registry, {"exam.repair_begins"}, [](const AboutLogs& about) {
         const raft::Log& log = about.example.run->end.servers[about.said.node("leader")].node.log;
@@ -352,6 +364,15 @@ void add_repairs(Registry& registry) {
     add_about_logs(registry, {"exam.skips"}, [](const AboutLogs& about) {
         const std::vector<Index> probes = probes_of(about);
         return probes.at(1) == about.log("follower").size() && probes[0] > probes[1] + 1;
+    });
+    add_about_logs(registry, {"exam.paper_rejections"}, [](const AboutLogs& about) {
+        const Step& first = **std::ranges::find_if(about.example.run->steps, [](const auto& step) {
+            return !step->sent.empty() && !sim::summarize(step->sent[0].body).positive &&
+                   raft::is_replication_reply(step->sent[0].body);
+        });
+        const raft::Node& leader = first.world.servers[first.message->from].node;
+        return leader.next_index[first.node] == about.said.number("next") &&
+               rejections_with_decrement(leader, first.before, *first.message) == about.said.number("count");
     });
     add_about_logs(registry, {"exam.end_repair"}, [](const AboutLogs& about) {
         const auto& servers = about.example.run->end.servers;

@@ -21,6 +21,7 @@ class Recorder final : public sim::StepObserver {
     void on_step(const sim::World& world, const sim::StepReport& report) override {
         Step& step = *current_step();
         step.node = report.node;
+        step.cause = report.cause;
         step.repeat = step_with(report.event);
         if (const auto* received = std::get_if<raft::Received>(&report.event)) step.message = received->message;
         step.timer_fired = std::holds_alternative<raft::TimerFired>(report.event);

@@ -17,6 +17,7 @@ namespace app_tests::statements {
 // One step of a node.
 struct Step {
     raft::NodeId node = raft::kNobody;
+    std::uint64_t cause = 0; // the number of the event that triggered it
     bool timer_fired = false;
     std::optional<raft::Message> message = {}; // the message that it received
     raft::Node before = {};

@@ -142,6 +142,8 @@ TEST(ReadScenario, reads_replication_and_disk_settings_from_timing) {
     EXPECT_EQ(first.max_entries, 2U);
     EXPECT_EQ(first.back_up, raft::BackUp::ByOne);
     EXPECT_EQ(std::get<SetTiming>(scenario.inputs[1].input).timing.max_entries, 0U);
+    const Scenario literal = read(scenario_with(R"("timing": {"back_up": "decrement"})"));
+    EXPECT_EQ(read(file::write_compactly(literal)).config.timing.back_up, raft::BackUp::Decrement);
     EXPECT_EQ(problem_of(scenario_with(R"("timing": {"back_up": "two"})")).location, "timing.back_up");
     const Scenario slow =
         read(scenario_with(R"("timing": {"disk_ms": 12.5}, "inputs": [{"at": 10, "do": "timing", "disk_ms": 0}])"));

@@ -8,7 +8,8 @@ CommandState command_state(const RunContext& context) {
     return {.session = context.session,
             .world = context.world,
             .view_state = context.view_state,
-            .has_lesson = context.lesson != nullptr};
+            .has_lesson = context.lesson != nullptr,
+            .message = context.data.message};
 }
 
 void command_item(const Style& style, CommandState state, Command command, Actions& actions, const CommandItem& item) {
@@ -27,6 +28,15 @@ void command_item(const Style& style, CommandState state, Command command, Actio
 void command_item(const Style& style, const RunContext& context, Command command, Actions& actions,
                   const CommandItem& item) {
     command_item(style, command_state(context), command, actions, item);
+}
+
+void log_view_items(const Style& style, const CommandState& state, Actions& actions) {
+    const auto item = [&](Command command, bool is_on) {
+        command_item(style, state, command, actions, {.checked = is_on});
+        mark_item_on(is_on);
+    };
+    item(Command::LogTable, state.view_state.shows_log_table);
+    item(Command::Variables, state.view_state.shows_log_table && state.view_state.shows_variables);
 }
 
 void input_item(const Style& style, const std::string& label, const sim::World& world, const sim::Input& input,

@@ -20,6 +20,9 @@ void command_item(const Style& style, CommandState state, Command command, Actio
 void command_item(const Style& style, const RunContext& context, Command command, Actions& actions,
                   const CommandItem& item = {});
 
+// Adds the items that choose how the logs are shown.
+void log_view_items(const Style& style, const CommandState& state, Actions& actions);
+
 void input_item(const Style& style, const std::string& label, const sim::World& world, const sim::Input& input,
                 Actions& actions, const char* shortcut = nullptr);
 

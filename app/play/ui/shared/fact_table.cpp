@@ -33,15 +33,16 @@ void fact_card(const Style& style, const render::Target& target, const sim::Worl
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
         text_colored(title_of(target, world, style.catalog), style.theme.text);
     }
+    if (detail == FactDetail::Title) return;
     const auto lines = facts_of(target, world, style.catalog);
     const TextStyle text_style(style, kSmall);
     if (!lines.empty()) fact_table(style, lines, detail);
 }
 
-void fact_tooltip(const Style& style, const render::Target& target, const sim::World& world) {
+void fact_tooltip(const Style& style, const render::Target& target, const sim::World& world, FactDetail detail) {
     push_popup_style(style);
     if (ImGui::BeginTooltip()) {
-        fact_card(style, target, world);
+        fact_card(style, target, world, detail);
         ImGui::EndTooltip();
     }
     pop_popup_style();

@@ -8,13 +8,14 @@
 
 namespace app {
 
-// `Meanings` adds an explanation to each line.
-enum class FactDetail { Values, Meanings };
+// `Title` leaves out the lines of a card, and `Meanings` adds an explanation to each.
+enum class FactDetail { Title, Values, Meanings };
 void fact_card(const Style& style, const render::Target& target, const sim::World& world,
                FactDetail detail = FactDetail::Values);
 
 // Shows the same card as a tooltip. Call set_next_window_beside first to position it beside the item.
-void fact_tooltip(const Style& style, const render::Target& target, const sim::World& world);
+void fact_tooltip(const Style& style, const render::Target& target, const sim::World& world,
+                  FactDetail detail = FactDetail::Values);
 
 void fact_table(const Style& style, std::span<const FactLine> lines);
 void fact_table(const Style& style, std::span<const FactLine> lines, FactDetail detail);

@@ -163,21 +163,6 @@ void node_card_buttons(const Style& style, const RunContext& context, raft::Node
     command_button(style, context, Command::AskWhy, "card.why", node, actions);
 }
 
-void message_buttons(const Style& style, const sim::World& world, sim::MessageId message, Actions& actions) {
-    const auto button = [&](std::string_view key, const char* id, const sim::Input& input) {
-        ImGui::BeginDisabled(!sim::valid(world, input) || !sim::has_effect(world, input));
-        const bool pressed = ImGui::Button(style.imgui_label(key, id).c_str());
-        ImGui::EndDisabled();
-        explain_disabled(style, read_only_reason(world), actions);
-        ImGui::SameLine(0, style.em * 0.4F);
-        if (!pressed) return;
-        actions.emplace_back(CloseActionCard{});
-        actions.emplace_back(ApplyInputs{input});
-    };
-    button("menu.drop", "drop_this", sim::Drop{message});
-    button("menu.deliver", "deliver_this", sim::Deliver{message});
-}
-
 // With a mouse, the facts are in a tooltip. A touch screen has no hovering, so the card shows them.
 void card_title(const Style& style, const RunContext& context, const render::Target& target) {
     if (style.touch_size > 0) {
@@ -230,8 +215,6 @@ void action_card(const Style& style, const RunContext& context, const render::Ta
         card_title(style, context, target);
         if (const auto* node = std::get_if<render::NodeTarget>(&target)) {
             node_card_buttons(style, context, node->node, actions);
-        } else if (const auto* message = std::get_if<render::MessageTarget>(&target)) {
-            message_buttons(style, context.world, message->message, actions);
         } else {
             target_question_buttons(style, context, target, actions);
         }

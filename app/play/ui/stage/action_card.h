@@ -24,7 +24,7 @@ struct StageOnScreen {
 void position_next_window(const Style& style, const StageOnScreen& stage, const render::Rect& anchor,
                           const char* window_name);
 
-// The card that opens on a click on a node, an entry or a message. It offers the most common actions.
+// The card that opens on a click on a node or an entry. It offers the most common actions.
 // `anchor` is the target's rectangle in scene coordinates. The card closes when the mouse leaves both it and the
 // target; on a touch screen, with the next tap elsewhere.
 void action_card(const Style& style, const RunContext& context, const render::Target& target,

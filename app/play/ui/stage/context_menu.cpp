@@ -1,4 +1,5 @@
 #include "app/play/ui/stage/context_menu.h"
+#include "app/play/commands/message_commands.h"
 
 #include <array>
 
@@ -253,7 +254,8 @@ void delay_menu(const Style& style, const sim::World& world, sim::MessageId mess
     }
 }
 
-void message_context_menu(const Style& style, const sim::World& world, sim::MessageId message, Actions& actions) {
+void message_context_menu(const Style& style, const RunContext& context, sim::MessageId message, Actions& actions) {
+    const sim::World& world = context.world;
     const sim::InFlight* found = world.network.find(message);
     if (found == nullptr) return;
     if (const std::string reason = undeliverable_reason(style, world, *found); !reason.empty()) {
@@ -264,6 +266,9 @@ void message_context_menu(const Style& style, const sim::World& world, sim::Mess
     input_item(style, style.imgui_label("menu.drop", "drop"), world, sim::Drop{message}, actions);
     delay_menu(style, world, message, actions);
     input_item(style, style.imgui_label("menu.copy", "copy"), world, sim::Copy{message}, actions);
+    const bool is_open = context.view_state.open_message() == message;
+    if (!is_open && ImGui::MenuItem(style.imgui_label("menu.open_card", "open_card").c_str()))
+        append(actions, Outcome{open_message(message, context.session, context.lesson_in_control())});
 }
 
 void menu_header(const Style& style, const ViewState& view_state, const render::Target& target,
@@ -295,7 +300,7 @@ void target_menu(const Style& style, const RunContext& context, const render::Ta
             [&](const render::EntryTarget& entry_target) { node_menu(style, context, entry_target.node, actions); },
             [&](const render::LinkTarget& link_target) { link_menu(style, world, link_target, actions); },
             [&](const render::MessageTarget& message_target) {
-                message_context_menu(style, world, message_target.message, actions);
+                message_context_menu(style, context, message_target.message, actions);
             },
             [&](const render::ClientTarget& client_target) {
                 client_menu(style, view_state, world, client_target.client, actions);

@@ -82,6 +82,7 @@ void log_scrolling(const Style& style, const render::LogWindow& logs, Actions& a
 bool corner_buttons(const Style& style, const RunContext& context, const render::Scene& stage,
                     const render::StageLayout& layout, Actions& actions) {
     if (stage.logs.hides_entries()) log_scrolling(style, stage.logs, actions);
+    if (stage.card.replaces_ring) return false;
     const float height = ImGui::GetFrameHeight();
     const float left = std::round(0.5F * style.em);
 

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "app/framework/ui/widgets.h"
+#include "app/play/commands/message_commands.h"
 #include "app/play/commands/step_commands.h"
 #include "app/play/panel_data/why_data.h"
 #include "app/play/ui/shared/context_menus.h"
@@ -12,6 +13,7 @@
 #include "app/play/ui/shared/scene_view.h"
 #include "app/play/ui/stage/action_card.h"
 #include "app/play/ui/stage/context_menu.h"
+#include "app/play/ui/stage/message_card_buttons.h"
 #include "app/play/ui/stage/request_box.h"
 #include "raft/sim/capabilities.h"
 #include "render/draw.h"
@@ -66,7 +68,7 @@ void position_tooltip(const Style& style, const StageOnScreen& stage, const Keyb
 }
 
 // With keyboard navigation, the focused item counts as hovered. Enter opens its menu, or chooses it if it answers a
-// lesson's question.
+// lesson's question. On a message, it opens the card too.
 void handle_stage_keys(const KeyboardTargets& keys, const RunContext& context, Actions& actions) {
     if (keys.focused && keys.focused != context.view_state.hovered) actions.emplace_back(Hover{keys.focused});
     if (keys.focused && menu_key_pressed()) actions.emplace_back(OpenMenu{keys.focused});
@@ -77,6 +79,8 @@ void handle_stage_keys(const KeyboardTargets& keys, const RunContext& context, A
         actions.emplace_back(Select{keys.pressed});
     const bool is_answer = context.lesson != nullptr && context.lesson->is_asking() &&
                            choice_at(*context.lesson->content().question, *keys.pressed).has_value();
+    if (const auto* message = std::get_if<render::MessageTarget>(&*keys.pressed))
+        actions.emplace_back(OpenMessage{message->message});
     if (!is_answer) actions.emplace_back(OpenMenu{*keys.pressed});
 }
 
@@ -115,7 +119,8 @@ struct Pointer {
 Pointer pointer_at(const Style& style, const RunContext& context, const render::View& view, const render::Scene& scene,
                    render::Point mouse) {
     const bool is_asking = context.lesson_in_control() && context.lesson->is_asking();
-    const bool is_in_table = scene.logs.area.contains(mouse) || view.log_panel.contains(mouse);
+    const bool is_in_table = scene.logs.area.contains(mouse) || view.log_panel.contains(mouse) ||
+                             scene.card.area.contains(mouse) || scene.card.replaces_ring;
     if (!sim::Capabilities(context.world).accepts_inputs() || is_asking || !view.visible.links || is_in_table)
         return {mouse, render::hit_test(scene, mouse, style.touch_size)};
     const auto exact = render::hit_test(scene, mouse);
@@ -150,7 +155,7 @@ void begin_gesture(const render::Scene& scene, const sim::World& world, const Po
     }
 }
 
-// In manual mode, a click on a message delivers it. Returns whether this click did.
+// In manual mode, a click on a message delivers it, and an open card shows the result. Returns whether this click did.
 bool deliver_clicked(const std::optional<render::Target>& target, const ManualMode* manual, const ViewState& view_state,
                      Actions& actions) {
     if (manual == nullptr || !target || !std::holds_alternative<render::MessageTarget>(*target)) return false;
@@ -158,6 +163,8 @@ bool deliver_clicked(const std::optional<render::Target>& target, const ManualMo
         if (target_of(manual->choices[i]) != *target) continue;
         for (Action& action : trigger_event(*manual, i, view_state))
             actions.push_back(std::move(action));
+        if (view_state.open_message() != 0)
+            actions.emplace_back(OpenMessage{std::get<render::MessageTarget>(*target).message});
         return true;
     }
     return false;
@@ -181,11 +188,11 @@ void select_clicked_target(const Pointer& pointer, const RunContext& context, Ac
     const std::optional<render::Target>& target = pointer.target;
     const bool is_node = target && std::holds_alternative<render::NodeTarget>(*target);
     const bool is_entry = target && std::holds_alternative<render::EntryTarget>(*target);
-    const bool is_message = target && std::holds_alternative<render::MessageTarget>(*target);
-    actions.emplace_back(
-        Select{.target = pointer.link ? std::nullopt : target, .opens_card = is_node || is_entry || is_message});
-    // Pause, or the message would arrive before the user has read its card.
-    if (is_message && context.session.playing() && !context.lesson_in_control()) actions.emplace_back(PlayOrPause{});
+    if (const auto* message = target ? std::get_if<render::MessageTarget>(&*target) : nullptr) {
+        append(actions, Outcome{open_message(message->message, context.session, context.lesson_in_control())});
+    } else {
+        actions.emplace_back(Select{.target = pointer.link ? std::nullopt : target, .opens_card = is_node || is_entry});
+    }
 }
 
 void handle_stage_mouse(const Pointer& pointer, const RunContext& context, bool has_key_focus, const ManualMode* manual,
@@ -246,6 +253,8 @@ render::View view_of_stage(const Style& style, const RunContext& context, const 
                            const StageSpace& space, const std::optional<ManualMode>& manual) {
     render::View view = view_of(style, context.view_state, context.session.speed(), focus);
     view.violation = context.data.violation;
+    if (context.data.comparison == nullptr) view.variables_before_step = context.data.variables_before_step;
+    add_message_card(view, context);
     if (context.data.why != nullptr && context.data.why->answer) {
         for (const ReasonText& reason : context.data.why->answer->reasons)
             view.numbered.push_back(reason.target.value_or(render::TimeTarget{}));
@@ -285,7 +294,9 @@ void draw_stage_popups(const Style& style, const RunContext& context, const Stag
     const bool shows_tooltip = (under_mouse || keys.focused) && !view_state.menu_open && !dragging && !has_card;
     if (view_state.hovered && view_state.hovered_for >= kHoverDelay && shows_tooltip) {
         position_tooltip(style, stage, keys, *view_state.hovered);
-        fact_tooltip(style, *view_state.hovered, context.world);
+        // The fields of a message are on its card, where they cover no log.
+        const bool is_message = std::holds_alternative<render::MessageTarget>(*view_state.hovered);
+        fact_tooltip(style, *view_state.hovered, context.world, is_message ? FactDetail::Title : FactDetail::Values);
     }
     // The menu opens beside its target, unless it was requested in a list: then it opens there.
     const bool requested_here = under_mouse || view_state.keyboard_focus;
@@ -341,6 +352,7 @@ render::Scene stage(const Style& style, const RunContext& context, const LessonF
         actions.emplace_back(Hover{});
     }
     handle_stage_keys(keys, context, actions);
+    message_card_buttons(style, context, scene.card, corner, actions);
     draw_stage_popups(style, context, StageOnScreen{scene, corner, size, top}, keys, under_mouse, actions);
     return scene;
 }

@@ -181,12 +181,13 @@ void time_bar(const Style& style, const RunContext& context, const TimeBarPlan& 
     }
     // A narrow window has the logs as a table in any case.
     if (ImGui::GetWindowWidth() >= kMinWidthForLogsButton * style.em && !context.lesson_in_control()) {
-        const std::string logs_label = style.imgui_label("logs.show_logs", "log_table");
-        right -= button_width(style, logs_label);
+        right -= menu_button_width(style, style.text("logs.show_logs"));
         ImGui::SetCursorPos({right, y});
-        if (flat_button(style, logs_label.c_str()))
-            actions.emplace_back(ShowLogTable{!context.view_state.shows_log_table});
-        item_tooltip(style, style.text("logs.switch"));
+        if (begin_menu_button(style, style.imgui_label("logs.show_logs", "log_table").c_str(), "###logs_menu")) {
+            log_view_items(style, command_state(context), actions);
+            ImGui::EndPopup();
+            pop_popup_style();
+        }
     }
 
     // A narrow bar has the time above the strip.

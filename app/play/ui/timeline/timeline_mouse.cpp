@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "app/framework/ui/widgets.h"
 #include "app/play/ui/shared/scene_view.h"
@@ -108,6 +109,24 @@ void handle_press(const RunContext& context, const MouseTarget& under_pointer, b
     if (under_pointer.item) press_item(*under_pointer.item, actions);
 }
 
+// The card opens when the button is released, because a drag of the playhead often begins on a message.
+void open_clicked_message(const RunContext& context, const DrawnTimeline& drawn, const MouseTarget& under_pointer,
+                          TimelineState& state, Actions& actions) {
+    if (drawn.branch != context.session.position().branch) return;
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
+        const auto* message =
+            under_pointer.item ? std::get_if<render::MessageTarget>(&under_pointer.item->target) : nullptr;
+        const bool is_plain_click = !ImGui::GetIO().KeyShift && !ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left);
+        state.pressed_message.reset();
+        if (message != nullptr && is_plain_click) state.pressed_message = under_pointer.item;
+    }
+    if (!ImGui::IsMouseReleased(ImGuiMouseButton_Left)) return;
+    const std::optional<render::TimelineItem> item = std::exchange(state.pressed_message, std::nullopt);
+    if (!item || !state.pressed_on_item) return;
+    actions.emplace_back(StepTo{item->at}); // the run may have played on while the button was down
+    actions.emplace_back(OpenMessage{std::get<render::MessageTarget>(item->target).message});
+}
+
 // If items move under a stationary mouse, the hovered item stays the same and its data is updated.
 void update_hovered(const DrawnTimeline& drawn, const MouseTarget& under_pointer, TimelineState& state) {
     const ImVec2 moved_by = ImGui::GetIO().MouseDelta;
@@ -170,6 +189,7 @@ void handle_timeline_mouse(const RunContext& context, const DrawnTimeline& drawn
         handle_press(context, under_pointer, mouse.x < lanes.x, state, actions);
     }
     if (ImGui::IsMouseDragging(ImGuiMouseButton_Left)) state.pressed_on_item = false;
+    open_clicked_message(context, drawn, under_pointer, state, actions);
     const bool scrubbing =
         is_dragged(ImGuiMouseButton_Left) && !io.KeyShift && !state.pressed_on_item && !state.pressed_on_names;
     if (scrubbing && at != context.session.now()) actions.emplace_back(GoTo{at});

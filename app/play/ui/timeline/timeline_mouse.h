@@ -25,7 +25,8 @@ struct TimelineState {
     bool pressed_on_item = false;
     bool pressed_on_names = false;   // the press was on the names of the lanes, so the playhead does not move at all
     sim::Time time_before_press = 0; // the current time before the press
-    std::optional<ShowTimeRange> previous_range; // the range that the next double click returns to
+    std::optional<render::TimelineItem> pressed_message = {}; // its card opens when the button is released
+    std::optional<ShowTimeRange> previous_range;              // the range that the next double click returns to
 };
 
 // A timeline as it was drawn in this frame.

@@ -80,6 +80,12 @@ TEST(ClusterPreset, sets_only_its_own_fields) {
     }
 }
 
+TEST(ClusterForm, the_preset_of_the_paper_decrements_next_index) {
+    app::ClusterForm form;
+    app::apply_preset(form, *std::ranges::find(sim::kClusterPresets, "paper", &sim::ClusterPreset::id));
+    EXPECT_EQ(form.back_up, raft::BackUp::Decrement);
+}
+
 // The only acceptable warning: with the paper's heartbeat interval, one lost heartbeat may trigger an election.
 TEST(ClusterPreset, elects_leaders_on_the_default_network) {
     for (const sim::ClusterPreset& preset : sim::kClusterPresets) {

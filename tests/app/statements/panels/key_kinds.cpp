@@ -27,8 +27,7 @@ void add_labels(Registry& registry) {
     registry.labels(
         {"hand.does*", "hand.drops*", "hand.ends*", "hand.next", "hand.others*", "hand.plays*", "hand.waits"});
     registry.labels({"logs.commit", "logs.match", "logs.next", "logs.term", "logs.value", "logs.vote"});
-    registry.labels(
-        {"logs.index", "logs.earlier", "logs.later", "logs.name_*", "logs.show_logs", "logs.committed", "logs.switch"});
+    registry.labels({"logs.index", "logs.earlier", "logs.later", "logs.name_*", "logs.show_logs", "logs.committed"});
     registry.labels({"node.answer", "node.being_written", "node.client", "node.covered", "node.follower",
                      "node.followers", "node.in_memory", "node.last_request", "node.log", "node.needed", "node.on_disk",
                      "node.parts", "node.sessions", "node.votes", "node.written", "node.written_next"});

@@ -397,7 +397,7 @@ void check_messages(Moment& moment) {
         const render::MessageTexts texts = render::message_texts(world, sent->in_flight.message, catalog);
         if (seen.size() == 60 || !seen.insert(texts.full).second) continue;
         check(moment, texts.full + texts.brief, {.message = &sent->in_flight});
-        check(moment, app::message_facts(sent->in_flight, true, catalog), {.message = &sent->in_flight});
+        check(moment, app::message_fields(sent->in_flight.message, true, catalog), {.message = &sent->in_flight});
     }
     const sim::MessageId id = 1 + moment.seed() % world.network.next_id();
     check(moment, app::title_of(render::MessageTarget{id}, world, catalog), {.inputs = {sim::Drop{id}}});

@@ -1,12 +1,11 @@
-// A click on a node, an entry or a message opens a card with the most common actions. An entry's card asks why it is
-// not committed; a message's card can drop it.
+// A click on a node or an entry opens a card with the most common actions. An entry's card asks why it is not
+// committed.
 #include <gtest/gtest.h>
 #include <imgui_internal.h>
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
-#include <vector>
 
 #include "app/framework/ui/style.h"
 #include "tests/app/interface.h"
@@ -41,29 +40,6 @@ TEST(EntryCard, asks_why_the_entry_is_not_committed) {
     EXPECT_FALSE(ui.exists("card.why_1"));
 }
 
-TEST(MessageCard, pauses_playback_and_drops_one_message) {
-    Interface ui;
-    const sim::InFlight* message = nullptr;
-    for (sim::Time at = 600 * kMs; message == nullptr; at += kMs) {
-        ui.pause_at(at);
-        for (const sim::InFlight* in_flight : ui.world().network.in_flight()) {
-            if (at - in_flight->sent > 4 * kMs) message = in_flight; // far enough from its sender
-        }
-    }
-    const sim::MessageId id = message->id;
-    const std::size_t count = ui.world().network.in_flight_count();
-    ui.apply(app::SetSpeed{0.0001});
-    ui.apply(app::PlayOrPause{});
-    ASSERT_TRUE(ui.session().playing());
-    ui.click_at(ui.on_stage(render::MessageTarget{id}));
-    EXPECT_FALSE(ui.session().playing()) << "it would arrive before the card is read";
-    ASSERT_TRUE(ui.exists("drop_this"));
-    ui.click("drop_this");
-    EXPECT_FALSE(ui.exists("drop_this"));
-    EXPECT_EQ(ui.world().network.find(id), nullptr);
-    EXPECT_EQ(ui.world().network.in_flight_count(), count - 1);
-}
-
 // Returns the distance from the card to the nearest node; negative if the card covers it.
 float card_clearance(Interface& ui) {
     const ImGuiWindow* card = app_tests::window_of("###card of");
@@ -90,25 +66,6 @@ TEST(Card, covers_no_node) {
         ui.click_at(ui.on_stage(render::EntryTarget{leader, 1}));
         EXPECT_GT(card_clearance(ui), 0) << "entry, " << size.x;
     }
-}
-
-TEST(Card, card_of_a_message_between_nodes_covers_no_node) {
-    Interface ui({.scenario = app_tests::quiet_scenario(), .size = {1280, 720}});
-    int checked = 0;
-    for (sim::Time at = 600 * kMs; at < 650 * kMs; at += 5 * kMs) {
-        ui.pause_at(at);
-        std::vector<sim::MessageId> midway;
-        for (const sim::InFlight* in_flight : ui.world().network.in_flight())
-            if (at - in_flight->sent > 4 * kMs) midway.push_back(in_flight->id);
-        for (const sim::MessageId id : midway) {
-            ui.click_at(ui.on_stage(render::MessageTarget{id}));
-            if (!ui.exists("drop_this")) continue; // the message is so near a node that the click hits the node
-            EXPECT_GT(card_clearance(ui), 0) << "message " << id << " at " << at;
-            ui.move_to({5, 5});
-            ++checked;
-        }
-    }
-    EXPECT_GT(checked, 3);
 }
 
 } // namespace

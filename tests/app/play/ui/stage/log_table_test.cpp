@@ -54,9 +54,9 @@ TEST(LogTableInWindow, key_and_button_move_the_logs_beside_the_nodes_and_back) {
     EXPECT_FALSE(shows_table(ui));
     EXPECT_TRUE(shows(ui, render::EntryTarget{0, 4}));
     EXPECT_EQ(ui.rect_of("log_table"), button);
-    ui.click("log_table");
+    ui.choose({"log_table", "menu.log_table"});
     EXPECT_TRUE(shows_table(ui));
-    ui.click("log_table");
+    ui.choose({"log_table", "menu.log_table"});
     EXPECT_FALSE(shows_table(ui));
 }
 

@@ -133,7 +133,7 @@ TEST(Timeline, card_of_a_lost_message_gives_the_reason) {
     EXPECT_TRUE(checked);
 }
 
-TEST(Timeline, click_on_an_arrow_goes_to_its_send_time_and_selects_the_message) {
+TEST(Timeline, click_on_an_arrow_goes_to_its_send_time_and_opens_the_message) {
     Interface ui;
     ui.pause_at(600 * kMs);
     show_range(ui, 300 * kMs, 600 * kMs);
@@ -145,6 +145,7 @@ TEST(Timeline, click_on_an_arrow_goes_to_its_send_time_and_selects_the_message) 
     const auto* message = std::get_if<render::MessageTarget>(&arrow->item.target);
     ASSERT_NE(message, nullptr);
     EXPECT_NE(ui.world().network.find(message->message), nullptr);
+    EXPECT_EQ(ui.view_state().open_message(), message->message);
 }
 
 TEST(Timeline, lane_names_select_nodes_and_with_ctrl_filter_messages) {
