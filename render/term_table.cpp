@@ -65,7 +65,7 @@ LogRow to_log_row(const TermTable& table, const TermTable::Row& row, const View&
     LogRow log_row{.node = {row.node}, .last = row.terms.size() + (has_placeholder ? 1 : 0)};
     if (!table.labels.empty()) log_row.label = table.labels[row.node];
     log_row.message = row.message;
-    if (std::ranges::count(row.highlighted, row.compared) == 0) log_row.outline = {row.compared, theme.accent};
+    log_row.outline = {row.compared, theme.accent};
     if (row.is_leader) log_row.node.role = DisplayedRole::Leader;
     log_row.cell_at = [&row, &theme, safety = safety_of(table, row)](raft::Index index) {
         return term_cell(row, safety, theme, index);

@@ -144,6 +144,9 @@ TermTable answered_table_of(const Quiz& quiz) {
     if (quiz.retry) table.rows.push_back(request_row(quiz.node.id, *quiz.retry));
     if (std::holds_alternative<raft::AppendEntries>(quiz.message.body))
         table.rows.push_back(node_row(quiz.after, "quiz.row_after"));
+    // The node may have stopped before it compared the logs, so only the highlights remain.
+    for (TermTable::Row& row : table.rows)
+        row.compared = 0;
     return table;
 }
 

@@ -30,6 +30,7 @@
 #include "app/play/ui/timeline/timeline_panel.h"
 #include "raft/sim/capabilities.h"
 #include "render/cluster_logs.h"
+#include "render/message_card.h"
 #include "render/stage/violation_picture.h"
 #include "render/stage_scene.h"
 
@@ -259,7 +260,10 @@ void RunLayout::lay_out_message_card() {
     const float height = std::ceil(render::card_column_height(view, nodes, width, kPitchAboveSidePanel));
     const bool has_space_for_panel = has_column && middle.y - height >= kMinSidePanelHeight * style_.em;
     if (has_space_for_panel && is_side_beside) {
-        card_column_ = {width, height};
+        // In a tall window, the table keeps its size when the card opens.
+        const float with_usual_table = std::ceil(log_panel_height(middle.y) + render::message_card_height(view, width));
+        card_column_ = {width,
+                        std::max(height, std::min(with_usual_table, middle.y - kMinSidePanelHeight * style_.em))};
         return;
     }
     if (!is_opened_by_user) return;
