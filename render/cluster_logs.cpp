@@ -104,6 +104,8 @@ std::vector<LogRow> cluster_log_rows(const StageCanvas& canvas, const raft::Node
     for (raft::NodeId node = 0; node < canvas.world.node_count(); ++node) {
         LogRow& row = rows.emplace_back(log_row_of(canvas.world, canvas.view, node));
         add_remark(canvas, row);
+        // In the low rows above a card, removed entries would cover the new ones, so they fade while they fall.
+        if (canvas.view.message_card != nullptr && !canvas.view.step) row.removed.opacity *= 1 - row.removed.fall;
         if (!is_follower_of(leader, node)) continue;
         row.match_index = leader->match_index[node];
         if (sim::Capabilities(canvas.world).knows(sim::Detail::Next)) row.next_index = leader->next_index[node];
@@ -179,9 +181,6 @@ void add_marks_of_step(const StageCanvas& canvas, const raft::Node* leader, std:
 void add_message_row(const StageCanvas& canvas, const MessageCard& card, std::vector<LogRow>& rows) {
     LogRow message = message_row_of(card, canvas.themes.normal);
     const raft::Index compared = card.comparison->receiver_index;
-    // The card says which entries were removed. In the low rows above it, they would cover the new ones.
-    LogRow::Removed& removed = rows[card.message.to].removed;
-    if (!canvas.view.step) removed.opacity *= 1 - removed.fall;
     rows[card.message.to].outline = {compared, message.outline.color};
     const raft::Index named = std::max<raft::Index>(1, card.comparison->named.index);
     rows.front().focus = compared == 0 ? named : std::min(named, compared);
