@@ -19,7 +19,7 @@ constexpr float kCardSectionGap = 0.35F;
 constexpr float kVerdictWidth = 1.5F;
 constexpr float kCardColumnGap = 0.9F;
 
-// The lesson's large text then tells the outcome, and the table needs the space.
+// Such a card leaves out its outcome: the lesson's large text tells it, and the table needs the space.
 bool is_presented_by_lesson(const View& view) {
     return view.presenting && view.step && view.card_button_height <= 0;
 }

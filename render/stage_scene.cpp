@@ -82,7 +82,7 @@ void split_column(const View& view, int nodes, Rect column, StageAreas& areas) {
 }
 
 // The card goes below the table: beside the ring, or else below it. Only if both fail does it take the ring's place.
-// The result has no card if that is left out.
+// A card without buttons never does so; the result is then empty.
 StageAreas areas_with_card(const View& view, int nodes, Rect whole) {
     constexpr float kMinRingHeight = 13;         // em
     constexpr float kMinPresentedRingHeight = 8; // em

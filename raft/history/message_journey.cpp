@@ -38,7 +38,7 @@ bool is_reply_to(const raft::Message& reply, const raft::Message& request) {
            (answered != nullptr && answered->client == asked->client && answered->request == asked->request);
 }
 
-// A client's next request counts whichever node it goes to.
+// Returns whether the request has the same caller and callee as the earlier message. A client may call any node.
 bool is_request_after(const raft::Message& request, const raft::Message& earlier) {
     if (raft::is_reply(request.body)) return false;
     if (raft::client_of(earlier) != 0) return raft::client_of(request) == raft::client_of(earlier);
@@ -87,7 +87,7 @@ class JourneyTracker final : public sim::StepObserver {
                 on_other_sent(transmission->in_flight, event.cause);
             }
         } else if (std::holds_alternative<sim::ClientEvent>(event.payload)) {
-            // A later retry has the same cause.
+            // The reply also causes the client's later retry, so the time must match too.
             const bool is_reaction = delivery_ != 0 && event.cause == delivery_ && event.at == journey_.landed_at;
             if (is_reaction && journey_.main_event == 0) journey_.main_event = event.number;
         }
@@ -123,7 +123,7 @@ class JourneyTracker final : public sim::StepObserver {
                                    [&](const sim::Server::BacklogEntry& entry) { return entry.in_flight.id == id_; });
     }
 
-    // Gives up kMaxEventsAhead events after the one with the number `event`.
+    // Plays while `goes_on` is true of the world, but at most until event number `event + kMaxEventsAhead`.
     void play_while(std::uint64_t event, const auto& goes_on) {
         while (goes_on(cursor_.world()) && cursor_.world().events < event + kMaxEventsAhead) {
             const sim::Time next = cursor_.next_time(inputs_);
@@ -190,7 +190,7 @@ class JourneyTracker final : public sim::StepObserver {
     sim::Cursor cursor_;
     MessageJourney journey_;
     std::vector<sim::InFlight> earlier_requests_; // the replayed AppendEntries up to the journey's end
-    std::uint64_t delivery_ = 0;                  // the number of that event
+    std::uint64_t delivery_ = 0;                  // the number of the delivery event; 0 until then
     raft::Node receiver_;                         // before it handles the message
 };
 

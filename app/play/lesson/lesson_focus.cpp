@@ -149,7 +149,7 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
 
 LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world) {
     LessonFocus focus = visible_parts(lesson, lesson.steps[step]);
-    // The question may be what will be sent.
+    // The card of a message that has not been sent yet could give the answer away.
     if (focus.message >= world.network.next_id()) focus.message = 0;
     add_choice_targets(focus, *lesson.step(step).question);
     add_logs(focus, lesson.step(step), world);

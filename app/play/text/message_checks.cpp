@@ -14,7 +14,7 @@ std::string field_text(std::string_view name, std::uint64_t value) {
     return std::string(name) + ' ' + std::to_string(value);
 }
 
-// An RPC's caller knows its request, so the replies of Figure 2 lack such a field.
+// Parentheses mark a field that the paper's replies do not have.
 std::string extra_field_text(std::string_view name, std::uint64_t value) {
     return '(' + field_text(name, value) + ')';
 }
@@ -301,7 +301,7 @@ class CheckRows {
         card_.rows.push_back({std::move(fields), std::move(state), verdict});
     }
 
-    // Outlines the two entries that the newest row compares.
+    // Outlines the two entries that the row added last compares.
     void compare(render::NamedEntry named, raft::Term term, raft::Index receiver_index) {
         const Verdict verdict = card_.rows.back().verdict;
         const bool is_compared = !card_.rows.back().state.empty() && verdict != Verdict::NotChecked;
@@ -369,7 +369,7 @@ class CheckRows {
             request.entries.empty()
                 ? text(known_.knows_all_entries() ? "opened.no_entries" : "opened.no_entries_reported")
                 : range_text("opened.carries", prev + 1, prev + request.entries.size());
-        // A conflict always leaves something to append, so the second rule speaks for both.
+        // A conflict always leaves something to append, so the verdict of AppendMissing covers the removal too.
         const bool is_flawed = step_.action(Rule::RemoveConflicts) == Verdict::Flawed;
         add({entries}, std::move(state), is_flawed ? Verdict::Flawed : step_.action(Rule::AppendMissing));
     }

@@ -78,7 +78,7 @@ void message_card_buttons(const Style& style, const RunContext& context, const r
     if (collects_accessibility()) accessible_text(spoken_text(*context.data.message_card, style.catalog), area);
     if (context.data.message == nullptr) return;
 
-    // The child window keeps clicks on the card from the stage below it.
+    // The card gets a child window, so that a click on it does not reach the stage.
     ImGui::SetCursorScreenPos({area.x, area.y});
     ImGui::BeginChild(
         "###message_card", {area.width, area.height}, ImGuiChildFlags_NavFlattened,
