@@ -294,12 +294,13 @@ void draw_cell(const LogCanvas& canvas, LogCell cell, const LogColumn& column, R
                    {1.2F * canvas.text_size, Weight::SemiBold, Align::Center, theme.muted_text});
 }
 
+// The outline keeps clear of the entry's own border, which says whether it is committed.
 void draw_outline(const LogCanvas& canvas, const LogRow::Outline& outline, const LogColumns& columns, Point corner) {
     const LogColumn* column = columns.find(outline.index);
     if (column == nullptr) return;
     const float size = canvas.text_size;
     canvas.scene.shapes.emplace_back(
-        Box{grown(box_of(canvas, *column, corner), 0.13F * size), 0.4F * size, kNone, {outline.color, 0.22F * size}});
+        Box{grown(box_of(canvas, *column, corner), 0.27F * size), 0.45F * size, kNone, {outline.color, 0.17F * size}});
 }
 
 // Writes the labels of a message's visible cells. A label that is wider than its cells grows away from the other one.
