@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "raft/sim/capabilities.h"
+#include "raft/sim/input_group.h"
 #include "raft/sim/lease.h"
 #include "raft/sim/membership.h"
 #include "raft/sim/world.h"
@@ -69,7 +70,7 @@ Outline::Outline(const sim::World& start)
       time_mode_(start.config.time_mode) {
     for (const sim::Server& server : start.servers)
         lanes_.emplace_back().push_back(span_of(start, server));
-    timings_.push_back({start.now, start.config.timing});
+    timings_.push_back({start.now, start.config.timing, sim::election_timeouts(start)});
     update_groups(sim::groups_of(start), start.now);
 }
 
@@ -121,7 +122,8 @@ void Outline::update_state(const sim::World& world, raft::NodeId node) {
 }
 
 void Outline::add_input(const sim::World& world, const sim::TraceEvent& event, const sim::InputApplied& applied) {
-    if (world.config.timing != timings_.back().timing) timings_.push_back({event.at, world.config.timing});
+    if (sim::traits_of(applied.input).acts_on == sim::ActsOn::Timing)
+        timings_.push_back({event.at, world.config.timing, sim::election_timeouts(world)});
     update_groups(sim::groups_of(world), event.at);
     marks_.push_back({.kind = Mark::Kind::ByUser,
                       .at = event.at,
@@ -192,6 +194,10 @@ void Outline::add_win(const Win& win) {
 const sim::Timing& Outline::timing_at(sim::Time at) const {
     const auto after = std::ranges::upper_bound(timings_, at, {}, &TimingChange::from);
     return std::prev(after)->timing;
+}
+
+sim::Range Outline::election_timeouts_at(sim::Time at) const {
+    return std::prev(std::ranges::upper_bound(timings_, at, {}, &TimingChange::from))->election_timeouts;
 }
 
 sim::Time Outline::longest_heartbeat(sim::Time from, sim::Time to) const {

@@ -109,6 +109,7 @@ class Outline {
 
     // Returns the timing in effect at a time. Single links may have their own latencies.
     const sim::Timing& timing_at(sim::Time at) const;
+    sim::Range election_timeouts_at(sim::Time at) const; // see sim::election_timeouts()
     // Returns the longest heartbeat interval in effect between two times.
     sim::Time longest_heartbeat(sim::Time from, sim::Time to) const;
 
@@ -122,6 +123,7 @@ class Outline {
     struct TimingChange {
         sim::Time from = 0;
         sim::Timing timing;
+        sim::Range election_timeouts;
     };
     struct Win {
         raft::Term term = 0;

@@ -53,7 +53,7 @@ sim::Time end_of_next_round(const Run& run, BranchTime position) {
         if (end && message != nullptr && message->in_flight.due != sim::kNever)
             end = std::max(*end, message->in_flight.due);
     };
-    const sim::Time latest = position.at + cursor.world().config.timing.election.max;
+    const sim::Time latest = position.at + sim::election_timeouts(cursor.world()).max;
     while (!end && cursor.now() <= latest && cursor.next_time(inputs) <= sim::kLatest)
         cursor.play(inputs, cursor.next_time(inputs), watch);
     return std::min(end.value_or(cursor.now()), sim::kLatest);

@@ -21,14 +21,22 @@ bool in_range(int percent) {
     return percent >= 0 && percent <= 100;
 }
 
-// Calls `visit` for every directed link that matches `from` and `to`; nullopt matches every node.
+// Calls `visit` for every directed link.
 template <class Visit>
-void for_each_link(int nodes, std::optional<NodeId> from, std::optional<NodeId> to, Visit visit) {
+void for_each_link(int nodes, Visit visit) {
     for (NodeId a = 0; a < nodes; ++a) {
         for (NodeId b = 0; b < nodes; ++b) {
-            if (a != b && (!from || *from == a) && (!to || *to == b)) visit(a, b);
+            if (a != b) visit(a, b);
         }
     }
+}
+
+// Calls `visit` for every directed link to which a Loss or a Latency applies.
+template <class Visit>
+void for_each_link(int nodes, const auto& input, Visit visit) {
+    for_each_link(nodes, [&](NodeId a, NodeId b) {
+        if (applies_to_link(input, a, b)) visit(a, b);
+    });
 }
 
 // Checks that the nodes of an input exist and that its numbers are in range.
@@ -39,6 +47,10 @@ struct IsValid {
     bool is_valid_node(std::optional<NodeId> id) const { return !id || is_valid_node(*id); }
     bool is_valid_link(std::optional<NodeId> from, std::optional<NodeId> to) const {
         return is_valid_node(from) && is_valid_node(to) && !(from && to && *from == *to);
+    }
+    bool names_message(const auto& input) const {
+        const auto& [from, to] = input.oldest_on;
+        return input.message > 0 ? !from && !to : from && to && is_valid_link(from, to);
     }
 
     bool operator()(const Kill& input) const { return is_valid_node(input.node); }
@@ -56,10 +68,10 @@ struct IsValid {
         return in_range(input.range, 0) && is_valid_link(input.from, input.to);
     }
     bool operator()(const Duplicate& input) const { return in_range(input.percent); }
-    bool operator()(const Deliver& input) const { return input.message > 0; }
-    bool operator()(const Drop& input) const { return input.message > 0; }
-    bool operator()(const Delay& input) const { return input.message > 0 && input.by > 0 && input.by <= kMaxTiming; }
-    bool operator()(const Copy& input) const { return input.message > 0; }
+    bool operator()(const Deliver& input) const { return names_message(input); }
+    bool operator()(const Drop& input) const { return names_message(input); }
+    bool operator()(const Delay& input) const { return names_message(input) && input.by > 0 && input.by <= kMaxTiming; }
+    bool operator()(const Copy& input) const { return names_message(input); }
     bool operator()(const Request& input) const {
         return input.client >= 1 && input.client <= kMaxClientId && (!input.to || *input.to < world.node_count());
     }
@@ -68,7 +80,10 @@ struct IsValid {
         return input.client >= 1 && input.client <= kMaxClientId && input.per_second <= kMaxLoadRate &&
                (!input.to || *input.to < world.node_count());
     }
-    bool operator()(const SetTiming& input) const { return sim::valid(input.timing); }
+    bool operator()(const SetTiming& input) const {
+        const bool resets_timeout = input.only_for && input.timing.election == kTimeoutOfCluster;
+        return is_valid_node(input.only_for) && (resets_timeout || sim::valid(input.timing));
+    }
     bool operator()(const EndWrite& input) const { return is_valid_node(input.node); }
     bool operator()(const SetTimeMode&) const { return true; }
     bool operator()(const TakeSnapshot& input) const { return is_valid_node(input.node); }
@@ -82,9 +97,10 @@ struct IsValid {
     bool operator()(const SetSnapshotEvery& input) const { return input.count <= kMaxSnapshotInterval; }
 };
 
-// Returns the input with kTheLeader replaced by the actual leader. Returns nullopt if there is no leader, if a link
-// would go from the leader to itself, or if the run is an imported trace, which cannot be changed.
-std::optional<Input> resolve_leader(const World& world, Input input) {
+// Returns the input with kTheLeader replaced by the actual leader, and with the number of its message. Returns nullopt
+// if there is no leader, if a link would go from the leader to itself, or if the run is an imported trace, which cannot
+// be changed.
+std::optional<Input> resolve(const World& world, Input input) {
     if (!Capabilities(world).accepts_inputs()) return std::nullopt;
     const std::optional<NodeId> leader = leader_even_if_paused(world);
     bool possible = true;
@@ -94,10 +110,15 @@ std::optional<Input> resolve_leader(const World& world, Input input) {
         if (leader) node = *leader;
     });
     if (!possible || !std::visit(IsValid{world}, input)) return std::nullopt;
+    const auto number_message = [&](auto& alternative) {
+        if constexpr (requires { alternative.oldest_on; })
+            alternative.message = message_meant(world, alternative.message, std::exchange(alternative.oldest_on, {}));
+    };
+    std::visit(number_message, input);
     return input;
 }
 
-// Decides whether an input would change the world. Requires an input that resolve_leader has returned.
+// Decides whether an input would change the world. Requires an input that resolve() has returned.
 struct HasEffect {
     const World& world;
 
@@ -122,14 +143,14 @@ struct HasEffect {
     bool operator()(const Loss& input) const {
         // An input that names no node also applies to the clients' connections.
         bool changes = !input.from && !input.to && world.network.client_loss_percent != input.percent;
-        for_each_link(world.node_count(), input.from, input.to,
+        for_each_link(world.node_count(), input,
                       [&](NodeId a, NodeId b) { changes |= world.network.link(a, b).loss_percent != input.percent; });
         return changes;
     }
     bool operator()(const Latency& input) const {
         if (!input.from && !input.to && world.config.timing.latency != input.range) return true;
         bool changes = false;
-        for_each_link(world.node_count(), input.from, input.to,
+        for_each_link(world.node_count(), input,
                       [&](NodeId a, NodeId b) { changes |= latency_of(a, b) != input.range; });
         return changes;
     }
@@ -157,7 +178,10 @@ struct HasEffect {
         if (input.per_second == 0) return current.is_active();
         return current.per_second != input.per_second || current.to != input.to || current.command != input.command;
     }
-    bool operator()(const SetTiming& input) const { return world.config.timing != input.timing; }
+    bool operator()(const SetTiming& input) const {
+        if (!input.only_for) return world.config.timing != input.timing;
+        return own_timeout(world, *input.only_for).value_or(kTimeoutOfCluster) != input.timing.election;
+    }
     bool operator()(const EndWrite& input) const { return write_in_progress(world, input.node) != nullptr; }
     bool operator()(const SetTimeMode& input) const { return world.config.time_mode != input.time_mode; }
     bool operator()(const TakeSnapshot& input) const {
@@ -215,8 +239,7 @@ struct Apply {
     void operator()(const T& input, const Input& variant) const {
         const Cuts current = cuts_of(world);
         const Cuts cuts = CutsAfter{current, world.node_count()}(input);
-        for_each_link(world.node_count(), {}, {},
-                      [&](NodeId a, NodeId b) { world.network.link(a, b).cut = cuts[a][b]; });
+        for_each_link(world.node_count(), [&](NodeId a, NodeId b) { world.network.link(a, b).cut = cuts[a][b]; });
         emit_input(variant);
         simulator.lose_on_cut_links();
     }
@@ -253,14 +276,14 @@ struct Apply {
     void operator()(const Loss& input, const Input& variant) const {
         const auto percent = static_cast<std::uint8_t>(input.percent);
         if (!input.from && !input.to) world.network.client_loss_percent = percent;
-        for_each_link(world.node_count(), input.from, input.to,
+        for_each_link(world.node_count(), input,
                       [&](NodeId a, NodeId b) { world.network.link(a, b).loss_percent = percent; });
         emit_input(variant);
     }
     void operator()(const Latency& input, const Input& variant) const {
         const bool everywhere = !input.from && !input.to;
         if (everywhere) world.config.timing.latency = input.range;
-        for_each_link(world.node_count(), input.from, input.to, [&](NodeId a, NodeId b) {
+        for_each_link(world.node_count(), input, [&](NodeId a, NodeId b) {
             world.network.set_latency(a, b, everywhere ? std::nullopt : std::optional(input.range));
         });
         emit_input(variant);
@@ -301,7 +324,12 @@ struct Apply {
         simulator.set_load(input);
     }
     void operator()(const SetTiming& input, const Input& variant) const {
-        const Timing before = std::exchange(world.config.timing, input.timing);
+        const Timing before = world.config.timing;
+        if (input.only_for) {
+            simulator.change_own_timeout(*input.only_for, input.timing.election);
+        } else {
+            world.config.timing = input.timing;
+        }
         update_node_options();
         revoke_leases(world);
         simulator.emit_input(affected_node, {.input = variant, .same_action = same_action, .timing_before = before});
@@ -349,6 +377,7 @@ struct Apply {
 
 // Returns the node that an input affects, or kNobody.
 struct AffectedNode {
+    NodeId operator()(const SetTiming& input) const { return input.only_for.value_or(raft::kNobody); }
     NodeId operator()(const auto& input) const {
         if constexpr (requires { input.node; }) return input.node;
         return raft::kNobody;
@@ -366,15 +395,27 @@ bool valid(const World& world, const Input& input) {
     return std::visit(IsValid{world}, input);
 }
 
+MessageId message_meant(const World& world, MessageId number, const OldestOnLink& link) {
+    if (number != 0) return number;
+    const auto actual = [&](std::optional<NodeId> node) {
+        return node == kTheLeader ? leader_even_if_paused(world) : node;
+    };
+    for (const InFlight* in_flight : world.network.in_flight()) {
+        if (in_flight->message.from == actual(link.from) && in_flight->message.to == actual(link.to))
+            return in_flight->id;
+    }
+    return 0;
+}
+
 bool has_effect(const World& world, const Input& input) {
     if (!valid(world, input)) return false;
-    const std::optional<Input> resolved = resolve_leader(world, input);
+    const std::optional<Input> resolved = resolve(world, input);
     return resolved && std::visit(HasEffect{world}, *resolved);
 }
 
 void apply(World& world, const Input& input, Listener listener, bool same_action) {
     assert(valid(world, input));
-    const std::optional<Input> resolved = resolve_leader(world, input);
+    const std::optional<Input> resolved = resolve(world, input);
     if (!resolved || !std::visit(HasEffect{world}, *resolved)) return;
     Simulator simulator(world, listener);
     const Apply apply_input{world, simulator, std::visit(AffectedNode{}, *resolved), same_action};

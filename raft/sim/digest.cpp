@@ -186,7 +186,10 @@ class Digest {
     void add(const EntryId& entry) { add_fields<2>(entry); }
     void add(const World& world) {
         is_imported_ = static_cast<bool>(world.config.imported);
-        add_fields<11>(world);
+        const auto& [a, b, c, d, e, f, g, h, i, j, k, own_timeouts] = world;
+        add_all(a, b, c, d, e, f, g, h, i, j, k);
+        for (const std::optional<Range>& timeout : own_timeouts)
+            add(timeout.value_or(kTimeoutOfCluster));
     }
     void add(const MessagesInFlight& messages) {
         add(messages.size());
@@ -258,9 +261,6 @@ class Digest {
         } else if constexpr (Count == 7) {
             const auto& [a, b, c, d, e, f, g] = object;
             add_all(a, b, c, d, e, f, g);
-        } else if constexpr (Count == 11) {
-            const auto& [a, b, c, d, e, f, g, h, i, j, k] = object;
-            add_all(a, b, c, d, e, f, g, h, i, j, k);
         } else if constexpr (Count == 12) {
             const auto& [a, b, c, d, e, f, g, h, i, j, k, l] = object;
             add_all(a, b, c, d, e, f, g, h, i, j, k, l);

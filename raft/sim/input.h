@@ -103,33 +103,48 @@ struct Loss {
     int percent; // 0 to 100
     std::optional<NodeId> from;
     std::optional<NodeId> to;
+    bool both = false; // also in the opposite direction
     friend bool operator==(const Loss&, const Loss&) = default;
 };
 struct Latency { // applies to messages sent from now on
     Range range;
     std::optional<NodeId> from;
     std::optional<NodeId> to;
+    bool both = false; // also in the opposite direction
     friend bool operator==(const Latency&, const Latency&) = default;
 };
 struct Duplicate { // applies to messages between nodes
     int percent;   // 0 to 100
     friend bool operator==(const Duplicate&, const Duplicate&) = default;
 };
+
+// In place of a message's number, which is then 0, an input can give both ends of a link. It means the oldest message
+// that is in flight from the one to the other when the input takes effect.
+struct OldestOnLink {
+    std::optional<NodeId> from;
+    std::optional<NodeId> to;
+    friend bool operator==(const OldestOnLink&, const OldestOnLink&) = default;
+};
+
 struct Deliver { // delivers the message immediately
     MessageId message;
+    OldestOnLink oldest_on = {};
     friend bool operator==(const Deliver&, const Deliver&) = default;
 };
 struct Drop {
     MessageId message;
+    OldestOnLink oldest_on = {};
     friend bool operator==(const Drop&, const Drop&) = default;
 };
 struct Delay { // the message arrives this much later; no effect in manual mode, where messages have no arrival time
     MessageId message;
     Time by;
+    OldestOnLink oldest_on = {};
     friend bool operator==(const Delay&, const Delay&) = default;
 };
 struct Copy { // the network sends a message between nodes a second time
     MessageId message;
+    OldestOnLink oldest_on = {};
     friend bool operator==(const Copy&, const Copy&) = default;
 };
 
@@ -162,8 +177,24 @@ struct Load {
 
 struct SetTiming { // for timers armed, messages sent and writes begun from now on
     Timing timing;
+    std::optional<NodeId> only_for = {}; // if set, only timing.election counts; see set_own_timeout()
     friend bool operator==(const SetTiming&, const SetTiming&) = default;
 };
+
+// As a node's own election timeout, this value makes the node use the cluster's again.
+inline constexpr Range kTimeoutOfCluster{};
+
+// Returns the input that gives one node an election timeout of its own, which later changes to the cluster's timing
+// leave alone. It also applies to the running timer, which keeps its start.
+inline SetTiming set_own_timeout(NodeId node, Range election) {
+    return {.timing = {.election = election}, .only_for = node};
+}
+
+// Returns whether a Loss or a Latency applies to the messages from one node to another.
+bool applies_to_link(const auto& input, NodeId from, NodeId to) {
+    const auto matches = [&](NodeId a, NodeId b) { return input.from.value_or(a) == a && input.to.value_or(b) == b; };
+    return matches(from, to) || (input.both && matches(to, from));
+}
 
 struct EndWrite { // the node's slow disk finishes its current write now
     NodeId node;
@@ -235,6 +266,13 @@ void for_each_named_node(AnyInput& input, Visit visit) {
             if constexpr (requires { alternative.from; }) {
                 visit(alternative.from);
                 visit(alternative.to);
+            }
+            if constexpr (requires { alternative.only_for; }) {
+                if (alternative.only_for) visit(*alternative.only_for);
+            }
+            if constexpr (requires { alternative.oldest_on; }) {
+                if (alternative.oldest_on.from) visit(*alternative.oldest_on.from);
+                if (alternative.oldest_on.to) visit(*alternative.oldest_on.to);
             }
             if constexpr (std::is_same_v<std::remove_cvref_t<decltype(alternative)>, TransferLeadership>)
                 visit(alternative.to);

@@ -53,8 +53,10 @@ struct LinkFields {
 
 struct MessageFields {
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [message] = input;
+        auto& [message, oldest_on] = input;
         visit("message", message);
+        visit("from", oldest_on.from);
+        visit("to", oldest_on.to);
     }
 };
 
@@ -135,8 +137,10 @@ struct InputSchema<Delay> {
     static constexpr std::string_view kName = "delay";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [message, by] = input;
+        auto& [message, by, oldest_on] = input;
         visit("message", message);
+        visit("from", oldest_on.from);
+        visit("to", oldest_on.to);
         visit("ms", by);
     }
 };
@@ -201,10 +205,11 @@ struct InputSchema<Loss> {
     static constexpr std::string_view kName = "loss";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [percent, from, to] = input;
+        auto& [percent, from, to, both] = input;
         visit("percent", percent);
         visit("from", from);
         visit("to", to);
+        visit("both", both);
     }
 };
 
@@ -213,10 +218,11 @@ struct InputSchema<Latency> {
     static constexpr std::string_view kName = "latency";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [range, from, to] = input;
+        auto& [range, from, to, both] = input;
         visit("ms", range);
         visit("from", from);
         visit("to", to);
+        visit("both", both);
     }
 };
 
@@ -288,7 +294,8 @@ struct InputSchema<SetTiming> {
     static constexpr std::string_view kName = "timing";
     static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [timing] = input;
+        auto& [timing, only_for] = input;
+        visit("node", only_for);
         visit("timing", timing);
     }
 };

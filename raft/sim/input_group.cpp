@@ -135,6 +135,15 @@ bool can_be_counted(Inputs inputs) {
     return std::ranges::all_of(inputs, isolates) || std::ranges::none_of(inputs, isolates);
 }
 
+// Crashes alone and cuts alone have more precise names.
+bool is_set_up(Inputs inputs) {
+    const auto prepares_cluster = [](const Input& input) {
+        return group_kind_of(input) == GroupKind::SetUp || std::holds_alternative<Kill>(input) ||
+               std::holds_alternative<Cut>(input) || std::holds_alternative<Loss>(input);
+    };
+    return std::ranges::all_of(inputs, prepares_cluster) && !all_are<Kill>(inputs) && !all_are<Cut>(inputs);
+}
+
 } // namespace
 
 GroupKind group_kind_of(const Input& input) {
@@ -146,7 +155,7 @@ std::size_t size_of_situation(Inputs inputs) {
 }
 
 bool is_named_group(Inputs inputs) {
-    if (inputs.size() < 2 || size_of_situation(inputs) == inputs.size()) return true;
+    if (inputs.size() < 2 || size_of_situation(inputs) == inputs.size() || is_set_up(inputs)) return true;
     const GroupKind kind = group_kind_of(inputs.front());
     const auto is_same_kind = [&](const Input& input) { return group_kind_of(input) == kind; };
     return kind != GroupKind::Single && std::ranges::all_of(inputs, is_same_kind) && can_be_counted(inputs);
@@ -155,7 +164,8 @@ bool is_named_group(Inputs inputs) {
 InputGroup input_group_of(Inputs inputs, int nodes, const Groups& groups_after) {
     InputGroup group;
     if (inputs.size() < 2 || !is_named_group(inputs)) return group;
-    group.kind = group_kind_of(inputs.front());
+    group.kind = is_set_up(inputs) ? GroupKind::SetUp : group_kind_of(inputs.front());
+    if (group.kind == GroupKind::SetUp) return group;
     if (size_of_split_vote(inputs) == inputs.size()) {
         group.kind = GroupKind::SplitVote;
         if (const auto* kill = std::get_if<Kill>(&inputs.front())) {

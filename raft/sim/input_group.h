@@ -40,6 +40,7 @@ struct InputGroup {
         SplitVote,          // a situation: several timers fire, and vote requests are delayed or delivered
         KillAfterFirstCopy, // a situation: the leader is killed as soon as one follower has its newest entry
         TwoChanges,         // a situation: two leaders each change the membership
+        SetUp, // timeouts of single nodes, delays of single links, cuts and crashes, which prepare a cluster
     };
     Kind kind = Kind::Single;
     raft::NodeSet nodes;                 // the affected nodes
@@ -125,7 +126,9 @@ struct TraitsOf {
     constexpr Traits operator()(const Isolate&) const { return {Fault, Links, Kind::CutLinks}; }
     constexpr Traits operator()(const Heal&) const { return {Repair, Links}; }
     constexpr Traits operator()(const Loss& input) const { return {input.percent == 0 ? Setting : Fault, Network}; }
-    constexpr Traits operator()(const Latency&) const { return {Fault, Timing}; }
+    constexpr Traits operator()(const Latency& input) const {
+        return {Fault, Timing, input.both ? Kind::SetUp : Kind::Single};
+    }
     constexpr Traits operator()(const Duplicate& input) const {
         return {input.percent == 0 ? Setting : Disturbance, Network};
     }
@@ -138,7 +141,9 @@ struct TraitsOf {
     constexpr Traits operator()(const Load& input) const {
         return {ClientRequest, Client, input.per_second > 0 ? Kind::StartLoads : Kind::StopLoads};
     }
-    constexpr Traits operator()(const SetTiming&) const { return {Setting, Timing}; }
+    constexpr Traits operator()(const SetTiming& input) const {
+        return {Setting, Timing, input.only_for ? Kind::SetUp : Kind::Single};
+    }
     constexpr Traits operator()(const EndWrite&) const { return {Trigger, Disk}; }
     constexpr Traits operator()(const SetTimeMode&) const { return {Setting, TimeMode}; }
     constexpr Traits operator()(const TakeSnapshot&) const { return {Maintenance, Disk, Kind::TakeSnapshots}; }

@@ -21,7 +21,7 @@ bool is_message_from_leader(const raft::Node& node, const raft::Event& event) {
 Time lease_expiry(const World& world, raft::NodeId leader) {
     const Server& server = world.servers[leader];
     if (server.lease.since == kNever) return 0;
-    return server.lease.since + from_node_time(server, lease_duration(world.config.timing));
+    return server.lease.since + from_node_time(server, lease_duration({.election = election_timeouts(world)}));
 }
 
 bool has_lease(const World& world, raft::NodeId node) {
@@ -30,7 +30,7 @@ bool has_lease(const World& world, raft::NodeId node) {
     if (world.config.time_mode == TimeMode::Manual) return false; // time is frozen
     if (server.node.role == raft::Role::Leader) return world.now < lease_expiry(world, node);
     return server.lease.heard_at != kNever &&
-           to_node_time(server, world.now - server.lease.heard_at) < world.config.timing.election.min;
+           to_node_time(server, world.now - server.lease.heard_at) < election_timeouts(world).min;
 }
 
 void update_lease(World& world, const raft::Event& event, raft::NodeId id, raft::Round round_before) {

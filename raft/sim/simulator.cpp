@@ -220,6 +220,22 @@ void Simulator::set_clock(NodeId node, int percent) {
     server.lease.renewal_sent_at = rescale(server.lease.renewal_sent_at);
 }
 
+// A running election timer keeps its start. If it has already run longer than the new timeout, it fires next.
+void Simulator::change_own_timeout(NodeId node, Range election) {
+    auto& timeouts = world_.own_timeouts;
+    timeouts.resize(world_.servers.size());
+    timeouts[node] = election == kTimeoutOfCluster ? std::nullopt : std::optional(election);
+    if (std::ranges::none_of(timeouts, [](const auto& timeout) { return timeout.has_value(); })) timeouts.clear();
+
+    Server& server = world_.servers[node];
+    if (server.timer != raft::Timer::Election) return;
+    if (server.frozen_timer.has_started()) {
+        server.frozen_timer.remaining = std::max<Time>(timer_duration(server) - server.frozen_timer.elapsed, 1);
+    } else if (server.timer_due != kNever && server.timer_due > world_.now) {
+        server.timer_due = std::max(server.timer_armed + timer_duration(server), world_.now + 1);
+    }
+}
+
 void Simulator::fire_timer(NodeId node, bool manual, std::uint64_t cause) {
     const std::uint64_t fired = emit(node, TimerFiredEvent{world_.servers[node].timer, manual}, cause);
     step(node, raft::TimerFired{}, fired);
@@ -309,7 +325,8 @@ Time Simulator::timer_duration(Server& server) {
     if (server.timer == raft::Timer::Heartbeat) return from_node_time(server, timing.heartbeat);
     const Draw drawn =
         draw(DrawPurpose::ElectionTimeout, DrawSubject::node(server.node.id), server.timeout_draws.next(world_.now, 0));
-    return from_node_time(server, drawn.between(timing.election.min, timing.election.max));
+    const Range timeout = election_timeout(world_, server.node.id);
+    return from_node_time(server, drawn.between(timeout.min, timeout.max));
 }
 
 // Most timers are armed for later than the next one, so a full scan is rare.

@@ -116,6 +116,7 @@ struct World {
     std::uint64_t events = 0;      // the number of the newest event, whether or not there was a listener
     RecentLosses losses;
     Scratch scratch;
+    std::vector<std::optional<Range>> own_timeouts = {}; // election timeouts by node; empty while no node has its own
 
     int node_count() const { return static_cast<int>(servers.size()); }
 
@@ -143,6 +144,9 @@ bool valid(const World& world, const Input& input);
 
 // Returns whether the input would change anything. The UI uses this to mark controls that would not.
 bool has_effect(const World& world, const Input& input);
+
+// Returns the number of the message that a Deliver, Drop, Delay or Copy means now, or 0 if its link has none.
+MessageId message_meant(const World& world, MessageId number, const OldestOnLink& link);
 
 // Returns whether the server has a timer. A follower that is not a member has none, as it may not start an election.
 bool has_timer(const Server& server);
@@ -204,7 +208,27 @@ inline std::size_t count_held_messages(const World& world, NodeId node) {
     return held;
 }
 
-// --- A node's own clock ---
+// --- A node's own timeout and clock ---
+
+inline std::optional<Range> own_timeout(const World& world, NodeId node) {
+    return world.own_timeouts.empty() ? std::nullopt : world.own_timeouts[node];
+}
+
+// Returns the range from which the node draws its election timeouts, on its own clock.
+inline Range election_timeout(const World& world, NodeId node) {
+    return own_timeout(world, node).value_or(world.config.timing.election);
+}
+
+// Returns the smallest range that contains the election timeouts of all nodes. Its lower end is the "minimum election
+// timeout" of §6, on which leases depend.
+inline Range election_timeouts(const World& world) {
+    Range all = election_timeout(world, 0);
+    for (NodeId node = 1; node < world.own_timeouts.size(); ++node) {
+        const Range range = election_timeout(world, node);
+        all = {std::min(all.min, range.min), std::max(all.max, range.max)};
+    }
+    return all;
+}
 
 // Converts a duration from simulated time to the node's clock.
 inline Time to_node_time(const Server& server, Time elapsed) {
@@ -222,7 +246,7 @@ inline bool has_election_timeout_elapsed(const World& world, NodeId node) {
     const Server& server = world.servers[node];
     const bool manual = world.config.time_mode == TimeMode::Manual;
     const Time elapsed = manual ? server.frozen_timer.elapsed : world.now - server.timer_armed;
-    return to_node_time(server, elapsed) >= world.config.timing.election.min;
+    return to_node_time(server, elapsed) >= election_timeouts(world).min;
 }
 
 RAFTARIUM_ABI_END

@@ -52,13 +52,14 @@ std::vector<sim::TimedInput> without_inputs(const sim::InputSequence& original, 
         const auto* set = std::get_if<sim::SetTiming>(&original[i].input);
         const auto* latency = std::get_if<sim::Latency>(&original[i].input);
         const bool sets_all_links = latency != nullptr && !latency->from && !latency->to;
-        if (set != nullptr) with_all = set->timing;
+        const bool sets_all_nodes = set != nullptr && !set->only_for;
+        if (sets_all_nodes) with_all = set->timing;
         if (sets_all_links) with_all.latency = latency->range;
         if (omitted[i]) continue;
         with_remaining = with_change(with_remaining, before, with_all);
         if (sets_all_links) with_remaining.latency = latency->range;
         remaining.push_back(original[i]);
-        if (set != nullptr) remaining.back().input = sim::SetTiming{with_remaining};
+        if (sets_all_nodes) remaining.back().input = sim::SetTiming{with_remaining};
     }
     return remaining;
 }

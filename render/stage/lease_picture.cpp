@@ -30,7 +30,8 @@ bool has_successor(const sim::World& world, const sim::Server& leader) {
 
 // Returns the duration of a full lease in simulated time. It is longer if the leader's clock runs slow.
 float full_lease(const sim::World& world, const sim::Server& leader) {
-    return static_cast<float>(std::max<sim::Time>(from_node_time(leader, lease_duration(world.config.timing)), 1));
+    return static_cast<float>(
+        std::max<sim::Time>(from_node_time(leader, sim::lease_duration({.election = election_timeouts(world)})), 1));
 }
 
 // Draws a row with the leader, the time that its lease has left, and a bar. A lease of the duration `longest` fills the

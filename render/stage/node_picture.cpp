@@ -45,7 +45,8 @@ void draw_timer_ring(const StageCanvas& canvas, raft::NodeId node) {
 
     // All nodes use the largest timeout as the full ring, so that different random timeouts look different.
     const sim::Timing& timing = canvas.world.config.timing;
-    const sim::Time full_time = server.timer == raft::Timer::Heartbeat ? timing.heartbeat : timing.election.max;
+    const sim::Time full_time =
+        server.timer == raft::Timer::Heartbeat ? timing.heartbeat : sim::election_timeouts(canvas.world).max;
     const double fraction = static_cast<double>(sim::to_node_time(server, time_left(canvas, server))) /
                             static_cast<double>(std::max<sim::Time>(full_time, 1));
     const float opacity = (server.paused ? 0.4F : 1) * canvas.view.motion_opacity();

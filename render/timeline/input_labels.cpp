@@ -81,6 +81,7 @@ class InputLabeler {
     }
     std::string operator()(const sim::Retry&) const { return std::string(catalog_.get("timeline.retry")); }
     std::string operator()(const sim::SetTiming& input) const {
+        if (input.only_for) return own_timeout_text(name(*input.only_for), input.timing.election, catalog_);
         return catalog_.fill("timeline.timing", {{"election", milliseconds(input.timing.election)},
                                                  {"heartbeat", milliseconds(input.timing.heartbeat)},
                                                  {"latency", milliseconds(input.timing.latency)}});
@@ -114,9 +115,10 @@ class InputLabeler {
     std::string with_link(std::string_view key, raft::NodeId from, raft::NodeId to) const {
         return catalog_.fill(key, {{"from", name(from)}, {"to", name(to)}});
     }
-    // "A→B", or "A→" for all of A's outgoing links.
+    // "A→B", "A–B" for both directions, or "A→" for all of A's outgoing links.
     std::string link_text(const auto& input) const {
-        return (input.from ? name(*input.from) : std::string()) + "→" + (input.to ? name(*input.to) : std::string());
+        return (input.from ? name(*input.from) : std::string()) + (input.both ? "–" : "→") +
+               (input.to ? name(*input.to) : std::string());
     }
     // An unresolved reference to the current leader is shown as "the leader".
     std::string name(raft::NodeId node) const {
@@ -131,6 +133,11 @@ class InputLabeler {
 };
 
 } // namespace
+
+std::string own_timeout_text(const std::string& node, sim::Range timeout, const Catalog& catalog) {
+    return catalog.fill(timeout == sim::kTimeoutOfCluster ? "input.cluster_timeout" : "input.own_timeout",
+                        {{"node", node}, {"time", milliseconds(timeout)}});
+}
 
 std::string input_label(const sim::Input& input, int nodes, const Catalog& catalog) {
     return std::visit(InputLabeler(nodes, catalog), input);
@@ -173,6 +180,7 @@ std::string input_group_label(std::span<const sim::Input> inputs, int nodes, con
                                                         {"node", raft::join(names, " ")}});
         case Kind::KillAfterFirstCopy: return with_nodes("timeline.kill_after_copy");
         case Kind::TwoChanges: return with_nodes("timeline.two_changes");
+        case Kind::SetUp: return std::string(catalog.get("timeline.set_up"));
     }
     return {};
 }

@@ -10,6 +10,7 @@
 #include "raft/core/join.h"
 #include "raft/core/reflection.h"
 #include "render/format.h"
+#include "render/timeline/input_labels.h"
 
 namespace app {
 namespace {
@@ -18,15 +19,23 @@ using render::Catalog;
 
 // Describes the messages that a fault affects: all, those from one node, those to one node, or those from one node to
 // another.
-std::string scope_text(const std::optional<sim::NodeId>& from, const std::optional<sim::NodeId>& to,
-                       const Catalog& catalog) {
+std::string scope_text(const auto& input, const Catalog& catalog) {
+    const std::optional<sim::NodeId> from = input.from;
+    const std::optional<sim::NodeId> to = input.to;
     const std::string any(catalog.get("input.any_node"));
     if (!from && !to) return std::string(catalog.get("input.everywhere"));
-    return (from ? node_name(*from, catalog) : any) + " → " + (to ? node_name(*to, catalog) : any);
+    return (from ? node_name(*from, catalog) : any) + (input.both ? " – " : " → ") +
+           (to ? node_name(*to, catalog) : any);
 }
 
 std::string link_text(const auto& link, const Catalog& catalog) {
     return node_name(link.from, catalog) + (link.both ? " – " : " → ") + node_name(link.to, catalog);
+}
+
+// "12", or "A → B" if the input gives the link of its message.
+std::string message_reference(const auto& input, const Catalog& catalog) {
+    if (input.message != 0) return std::to_string(input.message);
+    return node_name(*input.oldest_on.from, catalog) + " → " + node_name(*input.oldest_on.to, catalog);
 }
 
 } // namespace
@@ -141,30 +150,29 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
             [&](const sim::Isolate& i) { return node_text("input.isolate", i.node); },
             [&](const sim::Heal&) { return std::string(catalog.get("input.heal")); },
             [&](const sim::Loss& i) {
-                return catalog.fill(
-                    i.percent == 0 ? "input.no_loss" : "input.loss",
-                    {{"percent", std::to_string(i.percent)}, {"where", scope_text(i.from, i.to, catalog)}});
+                return catalog.fill(i.percent == 0 ? "input.no_loss" : "input.loss",
+                                    {{"percent", std::to_string(i.percent)}, {"where", scope_text(i, catalog)}});
             },
             [&](const sim::Latency& i) {
-                return catalog.fill("input.latency", {{"range", render::milliseconds(i.range)},
-                                                      {"where", scope_text(i.from, i.to, catalog)}});
+                return catalog.fill("input.latency",
+                                    {{"range", render::milliseconds(i.range)}, {"where", scope_text(i, catalog)}});
             },
             [&](const sim::Duplicate& i) {
                 return catalog.fill(i.percent == 0 ? "input.no_duplicate" : "input.duplicate",
                                     {{"percent", std::to_string(i.percent)}});
             },
             [&](const sim::Deliver& i) {
-                return catalog.fill("input.deliver", {{"id", std::to_string(i.message)}});
+                return catalog.fill("input.deliver", {{"id", message_reference(i, catalog)}});
             },
             [&](const sim::Drop& i) {
-                return catalog.fill("input.drop", {{"id", std::to_string(i.message)}});
+                return catalog.fill("input.drop", {{"id", message_reference(i, catalog)}});
             },
             [&](const sim::Delay& i) {
                 return catalog.fill("input.delay",
-                                    {{"id", std::to_string(i.message)}, {"time", render::milliseconds(i.by)}});
+                                    {{"id", message_reference(i, catalog)}, {"time", render::milliseconds(i.by)}});
             },
             [&](const sim::Copy& i) {
-                return catalog.fill("input.copy", {{"id", std::to_string(i.message)}});
+                return catalog.fill("input.copy", {{"id", message_reference(i, catalog)}});
             },
             [&](const sim::Request& i) {
                 return catalog.fill("input.request", {{"client", std::to_string(i.client)},
@@ -185,7 +193,10 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
             [&](const sim::SetTimeMode& i) {
                 return std::string(catalog.get(i.time_mode == sim::TimeMode::Manual ? "input.by_hand" : "input.timed"));
             },
-            [&](const sim::SetTiming& i) { return timing_text(nullptr, i.timing, catalog); },
+            [&](const sim::SetTiming& i) {
+                if (!i.only_for) return timing_text(nullptr, i.timing, catalog);
+                return render::own_timeout_text(node_name(*i.only_for, catalog), i.timing.election, catalog);
+            },
         },
         input);
 }

@@ -22,8 +22,8 @@ constexpr std::uint64_t kForecastEventsPerCall = 1'000;
 constexpr sim::Time kMessageHorizon = 60 * sim::kSecond;
 
 // A cluster counts as quiet if it has no stop for this long. That allows for a few timeouts of nodes and clients.
-sim::Time quiet_duration(const sim::Timing& timing) {
-    return 3 * std::max(timing.election.max, sim::kAnswerTimeout);
+sim::Time quiet_duration(const sim::World& world) {
+    return 3 * std::max(sim::election_timeouts(world).max, sim::kAnswerTimeout);
 }
 
 // Returns the notice for a failed search. `direction` is "none" for a forward search and "earlier" for a backward one.
@@ -176,7 +176,7 @@ Session::Result Session::handle(const StepToStop& step) {
         search.fallback =
             is_manual ? std::min(run_.next_event(position()), end()) : history::end_of_next_round(run_, position());
         const sim::Time last_input = has_input_after(now_) ? run_.inputs(branch_).back().at : now_;
-        search.latest = std::max({search.fallback, last_input, now_ + quiet_duration(world_.config.timing)});
+        search.latest = std::max({search.fallback, last_input, now_ + quiet_duration(world_)});
     }
     if (step.latest < search.latest) search.latest = search.fallback = step.latest;
     stop_search_ = search;

@@ -64,9 +64,10 @@ void make_world_visible(Stretch& stretch, const sim::World& world, const history
     const sim::Timing& timing = world.config.timing;
     for (const sim::Server& server : world.servers) {
         if (server.timer_due == sim::kNever) continue;
-        const double seconds_per_tick = server.timer == raft::Timer::Heartbeat
-                                            ? kRoutineSeconds / static_cast<double>(timing.heartbeat)
-                                            : kElectionRingSeconds / static_cast<double>(timing.election.max);
+        const double seconds_per_tick =
+            server.timer == raft::Timer::Heartbeat
+                ? kRoutineSeconds / static_cast<double>(timing.heartbeat)
+                : kElectionRingSeconds / static_cast<double>(sim::election_timeouts(world).max);
         stretch.seconds_per_tick = std::max(stretch.seconds_per_tick, seconds_per_tick);
     }
 }
@@ -130,7 +131,8 @@ std::vector<render::Approach> approaches_of(const sim::InputSequence& inputs, co
             approaches.push_back({target, {std::max(waits_since, at - render::kApproachTime), at}});
         };
         if (const auto* deliver = std::get_if<sim::Deliver>(&inputs[i].input)) {
-            const sim::InFlight* message = world.network.find(deliver->message);
+            const sim::InFlight* message =
+                world.network.find(sim::message_meant(world, deliver->message, deliver->oldest_on));
             if (message != nullptr) add(sim::MessageTarget{message->id}, message->sent);
         } else if (const auto* fire = std::get_if<sim::FireTimer>(&inputs[i].input)) {
             const bool has_frozen_ring =

@@ -277,7 +277,7 @@ void describe_input(Sentence& sentence, const history::Page& page, const history
     const sim::Input& input = page.input_of(record);
     sentence.tone = tone_of(input);
     sentence.title = message_input_text(page, record, catalog);
-    if (const auto* set = std::get_if<sim::SetTiming>(&input)) {
+    if (const auto* set = std::get_if<sim::SetTiming>(&input); set != nullptr && !set->only_for) {
         sentence.title = timing_text(&page.timing_before(record), set->timing, catalog);
     }
     if (record.is_input<sim::Kill>() && record.is(history::Record::kReported))

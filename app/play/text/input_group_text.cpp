@@ -87,6 +87,7 @@ std::string group_title(const sim::InputGroup& group, std::size_t size, const si
                                                          {"killed", node_name(group.killed, catalog)}});
         case GroupKind::KillAfterFirstCopy: return with_nodes("act.kill_after_copy");
         case GroupKind::TwoChanges: return with_nodes("act.two_changes");
+        case GroupKind::SetUp: return with_count("act.set_up");
     }
     return {};
 }

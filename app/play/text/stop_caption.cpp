@@ -163,8 +163,8 @@ class StopWriter {
         }
         if (record().waits_for_disk()) return say("caption.starts_election", "caption.waits_for_disk");
         if (facts_.nodes.size() > 1) return say("caption.rivals", "caption.rivals.note");
-        const sim::Timing& timing = world_.config.timing;
-        const bool has_random_timeouts = timing.election.max - timing.election.min > 4 * timing.latency.max;
+        const sim::Range timeout = sim::election_timeout(world_, record().node);
+        const bool has_random_timeouts = timeout.max - timeout.min > 4 * world_.config.timing.latency.max;
         if (has_random_timeouts && !why::candidates_of_split_vote(before_).empty())
             return say("caption.campaigns_again", "caption.campaigns_again.note");
         say("caption.campaigns", "caption.campaigns.note");

@@ -126,10 +126,17 @@ int required_format(const Scenario& scenario) {
 }
 
 int required_format(const sim::Input& input) {
-    const auto* request = std::get_if<sim::Request>(&input);
-    if (request != nullptr && (!request->retries || !request->waits)) return 9;
-    const auto* restart = std::get_if<sim::Restart>(&input);
-    if (restart != nullptr && restart->fault != sim::StorageFault::None) return 9;
+    const raft::Overloaded has_field_of_version_9{
+        [](const sim::Request& request) { return !request.retries || !request.waits; },
+        [](const sim::Restart& restart) { return restart.fault != sim::StorageFault::None; },
+        [](const sim::SetTiming& set) { return set.only_for.has_value(); },
+        [](const sim::Loss& loss) { return loss.both; },
+        [](const sim::Latency& latency) { return latency.both; },
+        [](const auto& other) {
+            if constexpr (requires { other.oldest_on; }) return other.message == 0;
+            return false;
+        }};
+    if (std::visit(has_field_of_version_9, input)) return 9;
     return std::visit([]<class InputType>(const InputType&) { return sim::InputSchema<InputType>::kFormat; }, input);
 }
 

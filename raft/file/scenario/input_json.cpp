@@ -27,6 +27,9 @@ namespace {
 
 using raft::NodeId;
 
+constexpr std::string_view kOtherNode = "a node other than \"from\"";
+constexpr std::string_view kTimeoutOfClusterName = "cluster";
+
 struct ParsedInput {
     sim::TimedInput input;
     TimingChange timing; // for a "timing" input, whose full timing is only known once the inputs are sorted
@@ -111,7 +114,17 @@ struct ReadField {
         per_second = static_cast<std::uint16_t>(fields[name].integer(0, sim::kMaxLoadRate));
     }
     void operator()(std::string_view name, sim::MessageId& message) const {
-        message = fields[name].unsigned_integer(1, sim::kMaxMessageId);
+        if (!fields["from"].present() && !fields["to"].present()) {
+            message = fields[name].unsigned_integer(1, sim::kMaxMessageId);
+            return;
+        }
+        if (fields[name].present())
+            fields[name].reject(R"(either a message's number or "from" and "to", but not both)");
+        NodeId from = 0;
+        NodeId to = 0;
+        (*this)("from", from);
+        (*this)("to", to);
+        if (from == to) fields["to"].reject(kOtherNode);
     }
     void operator()(std::string_view name, sim::Time& time) const { time = fields[name].time(1, sim::kMaxTiming); }
     void operator()(std::string_view name, raft::ClientId& client) const {
@@ -173,7 +186,7 @@ sim::Input read_input_of_kind(const Fields& fields, int nodes, InputSyntax synta
     if constexpr (requires { input.from == input.to; }) {
         // In some kinds of input, both nodes are optional. Two missing nodes compare equal, but are allowed.
         if (std::optional(input.from) == std::optional(input.to) && fields["to"].present())
-            fields["to"].reject("a node other than \"from\"");
+            fields["to"].reject(kOtherNode);
     }
     return input;
 }
@@ -186,10 +199,22 @@ TimingChange read_timing_input(const Fields& fields, InputSyntax syntax) {
         inner.allow_only(kTimingKeys);
         return read_timing(inner);
     }
-    std::vector<std::string_view> keys{"timing"};
+    std::vector<std::string_view> keys{"timing", "node"};
     keys.insert(keys.end(), kTimingKeys.begin(), kTimingKeys.end());
     allow_input_keys(fields, keys, syntax);
     return read_timing(fields);
+}
+
+// Reads a "timing" input that has a "node".
+sim::Input read_own_timeout(const Fields& fields, int nodes, InputSyntax syntax) {
+    allow_input_keys(fields, std::array<std::string_view, 2>{"node", "election_ms"}, syntax);
+    NodeId node = 0;
+    ReadField{fields, nodes}("node", node);
+    const Field election = fields["election_ms"];
+    const auto* word = election.present() ? std::get_if<std::string>(&election.value()->value) : nullptr;
+    const bool resets = word != nullptr && is_same_name(*word, kTimeoutOfClusterName);
+    return sim::set_own_timeout(node,
+                                resets ? sim::kTimeoutOfCluster : election.range(sim::kMillisecond, sim::kMaxTiming));
 }
 
 std::string expected_input_names() {
@@ -209,11 +234,13 @@ ParsedInput read_input(const Field& field, int nodes, InputSyntax syntax) {
     const std::string name = kind.name(expected_input_names());
     const bool known = sim::any_input_kind([&]<class InputType>(const InputType*) {
         if (name != sim::InputSchema<InputType>::kName) return false;
-        if constexpr (std::is_same_v<InputType, sim::SetTiming>) {
+        if constexpr (!std::is_same_v<InputType, sim::SetTiming>) {
+            parsed.input.input = read_input_of_kind<InputType>(fields, nodes, syntax);
+        } else if (fields["node"].present()) {
+            parsed.input.input = read_own_timeout(fields, nodes, syntax);
+        } else {
             parsed.timing = read_timing_input(fields, syntax);
             parsed.input.input = sim::SetTiming{};
-        } else {
-            parsed.input.input = read_input_of_kind<InputType>(fields, nodes, syntax);
         }
         return true;
     });
@@ -250,6 +277,7 @@ Json groups_json(const std::array<std::uint8_t, raft::kMaxNodes>& group, int nod
 struct AddInputField {
     Json& object;
     int nodes;
+    bool default_flag; // the value of a Boolean field that is not written
 
     void operator()(std::string_view name, raft::NodeId node) const {
         object.emplace(name, node == sim::kTheLeader ? Json("leader") : node_json(node));
@@ -266,9 +294,11 @@ struct AddInputField {
         object.emplace(name, bounded.number);
     }
     void operator()(std::string_view name, raft::NodeSet set) const { object.emplace(name, names_of(set)); }
-    // Booleans default to true, so only false is written.
+    void operator()(std::string_view name, const sim::MessageId& message) const {
+        if (message != 0) object.emplace(name, message);
+    }
     void operator()(std::string_view name, bool value) const {
-        if (!value) object.emplace(name, value);
+        if (value != default_flag) object.emplace(name, value);
     }
     void operator()(std::string_view name, const std::array<std::uint8_t, raft::kMaxNodes>& group) const {
         object.emplace(name, groups_json(group, nodes));
@@ -289,7 +319,17 @@ struct AddInputField {
 } // namespace
 
 void add_input_fields(Json& object, const sim::Input& input, int nodes) {
-    std::visit([&](const auto& kind) { sim::each_field(kind, AddInputField{object, nodes}); }, input);
+    const bool is_one_way_by_default =
+        std::holds_alternative<sim::Loss>(input) || std::holds_alternative<sim::Latency>(input);
+    const AddInputField add{object, nodes, !is_one_way_by_default};
+    if (const auto* set = std::get_if<sim::SetTiming>(&input); set != nullptr && set->only_for) {
+        const sim::Range election = set->timing.election;
+        add("node", set->only_for);
+        object.emplace("election_ms",
+                       election == sim::kTimeoutOfCluster ? Json(kTimeoutOfClusterName) : range_json(election));
+        return;
+    }
+    std::visit([&](const auto& kind) { sim::each_field(kind, add); }, input);
 }
 
 std::string write_input(const sim::TimedInput& input, int nodes, int format) {
@@ -303,8 +343,9 @@ std::string write_input(const sim::TimedInput& input, int nodes, int format) {
 
 namespace {
 
-// Each overload applies the input to `current_timing`, or returns false if it affects only individual links.
+// Each overload applies the input to `current_timing`, or returns false if it affects only single links or nodes.
 bool set_timing(const sim::SetTiming& input, sim::Timing& current_timing) {
+    if (input.only_for) return false;
     current_timing = input.timing;
     return true;
 }
@@ -317,7 +358,7 @@ bool set_timing(const sim::Latency& input, sim::Timing& current_timing) {
 // Fills in the settings that each "timing" input omits, from the timing in effect before it.
 void complete_timings(std::vector<ParsedInput>& inputs, sim::Timing& timing) {
     for (ParsedInput& parsed : inputs) {
-        if (auto* input = std::get_if<sim::SetTiming>(&parsed.input.input))
+        if (auto* input = std::get_if<sim::SetTiming>(&parsed.input.input); input != nullptr && !input->only_for)
             input->timing = parsed.timing.applied_to(timing);
         update_timing(parsed.input.input, timing);
     }

@@ -21,7 +21,7 @@ constexpr std::uint64_t kMaxPastEvents = 10'000;
 // Returns when the present attempts began: elections, requests, and a few rounds of heartbeats.
 sim::Time start_of_attempts(const history::History& history, const sim::World& world) {
     const sim::Timing& timing = world.config.timing;
-    sim::Time start = world.now - timing.election.max - sim::reply_timeout(timing);
+    sim::Time start = world.now - sim::election_timeouts(world).max - sim::reply_timeout(timing);
     for (const sim::Server& server : world.servers) {
         if (server.node.role == raft::Role::Candidate || is_pre_candidate(server.node))
             start = std::min(start, server.timer_armed);

@@ -75,7 +75,7 @@ class Replayer {
 
     // Returns whether the event happens with these inputs, which differ from the branch's from `diverges_at` on.
     bool happens_with(const std::vector<sim::TimedInput>& inputs, sim::Time diverges_at) const {
-        const sim::Time tolerance = past_.timing_at(search_.at).election.max;
+        const sim::Time tolerance = past_.election_timeouts_at(search_.at).max;
         const sim::Time from = std::max(search_.not_before, search_.at - tolerance);
         const sim::Time watch_from = search_.preempts ? search_.not_before : from;
         const sim::InputSequence sequence(inputs);
@@ -125,12 +125,13 @@ class Replayer {
 std::optional<sim::Input> undoing_input(const Past& past, const sim::TimedInput& timed_input, sim::Time at,
                                         const sim::Timing& initial_timing) {
     const sim::Input& input = timed_input.input;
-    if (const auto* loss = std::get_if<sim::Loss>(&input)) return sim::Loss{0, loss->from, loss->to};
+    if (const auto* loss = std::get_if<sim::Loss>(&input)) return sim::Loss{0, loss->from, loss->to, loss->both};
     if (const auto* latency = std::get_if<sim::Latency>(&input))
-        return sim::Latency{initial_timing.latency, latency->from, latency->to};
+        return sim::Latency{initial_timing.latency, latency->from, latency->to, latency->both};
     if (const auto* clock = std::get_if<sim::SetClock>(&input)) return sim::SetClock{clock->node, 100};
     const auto* set = std::get_if<sim::SetTiming>(&input);
     if (set == nullptr) return std::nullopt;
+    if (set->only_for) return sim::set_own_timeout(*set->only_for, sim::kTimeoutOfCluster);
     // Only the fields that the input changed return to their initial values.
     const sim::Timing& before = timed_input.at == 0 ? initial_timing : past.timing_at(timed_input.at - 1);
     const sim::Timing changed_timing = with_change(initial_timing, before, set->timing);

@@ -33,7 +33,7 @@ std::optional<bool> is_cut_after(const Past& past, const Mark& mark, raft::NodeI
 
 std::optional<bool> drops_all_after(const Mark& mark, raft::NodeId from, raft::NodeId to) {
     const auto* loss = std::get_if<sim::Loss>(&mark.input);
-    const bool affects_link = loss != nullptr && loss->from.value_or(from) == from && loss->to.value_or(to) == to;
+    const bool affects_link = loss != nullptr && sim::applies_to_link(*loss, from, to);
     return affects_link ? std::optional(loss->percent == 100) : std::nullopt;
 }
 

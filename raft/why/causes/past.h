@@ -83,6 +83,7 @@ class Past {
     bool has_extension(raft::Rule rule) const { return run_.config().options.extensions.contains(rule); }
     sim::Time earliest() const { return earliest_; }
     const sim::Timing& timing_at(sim::Time at) const { return history_.outline().timing_at(at); }
+    sim::Range election_timeouts_at(sim::Time at) const { return history_.outline().election_timeouts_at(at); }
     sim::Cursor replay(sim::Time at) const { return history::replay(run_, {branch_, at}); }
     sim::Cursor replay_before(sim::Time at) const { return history::replay_before(run_, {branch_, at}); }
 

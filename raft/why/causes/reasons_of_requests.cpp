@@ -102,7 +102,7 @@ void add_end_of_lease(Collector& c) {
         if (const PastEvent last = c.previous(SendsTimeoutNow, BecomesLeader); last.is(SendsTimeoutNow))
             return c.add(last, 0);
     }
-    const sim::Time lease_start = c.event.at - c.past.timing_at(c.event.at).election.max; // or later
+    const sim::Time lease_start = c.event.at - c.past.election_timeouts_at(c.event.at).max; // or later
     c.add_faults(c.search(std::max(leadership_start(c), lease_start), is_fault_or_timing));
 }
 

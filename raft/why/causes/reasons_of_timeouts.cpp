@@ -231,7 +231,7 @@ void add_reasons_to_consider_candidate(Collector& c) {
     // No node disregards an election that began with TimeoutNow.
     if (past.cause_of(past.cause_of(past.cause_of(vote))).carries<raft::TimeoutNow>()) return;
     const LeaderContact contact = last_leader_contact(past, vote.node, vote.number);
-    const bool is_silent = contact.handled && vote.at - contact.handled.at >= past.timing_at(vote.at).election.min;
+    const bool is_silent = contact.handled && vote.at - contact.handled.at >= past.election_timeouts_at(vote.at).min;
     // The node checks whether it knows a leader before it adopts the candidate's term.
     if (!is_silent || has_led_since(c, contact)) return c.add(loss_of_leader(past, vote.node, vote.cause));
     const PastEvent disregarded = past.newest(

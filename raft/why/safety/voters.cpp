@@ -50,7 +50,8 @@ bool can_reply_in_time(const sim::World& world, raft::NodeId candidate, raft::No
         const sim::Range* own = world.network.latency(from, to);
         return own != nullptr ? own->min : timing.latency.min;
     };
-    const sim::Time timeout = sim::from_node_time(world.servers[candidate], timing.election.max);
+    const sim::Time timeout =
+        sim::from_node_time(world.servers[candidate], sim::election_timeout(world, candidate).max);
     if (candidate == voter) return timing.disk <= timeout;
     // Each of the two first writes the vote to its disk.
     return min_latency(candidate, voter) + min_latency(voter, candidate) + 2 * timing.disk <= timeout;
