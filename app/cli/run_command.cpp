@@ -120,14 +120,18 @@ std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scen
     text += file::write_milliseconds(world.now) + " ms";
     if (sim::Capabilities(world).knows_timing()) text += fmt::format(", seed {}", scenario.config.seed);
     text += fmt::format(", {}\n", raft::pluralize(world.events, "event"));
+    const sim::NodeNames names = raftarium::names_in_reports(world);
+    std::size_t width = 0;
+    for (const sim::Server& server : world.servers)
+        width = std::max(width, names.of(server.node.id).size());
     for (const sim::Server& server : world.servers) {
-        text += fmt::format("{}  {}", raft::name_of(server.node.id), state_text(server, world));
+        text += fmt::format("{:{}}  {}", names.of(server.node.id), width, state_text(server, world));
         if (const std::string original = name_in_trace(world, server.node.id); !original.empty())
             text += "  = " + original;
         text += '\n';
     }
     if (checked_run.differs_at) text += raftarium::describe_difference(*checked_run.differs_at) + '\n';
-    return text + raftarium::describe(checked_run.verdict) + '\n';
+    return text + raftarium::describe(checked_run.verdict, names) + '\n';
 }
 
 // Flushes all files to disk before any of them is moved to its final name.

@@ -69,7 +69,13 @@ class ExperimentReader {
         read_id(root["experiment"]);
         read_wording(root);
         const Field world = root["world"];
-        const Settings defaults = world.present() ? Settings(file::read_config(Fields(world))) : Settings();
+        Settings defaults;
+        if (world.present()) {
+            const sim::Config config = file::read_config(Fields(world));
+            if (!config.names.are_letters())
+                Fields(world)["nodes"].reject("a number, because an experiment can vary it");
+            defaults = Settings(config);
+        }
         experiment_.settings = read_settings(root["settings"], defaults);
         if (root["trials"].present())
             experiment_.trials = static_cast<std::size_t>(root["trials"].unsigned_integer(1, kMaxTrials));

@@ -262,10 +262,6 @@ std::string number_text(std::uint64_t n) {
     return std::to_string(n);
 }
 
-std::string name(raft::NodeId node) {
-    return std::string(1, raft::name_of(node));
-}
-
 // Shows only the newest entries: a long log would hide the rest of the message.
 std::string log_text(const raft::Log& log) {
     constexpr raft::Index kMaxListed = 8;
@@ -287,12 +283,12 @@ std::string role_text(const sim::Server& server) {
     return server.up ? std::string(file::name_of(server.node.role)) : "down";
 }
 
-std::string vote_text(const raft::Node& node) {
-    return node.voted_for == raft::kNobody ? "voted for nobody" : "voted for " + name(node.voted_for);
+std::string vote_text(const raft::Node& node, const sim::NodeNames& names) {
+    return node.voted_for == raft::kNobody ? "voted for nobody" : "voted for " + names.of(node.voted_for);
 }
 
 // Describes a node, but only the properties that the condition refers to.
-std::string server_text(const NodesAre& condition, const sim::Server& server) {
+std::string server_text(const NodesAre& condition, const sim::Server& server, const sim::NodeNames& names) {
     const raft::Node& node = server.node;
     const raft::Index last = node.log.last_index();
     std::vector<std::string> parts;
@@ -300,7 +296,7 @@ std::string server_text(const NodesAre& condition, const sim::Server& server) {
     if (condition.up && server.up) parts.emplace_back("up");
     if (condition.paused) parts.emplace_back(server.paused ? "paused" : "not paused");
     if (condition.term) parts.push_back("of term " + number_text(node.current_term));
-    if (condition.voted_for) parts.push_back(vote_text(node));
+    if (condition.voted_for) parts.push_back(vote_text(node, names));
     if (condition.value && server.up) parts.push_back("at value " + std::to_string(node.machine.value));
     if (condition.commit || condition.min_commit) parts.push_back("commit index " + number_text(node.commit_index));
     if (condition.min_last_index) parts.push_back("last index " + number_text(last));
@@ -310,17 +306,20 @@ std::string server_text(const NodesAre& condition, const sim::Server& server) {
     if (condition.votes) parts.push_back(number_text(static_cast<std::uint64_t>(node.votes_granted.size())) + " votes");
     if (condition.log) parts.push_back("log " + log_text(node.log));
     if (condition.has_entry) parts.push_back(log_entry_text(node.log, condition.has_entry->index));
-    return name(node.id) + ": " + (parts.empty() ? "there" : raft::join(parts, ", "));
+    return names.of(node.id) + ": " + (parts.empty() ? "there" : raft::join(parts, ", "));
 }
 
 struct DescribeActual {
     const StepProgress& progress;
 
+    std::string name(raft::NodeId node) const { return progress.world.config.names.of(node); }
+
     std::string operator()(const NodesAre& condition) const {
         const raft::NodeSet group = members(condition.group, progress.world);
         std::vector<std::string> nodes;
         for (const sim::Server& server : progress.world.servers) {
-            if (group.contains(server.node.id)) nodes.push_back(server_text(condition, server));
+            if (group.contains(server.node.id))
+                nodes.push_back(server_text(condition, server, progress.world.config.names));
         }
         if (!nodes.empty()) return raft::join(nodes, "; ");
         return condition.group.kind == Group::Kind::Leader ? "there is no leader" : "no node is running";
@@ -399,7 +398,7 @@ std::string describe_nodes(const sim::World& world) {
         parts.push_back("term " + number_text(server.node.current_term));
         parts.push_back("log " + log_text(server.node.log));
         if (server.up) parts.push_back("commit index " + number_text(server.node.commit_index));
-        nodes.push_back(name(server.node.id) + ": " + raft::join(parts, ", "));
+        nodes.push_back(world.config.names.of(server.node.id) + ": " + raft::join(parts, ", "));
     }
     return raft::join(nodes, "; ");
 }

@@ -94,7 +94,7 @@ Condition read_nodes_are(const Fields& fields, int nodes) {
 Condition read_leader(const Fields& fields, int nodes) {
     fields.allow_only({"leader"});
     const Field field = fields["leader"];
-    const std::string text = field.name("exists, none or a node, " + file::node_names(nodes));
+    const std::string text = field.name("exists, none or a node, " + file::expected_nodes(nodes, field.names()));
     if (text == "exists" || text == "none") {
         Condition exists = NodesAre{.group = {Group::Kind::Leader, {}}, .up = true};
         if (text == "exists") return exists;

@@ -69,12 +69,13 @@ std::string read_name(const Field& field, std::span<const std::string_view> name
 
 Group read_group(const Field& field, int nodes, bool allow_majority) {
     const std::string expected = std::string("leader, running, all") + (allow_majority ? ", majority" : "") +
-                                 " or the names of nodes such as \"AB\", from " + file::node_names(nodes);
+                                 " or the names of nodes such as \"AB\", from " +
+                                 file::expected_nodes(nodes, field.names());
     const std::string text = field.name(expected);
     const auto group = std::ranges::find(kGroups, text, &Keyword<Group::Kind>::name);
     const bool is_allowed_keyword = group != kGroups.end() && (allow_majority || group->value != Group::Kind::Majority);
     if (is_allowed_keyword) return {group->value, {}};
-    const auto named = file::parse_nodes(text, nodes);
+    const auto named = file::find_nodes(text, nodes, field.names());
     if (!named) field.reject(expected);
     return {Group::Kind::Named, named.value_or(raft::NodeSet{})};
 }

@@ -236,8 +236,10 @@ WorldSetup read_world_setup(const Field& field, sim::Timing& current_timing) {
     // If the cluster is unknown, the steps may name any node.
     if (field.problem().found()) setup.config.options.nodes = raft::kMaxNodes;
     current_timing = setup.config.timing;
-    setup.inputs = file::read_inputs(fields["inputs"], setup.config.options.nodes, current_timing, file::kLessonFormat);
-    if (fields["begin"].present()) setup.begin = read_until(fields["begin"], setup.config.options.nodes);
+    setup.inputs = file::read_inputs(fields["inputs"].with_names(setup.config.names), setup.config.options.nodes,
+                                     current_timing, file::kLessonFormat);
+    if (fields["begin"].present())
+        setup.begin = read_until(fields["begin"].with_names(setup.config.names), setup.config.options.nodes);
     return setup;
 }
 
@@ -293,8 +295,10 @@ Chapter read_chapter(const Field& field, const std::vector<std::string>& languag
             if (i == 0) world.problem().add(world.path(), "is in a chapter's first step, expected it in the chapter");
             chapter.episodes.push_back({read_world_setup(world, current_timing), i});
         }
-        const int nodes = chapter.episodes.back().setup.config.options.nodes;
-        chapter.steps.push_back(read_step(step, {part_names, languages, nodes, current_timing}, dims_by_default));
+        const sim::Config& config = chapter.episodes.back().setup.config;
+        chapter.steps.push_back(read_step(step.with_names(config.names),
+                                          {part_names, languages, config.options.nodes, current_timing},
+                                          dims_by_default));
         step_ids.add(step_fields["id"], chapter.steps.back().id);
         field.problem().end_part();
     }

@@ -12,8 +12,8 @@ std::string replace_first(std::string text, std::string_view placeholder, const 
     return at == std::string::npos ? text : text.replace(at, placeholder.size(), value);
 }
 
-std::string entry_text(const Choice& choice, const std::optional<raft::Command>& command, const PrintLabels& labels) {
-    const std::string node(1, raft::name_of(choice.node));
+std::string entry_text(const Choice& choice, const std::string& node, const std::optional<raft::Command>& command,
+                       const PrintLabels& labels) {
     const std::string& pattern = command ? labels.entry : labels.no_entry;
     const std::string name =
         replace_first(replace_first(pattern, "{node}", node), "{index}", std::to_string(choice.index));
@@ -54,9 +54,11 @@ std::vector<Answer> answers_at(const CompiledLesson& compiled, std::size_t step)
 std::string choice_text(const CompiledLesson& compiled, std::size_t i, std::size_t choice, const PrintLabels& labels,
                         std::string_view language) {
     const Choice& selected = compiled.step(i).question->choices[choice];
+    const sim::NodeNames& names = compiled.episodes[compiled.steps[i].episode].config.names;
     switch (selected.kind) {
-        case Choice::Kind::Node: return std::string(1, raft::name_of(selected.node));
-        case Choice::Kind::Entry: return entry_text(selected, compiled.steps[i].choice_commands[choice], labels);
+        case Choice::Kind::Node: return names.of(selected.node);
+        case Choice::Kind::Entry:
+            return entry_text(selected, names.of(selected.node), compiled.steps[i].choice_commands[choice], labels);
         case Choice::Kind::Yes: return labels.yes;
         case Choice::Kind::No: return labels.no;
         case Choice::Kind::Text: return strip_markup(selected.text.in(language));

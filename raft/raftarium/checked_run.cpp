@@ -39,8 +39,8 @@ std::string describe_event(std::string_view id, sim::Time at, std::uint64_t even
            (subject.empty() ? "" : ", " + subject) + ')';
 }
 
-std::string describe_node(raft::NodeId node) {
-    return node == raft::kNobody ? "" : std::string("node ") + raft::name_of(node);
+std::string describe_node(raft::NodeId node, const sim::NodeNames& names) {
+    return node == raft::kNobody ? "" : "node " + names.of(node);
 }
 
 std::string describe_answers(const check::Verdict& verdict) {
@@ -60,7 +60,7 @@ std::string describe_held_properties(const check::Verdict& verdict) {
 }
 
 // Says what the node did. Returns "" if the name of the property says it already.
-std::string describe_evidence(const check::Violation& violation) {
+std::string describe_evidence(const check::Violation& violation, const sim::NodeNames& names) {
     const std::string term = std::to_string(violation.term);
     const std::string index = std::to_string(violation.index);
     switch (violation.circumstance) {
@@ -74,8 +74,7 @@ std::string describe_evidence(const check::Violation& violation) {
             return "it has lost entries that it acknowledged, up to entry " + index + " at least";
         case check::Circumstance::None: break;
     }
-    if (violation.erased)
-        return std::string("its vote for ") + raft::name_of(violation.other) + " in term " + term + " is gone";
+    if (violation.erased) return "its vote for " + names.of(violation.other) + " in term " + term + " is gone";
     if (violation.votes > 0)
         return "it leads term " + term + " with " + std::to_string(violation.votes) + " of the reported votes";
     if (violation.property == check::Property::StoredByMajority)
@@ -84,8 +83,8 @@ std::string describe_evidence(const check::Violation& violation) {
     return "";
 }
 
-std::string with_evidence(const std::string& text, const check::Violation& violation) {
-    const std::string evidence = describe_evidence(violation);
+std::string with_evidence(const std::string& text, const check::Violation& violation, const sim::NodeNames& names) {
+    const std::string evidence = describe_evidence(violation, names);
     return evidence.empty() ? text : text + ": " + evidence;
 }
 
@@ -161,25 +160,32 @@ std::optional<std::string> failure_of(const CheckedRun& run) {
         sim::Capabilities(run.world).knows_clients() && run.verdict.linearizability != check::Status::Holds;
     if (!run.verdict.violations.empty() || !run.verdict.suspicions.empty() || doubts_answers ||
         run.verdict.has_judged_nothing())
-        return describe(run.verdict);
-    if (run.step_failure) return "violated: " + describe(check::finding_of(*run.step_failure));
+        return describe(run.verdict, names_in_reports(run.world));
+    if (run.step_failure)
+        return "violated: " + describe(check::finding_of(*run.step_failure), names_in_reports(run.world));
     if (run.differs_at) return describe_difference(*run.differs_at);
     return std::nullopt;
 }
 
-std::string describe(const CheckedRun& run) {
-    return failure_of(run).value_or(describe(run.verdict) + ", " + raft::pluralize(run.world.events, "event"));
+sim::NodeNames names_in_reports(const sim::World& world) {
+    return sim::Capabilities(world).can_simulate() ? world.config.names : sim::NodeNames();
 }
 
-std::string describe(const check::Verdict& verdict) {
+std::string describe(const CheckedRun& run) {
+    return failure_of(run).value_or(describe(run.verdict, names_in_reports(run.world)) + ", " +
+                                    raft::pluralize(run.world.events, "event"));
+}
+
+std::string describe(const check::Verdict& verdict, const sim::NodeNames& names) {
     std::vector<std::string> violated;
-    if (!verdict.violations.empty()) violated.push_back(describe(verdict.violations.front()));
+    if (!verdict.violations.empty()) violated.push_back(describe(verdict.violations.front(), names));
     if (!verdict.breaches.empty() && verdict.breaches.front() != verdict.violations.front())
-        violated.push_back(describe(verdict.breaches.front()));
+        violated.push_back(describe(verdict.breaches.front(), names));
     // The entries matter more than the term that a node usually loses with them.
     const auto loss =
         std::ranges::find(verdict.violations, check::Circumstance::LostEntries, &check::Violation::circumstance);
-    if (loss != verdict.violations.end() && loss != verdict.violations.begin()) violated.push_back(describe(*loss));
+    if (loss != verdict.violations.end() && loss != verdict.violations.begin())
+        violated.push_back(describe(*loss, names));
     if (verdict.wrong_answer) violated.push_back(describe(*verdict.wrong_answer));
     if (!violated.empty()) return "violated: " + raft::join(violated, "; ");
     if (verdict.has_judged_nothing()) {
@@ -190,17 +196,17 @@ std::string describe(const check::Verdict& verdict) {
     for (const check::Violation& suspicion : verdict.suspicions) {
         undecided += with_evidence(std::string(check::id_of(suspicion)) + " is undecided at " +
                                        file::write_milliseconds(suspicion.at) + " ms (" +
-                                       describe_node(suspicion.node) + "), where a line may be late or missing",
-                                   suspicion) +
+                                       describe_node(suspicion.node, names) + "), where a line may be late or missing",
+                                   suspicion, names) +
                      "; ";
     }
     return undecided + describe_held_properties(verdict) + ", " + describe_answers(verdict);
 }
 
-std::string describe(const check::Violation& violation) {
+std::string describe(const check::Violation& violation, const sim::NodeNames& names) {
     return with_evidence(
-        describe_event(check::id_of(violation), violation.at, violation.event, describe_node(violation.node)),
-        violation);
+        describe_event(check::id_of(violation), violation.at, violation.event, describe_node(violation.node, names)),
+        violation, names);
 }
 
 std::string describe(const check::WrongAnswer& wrong) {
@@ -211,8 +217,8 @@ std::string describe(const check::WrongAnswer& wrong) {
     return text;
 }
 
-std::string describe(const check::Finding& finding) {
-    return describe_event(finding.failure_id, finding.at, finding.event, describe_node(finding.node)) +
+std::string describe(const check::Finding& finding, const sim::NodeNames& names) {
+    return describe_event(finding.failure_id, finding.at, finding.event, describe_node(finding.node, names)) +
            (finding.detail.empty() ? "" : ": ") + std::string(finding.detail);
 }
 

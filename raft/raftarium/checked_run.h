@@ -46,17 +46,20 @@ Verdict judge_run(const CheckedRun& run, const Properties& required);
 // Returns why the run fails even if no property is required, or nullopt if it does not.
 std::optional<std::string> failure_of(const CheckedRun& run);
 
+// The verdict on an imported trace keeps its letters, because graders and other scripts read it.
+sim::NodeNames names_in_reports(const sim::World& world);
+
 // Returns the failure, or what held.
 std::string describe(const CheckedRun& run);
 
 // Names the first violation, breach and wrong answer: "violated: election_safety at 812.5 ms (event 412, node B)". If
 // there is none, says what held and what could not be judged: "all 11 properties held, the answers …".
-std::string describe(const check::Verdict& verdict);
-std::string describe(const check::Violation& violation);
+std::string describe(const check::Verdict& verdict, const sim::NodeNames& names = {});
+std::string describe(const check::Violation& violation, const sim::NodeNames& names = {});
 // Example: "not_linearizable at 700 ms (event 226, client 1): 5 for GET".
 std::string describe(const check::WrongAnswer& wrong);
 // Example: "wrong_step at 812.5 ms (event 412, node B): commit_index decreased".
-std::string describe(const check::Finding& finding);
+std::string describe(const check::Finding& finding, const sim::NodeNames& names = {});
 // For CheckedRun::differs_at.
 std::string describe_difference(sim::Time at);
 

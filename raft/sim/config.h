@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/core/node.h"
+#include "raft/sim/node_names.h"
 #include "raft/sim/time.h"
 
 namespace sim {
@@ -83,6 +84,7 @@ struct Config {
     // The last servers, this many, are unknown to the clients until a membership change names them. So a server can be
     // added to a run without changing its past.
     std::uint8_t spare_servers = 0;
+    NodeNames names = {};
 
     friend bool operator==(const Config&, const Config&) = default;
 };

@@ -148,9 +148,9 @@ class Digest {
     // Types of the simulator.
     void add(const Range& range) { add_fields<2>(range); }
     void add(const Timing& timing) { add_fields<6>(timing); }
-    // Spare servers are hashed only if there are any.
+    // Spare servers are hashed only if there are any. The names do not affect the run.
     void add(const Config& config) {
-        const auto& [options, seed, timing, time_mode, disks, imported, spare_servers] = config;
+        const auto& [options, seed, timing, time_mode, disks, imported, spare_servers, names] = config;
         add_all(options, seed, timing, time_mode, disks, imported);
         if (spare_servers != 0) add(spare_servers);
     }

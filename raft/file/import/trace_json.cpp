@@ -52,6 +52,17 @@ raft::NodeSet nodes_in_messages_only(std::string_view text, EventSplitter events
     return message_only_nodes;
 }
 
+// Returns the trace's labels or names if all of them fit into a node, and otherwise the letters.
+sim::NodeNames names_that_fit(const sim::ImportedTrace& trace) {
+    std::vector<std::string> own = trace.names;
+    for (std::size_t node = 0; node < own.size(); ++node) {
+        if (node < trace.source.labels.size() && !trace.source.labels[node].empty())
+            own[node] = trace.source.labels[node];
+        if (sim::first_characters(own[node], sim::kMaxBriefNameLength) != own[node]) return {};
+    }
+    return closest_names(own);
+}
+
 } // namespace
 
 bool starts_trace(std::string_view event) {
@@ -94,6 +105,7 @@ std::variant<Scenario, Problem> read_trace(std::string_view text) {
     scenario.config.options = reader->options();
     scenario.until = reader->now();
     scenario.config.imported = sim::SharedTrace(reader->finish(std::move(lines)));
+    scenario.config.names = names_that_fit(*scenario.config.imported);
     return scenario;
 }
 
@@ -109,6 +121,7 @@ void read_embedded_trace(const Field& list, sim::Config& config) {
     }
     const sim::Config& imported_config = std::get<Scenario>(result).config;
     config.imported = imported_config.imported;
+    config.names = imported_config.names;
     config.options.nodes = imported_config.options.nodes;
     config.options.initial_members = imported_config.options.initial_members;
 }

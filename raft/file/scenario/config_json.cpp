@@ -91,13 +91,10 @@ struct DiskErrorMessage {
     std::string expected;
 };
 
-std::string node_name(raft::NodeId node) {
-    return {raft::name_of(node)};
-}
-
 DiskErrorMessage describe_disk_problem(const sim::Config& config, const sim::DiskProblem& problem) {
     const std::string term = "term " + std::to_string(problem.term);
-    const std::string candidate = "is \"" + node_name(problem.other) + "\", ";
+    const std::string other = problem.other < raft::kMaxNodes ? config.names.of(problem.other) : "";
+    const std::string candidate = "is \"" + other + "\", ";
     switch (problem.fault) {
         case DiskFault::WrongDiskCount: return {DiskPart::All, "do not match the number of nodes", "one for each"};
         case DiskFault::TermTooLarge:
@@ -118,12 +115,10 @@ DiskErrorMessage describe_disk_problem(const sim::Config& config, const sim::Dis
                     "a node in that term that voted for itself"};
         case DiskFault::LogsDiffer:
             return {DiskPart::Entry,
-                    "has the index and term of an entry on " + node_name(problem.other) +
-                        ", but it or an earlier entry differs",
+                    "has the index and term of an entry on " + other + ", but it or an earlier entry differs",
                     "logs that a single run could produce"};
         case DiskFault::TwoLeaders:
-            return {DiskPart::Entry,
-                    "has a different predecessor than the first entry of its term on " + node_name(problem.other),
+            return {DiskPart::Entry, "has a different predecessor than the first entry of its term on " + other,
                     "one leader per term, which only appends"};
         case DiskFault::TermWithoutMajority:
             return {DiskPart::Entry,
@@ -137,7 +132,8 @@ DiskErrorMessage describe_disk_problem(const sim::Config& config, const sim::Dis
 
 // Returns the field that the problem refers to, or the closest enclosing field that the file contains.
 Field field_of(const Fields& disks, const sim::DiskProblem& problem, DiskPart part) {
-    Field disk = disks[node_name(problem.node)];
+    Field disk = disks[std::string(1, raft::name_of(problem.node))];
+    if (!disk.present()) disk = disks[disks.as_field().names().of(problem.node)];
     if (!disk.present()) return disk;
     const Fields fields(disk);
     if (part == DiskPart::Term) return fields["term"];
@@ -195,10 +191,10 @@ void read_disks(const Field& field, sim::Config& config) {
     raft::NodeSet known_votes;
     raft::NodeSet known_terms;
     for (const JsonMember& member : *members) {
-        const auto node = node_named(member.key, nodes);
+        const auto node = find_node(member.key, nodes, field.names());
         if (!node) {
             return field.problem().add(field.path() + '.' + printable(member.key),
-                                       "unknown key, expected " + node_names(nodes));
+                                       "unknown key, expected " + expected_nodes(nodes, field.names()));
         }
         if (seen_nodes.contains(*node)) {
             return field.problem().add(field.path() + '.' + printable(member.key),
@@ -296,6 +292,39 @@ raft::RuleSet read_rules(const Field& field, bool (*is_allowed)(raft::Rule), raf
     return rules;
 }
 
+std::string expected_name(NameProblem problem) {
+    switch (problem) {
+        case NameProblem::NoLetter:
+            return "a name with a letter, such as \"S1\": a number would read like a term or an index";
+        case NameProblem::TooLong: return "a name of at most " + std::to_string(kMaxNameLength) + " characters";
+        case NameProblem::Character: return "a name of printable characters without , | * # { }";
+        case NameProblem::Letters:
+            return "another name: the letters A to I stand for the nodes in their order, alone and in groups";
+        case NameProblem::Keyword: return "another name: this word has a meaning of its own where a node is expected";
+        case NameProblem::Repeated: break;
+    }
+    return "a name that differs from the others in more than letter case";
+}
+
+void read_node_count_or_names(const Field& field, sim::Config& config) {
+    const auto* list = std::get_if<JsonValue::List>(&field.value()->value);
+    if (list == nullptr) {
+        config.options.nodes = static_cast<std::uint8_t>(field.integer(1, raft::kMaxNodes));
+        return;
+    }
+    if (list->empty() || list->size() > raft::kMaxNodes)
+        return field.problem().add(field.path(), "has " + std::to_string(list->size()) + " names, expected 1 to 9");
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < list->size(); ++i) {
+        const Field element = field.element(i);
+        const std::string name = normalize_text(element.text(expected_name(NameProblem::NoLetter)));
+        if (const auto problem = find_name_problem(name, names)) return element.reject(expected_name(*problem));
+        names.push_back(name);
+    }
+    config.options.nodes = static_cast<std::uint8_t>(names.size());
+    config.names = sim::NodeNames(names);
+}
+
 raft::MistakeSet read_mistakes(const Field& field) {
     raft::MistakeSet mistakes;
     if (!field.present()) return mistakes;
@@ -328,7 +357,7 @@ sim::Config read_config(const Fields& fields) {
     const Field nodes = fields["nodes"];
     const Field seed = fields["seed"];
     const Field timing = fields["timing"];
-    if (nodes.present()) config.options.nodes = static_cast<std::uint8_t>(nodes.integer(1, raft::kMaxNodes));
+    if (nodes.present()) read_node_count_or_names(nodes, config);
     if (seed.present()) config.seed = seed.unsigned_integer(0);
     if (timing.present()) {
         const Fields timing_fields(timing);
@@ -358,7 +387,7 @@ sim::Config read_config(const Fields& fields) {
         !config.options.extensions.contains(raft::Rule::DisregardCandidates)) {
         fields["additions"].reject("\"disregard_candidates\" as well: a lease depends on it");
     }
-    if (const Field members = fields["members"]; members.present()) {
+    if (const Field members = fields["members"].with_names(config.names); members.present()) {
         const int servers = config.options.nodes;
         const raft::NodeSet initial_members =
             read_nodes(members, servers, "the names of the initial members, such as \"ABC\", of ");
@@ -369,15 +398,23 @@ sim::Config read_config(const Fields& fields) {
         const int known = std::bit_width(raft::initial_members(config.options).bits());
         config.spare_servers = static_cast<std::uint8_t>(spare.integer(0, config.options.nodes - known));
     }
-    read_disks(fields["disks"], config);
+    read_disks(fields["disks"].with_names(config.names), config);
     return config;
 }
 
 raft::NodeSet read_nodes(const Field& field, int nodes, std::string_view expected) {
-    const std::string expected_with_names = std::string(expected) + node_names(nodes);
-    const auto parsed = parse_nodes(field.name(expected_with_names), nodes);
+    const std::string expected_with_names = std::string(expected) + expected_nodes(nodes, field.names());
+    const auto parsed = find_nodes(field.name(expected_with_names), nodes, field.names());
     if (!parsed) field.reject(expected_with_names);
     return parsed.value_or(raft::NodeSet());
+}
+
+Json node_count_or_names_json(const sim::Config& config) {
+    if (config.names.are_letters() || config.imported) return config.options.nodes;
+    Json names = Json::array();
+    for (raft::NodeId node = 0; node < config.options.nodes; ++node)
+        names.push_back(config.names.of(node));
+    return names;
 }
 
 Json mistakes_json(raft::MistakeSet mistakes) {

@@ -77,8 +77,11 @@ inline constexpr std::int64_t kMaxSnapshotParts = 100;
 // keys. Problems are recorded through the fields.
 sim::Config read_config(const Fields& fields);
 
-// Reads one or more node names: "ACD". In an error message, `expected` precedes the list of valid names.
+// Reads one or more nodes: "ACD" or "S1 S3". In an error message, `expected` precedes the list of valid names.
 raft::NodeSet read_nodes(const Field& field, int nodes, std::string_view expected);
+
+// The value of "nodes". An imported trace has its names in its own first line.
+Json node_count_or_names_json(const sim::Config& config);
 
 // The ids of the rules: `["commit_only_current_term"]`.
 Json rules_json(raft::RuleSet rules);

@@ -86,7 +86,7 @@ struct ScenarioKey {
 constexpr auto kScenarioKeys = std::to_array<ScenarioKey>({
     {"raftarium", first_format},
     {"name", first_format},
-    {"nodes", first_format},
+    {"nodes", [](const Scenario& s) { return if_used(!s.config.names.are_letters() && !s.config.imported, 9); }},
     {"seed", first_format},
     {"timing", first_format},
     {"pace", first_format},

@@ -41,12 +41,14 @@ void read_group(const Field& field, int nodes, std::uint8_t number, sim::Partiti
     const std::string expected = "the names of one group's nodes, such as \"AB\"";
     const std::string names = field.name(expected);
     if (names.empty()) return field.reject(expected);
-    for (const char name : names) {
+    const auto group = find_nodes(names, nodes, field.names());
+    // A text that is not a group is read letter by letter, to find what is wrong with it.
+    for (const char name : group ? raft::names_of(*group) : names) {
         const auto node = node_named(std::string_view(&name, 1), nodes);
-        if (!node) return field.reject("only nodes, " + node_names(nodes));
+        if (!node) return field.reject("only nodes, " + expected_nodes(nodes, field.names()));
         if (assigned.contains(*node)) {
-            return field.problem().add(
-                field.path(), raft::name_of(*node) + std::string(" appears twice, expected each node in one group"));
+            return field.problem().add(field.path(),
+                                       field.names().of(*node) + " appears twice, expected each node in one group");
         }
         assigned.insert(*node);
         partition.group[*node] = number;
@@ -85,10 +87,10 @@ struct ReadField {
     int nodes;
 
     void operator()(std::string_view name, NodeId& node) const {
-        const std::string expected = "\"leader\" or a node, " + node_names(nodes);
         const Field field = fields[name];
+        const std::string expected = "\"leader\" or a node, " + expected_nodes(nodes, field.names());
         const std::string text = field.name(expected);
-        const auto named = node_named(text, nodes);
+        const auto named = find_node(text, nodes, field.names());
         if (!named && text != "leader") return field.reject(expected);
         node = named.value_or(sim::kTheLeader);
     }

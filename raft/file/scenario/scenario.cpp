@@ -83,10 +83,11 @@ std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std:
     scenario.config = read_config(fields);
     read_embedded_trace(fields["told"], scenario.config);
     sim::Timing current_timing = scenario.config.timing;
-    scenario.inputs = read_inputs(fields["inputs"], scenario.config.options.nodes, current_timing, format);
+    scenario.inputs = read_inputs(fields["inputs"].with_names(scenario.config.names), scenario.config.options.nodes,
+                                  current_timing, format);
     if (fields["until"].present()) scenario.until = fields["until"].time(0, sim::kLatest);
     if (fields["now"].present()) scenario.now = fields["now"].time(0, sim::kLatest);
-    scenario.branches = read_branches(fields["branches"], scenario, format);
+    scenario.branches = read_branches(fields["branches"].with_names(scenario.config.names), scenario, format);
     if (fields["shown"].present()) {
         scenario.current_branch =
             static_cast<std::size_t>(fields["shown"].integer(0, static_cast<std::int64_t>(scenario.branches.size())));
@@ -109,7 +110,7 @@ std::string write_scenario(const Scenario& scenario, int format) {
         text.append(",\n  \"").append(key).append("\": ").append(value);
     };
     if (!scenario.name.empty()) add_key("name", in_quotes(scenario.name));
-    add_key("nodes", std::to_string(nodes));
+    add_key("nodes", one_line(node_count_or_names_json(config)));
     add_key("seed", std::to_string(config.seed));
     Json timing = Json::object();
     add_timing(timing, config.timing);

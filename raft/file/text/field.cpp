@@ -98,8 +98,9 @@ const JsonValue::List& Field::list(std::string_view expected) const {
 }
 
 Field Field::element(std::size_t i) const {
-    return {&std::get<JsonValue::List>(value_->value)[i], path_ + '[' + std::to_string(i) + ']', *problem_,
-            key_matching_};
+    return Field(&std::get<JsonValue::List>(value_->value)[i], path_ + '[' + std::to_string(i) + ']', *problem_,
+                 key_matching_)
+        .with_names(names_);
 }
 
 sim::Time Field::time(sim::Time min, sim::Time max) const {
@@ -141,10 +142,15 @@ sim::Range Field::range(sim::Time min, sim::Time max) const {
 }
 
 raft::NodeId Field::node(int nodes) const {
-    const std::string expected = "a node, " + node_names(nodes);
-    const auto node = node_named(text(expected), nodes);
+    const std::string expected = "a node, " + expected_nodes(nodes, names_);
+    const auto node = find_node(text(expected), nodes, names_);
     if (!node) reject(expected);
     return node.value_or(0);
+}
+
+Field Field::with_names(sim::NodeNames names) && {
+    names_ = std::move(names);
+    return std::move(*this);
 }
 
 Fields::Fields(const Field& object) : object_(object), members_(nullptr) {
@@ -185,7 +191,9 @@ Field Fields::operator[](std::string_view key) const {
     std::string path = object_.path();
     if (!path.empty()) path += '.';
     path += key;
-    return {member == nullptr ? nullptr : &member->value, std::move(path), object_.problem(), object_.key_matching()};
+    return Field(member == nullptr ? nullptr : &member->value, std::move(path), object_.problem(),
+                 object_.key_matching())
+        .with_names(object_.names());
 }
 
 std::optional<std::string> number_in(const JsonValue& value) {

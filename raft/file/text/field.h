@@ -14,6 +14,7 @@
 
 #include "raft/core/types.h"
 #include "raft/file/text/json_value.h"
+#include "raft/file/text/name_text.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/config.h"
 
@@ -52,8 +53,13 @@ class Field {
     sim::Time time(sim::Time min, sim::Time max) const;
     sim::Range range(sim::Time min, sim::Time max) const;
 
-    // Reads the name of one of the first `nodes` nodes; "A" is node 0.
+    // Reads the name or the letter of one of the first `nodes` nodes; "A" is node 0.
     raft::NodeId node(int nodes) const;
+
+    // Returns a copy in which nodes may be called by these names, also in nested values.
+    Field with_names(sim::NodeNames names) &&;
+    Field with_names(sim::NodeNames names) const& { return Field(*this).with_names(std::move(names)); }
+    const sim::NodeNames& names() const { return names_; }
 
     const JsonValue* value() const { return value_; }
     FirstProblem& problem() const { return *problem_; }
@@ -64,6 +70,7 @@ class Field {
     std::string path_;
     FirstProblem* problem_;
     KeyMatching key_matching_;
+    sim::NodeNames names_;
 };
 
 // The fields of a JSON object, looked up by key.
